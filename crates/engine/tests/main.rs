@@ -1,4 +1,4 @@
-//! All integration tests of the engine, as one program: each further program would be compiled and linked on its own.
+//! All integration tests of the engine. They share one test binary to save compile and link time.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "../../../tests/support/generated.rs"]

@@ -1,4 +1,4 @@
-//! JSON as people type it, and the kinds of JSON files.
+//! Tests the parsing of hand-written JSON, and the detection of a file's kind, such as a challenge or saved progress.
 
 use super::case;
 use consensus_engine::input;
@@ -28,7 +28,7 @@ fn a_number_that_a_double_cannot_hold_is_not_rounded() {
 }
 
 #[test]
-fn a_typing_mistake_is_named_with_its_place() {
+fn a_syntax_error_is_reported_with_its_location() {
     let comment = Scenario::from_json(case("scenario-comment.json")).unwrap_err();
     assert_eq!(comment, "not JSON: a comment at line 1 column 48; JSON allows no comments, so remove it");
     let comma = document(&case("page-trailing-comma.json")).unwrap_err();
@@ -47,8 +47,8 @@ fn a_typing_mistake_is_named_with_its_place() {
         ("{\"a\": [1,\n2", "the text ends at line 2"),
         ("{\"a\": 1\n\"b\": 2}", "expected `,` or `}` at line 2 column 1"),
     ] {
-        let sentence = json::parse(text.as_bytes()).unwrap_err();
-        assert!(sentence.starts_with(&format!("not JSON: {start}")), "{text}: {sentence}");
+        let error = json::parse(text.as_bytes()).unwrap_err();
+        assert!(error.starts_with(&format!("not JSON: {start}")), "{text}: {error}");
     }
 }
 
@@ -73,7 +73,7 @@ fn saved_progress_is_read() {
 }
 
 #[test]
-fn an_unrelated_file_is_no_progress() {
+fn an_unrelated_file_is_not_read_as_progress() {
     let unrelated = "the file is not a lesson, a challenge, a collection or saved progress";
     assert_eq!(document(&case("page-unrelated.json")), Err(unrelated.to_owned()));
     for text in ["{}", "[]", "[[], []]", "null", r#"{"name": "app", "version": "1.0.0"}"#] {

@@ -1,6 +1,7 @@
-//! Seeded properties of each reader: what is written is read back, and any other input is read or refused in a sentence.
+//! Fuzzes the parsers of text, links, class tables and JSON. Valid data must round-trip, and any other input must be
+//! accepted or rejected with a one-line error, without a panic.
 //!
-//! `FUZZ_INPUTS` is the number of inputs of each test (3,000 without it), and `FUZZ_SEED` the first seed.
+//! `FUZZ_INPUTS` is the number of inputs per test (3,000 by default), and `FUZZ_SEED` the first seed.
 
 use super::common::scenarios::Random;
 use super::{RUN, case, challenge, links, utf_16};
@@ -21,43 +22,43 @@ fn for_each_input(check: impl Fn(&mut Random)) {
     }
 }
 
-fn one<'a, T>(random: &mut Random, items: &'a [T]) -> &'a T {
+fn choose<'a, T>(random: &mut Random, items: &'a [T]) -> &'a T {
     &items[random.place(items.len())]
 }
 
-/// Joins up to `most` of the pieces.
-fn soup(random: &mut Random, pieces: &[&str], most: usize) -> String {
-    (0..random.place(most + 1)).map(|_| *one(random, pieces)).collect()
+/// Concatenates up to `max_pieces` randomly chosen pieces.
+fn random_text(random: &mut Random, pieces: &[&str], max_pieces: usize) -> String {
+    (0..random.place(max_pieces + 1)).map(|_| *choose(random, pieces)).collect()
 }
 
-/// Replaces up to three short stretches by one of the pieces or by any byte.
+/// Replaces up to three short ranges, each with one of `pieces` or with a random byte.
 fn mutate(random: &mut Random, bytes: &[u8], pieces: &[&str]) -> Vec<u8> {
     let mut bytes = bytes.to_vec();
     for _ in 0..=random.place(3) {
         let start = random.place(bytes.len() + 1);
         let end = bytes.len().min(start + random.place(4));
         let new =
-            if random.place(4) == 0 { vec![random.bits() as u8] } else { one(random, pieces).as_bytes().to_vec() };
+            if random.place(4) == 0 { vec![random.bits() as u8] } else { choose(random, pieces).as_bytes().to_vec() };
         bytes.splice(start..end, new);
     }
     bytes
 }
 
-fn assert_sentence(sentence: &str) {
-    assert!((1..2000).contains(&sentence.len()) && !sentence.contains(char::is_control), "{sentence:?}");
+fn assert_single_line(message: &str) {
+    assert!((1..2000).contains(&message.len()) && !message.contains(char::is_control), "{message:?}");
 }
 
-/// Returns a link around these bytes, with a checksum that agrees.
-fn sealed(prefix: &str, bytes: &[u8]) -> String {
+/// Returns a link with `bytes` as its payload and a valid checksum.
+fn link_with_checksum(prefix: &str, bytes: &[u8]) -> String {
     let checksum = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC).checksum(bytes).to_le_bytes();
     format!("{prefix}{}", BASE64URL.encode([bytes, &checksum].concat()))
 }
 
 #[test]
-fn text_survives_each_encoding_and_other_bytes_give_plain_text_or_a_sentence() {
+fn text_survives_each_encoding_and_mutated_bytes_give_plain_text_or_an_error() {
     for_each_input(|random| {
-        let text = soup(random, &["a", "Z", ",", " ", "\n", "é", "€", "名", "🙂"], 20);
-        let saved = format!("\u{feff}{}", text.replace('\n', one::<&str>(random, &["\n", "\r\n", "\r"])));
+        let text = random_text(random, &["a", "Z", ",", " ", "\n", "é", "€", "名", "🙂"], 20);
+        let saved = format!("\u{feff}{}", text.replace('\n', choose::<&str>(random, &["\n", "\r\n", "\r"])));
         let bytes = match random.place(3) {
             0 => saved.into_bytes(),
             1 => utf_16(&saved, u16::to_le_bytes),
@@ -69,7 +70,7 @@ fn text_survives_each_encoding_and_other_bytes_give_plain_text_or_a_sentence() {
                 assert!(!text.contains(['\r', '\0']) && !text.starts_with('\u{feff}'), "{text:?}");
                 assert_eq!(input::text(text.as_bytes()), Ok(text.clone()));
             }
-            Err(sentence) => assert_sentence(&sentence),
+            Err(message) => assert_single_line(&message),
         }
     });
 }
@@ -79,7 +80,7 @@ fn a_changed_wrapping_gives_the_same_run_or_none() {
     let wrappings = links::wrappings();
     let pieces = ["", " ", "\n", "%", "%2", "-2D", "#v2.", "%23v1.", "*v", "_", "&", "://", "é", "<wbr>", "=\n"];
     for_each_input(|random| {
-        let wrapping = one(random, &wrappings).as_bytes();
+        let wrapping = choose(random, &wrappings).as_bytes();
         let text = String::from_utf8_lossy(&mutate(random, wrapping, &pieces)).into_owned();
         let mut end = 0;
         for found in link::find(&text) {
@@ -93,37 +94,39 @@ fn a_changed_wrapping_gives_the_same_run_or_none() {
 }
 
 #[test]
-fn made_up_links_with_the_first_encoding_are_read_or_refused() {
+fn mutated_v1_links_are_decoded_or_rejected() {
     let table = String::from_utf8(case("first-links.tsv")).unwrap();
     let payload = |line: &str| BASE64URL.decode(line.split_once("#v1.")?.1).ok();
     let payloads: Vec<Vec<u8>> = table.lines().filter_map(payload).filter(|bytes| bytes.len() < 200).collect();
     assert!(payloads.len() > 5);
     for_each_input(|random| {
-        let payload = one(random, &payloads);
+        let payload = choose(random, &payloads);
         let changed = mutate(random, &payload[..payload.len() - 4], &["", "\0", "\u{1}", "\u{2}", "\u{11}", "\u{7ff}"]);
-        match link::decode(&sealed("#v1.", &changed)) {
+        match link::decode(&link_with_checksum("#v1.", &changed)) {
             Ok((recording, _)) => assert_eq!(link::decode(&link::encode(&recording).unwrap()).unwrap().0, recording),
-            Err(sentence) => assert_sentence(&sentence),
+            Err(message) => assert_single_line(&message),
         }
     });
 }
 
 #[test]
 fn a_written_table_is_read_back() {
-    let letters = ["a", "é", "名", ",", ";", "|", "\"", "'", "-", "=", "#"];
+    let characters = ["a", "é", "名", ",", ";", "|", "\"", "'", "-", "=", "#"];
     let prose = ["Hi", ",", ";", " ", "\t", "\n", "\"", "|", "<p>", "&amp;", "impossible"];
     for_each_input(|random| {
         let mut writer = csv::WriterBuilder::new();
-        let style = *one(random, &[csv::QuoteStyle::Always, csv::QuoteStyle::Necessary]);
-        let end = *one(random, &[csv::Terminator::CRLF, csv::Terminator::Any(b'\n')]);
-        writer.delimiter(*one(random, b",;\t")).quote_style(style).terminator(end);
+        let style = *choose(random, &[csv::QuoteStyle::Always, csv::QuoteStyle::Necessary]);
+        let end = *choose(random, &[csv::Terminator::CRLF, csv::Terminator::Any(b'\n')]);
+        writer.delimiter(*choose(random, b",;\t")).quote_style(style).terminator(end);
         let mut writer = writer.from_writer(Vec::new());
         writer.write_record(["Name", "Answer"]).unwrap();
         let mut written = Vec::new();
         for _ in 0..=random.place(3) {
-            let (name, link) =
-                (format!("A{}z", soup(random, &letters, 3)), sealed("#v2.", &random.bits().to_le_bytes()));
-            let answer = format!("{} {link} {}", soup(random, &prose, 3), soup(random, &prose, 3));
+            let (name, link) = (
+                format!("A{}z", random_text(random, &characters, 3)),
+                link_with_checksum("#v2.", &random.bits().to_le_bytes()),
+            );
+            let answer = format!("{} {link} {}", random_text(random, &prose, 3), random_text(random, &prose, 3));
             writer.write_record([&name, &answer]).unwrap();
             written.push(class::Submission { name, link });
         }
@@ -133,8 +136,8 @@ fn a_written_table_is_read_back() {
 }
 
 #[test]
-fn any_table_is_marked_and_exported_or_refused() {
-    let link = sealed("#v2.", b"not a run");
+fn any_table_is_marked_and_exported_or_rejected() {
+    let link = link_with_checksum("#v2.", b"not a run");
     let pieces = [
         &link,
         &link[..9],
@@ -170,13 +173,13 @@ fn any_table_is_marked_and_exported_or_refused() {
     ];
     let challenge = challenge("unseat-a-leader");
     for_each_input(|random| {
-        let text = soup(random, &pieces, 16);
+        let text = random_text(random, &pieces, 16);
         let table = match Table::read(text.as_bytes()) {
             Ok(table) => table,
-            Err(sentence) => return assert_sentence(&sentence),
+            Err(message) => return assert_single_line(&message),
         };
-        table.notices.iter().chain(table.rows.iter().map(|row| &row.name)).for_each(|text| assert_sentence(text));
-        assert!(table.rows.is_sorted_by(|one, next| one.line < next.line), "{text:?}");
+        table.notices.iter().chain(table.rows.iter().map(|row| &row.name)).for_each(|text| assert_single_line(text));
+        assert!(table.rows.is_sorted_by(|previous, next| previous.line < next.line), "{text:?}");
         assert!(table.rows.iter().all(|row| row.cells.len() <= table.columns.len()), "{text:?}");
         let marks: Vec<_> = class::mark_all(&challenge, &table.rows, 1).collect();
         let exported = class::to_csv(&table, &marks);
@@ -189,7 +192,7 @@ const JSON_PIECES: &[&str] =
     &["", "//", "'", "“", "\u{a0}", ",", "\"", "\\", "\n", "\r", "{", "}", "[", "]", ":", "True", ".0", "e3", "-", "é"];
 
 #[test]
-fn typed_json_is_what_a_strict_parser_reads_or_a_sentence() {
+fn the_json_parser_agrees_with_a_strict_parser_or_reports_an_error() {
     let text = "{\"protocol\": \"Raft\", \"nodes\": 5,\n \"é\": [true, null, -2, 0.5, {\"a\": \"b\"}]}";
     /// Makes all numbers doubles, so that 5 equals 5.0.
     fn doubles(json: serde_json::Value) -> serde_json::Value {
@@ -205,9 +208,9 @@ fn typed_json_is_what_a_strict_parser_reads_or_a_sentence() {
         match (json::parse(&bytes), serde_json::from_slice(&bytes)) {
             (Ok(ours), Ok(strict)) => assert_eq!(doubles(ours), doubles(strict)),
             (Ok(_), Err(_)) => assert!(input::text(&bytes).unwrap().as_bytes() != bytes),
-            (Err(sentence), strict) => {
-                assert_sentence(&sentence);
-                assert!(strict.is_err() || sentence.contains("given twice"), "{sentence}");
+            (Err(message), strict) => {
+                assert_single_line(&message);
+                assert!(strict.is_err() || message.contains("given twice"), "{message}");
             }
         }
     });
@@ -228,7 +231,7 @@ fn progress_is_read_back_and_nothing_else_is_taken_for_it() {
                 assert!(read.lessons.iter().chain(&read.challenges).all(|id| changed.contains(id)), "{changed}");
             }
             Ok(other) => panic!("{changed} is taken for {other:?}"),
-            Err(sentence) => assert_sentence(&sentence),
+            Err(message) => assert_single_line(&message),
         }
     });
 }

@@ -1,11 +1,12 @@
-//! Links of earlier releases, and links as mail programs and learning platforms wrap them.
+//! Tests the decoding of links to runs: those of earlier releases, and those that an email client or a learning
+//! platform has quoted, escaped, redirected or split across lines.
 
 use super::{ADDRESS, RUN, case, utf_16, wrap};
 use consensus_engine::scenario::{Recording, link};
 use consensus_engine::session::Session;
 
 #[test]
-fn links_with_the_first_encoding_show_the_run_that_they_showed() {
+fn v1_links_still_open_the_same_runs() {
     let table = String::from_utf8(case("first-links.tsv")).unwrap();
     let rows: Vec<Vec<&str>> = table.lines().skip(1).map(|line| line.split('\t').collect()).collect();
     assert_eq!(rows.len(), 18);
@@ -16,17 +17,18 @@ fn links_with_the_first_encoding_show_the_run_that_they_showed() {
     }
 }
 
-fn escaped(text: &str) -> String {
-    let escape =
-        |letter: char| if "%:/?=#&".contains(letter) { format!("%{:02X}", letter as u8) } else { letter.into() };
+fn percent_encode(text: &str) -> String {
+    let escape = |character: char| {
+        if "%:/?=#&".contains(character) { format!("%{:02X}", character as u8) } else { character.into() }
+    };
     text.chars().map(escape).collect()
 }
 
 /// Returns a link with parameters in each wrapping that the reader knows.
 pub fn wrappings() -> Vec<String> {
     let link = format!("{ADDRESS}{}&as=n0&impossible", *RUN);
-    let redirect = |link: &str| format!("https://safe.example.org/?url={}", escaped(link));
-    let first_defense = escaped(&link.replace('-', "\u{1}").replace('_', "\u{2}"))
+    let redirect = |link: &str| format!("https://safe.example.org/?url={}", percent_encode(link));
+    let url_defense_v2 = percent_encode(&link.replace('-', "\u{1}").replace('_', "\u{2}"))
         .replace('%', "-")
         .replace('\u{1}', "-2D")
         .replace('\u{2}', "-5F");
@@ -45,7 +47,7 @@ pub fn wrappings() -> Vec<String> {
         link.replace('_', "%5F").replace('.', "%2E"),
         redirect(&link),
         redirect(&redirect(&link)),
-        format!("https://urldefense.example.org/v2/url?u={first_defense}"),
+        format!("https://urldefense.example.org/v2/url?u={url_defense_v2}"),
         format!("https://urldefense.example.org/v3/__{}__;Iw!!abc$", link.replace('#', "*")),
         link.replace('_', "\\_"),
     ];
@@ -67,13 +69,13 @@ fn a_wrapped_link_has_the_same_run_challenge_and_parameters() {
 
 #[test]
 fn a_link_ends_where_its_alphabet_ends() {
-    for behind in [".", ">", " thanks", "\nGrace", ",Ada", "</p>", "__;Iw", "=", "…", "&data=05%7C02"] {
-        assert_eq!(link::best(&format!("{}{behind}", *RUN)).unwrap().run, *RUN, "{behind}");
+    for suffix in [".", ">", " thanks", "\nGrace", ",Ada", "</p>", "__;Iw", "=", "…", "&data=05%7C02"] {
+        assert_eq!(link::best(&format!("{}{suffix}", *RUN)).unwrap().run, *RUN, "{suffix}");
     }
 }
 
 #[test]
-fn pieces_that_do_not_fit_are_a_damaged_link() {
+fn a_link_with_a_missing_line_is_reported_as_damaged() {
     let without_a_line = format!("{}\n{}", &RUN[..100], &RUN[172..]);
     assert!(link::decode(&without_a_line).unwrap_err().starts_with("the link is damaged"));
 }

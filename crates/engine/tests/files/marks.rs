@@ -1,4 +1,5 @@
-//! The challenge of a class, claims, notes, and the exported marks.
+//! Tests the marking of a table of student submissions: detecting which challenge they answer, grading claims that it
+//! is impossible, adding notes, and exporting the marks as CSV.
 
 use super::tables::{marks, table};
 use super::{case, challenge, solution};
@@ -7,7 +8,7 @@ use consensus_engine::learning::claim::ClaimVerdict;
 use consensus_engine::learning::class::{self, Status, Table};
 use std::rc::Rc;
 
-fn likely(table: &Table, ids: &[&str]) -> Vec<String> {
+fn likely_challenge_ids(table: &Table, ids: &[&str]) -> Vec<String> {
     let challenges: Vec<_> = ids.iter().map(|id| Rc::new(challenge(id))).collect();
     class::likely_challenges(challenges.iter(), &table.rows).iter().map(|challenge| challenge.id.clone()).collect()
 }
@@ -15,26 +16,26 @@ fn likely(table: &Table, ids: &[&str]) -> Vec<String> {
 #[test]
 fn a_link_counts_for_the_challenge_that_it_names() {
     let shared = Table::read(&case("page-shared-scenario.csv")).unwrap();
-    assert_eq!(likely(&shared, &["unseat-a-leader", "nobody-leads"]), ["nobody-leads"]);
+    assert_eq!(likely_challenge_ids(&shared, &["unseat-a-leader", "nobody-leads"]), ["nobody-leads"]);
     assert!(class::mark_all(&challenge("nobody-leads"), &shared.rows, 1).all(|mark| mark.status == Status::Met));
     assert_eq!(marks(&shared)[0].notes, ["the link names the challenge nobody-leads"]);
 
     let both = ["twenty-ballots-no-decision", "both-still-possible"];
     let named = table(&format!("Ada,?challenge=both-still-possible{}", solution(both[1])));
-    assert_eq!(likely(&named, &both), [both[1]]);
+    assert_eq!(likely_challenge_ids(&named, &both), [both[1]]);
 }
 
 #[test]
 fn links_without_a_name_leave_the_choice_open() {
     let both = ["unseat-a-leader", "nobody-leads"];
-    assert_eq!(likely(&table(&solution("nobody-leads")), &both), both);
-    assert_eq!(likely(&table(&solution("one-slow-node")), &both), [""; 0]);
+    assert_eq!(likely_challenge_ids(&table(&solution("nobody-leads")), &both), both);
+    assert_eq!(likely_challenge_ids(&table(&solution("one-slow-node")), &both), [""; 0]);
 }
 
 #[test]
 fn one_stray_link_does_not_choose_the_challenge() {
     let table = Table::read(&case("page-one-stray-link.csv")).unwrap();
-    assert_eq!(likely(&table, &["answer-before-question", "unseat-a-leader"]), ["unseat-a-leader"]);
+    assert_eq!(likely_challenge_ids(&table, &["answer-before-question", "unseat-a-leader"]), ["unseat-a-leader"]);
 }
 
 #[test]
@@ -43,16 +44,16 @@ fn a_claim_counts_however_it_is_written() {
     let statuses = |table: &Table, claim: Grade| -> Vec<Status> {
         table.rows.iter().map(|row| class::mark(&challenge, row, || Ok(claim.clone())).status).collect()
     };
-    let right = Grade { met: true, reasons: Vec::new(), interventions: 0 };
+    let passing_grade = Grade { met: true, reasons: Vec::new(), interventions: 0 };
     let claims = Table::read(&case("claims.csv")).unwrap();
-    assert_eq!(statuses(&claims, right.clone()), [Status::Met; 3]);
+    assert_eq!(statuses(&claims, passing_grade.clone()), [Status::Met; 3]);
     let list = table("Ada Lovelace: impossible\nGrace IMPOSSIBLE!\nAlan says it is not impossible\nEd,impossible?");
-    assert_eq!(statuses(&list, right), [Status::Met, Status::Met, Status::Missing, Status::Missing]);
+    assert_eq!(statuses(&list, passing_grade), [Status::Met, Status::Met, Status::Missing, Status::Missing]);
     assert_eq!(statuses(&claims, ClaimVerdict::failed("It crashed.").into()), [Status::Inconclusive; 3]);
 }
 
 #[test]
-fn a_comment_beside_a_link_is_no_claim() {
+fn a_comment_beside_a_link_is_not_a_claim() {
     let table = table("Name,Difficulty,Link\nAda,impossible,LINK");
     assert_eq!((table.has_claims(), marks(&table)[0].status), (false, Status::Met));
 }
@@ -82,7 +83,7 @@ fn exported_marks_keep_the_columns_of_the_table() {
 }
 
 #[test]
-fn exported_names_are_no_formulas() {
+fn exported_cells_escape_spreadsheet_formulas() {
     let formula = Table::read(&case("page-formula.csv")).unwrap();
     assert_eq!(exported(&formula)[1..], [r#""'=1+1","yes","","""#, r#""José","yes","","""#]);
     let rows = exported(&table("Name,=A1,Link\n+1,-1,LINK\n@SUM(A1), =2,LINK"));

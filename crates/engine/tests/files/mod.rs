@@ -1,4 +1,5 @@
-//! Files and links as people really save and send them: encodings, wrapped links, hand-typed JSON, class tables.
+//! Tests the parsing of real-world input: text encodings, links altered by email clients, hand-written JSON, and tables
+//! of student submissions.
 
 use crate::common;
 
@@ -14,7 +15,7 @@ use consensus_engine::scenario::link;
 use std::path::Path;
 use std::sync::LazyLock;
 
-/// Returns a file of `cases`.
+/// Reads a fixture from `tests/files/cases`.
 fn case(name: &str) -> Vec<u8> {
     std::fs::read(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/files/cases").join(name)).expect(name)
 }
@@ -30,10 +31,10 @@ fn solution(id: &str) -> String {
     link::encode(&challenge(id).solved().unwrap()).unwrap()
 }
 
-/// A link that solves "Unseat a leader", from its `#` on.
+/// The URL fragment, including `#`, of a run that solves the challenge "Unseat a leader".
 static RUN: LazyLock<String> = LazyLock::new(|| solution("unseat-a-leader"));
 
-/// The address before [`RUN`].
+/// The part of the URL that precedes [`RUN`].
 const ADDRESS: &str = "https://example.org/playground/?challenge=unseat-a-leader";
 
 /// Breaks a text into lines of `width` characters, with `gap` between them.
@@ -41,6 +42,6 @@ fn wrap(text: &str, width: usize, gap: &str) -> String {
     text.as_bytes().chunks(width).map(|line| std::str::from_utf8(line).unwrap()).collect::<Vec<_>>().join(gap)
 }
 
-fn utf_16(text: &str, unit: fn(u16) -> [u8; 2]) -> Vec<u8> {
-    text.encode_utf16().flat_map(unit).collect()
+fn utf_16(text: &str, to_bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
+    text.encode_utf16().flat_map(to_bytes).collect()
 }

@@ -1,9 +1,10 @@
-//! Class tables: who the students are, and what each has handed in.
+//! Tests the parsing of class tables: CSV exports and plain lists in which each row has a student's name and a link to
+//! the run that they submitted.
 
 use super::{ADDRESS, RUN, case, challenge, solution, wrap};
 use consensus_engine::learning::class::{self, Mark, Table, bounds};
 
-/// Reads a table in which `LINK` stands for a right answer.
+/// Parses `text` as a table, after replacing each `LINK` with a link to a correct solution.
 pub fn table(text: &str) -> Table {
     Table::read(text.replace("LINK", &format!("{ADDRESS}{}", *RUN)).as_bytes()).expect(text)
 }
@@ -23,7 +24,7 @@ fn assert_outcome(text: &str, expected: &[&str]) {
 }
 
 #[test]
-fn real_exports_are_marked_rightly() {
+fn real_exports_are_marked_correctly() {
     for (file, expected) in [
         ("html-cells.csv", &["Ada: Met", "Grace: Met", "Alan: Met"][..]),
         ("text-after-link.txt", &["Ada: Met", "Grace: Met", "Alan: Met"]),
@@ -46,13 +47,13 @@ fn real_exports_are_marked_rightly() {
 }
 
 #[test]
-fn a_file_without_submissions_is_refused() {
-    let refusal = |bytes: &[u8]| Table::read(bytes).unwrap_err();
+fn a_file_without_submissions_is_rejected() {
+    let read_error = |bytes: &[u8]| Table::read(bytes).unwrap_err();
     for bytes in [&case("empty.csv")[..], b"Name,Link\n", b"Buy milk\nCall Ada\n"] {
-        assert!(refusal(bytes).starts_with("the file has no submissions"));
+        assert!(read_error(bytes).starts_with("the file has no submissions"));
     }
-    assert!(refusal(&case("class.xlsx")).contains("save it as CSV"));
-    assert!(refusal(format!("[{{\"link\": \"{}\"}}]", *RUN).as_bytes()).starts_with("the file is JSON"));
+    assert!(read_error(&case("class.xlsx")).contains("save it as CSV"));
+    assert!(read_error(format!("[{{\"link\": \"{}\"}}]", *RUN).as_bytes()).starts_with("the file is JSON"));
 }
 
 #[test]
@@ -85,7 +86,7 @@ fn the_heading_says_which_cells_name_a_student() {
 }
 
 #[test]
-fn each_line_that_is_no_student_is_quoted() {
+fn each_skipped_line_is_quoted_in_a_notice() {
     let notices = Table::read(&case("title-rows.csv")).unwrap().notices;
     assert_eq!(notices[..2], ["line 2 is left out: “Homework 5”", "line 3 is taken for a heading: “Name, Link”"]);
     assert_eq!(notices[2..], ["the columns taken are “Name” for the ID; “Name” for the name; “Link” for the answer"]);
@@ -129,7 +130,7 @@ fn an_unreadable_answer_is_not_a_wrong_one() {
 }
 
 #[test]
-fn the_remains_of_a_link_are_neither_a_heading_nor_a_name() {
+fn a_truncated_link_is_neither_a_heading_nor_a_name() {
     assert_outcome(&format!("Ada,{}\nGrace,LINK", &RUN[10..]), &["Ada: Unreadable", "Grace: Met"]);
     assert_outcome("```csv\nAda,notes-v2.txt,LINK\n```", &["Ada, notes-v2.txt: Met"]);
 }
@@ -141,13 +142,13 @@ fn a_link_with_its_shortened_text_is_one_link() {
 }
 
 #[test]
-fn a_table_past_a_limit_is_refused() {
-    let refusal = |text: String| Table::read(text.as_bytes()).unwrap_err();
-    assert!(refusal(" ".repeat(bounds::BYTES + 1)).ends_with("at most 67108864 are read"));
-    assert!(refusal("a\n".repeat(bounds::ROWS + 1)).contains("more than 50000 rows"));
-    assert!(refusal("a,".repeat(bounds::COLUMNS)).contains("line 1 has 1001 cells"));
-    assert!(refusal(",".repeat(bounds::SEPARATORS + 1)).contains("more than 2000000 cells"));
-    assert!(refusal("a\",\"b\n".repeat(100)).contains("never closed"));
+fn a_table_past_a_limit_is_rejected() {
+    let read_error = |text: String| Table::read(text.as_bytes()).unwrap_err();
+    assert!(read_error(" ".repeat(bounds::BYTES + 1)).ends_with("at most 67108864 are read"));
+    assert!(read_error("a\n".repeat(bounds::ROWS + 1)).contains("more than 50000 rows"));
+    assert!(read_error("a,".repeat(bounds::COLUMNS)).contains("line 1 has 1001 cells"));
+    assert!(read_error(",".repeat(bounds::SEPARATORS + 1)).contains("more than 2000000 cells"));
+    assert!(read_error("a\",\"b\n".repeat(100)).contains("never closed"));
     let links: String = (0..=bounds::LINKS).map(|number| format!(",#v2.{number}x")).collect();
     assert_eq!(marks(&table(&format!("Ada{links}")))[0].reason(), "the row has more than 10 links");
 }

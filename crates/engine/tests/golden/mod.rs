@@ -1,15 +1,16 @@
-//! Golden recordings: what they are, and how their traces are summed up. Shared by the native test and the one in the
-//! browser, so that both read the same file and give the same hashes.
+//! Replays the golden recordings: fixed runs whose event counts and trace hashes must never change. The native test and
+//! the browser test share this module, so both check the same expected values.
 
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Recording, library, link};
 use consensus_engine::session::Session;
 use consensus_engine::swarm;
 
-/// The committed lines: `library STEM`, `swarm PROTOCOL SEED` or `link #v1.…`, then events and trace hash.
+/// The expected results, one `NAME = EVENTS HASH` per line. A name is `library STEM`, `swarm PROTOCOL SEED` or `link
+/// #v1.…`.
 pub const GOLDEN: &str = include_str!("golden.txt");
 
-/// One golden recording: its name, and the line it should give.
+/// Returns the name and the expected line of each golden recording.
 pub fn lines() -> impl Iterator<Item = (&'static str, &'static str)> {
     GOLDEN.lines().filter(|line| !line.is_empty()).map(|line| {
         let (name, _) = line.split_once(" = ").expect("NAME = EVENTS HASH");
@@ -17,7 +18,7 @@ pub fn lines() -> impl Iterator<Item = (&'static str, &'static str)> {
     })
 }
 
-/// Replays the recording called `name` and gives its line.
+/// Replays the recording called `name`, and formats the result as a line of [`GOLDEN`].
 pub fn replay(name: &str) -> String {
     let words: Vec<&str> = name.split(' ').collect();
     let recording = match words[..] {

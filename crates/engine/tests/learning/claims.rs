@@ -1,4 +1,5 @@
-//! The claim that a challenge is impossible, and what a grade says about a goal that is missed.
+//! Tests how the model checker verifies a student's claim that a challenge is impossible, and how a grade explains a
+//! missed goal.
 
 use super::{challenge, challenges};
 use consensus_engine::evaluation::actual;
@@ -8,7 +9,7 @@ use consensus_engine::learning::grade::{grade, grade_claim};
 use consensus_engine::scenario::{Condition, Recording, Scenario};
 use consensus_engine::session::Session;
 
-/// Paxos in a challenge that allows timeouts, with bounds that have none.
+/// Returns a Paxos challenge that allows timeouts, but whose search bounds exclude them.
 fn without_timeouts(variant: &'static str, states: u32) -> Challenge {
     let mut challenge = challenge("two-decisions-in-paxos");
     challenge.scenario.variant = variant;
@@ -21,7 +22,7 @@ fn claim(challenge: &Challenge) -> Claim {
 }
 
 #[test]
-fn a_claim_is_refuted_by_a_move_that_its_bounds_forgot() {
+fn a_claim_is_refuted_by_an_action_that_its_bounds_omit() {
     let challenge = without_timeouts("any-value", 1_000_000);
     let grade = grade_claim(&challenge, 2).unwrap();
     assert_eq!(
@@ -36,9 +37,9 @@ fn a_claim_is_refuted_by_a_move_that_its_bounds_forgot() {
 fn a_verdict_says_what_the_search_left_out() {
     let challenge = without_timeouts("correct", 5_000);
     let verdict = claim(&challenge).examine(&challenge.scenario, 1).unwrap();
-    let sentence = "The checker found no counterexample within its bounds (crashes: 1 · Retry timeouts of a node: 0). It left \
+    let message = "The checker found no counterexample within its bounds (crashes: 1 · Retry timeouts of a node: 0). It left \
                     out timeouts, which the challenge allows.";
-    assert_eq!((verdict.met, verdict.sentence.as_str()), (true, sentence));
+    assert_eq!((verdict.met, verdict.sentence.as_str()), (true, message));
 }
 
 #[test]
@@ -48,7 +49,7 @@ fn a_search_that_reaches_its_bound_supports_no_claim() {
 }
 
 #[test]
-fn each_kind_of_move_is_searched_or_named() {
+fn each_kind_of_action_is_searched_or_reported_as_omitted() {
     let mut challenge = without_timeouts("correct", 10);
     challenge.solution = Solution::Impossible { request: r#"{"timeouts": 0}"#.to_owned() };
     challenge.keep.clear();
@@ -60,7 +61,7 @@ fn each_kind_of_move_is_searched_or_named() {
 }
 
 #[test]
-fn the_shipped_bounds_cover_every_kind_of_move() {
+fn the_shipped_bounds_cover_every_allowed_action() {
     for challenge in challenges() {
         assert_eq!(Claim::of(&challenge).unwrap().and_then(|claim| claim.mismatch), None, "{}", challenge.id);
     }
@@ -69,16 +70,16 @@ fn the_shipped_bounds_cover_every_kind_of_move() {
 #[test]
 fn a_missed_goal_says_what_happened_instead() {
     let challenge = challenge("two-decisions-in-paxos");
-    let sentence = grade(&challenge, &Recording::new(challenge.scenario.clone())).reasons.remove(0).sentence;
-    assert!(sentence.starts_with("The goal is not reached. It requires that Agreement is violated."), "{sentence}");
-    assert!(sentence.contains(" ms, Agreement holds."), "{sentence}");
+    let message = grade(&challenge, &Recording::new(challenge.scenario.clone())).reasons.remove(0).sentence;
+    assert!(message.starts_with("The goal is not reached. It requires that Agreement is violated."), "{message}");
+    assert!(message.contains(" ms, Agreement holds."), "{message}");
 
     let file = r#"{"version": 1, "protocol": "fifo", "nodes": 3, "network": {"model": "synchronous"}, "stop": {"at_ms": 900},
         "script": [{"at_ms": 1, "do": "crash", "node": 2}, {"at_ms": 5, "do": "propose", "node": 0, "value": "a"},
         {"at_ms": 800, "do": "heal"}]}"#;
     let mut session = Session::new(Scenario::from_json(file).unwrap()).unwrap();
     session.run();
-    for (goal, instead) in [
+    for (goal, expected) in [
         (r#"{"leader": "any"}"#, "no node leads"),
         (r#"{"node": 1, "is": "crashed"}"#, "n2 is down"),
         (r#"{"node": 2, "delivered": "a"}"#, "only n0 and n1 have delivered a"),
@@ -101,6 +102,6 @@ fn a_missed_goal_says_what_happened_instead() {
             "the run is at 900 ms and has yet to reach 5 s",
         ),
     ] {
-        assert_eq!(actual(&Condition::from_json(goal, 3).unwrap(), session.world()), instead, "{goal}");
+        assert_eq!(actual(&Condition::from_json(goal, 3).unwrap(), session.world()), expected, "{goal}");
     }
 }

@@ -1,4 +1,4 @@
-//! Errors carry their cause and location as data.
+//! Tests that errors in course files and class tables carry their cause and location as data.
 
 use consensus_engine::learning::class::{Table, TableError, bounds};
 use consensus_engine::learning::{Collection, DocumentError, DocumentProblem};

@@ -1,4 +1,5 @@
-//! Each "no" of the grader is a sentence with the event that shows it.
+//! Tests the reasons that the grader gives when a run fails a challenge. Each reason has a message and, where there is
+//! one, the event that caused the failure.
 
 use super::challenge;
 use consensus_engine::learning::{Challenge, grade};
@@ -6,8 +7,8 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Action, Recording, Verb};
 use consensus_engine::session::Session;
 
-/// Plays the first second of a challenge, acts, and returns the run at its end.
-fn after(challenge: &Challenge, verbs: &[Verb]) -> Recording {
+/// Runs a challenge for one second, performs the actions in `verbs`, and returns the recording of the finished run.
+fn run_with_actions(challenge: &Challenge, verbs: &[Verb]) -> Recording {
     let mut session = Session::new(challenge.scenario.clone()).expect("a run");
     session.play(1_000_000, u32::MAX);
     for verb in verbs {
@@ -17,7 +18,7 @@ fn after(challenge: &Challenge, verbs: &[Verb]) -> Recording {
     session.recording()
 }
 
-/// The reasons why `recording` is not met.
+/// Returns each reason why `recording` fails the challenge: its message, and whether it refers to an event.
 fn reasons(challenge: &Challenge, recording: &Recording) -> Vec<(String, bool)> {
     let grade = grade(challenge, recording);
     assert_eq!(grade.met, grade.reasons.is_empty());
@@ -59,26 +60,26 @@ fn texts_and_a_later_end_do_not_matter() {
 #[test]
 fn a_node_that_notices_a_difference_is_named() {
     let challenge = challenge("alive-but-silent");
-    let after = |verb| {
+    let reasons_after = |verb| {
         let mut session = challenge.open().expect("a run");
         assert!(session.perform(verb));
         assert!(session.run_until(challenge.goal.clone()));
         reasons(&challenge, &session.recording())
     };
-    assert_eq!(after(Verb::Pause { node: NodeId(4) }), []);
-    let late = after(Verb::Slow { node: NodeId(4), by_us: 250_000 });
-    let [(sentence, true)] = &late[..] else { panic!("{late:?}") };
+    assert_eq!(reasons_after(Verb::Pause { node: NodeId(4) }), []);
+    let late = reasons_after(Verb::Slow { node: NodeId(4), by_us: 250_000 });
+    let [(message, true)] = &late[..] else { panic!("{late:?}") };
     let expected =
         "n1 can tell this run from the other one: at 2196 ms, n1 receives RequestVote from n3 here and not there.";
-    assert_eq!(sentence, expected);
+    assert_eq!(message, expected);
 }
 
 #[test]
 fn a_verb_that_is_not_allowed_does_not_count() {
     let challenge = challenge("unseat-a-leader");
-    let recording = after(&challenge, &[Verb::Crash { node: LEADER }]);
-    let sentence = "Intervention 1 does not count: crash is not allowed in this challenge; allowed: slow, delay.";
-    assert_eq!(reasons(&challenge, &recording), [(sentence.to_owned(), true)]);
+    let recording = run_with_actions(&challenge, &[Verb::Crash { node: LEADER }]);
+    let message = "Intervention 1 does not count: crash is not allowed in this challenge; allowed: slow, delay.";
+    assert_eq!(reasons(&challenge, &recording), [(message.to_owned(), true)]);
 }
 
 #[test]
@@ -87,12 +88,15 @@ fn a_limit_counts_only_what_is_limited() {
     let crash = Action::Step(Verb::Crash { node: NodeId(0) });
     assert_eq!(challenge.refuses(&crash, &[]), None);
     let recording = challenge.solved().expect("a solution");
-    let done = &recording.interventions;
-    let sentence = "the limit of this challenge is reached: crashes, 1 of 1";
-    assert_eq!(challenge.refuses(&crash, done).as_deref(), Some(sentence));
-    assert_eq!(challenge.refuses(&Action::Step(Verb::Settle), done), None);
-    let counters = challenge.counters(done);
-    assert_eq!(counters.iter().map(|one| (one.name, one.used, one.most)).collect::<Vec<_>>(), [("crashes", 1, 1)]);
+    let interventions = &recording.interventions;
+    let message = "the limit of this challenge is reached: crashes, 1 of 1";
+    assert_eq!(challenge.refuses(&crash, interventions).as_deref(), Some(message));
+    assert_eq!(challenge.refuses(&Action::Step(Verb::Settle), interventions), None);
+    let counters = challenge.counters(interventions);
+    assert_eq!(
+        counters.iter().map(|counter| (counter.name, counter.used, counter.most)).collect::<Vec<_>>(),
+        [("crashes", 1, 1)]
+    );
 }
 
 #[test]
@@ -100,15 +104,15 @@ fn a_late_message_does_not_count() {
     let challenge = challenge("unseat-a-leader");
     // Each slowdown is within the limit, but a message between the two nodes is late twice.
     let slow = |node| Verb::Slow { node: NodeId(node), by_us: 900_000 };
-    let recording = after(&challenge, &[slow(0), slow(1), slow(2)]);
-    let all = reasons(&challenge, &recording);
-    let late = all.iter().find(|(sentence, _)| sentence.contains("was in flight for"));
-    let (sentence, event) = late.unwrap_or_else(|| panic!("{all:?}"));
-    assert!(sentence.ends_with("at most 1000 ms are allowed."), "{sentence}");
-    assert!(event);
+    let recording = run_with_actions(&challenge, &[slow(0), slow(1), slow(2)]);
+    let all_reasons = reasons(&challenge, &recording);
+    let late = all_reasons.iter().find(|(message, _)| message.contains("was in flight for"));
+    let (message, has_event) = late.unwrap_or_else(|| panic!("{all_reasons:?}"));
+    assert!(message.ends_with("at most 1000 ms are allowed."), "{message}");
+    assert!(has_event);
     let action = Action::Step(Verb::Slow { node: NodeId(0), by_us: 1_001_000 });
-    let sentence = "a message can be in flight for at most 1000 ms in this challenge";
-    assert_eq!(challenge.refuses(&action, &[]).as_deref(), Some(sentence));
+    let message = "a message can be in flight for at most 1000 ms in this challenge";
+    assert_eq!(challenge.refuses(&action, &[]).as_deref(), Some(message));
 }
 
 #[test]
@@ -117,16 +121,18 @@ fn a_broken_assumption_does_not_count() {
     challenge.allow.push("crash");
     challenge.allow.push("restart");
     challenge.keep.push(consensus_engine::properties::Assumption::StableStorage);
-    let recording =
-        after(&challenge, &[Verb::Crash { node: NodeId(0) }, Verb::Restart { node: NodeId(0), disk_lost: true }]);
-    let all = reasons(&challenge, &recording);
-    assert!(all.iter().any(|(sentence, _)| sentence.starts_with("An assumption is broken")), "{all:?}");
+    let recording = run_with_actions(
+        &challenge,
+        &[Verb::Crash { node: NodeId(0) }, Verb::Restart { node: NodeId(0), disk_lost: true }],
+    );
+    let all_reasons = reasons(&challenge, &recording);
+    assert!(all_reasons.iter().any(|(message, _)| message.starts_with("An assumption is broken")), "{all_reasons:?}");
 }
 
 #[test]
 fn a_goal_that_is_missed_is_named() {
     let challenge = challenge("unseat-a-leader");
-    let sentence = "The goal is not reached. It requires that n0 leads or n2 leads. When the run stops at 5000 ms, n1 \
+    let message = "The goal is not reached. It requires that n0 leads or n2 leads. When the run stops at 5000 ms, n1 \
                     leads in term 1.";
-    assert_eq!(reasons(&challenge, &after(&challenge, &[])), [(sentence.to_owned(), true)]);
+    assert_eq!(reasons(&challenge, &run_with_actions(&challenge, &[])), [(message.to_owned(), true)]);
 }

@@ -1,4 +1,4 @@
-//! The lessons that come with the playground, and the collection that lists them.
+//! Tests the built-in lessons in `www/lessons`, and the collection file that lists them.
 
 use super::{challenges, files, text};
 use consensus_engine::learning::collection::{Group, Item};
@@ -20,8 +20,8 @@ pub fn lessons() -> Vec<Lesson> {
 
 #[test]
 fn each_question_has_its_answer_in_the_run() {
-    let wrong = |lesson: &Lesson| Some(format!("{}: {}", lesson.id, lesson.check().err()?));
-    assert_eq!(lessons().iter().filter_map(wrong).collect::<Vec<_>>(), [""; 0]);
+    let find_error = |lesson: &Lesson| Some(format!("{}: {}", lesson.id, lesson.check().err()?));
+    assert_eq!(lessons().iter().filter_map(find_error).collect::<Vec<_>>(), [""; 0]);
 }
 
 #[test]
@@ -38,7 +38,10 @@ fn the_collection_lists_every_lesson_and_every_challenge_once() {
     let path = files("lessons").into_iter().find(|path| path.ends_with(COLLECTION)).expect("a collection");
     let collection = Collection::from_json(&text(&path)).expect("a collection");
     assert_eq!(names(&collection.lessons), lessons().into_iter().map(|lesson| lesson.id).collect::<Vec<_>>());
-    assert_eq!(names(&collection.challenges), challenges().into_iter().map(|it| it.id).collect::<Vec<_>>());
+    assert_eq!(
+        names(&collection.challenges),
+        challenges().into_iter().map(|challenge| challenge.id).collect::<Vec<_>>()
+    );
 }
 
 #[test]
@@ -54,29 +57,29 @@ fn the_challenges_of_a_lesson_exist() {
 
 /// Returns the number of words that a learner reads in the steps of a lesson, with the longest reply to each question.
 fn words_in_steps(lesson: &Lesson) -> usize {
-    let of_exercise = |exercise: &Exercise| match exercise {
+    let words_in_exercise = |exercise: &Exercise| match exercise {
         Exercise::Question(question) => {
-            words(&question.ask)
+            word_count(&question.ask)
                 + match &question.answers {
-                    Answers::Choices(all) => {
-                        let longest_reply = all.iter().map(|choice| words(&choice.reveal)).max().unwrap_or(0);
-                        longest_reply + all.iter().map(|choice| words(&choice.text)).sum::<usize>()
+                    Answers::Choices(choices) => {
+                        let longest_reply = choices.iter().map(|choice| word_count(&choice.reveal)).max().unwrap_or(0);
+                        longest_reply + choices.iter().map(|choice| word_count(&choice.text)).sum::<usize>()
                     }
                     Answers::Node { if_wrong, .. }
                     | Answers::Order { if_wrong, .. }
-                    | Answers::Command { if_wrong, .. } => words(if_wrong),
-                    Answers::Moment { if_early, .. } => words(if_early),
+                    | Answers::Command { if_wrong, .. } => word_count(if_wrong),
+                    Answers::Moment { if_early, .. } => word_count(if_early),
                 }
         }
         Exercise::Tasks { tasks, after, .. } => {
-            words(after) + tasks.iter().map(|task| words(&task.text)).sum::<usize>()
+            word_count(after) + tasks.iter().map(|task| word_count(&task.text)).sum::<usize>()
         }
         Exercise::Read | Exercise::Challenges(_) => 0,
     };
-    lesson.steps.iter().map(|step| words(&step.text) + of_exercise(&step.exercise)).sum()
+    lesson.steps.iter().map(|step| word_count(&step.text) + words_in_exercise(&step.exercise)).sum()
 }
 
-fn words(text: &str) -> usize {
+fn word_count(text: &str) -> usize {
     text.split_whitespace().count()
 }
 
@@ -89,7 +92,7 @@ fn the_core_path_takes_half_an_hour_and_its_summary_fits_one_page() {
     assert_eq!((group.title.as_str(), core.len()), ("Core path", 9));
     assert!(core.iter().map(|lesson| lesson.minutes).sum::<u8>() <= 30);
     let takeaways = core.iter().flat_map(|lesson| &lesson.remember);
-    let summary: usize = takeaways.map(|takeaway| words(&takeaway.term) + words(&takeaway.statement)).sum();
+    let summary: usize = takeaways.map(|takeaway| word_count(&takeaway.term) + word_count(&takeaway.statement)).sum();
     let steps: usize = core.iter().map(words_in_steps).sum();
     assert!(summary <= 700 && summary + steps <= 2200, "{steps} words in steps, {summary} in the summary");
 }

@@ -1,4 +1,4 @@
-//! Lessons, challenges and the grader.
+//! Tests of lessons, challenges and the grader, with helpers that load the built-in ones.
 
 mod challenges;
 mod claims;
@@ -14,11 +14,12 @@ mod statements;
 use consensus_engine::learning::Challenge;
 use std::path::{Path, PathBuf};
 
-/// The files of a folder in `www`, in the order of their names.
+/// Returns the JSON files in a subfolder of `www`, sorted by name.
 fn files(folder: &str) -> Vec<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../www").join(folder);
     let files = std::fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("an entry").path());
-    let mut files: Vec<_> = files.filter(|path| path.extension().is_some_and(|ending| ending == "json")).collect();
+    let mut files: Vec<_> =
+        files.filter(|path| path.extension().is_some_and(|extension| extension == "json")).collect();
     files.sort();
     files
 }
@@ -27,7 +28,7 @@ fn text(path: &Path) -> String {
     std::fs::read_to_string(path).expect("a text")
 }
 
-/// All challenges that come with the playground.
+/// Loads all built-in challenges.
 fn challenges() -> Vec<Challenge> {
     let read = |path: PathBuf| {
         let challenge = Challenge::from_json(&text(&path)).unwrap_or_else(|why| panic!("{}: {why}", path.display()));
@@ -37,7 +38,7 @@ fn challenges() -> Vec<Challenge> {
     files("challenges").into_iter().map(read).collect()
 }
 
-/// The challenge of `www/challenges` with this id.
+/// Loads the built-in challenge with this id.
 fn challenge(id: &str) -> Challenge {
     challenges().into_iter().find(|challenge| challenge.id == id).expect("a challenge")
 }

@@ -1,4 +1,4 @@
-//! What the lessons and challenges that come with the playground say.
+//! Tests the content of the built-in lessons and challenges: terminology, stated rules, summaries, hints and solutions.
 
 use super::{challenge, challenges, files, lessons::lessons, text};
 use consensus_engine::learning::challenge::Solution;
@@ -7,7 +7,7 @@ use consensus_engine::learning::{Challenge, Lesson, grade, solution};
 use consensus_engine::scenario::{Condition, Scenario};
 use serde_json::{Value, json};
 
-/// Returns all sentences of a file.
+/// Returns every string in `json` that contains a space, which excludes ids and most keywords.
 fn prose(json: &Value) -> Vec<String> {
     match json {
         Value::String(text) if text.contains(' ') => vec![text.clone()],
@@ -39,11 +39,12 @@ fn replies(id: &str, step: usize) -> Vec<String> {
 }
 
 #[test]
-fn the_words_are_those_of_the_field() {
-    let private = ["list", "lists", "confirm", "confirms", "confirmed", "ask", "asks", "asked", "place", "places"];
+fn lessons_and_challenges_use_standard_terminology() {
+    let nonstandard_terms =
+        ["list", "lists", "confirm", "confirms", "confirmed", "ask", "asks", "asked", "place", "places"];
     for sentence in all_prose() {
-        let mut words = sentence.split(|letter: char| !letter.is_alphabetic());
-        assert!(!words.any(|word| private.contains(&word.to_lowercase().as_str())), "{sentence}");
+        let mut words = sentence.split(|character: char| !character.is_alphabetic());
+        assert!(!words.any(|word| nonstandard_terms.contains(&word.to_lowercase().as_str())), "{sentence}");
     }
 }
 
@@ -122,7 +123,8 @@ fn no_sentence_states_the_rule_of_a_broken_variant() {
 fn the_summaries_cover_the_course() {
     let lessons = lessons();
     assert!(lessons.iter().all(|lesson| !lesson.remember.is_empty()));
-    let terms: Vec<_> = lessons.iter().flat_map(|lesson| &lesson.remember).map(|it| it.term.as_str()).collect();
+    let terms: Vec<_> =
+        lessons.iter().flat_map(|lesson| &lesson.remember).map(|takeaway| takeaway.term.as_str()).collect();
     for topic in [
         "Why consensus is needed",
         "The steps of a Raft election",
@@ -153,12 +155,12 @@ fn the_summaries_cover_the_course() {
 
 #[test]
 fn every_challenge_and_every_task_has_hints_in_steps_and_then_its_solution() {
-    let of_challenges = challenges().into_iter().map(|challenge| (challenge.id, challenge.help));
-    let of_tasks = lessons().into_iter().flat_map(|lesson| {
+    let challenge_help = challenges().into_iter().map(|challenge| (challenge.id, challenge.help));
+    let task_help = lessons().into_iter().flat_map(|lesson| {
         let tasks = lesson.steps.into_iter().filter(|step| matches!(step.exercise, Exercise::Tasks { .. }));
         tasks.map(move |step| (lesson.id.clone(), step.help))
     });
-    for (id, help) in of_challenges.chain(of_tasks) {
+    for (id, help) in challenge_help.chain(task_help) {
         assert!(help.hints.len() >= 2 && !help.withhold_solution, "{id}");
     }
 }

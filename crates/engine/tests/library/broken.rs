@@ -1,6 +1,6 @@
-//! Each broken variant has a scenario in which it violates a property. `tests/testdata/broken.txt` records the property
-//! and the event. The correct protocol violates nothing in the same scenario. Together, the variants violate every
-//! property that a protocol promises.
+//! Tests the broken variants, each of which omits one rule of a protocol. A variant has a scenario in which it violates
+//! a property, and the correct protocol violates nothing in that scenario. Together, the variants violate every
+//! property that a protocol guarantees, except those in `UNBROKEN`.
 //!
 //! `cargo xtask update` writes `tests/testdata/broken.txt` and `docs/broken-variants.md`.
 
@@ -42,19 +42,19 @@ fn scenario(info: &AnyProtocol, variant: &Variant) -> Scenario {
     scenario
 }
 
-/// Runs the scenario to its end. Panics if a step of its script is refused.
+/// Runs the scenario to its end. Panics if a step of its script is rejected.
 fn run(scenario: Scenario) -> Session {
     let name = format!("{} {}", scenario.protocol.id, scenario.variant);
     let mut session = Session::new(scenario).unwrap_or_else(|error| panic!("{name}: {error}"));
     session.run();
-    if let Some(EndReason::Refused(sentence)) = session.world().ended() {
-        panic!("{name}: {sentence}");
+    if let Some(EndReason::Refused(reason)) = session.world().ended() {
+        panic!("{name}: {reason}");
     }
     session
 }
 
 /// Returns a line of `broken.txt` if the property failed: "Agreement @ 46: …" or "Validity stalled: …".
-fn fault(property: &Property) -> Option<String> {
+fn failure_line(property: &Property) -> Option<String> {
     match &property.status {
         Status::Violated { event, why } => Some(format!("{} @ {event}: {why}", property.name)),
         Status::Stalled { why } => Some(format!("{} stalled: {why}", property.name)),
@@ -64,7 +64,7 @@ fn fault(property: &Property) -> Option<String> {
 
 /// Returns a line of `broken.txt` if a liveness property is still pending. This counts as a failure of a variant in which
 /// a schedule prevents a decision for as long as it continues.
-fn pending(property: &Property) -> Option<String> {
+fn pending_line(property: &Property) -> Option<String> {
     match &property.status {
         Status::Pending { why } if property.liveness => Some(format!("{} pending: {why}", property.name)),
         _ => None,
@@ -72,7 +72,7 @@ fn pending(property: &Property) -> Option<String> {
 }
 
 /// What went wrong in the scenario of a variant.
-struct Attack {
+struct VariantResult {
     info: &'static AnyProtocol,
     variant: &'static Variant,
     title: String,
@@ -84,8 +84,8 @@ struct Attack {
     diagnosis: Option<String>,
 }
 
-fn attacks() -> Vec<Attack> {
-    let attack = |(info, variant): (&'static AnyProtocol, &'static Variant)| {
+fn run_variants() -> Vec<VariantResult> {
+    let run_variant = |(info, variant): (&'static AnyProtocol, &'static Variant)| {
         let scenario = scenario(info, variant);
         let title = scenario.title.clone();
         let session = run(scenario);
@@ -96,24 +96,26 @@ fn attacks() -> Vec<Attack> {
         let (named, others): (Vec<_>, Vec<_>) = properties.iter().partition(|property| property.name == variant.breaks);
         let named = named
             .iter()
-            .find_map(|property| fault(property).or_else(|| if liveness { pending(property) } else { None }))
+            .find_map(|property| {
+                failure_line(property).or_else(|| if liveness { pending_line(property) } else { None })
+            })
             .unwrap_or_else(|| panic!("{} {} leaves {} intact", info.id, variant.id, variant.breaks));
-        Attack {
+        VariantResult {
             info,
             variant,
             title,
             named,
-            others: others.iter().filter_map(|property| fault(property)).collect(),
+            others: others.iter().filter_map(|property| failure_line(property)).collect(),
             diagnosis,
         }
     };
-    variants().map(attack).collect()
+    variants().map(run_variant).collect()
 }
 
 /// Returns the text of `broken.txt`: `protocol variant = property @ event: why`, and a line for each other property.
-fn pinned(attacks: &[Attack]) -> String {
+fn snapshot_text(variant_results: &[VariantResult]) -> String {
     let mut text = String::new();
-    for Attack { info, variant, named, others, diagnosis, .. } in attacks {
+    for VariantResult { info, variant, named, others, diagnosis, .. } in variant_results {
         writeln!(text, "{} {} = {named}", info.id, variant.id).unwrap();
         for other in others {
             writeln!(text, "    and {other}").unwrap();
@@ -125,7 +127,7 @@ fn pinned(attacks: &[Attack]) -> String {
     text
 }
 
-const HEAD: &str = "\
+const INTRODUCTION: &str = "\
 # Broken variants
 
 To see why a protocol needs one of its rules, run the protocol without it. Each *broken variant* below omits one rule,
@@ -151,10 +153,11 @@ scenarios.
 ";
 
 /// Returns the text of `docs/broken-variants.md`.
-fn document(attacks: &[Attack]) -> String {
-    let mut text = HEAD.to_owned();
-    for (place, Attack { info, variant, title, named, others, diagnosis }) in attacks.iter().enumerate() {
-        if place == 0 || attacks[place - 1].info.id != info.id {
+fn document(variant_results: &[VariantResult]) -> String {
+    let mut text = INTRODUCTION.to_owned();
+    for (index, VariantResult { info, variant, title, named, others, diagnosis }) in variant_results.iter().enumerate()
+    {
+        if index == 0 || variant_results[index - 1].info.id != info.id {
             writeln!(text, "\n## {}", info.title).unwrap();
         }
         writeln!(text, "\n### {}. {} (`{}`)\n", variant.code, variant.title, variant.id).unwrap();
@@ -206,9 +209,9 @@ fn name_and_failure(fault: &str) -> (&str, Failure) {
 #[test]
 fn the_list_of_broken_variants_is_up_to_date() {
     // Fails if a variant does not violate the property that it names.
-    let attacks = attacks();
-    super::compare_or_update("tests/testdata/broken.txt", &pinned(&attacks));
-    super::compare_or_update("../../docs/broken-variants.md", &document(&attacks));
+    let variant_results = run_variants();
+    super::compare_or_update("tests/testdata/broken.txt", &snapshot_text(&variant_results));
+    super::compare_or_update("../../docs/broken-variants.md", &document(&variant_results));
 }
 
 /// The correct protocol may not even send a message that the script waits for. The run ends there.
@@ -218,10 +221,10 @@ fn the_correct_protocol_violates_nothing_in_these_scenarios() {
         let name = format!("correct {} on the scenario of {}", info.id, variant.id);
         let mut session = Session::new(Scenario { variant: "correct", ..scenario(info, variant) }).expect(&name);
         session.run();
-        if let Some(EndReason::Refused(sentence)) = session.world().ended() {
-            assert!(sentence.contains("no message in flight"), "{name}: {sentence}");
+        if let Some(EndReason::Refused(reason)) = session.world().ended() {
+            assert!(reason.contains("no message in flight"), "{name}: {reason}");
         }
-        let faults: Vec<String> = session.properties().iter().filter_map(fault).collect();
+        let faults: Vec<String> = session.properties().iter().filter_map(failure_line).collect();
         assert!(faults.is_empty(), "{name}: {faults:?}");
     }
 }
@@ -238,31 +241,31 @@ fn every_variant_has_a_code_and_a_scenario_of_its_own() {
     assert_eq!(titles.len(), stems.len(), "two scenarios have one title");
 }
 
-/// Returns the names of the failed properties, or `None` if a step of the script is refused.
-fn faults(scenario: Scenario) -> Option<Vec<&'static str>> {
+/// Returns the names of the failed properties, or `None` if a step of the script is rejected.
+fn failed_properties(scenario: Scenario) -> Option<Vec<&'static str>> {
     let mut session = Session::new(scenario).ok()?;
     session.run();
-    let at_fault = |property: &Property| fault(property).map(|_| property.name);
+    let at_fault = |property: &Property| failure_line(property).map(|_| property.name);
     match session.world().ended() {
         Some(EndReason::Refused(_)) => None,
         _ => Some(session.properties().iter().filter_map(at_fault).collect()),
     }
 }
 
-/// Without any one of its steps, a scenario violates fewer properties or is refused.
+/// Without any one of its steps, a scenario violates fewer properties or is rejected.
 #[test]
 fn every_step_of_a_scenario_is_necessary() {
     for (info, variant) in variants() {
-        let whole = scenario(info, variant);
-        let everything = faults(whole.clone());
-        if everything.as_ref().is_some_and(Vec::is_empty) {
+        let original = scenario(info, variant);
+        let original_failures = failed_properties(original.clone());
+        if original_failures.as_ref().is_some_and(Vec::is_empty) {
             continue; // A schedule that only delays a decision can have any length.
         }
-        for left_out in 0..whole.script.len() {
-            let mut shorter = whole.clone();
+        for left_out in 0..original.script.len() {
+            let mut shorter = original.clone();
             shorter.script.remove(left_out);
-            let same = faults(shorter.clone()) == everything
-                && faults(Scenario { variant: "correct", ..shorter }) == Some(Vec::new());
+            let same = failed_properties(shorter.clone()) == original_failures
+                && failed_properties(Scenario { variant: "correct", ..shorter }) == Some(Vec::new());
             assert!(!same, "{} {}: script[{left_out}] may be left out", info.id, variant.id);
         }
     }
@@ -274,11 +277,11 @@ fn variants_violate_every_promised_property() {
     let mut broken = BTreeSet::new();
     for (info, variant) in variants() {
         let properties = run(scenario(info, variant)).properties();
-        let at_fault = properties.iter().filter(|property| fault(property).is_some());
+        let at_fault = properties.iter().filter(|property| failure_line(property).is_some());
         broken.extend(at_fault.map(|property| property.name));
     }
-    let excused: BTreeSet<&str> = UNBROKEN.iter().map(|(name, _)| *name).collect();
+    let exempt: BTreeSet<&str> = UNBROKEN.iter().map(|(name, _)| *name).collect();
     assert!(promised.iter().all(|name| Name::of(name).is_some()));
     let unbroken: BTreeSet<&str> = promised.difference(&broken).copied().collect();
-    assert_eq!(unbroken, excused, "promised and broken by no variant, against those with a reason");
+    assert_eq!(unbroken, exempt, "promised and broken by no variant, against those with a reason");
 }

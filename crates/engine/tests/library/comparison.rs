@@ -1,5 +1,5 @@
-//! The same storm over every replicated protocol: one script, one workload, one table.
-//! `cargo xtask update` writes `tests/testdata/storm.txt`.
+//! Compares the replication protocols under the "storm" scenario, which gives each the same faults and workload. `cargo
+//! xtask update` writes the results to `tests/testdata/storm.txt`.
 
 use consensus_engine::comparison::{self, ProtocolResult};
 use consensus_engine::properties::Status;
@@ -8,7 +8,7 @@ use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Milestone, MilestoneKind, World};
 
-/// Returns the storms that come with the playground, each for another protocol.
+/// Returns the built-in storm scenarios, one per protocol.
 fn scenarios() -> Vec<Scenario> {
     let storms = library::LIBRARY.iter().filter(|shipped| shipped.stem.starts_with("storm-"));
     storms.map(|shipped| shipped.scenario().expect(shipped.stem)).collect()
@@ -19,15 +19,15 @@ fn runs() -> Vec<Session> {
     scenarios().into_iter().map(run).collect()
 }
 
-/// What each client of the workload asked for, in order.
+/// Returns the commands that each client submitted, in order.
 fn workload(world: &World) -> Vec<Vec<String>> {
     let count = world.scenario().clients.expect("a workload").count;
     let history = world.clients().history();
-    let of = |client: u16| {
-        let own = history.iter().filter(move |operation| operation.command.client.0 == u32::from(client));
-        own.map(|operation| world.values().show(operation.command.value)).collect()
+    let commands_of = |client: u16| {
+        let operations = history.iter().filter(move |operation| operation.command.client.0 == u32::from(client));
+        operations.map(|operation| world.values().show(operation.command.value)).collect()
     };
-    (0..count).map(of).collect()
+    (0..count).map(commands_of).collect()
 }
 
 #[test]
@@ -35,14 +35,14 @@ fn only_the_protocol_differs() {
     let all = scenarios();
     assert!(all.len() >= 4);
     for other in &all {
-        // Each file has its own words.
+        // Each file has its own title and description.
         let (title, watch) = (other.title.clone(), other.watch.clone());
         assert_eq!(*other, Scenario { title, watch, ..comparison::on_protocol(&all[0], other.protocol).unwrap() });
     }
 }
 
 #[test]
-fn every_client_asks_for_the_same_in_the_same_order() {
+fn clients_submit_the_same_commands_under_every_protocol() {
     let runs = runs();
     let first = workload(runs[0].world());
     assert_eq!(first.iter().map(Vec::len).collect::<Vec<_>>(), [100; 3]);
@@ -52,16 +52,16 @@ fn every_client_asks_for_the_same_in_the_same_order() {
 }
 
 #[test]
-fn it_parts_the_leader_of_each_protocol_from_the_majority_and_then_crashes_it() {
+fn the_storm_partitions_the_leader_from_the_majority_and_then_crashes_a_leader() {
     for run in runs() {
         let (world, id) = (run.world(), run.scenario().protocol.id);
-        let leads = |at: u64| {
+        let leaderships_at = |at: u64| {
             world
                 .leaderships()
                 .iter()
                 .filter(move |leadership| leadership.from < at && leadership.to.is_none_or(|to| to > at))
         };
-        let before: Vec<u8> = leads(2_000_000).map(|leadership| leadership.node.0).collect();
+        let before: Vec<u8> = leaderships_at(2_000_000).map(|leadership| leadership.node.0).collect();
         assert!(matches!(before[..], [0 | 4]), "{id}: {before:?} lead when n0 and n4 are parted from the others");
         let crashes = comparison::leader_crashes(world);
         assert!(matches!(crashes[..], [(NodeId(1 | 3), 5_000_000)]), "{id}: {crashes:?}");
@@ -69,13 +69,13 @@ fn it_parts_the_leader_of_each_protocol_from_the_majority_and_then_crashes_it() 
 }
 
 #[test]
-fn every_command_is_delivered_everywhere_once_and_no_promise_is_broken() {
+fn every_command_is_delivered_everywhere_once_and_no_property_is_violated() {
     for run in runs() {
         let (world, report, id) = (run.world(), run.report(), run.scenario().protocol.id);
         assert!(world.clients().all_answered(), "{id}");
         for property in run.properties() {
-            let fine = matches!(property.status, Status::Holds | Status::NotPromised { .. });
-            assert!(fine, "{id}: {}: {:?}", property.name, property.status);
+            let is_acceptable = matches!(property.status, Status::Holds | Status::NotPromised { .. });
+            assert!(is_acceptable, "{id}: {}: {:?}", property.name, property.status);
         }
         let first = &report.nodes[0].delivered;
         assert_eq!(first.len(), 300, "{id}");
@@ -83,13 +83,13 @@ fn every_command_is_delivered_everywhere_once_and_no_promise_is_broken() {
     }
 }
 
-/// The links keep order, so that a protocol that needs it, such as Zab, does not pay for it alone.
+/// The scenario's links are FIFO, so a protocol that needs ordered links, such as Zab, is at no disadvantage.
 #[test]
 fn no_protocol_falls_far_behind() {
     let committed = |run: &Session| {
         let trace = run.world().trace();
-        let delivered = |mark: &&Milestone| matches!(mark.kind, MilestoneKind::Delivered { .. });
-        let in_time = |mark: &&Milestone| trace.events[mark.event as usize].at < 10_000_000;
+        let delivered = |milestone: &&Milestone| matches!(milestone.kind, MilestoneKind::Delivered { .. });
+        let in_time = |milestone: &&Milestone| trace.events[milestone.event as usize].at < 10_000_000;
         trace.milestones.iter().filter(delivered).filter(in_time).count()
     };
     let committed: Vec<usize> = runs().iter().map(committed).collect();

@@ -1,12 +1,12 @@
-//! `README.md` and `docs/glossary.md` list every protocol, `docs/deviations.md` names tests that exist, and documents and
-//! comments name files that exist.
+//! Checks the documentation against the code. `README.md` and `docs/glossary.md` must list every protocol, and the
+//! tests, files and UI labels that the documentation mentions must exist.
 
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::Problem;
 use consensus_engine::protocols::registry;
 
 /// Returns the row of one protocol in the glossary.
-fn row(info: &AnyProtocol) -> String {
+fn glossary_row(info: &AnyProtocol) -> String {
     let messages = info.message_kinds().iter().map(|kind| kind.name).collect();
     let word = |word: Option<&'static str>| word.unwrap_or("–");
     let code = |words: Vec<&str>| words.iter().map(|word| format!("`{word}`")).collect::<Vec<_>>().join(", ");
@@ -30,7 +30,7 @@ pub fn with_rows(text: &str, header: &str, rows: &[String]) -> String {
 #[test]
 fn the_glossary_is_up_to_date() {
     let header = "| id | epoch | position | leader | messages | timers |\n|---|---|---|---|---|---|\n";
-    let rows: Vec<String> = registry::ALL.iter().map(|info| row(info)).collect();
+    let rows: Vec<String> = registry::ALL.iter().map(|info| glossary_row(info)).collect();
     super::compare_or_update("../../docs/glossary.md", &with_rows(&document("glossary.md"), header, &rows));
 }
 
@@ -51,11 +51,11 @@ fn the_readme_is_up_to_date() {
 }
 
 /// Appends all Rust code in `folder` to `all`.
-fn sources(folder: &std::path::Path, all: &mut String) {
+fn append_sources(folder: &std::path::Path, all: &mut String) {
     for entry in std::fs::read_dir(folder).expect("a folder") {
         let path = entry.expect("an entry").path();
         if path.is_dir() {
-            sources(&path, all);
+            append_sources(&path, all);
         } else if path.extension().is_some_and(|extension| extension == "rs") {
             all.push_str(&std::fs::read_to_string(&path).expect("text"));
         }
@@ -66,12 +66,12 @@ fn sources(folder: &std::path::Path, all: &mut String) {
 #[test]
 fn every_deviation_is_pinned_by_a_test() {
     let mut tests = String::new();
-    sources(&std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(".."), &mut tests);
+    append_sources(&std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(".."), &mut tests);
     let file = document("deviations.md");
     let mut rows = 0;
     for line in file.lines().filter(|line| line.starts_with("| ") && !line.starts_with("| #")) {
-        let pinned = line.trim_end_matches(" |").rsplit(" | ").next().expect("a last column");
-        for name in pinned.split(", ").map(|name| name.trim_matches('`')) {
+        let test_names = line.trim_end_matches(" |").rsplit(" | ").next().expect("a last column");
+        for name in test_names.split(", ").map(|name| name.trim_matches('`')) {
             assert!(tests.contains(&format!("fn {name}()")), "no test is called {name}: {line}");
         }
         rows += 1;
@@ -115,7 +115,7 @@ fn documents_name_files_that_exist() {
     assert!(missing.is_empty(), "these files do not exist:\n{}", missing.join("\n"));
 }
 
-/// Paths in comments start in the folder of the project or of their crate.
+/// A path in a comment is relative to the repository root or to its crate.
 #[test]
 fn comments_name_files_that_exist() {
     let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
@@ -124,7 +124,7 @@ fn comments_name_files_that_exist() {
     let mut missing = Vec::new();
     for folder in crates.filter(|path| path.is_dir()).chain(others) {
         let mut code = String::new();
-        sources(&folder, &mut code);
+        append_sources(&folder, &mut code);
         let comments = code.lines().map(str::trim_start).filter(|line| line.starts_with("//"));
         let is_missing = |path: &&str| !folder.join(path).exists() && !root.join(path).exists();
         missing.extend(comments.flat_map(quoted_paths).filter(is_missing).map(str::to_owned));
@@ -132,13 +132,13 @@ fn comments_name_files_that_exist() {
     assert!(missing.is_empty(), "comments name files that do not exist: {missing:?}");
 }
 
-/// Bold text names a label of the page, unless it is a sentence of its own or begins a paragraph or an item.
+/// Bold text is treated as a UI label, unless it is a whole sentence or begins a paragraph or a list item.
 #[test]
 fn the_manual_names_labels_that_exist() {
     let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let mut code = String::new();
     for folder in ["src", "crates/stage/src", "crates/figures/src", "crates/presentation/src"] {
-        sources(&root.join(folder), &mut code);
+        append_sources(&root.join(folder), &mut code);
     }
     let pages = document("SUMMARY.md");
     let (guides, _) = pages.split_once("# Reference").expect("the reference");

@@ -1,4 +1,5 @@
-//! Runs the examples, and holds the code in `docs/adding-a-protocol.md` and `docs/javascript.md` to them.
+//! Runs the examples, and checks that the Rust code in `docs/adding-a-protocol.md` and `docs/javascript.md` matches
+//! them.
 
 #[path = "../../examples/library.rs"]
 mod library;
@@ -37,7 +38,7 @@ fn random_scenarios_find_no_flaw() {
     assert!(primary_backup::run().unwrap().world().application(consensus_engine::protocol::NodeId(2)).position > 10);
 }
 
-/// The smallest scenario that still fails blames the missing rule only: the correct protocol passes it.
+/// A minimized scenario must fail only because of the omitted rule, so the correct protocol must pass it.
 #[test]
 fn a_smallest_scenario_shows_the_flaw_and_nothing_else() {
     let protocol = AnyProtocol::of::<primary_backup::PrimaryBackup>();
@@ -70,7 +71,7 @@ fn the_guide_shows_the_code_of_the_examples() {
     let blocks: Vec<&str> = guide.split("```rust\n").skip(1).map(|rest| rest.split("```").next().unwrap()).collect();
     assert!(blocks.len() > 10);
     for block in blocks {
-        // The reader's protocol is part of the library; the example is not.
+        // The guide imports the protocol from the library, where the reader adds it, so this line differs.
         let block = block.replace("use consensus_protocols::protocols::primary_backup::PrimaryBackup;", "// …");
         for part in unindented(&block).split("// …\n") {
             assert!(examples.contains(part), "no example contains this code of the guide:\n{part}");

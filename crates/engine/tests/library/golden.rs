@@ -1,8 +1,9 @@
-//! One recording gives one trace on every machine, natively and in the browser (`tests/web.rs`).
+//! Tests determinism: each golden recording must produce its committed trace hash on every machine. `tests/web.rs`
+//! checks the same recordings in the browser.
 //!
-//! `cargo xtask update` adds the lines of new scenarios and protocols. It never changes a line that exists, because
-//! links that people have shared must keep opening the same run. The links among them, one for each encoding, hold
-//! interventions of a person: a crash, a held and a duplicated message, and a slow node.
+//! `cargo xtask update` adds lines for new scenarios and protocols. It never changes an existing line, because shared
+//! links must keep opening the same run. The recordings include one link per encoding, with user interventions: a
+//! crash, a held message, a duplicated message and a slow node.
 
 #[path = "../golden/mod.rs"]
 mod recordings;
@@ -25,27 +26,27 @@ fn golden_recordings_give_their_traces() {
 
 #[test]
 fn the_list_of_golden_recordings_is_up_to_date() {
-    let kept: Vec<&str> = recordings::lines().map(|(name, _)| name).collect();
-    let missing = names().into_iter().filter(|name| !kept.contains(&name.as_str()));
+    let existing: Vec<&str> = recordings::lines().map(|(name, _)| name).collect();
+    let missing = required_names().into_iter().filter(|name| !existing.contains(&name.as_str()));
     let new: String = missing.map(|name| recordings::replay(&name) + "\n").collect();
     super::compare_or_update("tests/golden/golden.txt", &format!("{}{new}", recordings::GOLDEN));
 }
 
 #[test]
-fn a_replay_that_stops_and_goes_on_gives_the_same_trace() {
+fn seeking_back_and_forth_gives_the_same_trace() {
     let scenario = library::shipped("raft-split-brain").unwrap().scenario().unwrap();
-    let mut straight = Session::new(scenario.clone()).unwrap();
-    straight.run();
-    let mut winding = Session::new(scenario).unwrap();
+    let mut uninterrupted = Session::new(scenario.clone()).unwrap();
+    uninterrupted.run();
+    let mut seeking = Session::new(scenario).unwrap();
     for event in [700, 20, 1500, 3, 2999, 1501, 1500] {
-        winding.seek(event);
-        assert_eq!(winding.world().events(), event);
+        seeking.seek(event);
+        assert_eq!(seeking.world().events(), event);
     }
-    winding.run();
-    assert_eq!(winding.report().json(), straight.report().json());
+    seeking.run();
+    assert_eq!(seeking.report().json(), uninterrupted.report().json());
 }
 
-fn names() -> Vec<String> {
+fn required_names() -> Vec<String> {
     let mut names: Vec<String> = library::all().map(|shipped| format!("library {}", shipped.stem)).collect();
     for info in registry::ALL {
         names.extend((1..=6).map(|seed| format!("swarm {} {seed}", info.id)));

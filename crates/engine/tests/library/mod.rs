@@ -1,4 +1,4 @@
-//! Everything that comes with the engine: recordings, scenarios and documents.
+//! Tests of what ships with the engine: scenarios, golden recordings, examples, schemas and documentation.
 
 mod broken;
 mod comparison;

@@ -1,5 +1,5 @@
-//! The three cases of the Omni-Paxos paper on each protocol, and the outages. `cargo xtask update` writes the table in
-//! `docs/networks.md`.
+//! Runs each protocol in the three partial-connectivity cases of the Omni-Paxos paper, and tests the scenarios that
+//! model real outages. `cargo xtask update` writes the table of results in `docs/networks.md`.
 
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::library;
@@ -8,7 +8,7 @@ use consensus_engine::simulation::World;
 
 const CASES: [&str; 3] = ["quorum-loss", "constrained-election", "chained"];
 
-/// The rows of the table: the ends of the files' names, and the titles.
+/// The rows of the table: the suffix of the scenario's file name, and the row's title.
 const ROWS: [(&str, &str); 7] = [
     ("raft", "Raft"),
     ("raft-without-pre-vote", "Raft without PreVote"),
@@ -19,8 +19,8 @@ const ROWS: [(&str, &str); 7] = [
     ("vr", "Viewstamped Replication"),
 ];
 
-/// The part of a run that the table describes, µs.
-const FROM: u64 = 4_000_000;
+/// The table measures each run from this time on, in µs.
+const MEASURE_FROM_US: u64 = 4_000_000;
 
 fn run(stem: &str) -> Session {
     let scenario = library::shipped(stem).expect(stem).scenario().expect(stem);
@@ -29,15 +29,15 @@ fn run(stem: &str) -> Session {
     session
 }
 
-/// Returns how many commands were answered since [`FROM`], and how many leaders there were.
+/// Returns how many commands were answered since [`MEASURE_FROM_US`], and how many leaders there were.
 fn progress(world: &World) -> (usize, usize) {
     let answers = world.clients().history().iter().filter_map(|operation| operation.answered);
-    let leaders = world.leaderships().iter().filter(|leadership| leadership.to.is_none_or(|to| to > FROM));
-    (answers.filter(|(at, ..)| *at > FROM).count(), leaders.count())
+    let leaders = world.leaderships().iter().filter(|leadership| leadership.to.is_none_or(|to| to > MEASURE_FROM_US));
+    (answers.filter(|(at, ..)| *at > MEASURE_FROM_US).count(), leaders.count())
 }
 
-/// Returns an entry of the table.
-fn entry(case: &str, row: &str) -> String {
+/// Runs one case on one protocol, and formats the result as a Markdown link to the scenario.
+fn table_cell(case: &str, row: &str) -> String {
     let stem = format!("partial/{case}-{row}");
     let session = run(&stem);
     let result = match progress(session.world()) {
@@ -50,14 +50,16 @@ fn entry(case: &str, row: &str) -> String {
 
 #[test]
 fn the_table_of_partial_connectivity_is_up_to_date() {
-    let row = |(row, title): (&str, &str)| format!("| {title} | {} |", CASES.map(|case| entry(case, row)).join(" | "));
+    let row =
+        |(row, title): (&str, &str)| format!("| {title} | {} |", CASES.map(|case| table_cell(case, row)).join(" | "));
     let header = "| | quorum loss | constrained election | chained |\n|---|---|---|---|\n";
     let text = super::documents::document("networks.md");
     let text = super::documents::with_rows(&text, header, &ROWS.map(row));
     super::compare_or_update("../../docs/networks.md", &text);
 }
 
-/// In the first two cases only n2 reaches a majority. In the third, each end of the chain makes one with the middle.
+/// In the first two cases, only n2 reaches a majority. In the third, each end of the chain forms a majority with the
+/// middle node.
 #[test]
 fn the_cases_are_what_the_paper_describes() {
     for case in CASES {
@@ -79,7 +81,7 @@ fn the_cases_are_what_the_paper_describes() {
 }
 
 #[test]
-fn a_link_between_two_of_three_nodes_makes_etcd_change_its_leader_again_and_again() {
+fn a_cut_link_between_two_of_three_nodes_causes_repeated_leader_changes() {
     let session = run("outages/cloudflare-2020");
     let leaders = session.world().leaderships().iter().filter(|leadership| leadership.from > 1_000_000).count();
     assert!(leaders >= 5, "{leaders}");

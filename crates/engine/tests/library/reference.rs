@@ -1,4 +1,4 @@
-//! The tables of `docs/file-formats.md` are generated from `www/schemas`.
+//! Generates the tables of `docs/file-formats.md` from the JSON Schemas in `www/schemas`.
 //!
 //! The text between `<!-- schema ADDRESS -->` and `<!-- end -->` describes the schema at that address, such as
 //! `scenario.json#/definitions/network`. Other tables link to the heading above it.
@@ -11,41 +11,42 @@ const START: &str = "<!-- schema ";
 const END: &str = "<!-- end -->";
 
 /// A part of a schema, with its address.
-struct Part {
+struct Subschema {
     address: String,
     schema: Value,
 }
 
-impl Part {
-    fn read(address: &str) -> Part {
+impl Subschema {
+    fn read(address: &str) -> Subschema {
         let (file, pointer) = address.split_once('#').expect("a file and a pointer");
         let root = match file {
             "protocols.json" => protocols_schema(),
             _ => serde_json::from_str(&document(&format!("../www/schemas/{file}"))).expect("a schema"),
         };
-        Part { address: address.to_owned(), schema: root.pointer(pointer).expect(address).clone() }
+        Subschema { address: address.to_owned(), schema: root.pointer(pointer).expect(address).clone() }
     }
 
-    fn child(&self, path: &str) -> Option<Part> {
+    fn child(&self, path: &str) -> Option<Subschema> {
         let schema = self.schema.pointer(&format!("/{path}"))?.clone();
-        Some(Part { address: format!("{}/{path}", self.address), schema })
+        Some(Subschema { address: format!("{}/{path}", self.address), schema })
     }
 
-    /// Returns the part that this one refers to.
-    fn target(&self) -> Option<Part> {
+    /// Returns the subschema that this one's `$ref` points to, if any.
+    fn target(&self) -> Option<Subschema> {
         let address = self.schema["$ref"].as_str().or(self.schema["allOf"][0]["$ref"].as_str())?;
         let file = if address.starts_with('#') { self.address.split('#').next()? } else { "" };
-        Some(Part::read(&format!("{file}{address}")))
+        Some(Subschema::read(&format!("{file}{address}")))
     }
 
-    fn fields(&self) -> Vec<(String, Part)> {
+    fn fields(&self) -> Vec<(String, Subschema)> {
         let names = self.schema["properties"].as_object().into_iter().flat_map(|fields| fields.keys());
         names.filter_map(|name| Some((name.clone(), self.child(&format!("properties/{name}"))?))).collect()
     }
 
-    fn alternatives(&self) -> Vec<Part> {
-        let of = |keyword: &'static str| (0..).map_while(move |at| self.child(&format!("{keyword}/{at}")));
-        of("anyOf").chain(of("oneOf")).collect()
+    fn alternatives(&self) -> Vec<Subschema> {
+        let children_of =
+            |keyword: &'static str| (0..).map_while(move |index| self.child(&format!("{keyword}/{index}")));
+        children_of("anyOf").chain(children_of("oneOf")).collect()
     }
 
     fn description(&self) -> String {
@@ -54,14 +55,14 @@ impl Part {
     }
 }
 
-/// Writes a value as a table shows it: `word`, `true`, or 1,000.
+/// Formats a value for a table: numbers with thousands separators, and anything else in backticks.
 fn literal(value: &Value) -> String {
     match value {
         Value::String(word) => format!("`{word}`"),
         Value::Number(number) => {
             let mut digits = number.to_string();
             let first = usize::from(digits.starts_with('-')) + 1;
-            (first..digits.len().saturating_sub(2)).rev().step_by(3).for_each(|at| digits.insert(at, ','));
+            (first..digits.len().saturating_sub(2)).rev().step_by(3).for_each(|index| digits.insert(index, ','));
             digits
         }
         other => format!("`{other}`"),
@@ -84,22 +85,22 @@ impl Sections {
             if line.starts_with('#') {
                 heading = line.trim_start_matches(['#', ' ']);
             } else if let Some(address) = line.strip_prefix(START) {
-                let words = heading.to_lowercase();
-                let link = format!("[{words}](#{})", words.replace(' ', "-"));
+                let title = heading.to_lowercase();
+                let link = format!("[{title}](#{})", title.replace(' ', "-"));
                 sections.push((address.trim_end_matches(" -->").to_owned(), link));
             }
         }
         Sections(sections)
     }
 
-    fn link(&self, part: &Part) -> Option<String> {
+    fn link(&self, part: &Subschema) -> Option<String> {
         self.0.iter().find(|(address, _)| *address == part.address).map(|(_, link)| link.clone())
     }
 
     /// Returns the type of a part with its bounds, or the link to its section.
-    fn kind(&self, part: &Part) -> String {
+    fn type_text(&self, part: &Subschema) -> String {
         let schema = &part.schema;
-        if let Some(link) = self.link(part).or_else(|| part.target().map(|target| self.kind(&target))) {
+        if let Some(link) = self.link(part).or_else(|| part.target().map(|target| self.type_text(&target))) {
             return link;
         }
         let values = schema["enum"].as_array().into_iter().flatten().chain(schema.get("const"));
@@ -108,40 +109,41 @@ impl Sections {
             return values.join(", ");
         }
         let bound = |keyword: &str| schema.get(keyword).map(literal);
-        let most = |keyword, unit| bound(keyword).map(|most| format!(", up to {most} {unit}")).unwrap_or_default();
-        let named = |name: &Value| match (name.as_str().expect("a type"), bound("minimum"), bound("maximum")) {
+        let describe_max =
+            |keyword, unit| bound(keyword).map(|max| format!(", up to {max} {unit}")).unwrap_or_default();
+        let describe_type = |name: &Value| match (name.as_str().expect("a type"), bound("minimum"), bound("maximum")) {
             ("integer" | "number", Some(low), Some(high)) => format!("{low} to {high}"),
-            ("string", ..) => format!("string{}", most("maxLength", "characters")),
+            ("string", ..) => format!("string{}", describe_max("maxLength", "characters")),
             ("array", ..) => {
-                let items = part.child("items").map(|items| format!(" ({})", self.kind(&items)));
+                let items = part.child("items").map(|items| format!(" ({})", self.type_text(&items)));
                 let length = match bound("minItems") {
                     Some(length) if schema["minItems"] == schema["maxItems"] => format!(", {length} items"),
-                    _ => most("maxItems", "items"),
+                    _ => describe_max("maxItems", "items"),
                 };
                 format!("array{}{length}", items.unwrap_or_default())
             }
             (name, ..) => name.to_owned(),
         };
         let kinds: Vec<String> = match &schema["type"] {
-            Value::Null => part.alternatives().iter().map(|alternative| self.kind(alternative)).collect(),
-            Value::Array(names) => names.iter().map(named).collect(),
-            name => vec![named(name)],
+            Value::Null => part.alternatives().iter().map(|alternative| self.type_text(alternative)).collect(),
+            Value::Array(names) => names.iter().map(describe_type).collect(),
+            name => vec![describe_type(name)],
         };
         kinds.join(" or ")
     }
 
-    fn kind_with_default(&self, part: &Part) -> String {
+    fn type_text_with_default(&self, part: &Subschema) -> String {
         let default = part.schema.get("default").filter(|default| *default != "");
-        self.kind(part) + &default.map(|default| format!("; default {}", literal(default))).unwrap_or_default()
+        self.type_text(part) + &default.map(|default| format!("; default {}", literal(default))).unwrap_or_default()
     }
 
     /// Returns a row for each field, followed by the rows of its own fields unless it has a section.
-    fn field_rows(&self, part: &Part, prefix: &str) -> Vec<Vec<String>> {
+    fn field_rows(&self, part: &Subschema, prefix: &str) -> Vec<Vec<String>> {
         let mut rows = Vec::new();
         for (name, field) in part.fields() {
             let is_required =
                 part.schema["required"].as_array().is_some_and(|names| names.contains(&name.as_str().into()));
-            let kind = self.kind_with_default(&field) + if is_required { "; required" } else { "" };
+            let kind = self.type_text_with_default(&field) + if is_required { "; required" } else { "" };
             let mut meaning = field.description();
             if self.link(&field).is_some() || field.schema["description"].is_null() {
                 meaning.truncate(meaning.find(". ").map_or(meaning.len(), |end| end + 1));
@@ -152,7 +154,8 @@ impl Sections {
         rows
     }
 
-    fn inner_rows(&self, part: &Part, path: &str) -> Vec<Vec<String>> {
+    /// Returns the rows for the fields nested in `part`, unless it has its own section.
+    fn inner_rows(&self, part: &Subschema, path: &str) -> Vec<Vec<String>> {
         if self.link(part).is_some() {
             return Vec::new();
         }
@@ -163,25 +166,27 @@ impl Sections {
         rows
     }
 
-    /// Returns the row of one form of a verb or a condition. A form without a required field has a row for each field.
-    fn form_rows(&self, form: &Part) -> Vec<Vec<String>> {
+    /// Returns the row for one alternative (`form`) of a script step or a condition. An alternative without a required
+    /// field gets one row per field.
+    fn form_rows(&self, form: &Subschema) -> Vec<Vec<String>> {
         let verb = form.schema["properties"]["do"]["const"].as_str();
         let Some(name) = verb.or(form.schema["required"][0].as_str()) else {
-            let row = |(name, field): (String, Part)| vec![format!("`{name}`"), "–".to_owned(), field.description()];
+            let row =
+                |(name, field): (String, Subschema)| vec![format!("`{name}`"), "–".to_owned(), field.description()];
             return form.fields().into_iter().map(row).collect();
         };
         let (mut names, mut meaning) = (Vec::new(), vec![form.description()]);
-        for (other, field) in form.fields() {
-            if verb.is_some() && ["do", "at_ms", "optional"].contains(&other.as_str()) {
+        for (field_name, field) in form.fields() {
+            if verb.is_some() && ["do", "at_ms", "optional"].contains(&field_name.as_str()) {
                 continue;
             }
             let description = field.description();
             if field.schema["enum"].is_array() || field.target().is_none() && !description.is_empty() {
-                let kind = self.kind_with_default(&field);
-                meaning.push(format!("<br>`{other}`: {kind}. {description}").trim_end().to_owned());
+                let kind = self.type_text_with_default(&field);
+                meaning.push(format!("<br>`{field_name}`: {kind}. {description}").trim_end().to_owned());
             }
-            if other != name {
-                names.push(format!("`{other}`"));
+            if field_name != name {
+                names.push(format!("`{field_name}`"));
             }
         }
         let names = if names.is_empty() { "–".to_owned() } else { names.join(", ") };
@@ -189,9 +194,9 @@ impl Sections {
     }
 
     /// Returns a row for each setting. Protocols with the same setting share its row.
-    fn setting_rows(&self, protocols: &Part) -> Vec<Vec<String>> {
+    fn setting_rows(&self, protocols: &Subschema) -> Vec<Vec<String>> {
         let mut rows: Vec<Vec<String>> = Vec::new();
-        for case in (0..).map_while(|at| protocols.child(&format!("allOf/{at}"))) {
+        for case in (0..).map_while(|index| protocols.child(&format!("allOf/{index}"))) {
             let id = literal(&case.schema["if"]["properties"]["protocol"]["const"]);
             for mut row in self.field_rows(&case.child("then/properties/settings").expect("settings"), "") {
                 match rows.iter_mut().find(|earlier| earlier[1..] == row) {
@@ -206,8 +211,9 @@ impl Sections {
         rows
     }
 
+    /// Generates the Markdown that describes the schema at `address`.
     fn text(&self, address: &str) -> String {
-        let part = Part::read(address);
+        let part = Subschema::read(address);
         let forms = || part.alternatives().iter().flat_map(|form| self.form_rows(form)).collect::<Vec<_>>();
         let mut rows = self.field_rows(&part, "");
         let table = match address {
@@ -215,8 +221,8 @@ impl Sections {
             "scenario.json#/definitions/condition" => table(&["condition", "fields", "meaning"], &forms()),
             "scenario.json#/definitions/step" => {
                 let shared = ["at_ms", "optional", "node", "count"].map(|name| {
-                    let field = Part::read(&format!("scenario.json#/definitions/{name}"));
-                    vec![format!("`{name}`"), self.kind_with_default(&field), field.description()]
+                    let field = Subschema::read(&format!("scenario.json#/definitions/{name}"));
+                    vec![format!("`{name}`"), self.type_text_with_default(&field), field.description()]
                 });
                 table(&["verb", "fields", "effect"], &forms()) + &table(&["field", "type", "meaning"], &shared)
             }

@@ -1,4 +1,5 @@
-//! `docs/file-formats.md` and the JSON Schemas in `www/schemas` say the same as the code.
+//! Checks that `docs/file-formats.md` and the JSON Schemas in `www/schemas` agree with the code on the formats of
+//! scenarios, histories and reports.
 
 use consensus_engine::catalogue;
 use consensus_engine::properties::linearizable;
@@ -13,7 +14,7 @@ use std::fmt::Display;
 
 const DOCUMENT: &str = include_str!("../../../../docs/file-formats.md");
 
-/// The JSON Schemas, with a check for the keywords that they use.
+/// The JSON Schemas, with a minimal validator for the keywords that they use.
 pub struct Schemas {
     pub scenario: Value,
     protocols: Value,
@@ -62,7 +63,7 @@ impl Schemas {
         };
         let number =
             |fits: fn(&f64, &f64) -> bool| value.as_f64().is_none_or(|value| fits(&value, &rule.as_f64().unwrap()));
-        let short = |length: Option<usize>| length.is_none_or(|length| length as u64 <= rule.as_u64().unwrap());
+        let within_max = |length: Option<usize>| length.is_none_or(|length| length as u64 <= rule.as_u64().unwrap());
         let fits = match keyword {
             "$schema" | "title" | "description" | "default" | "definitions" | "enumDescriptions" | "then" => true,
             // No example has a field with a pattern.
@@ -90,17 +91,19 @@ impl Schemas {
             "enum" => rule.as_array().unwrap().contains(value),
             "minimum" => number(f64::ge),
             "maximum" => number(f64::le),
-            "maxLength" => short(value.as_str().map(|text| text.chars().count())),
+            "maxLength" => within_max(value.as_str().map(|text| text.chars().count())),
             "minLength" => value.as_str().is_none_or(|text| text.chars().count() as u64 >= rule.as_u64().unwrap()),
-            "maxItems" => short(value.as_array().map(Vec::len)),
+            "maxItems" => within_max(value.as_array().map(Vec::len)),
             "minItems" => value.as_array().is_none_or(|items| items.len() as u64 >= rule.as_u64().unwrap()),
             "minProperties" => value.as_object().is_none_or(|fields| fields.len() as u64 >= rule.as_u64().unwrap()),
             "maxProperties" => value.as_object().is_none_or(|fields| fields.len() as u64 <= rule.as_u64().unwrap()),
             "uniqueItems" => {
-                let unique = |items: &Vec<Value>| (1..items.len()).all(|at| !items[..at].contains(&items[at]));
+                let unique = |items: &Vec<Value>| (1..items.len()).all(|index| !items[..index].contains(&items[index]));
                 value.as_array().is_none_or(unique)
             }
-            "items" => return (0..).zip(value.as_array()?).find_map(|(at, item): (usize, _)| inside(&at, rule, item)),
+            "items" => {
+                return (0..).zip(value.as_array()?).find_map(|(index, item): (usize, _)| inside(&index, rule, item));
+            }
             "required" => {
                 let fields = value.as_object()?;
                 let mut names = rule.as_array().unwrap().iter().map(|name| name.as_str().unwrap());
@@ -127,18 +130,18 @@ impl Schemas {
         (!fits).then(|| format!("{value} does not fit {keyword} {rule}"))
     }
 
-    /// Returns why `schema`, which is one of these, refuses a file, or `None` if it accepts it.
-    pub fn refuses(&self, schema: &Value, file: &Value) -> Option<String> {
+    /// Returns why `schema`, which is one of these, rejects a file, or `None` if it accepts it.
+    pub fn validation_error(&self, schema: &Value, file: &Value) -> Option<String> {
         self.mismatch(schema, schema, file)
     }
 
-    /// Returns why the schema refuses a scenario, or `None` if it accepts it.
-    fn refuses_scenario(&self, file: &Value) -> Option<String> {
+    /// Returns why the schema rejects a scenario, or `None` if it accepts it.
+    fn scenario_error(&self, file: &Value) -> Option<String> {
         self.mismatch(&self.scenario, &self.scenario, file)
     }
 
-    /// Returns why the schema refuses a line of a history, or `None` if it accepts it.
-    fn refuses_history(&self, line: &Value) -> Option<String> {
+    /// Returns why the schema rejects a line of a history, or `None` if it accepts it.
+    fn history_error(&self, line: &Value) -> Option<String> {
         self.mismatch(&self.history, &self.history, line)
     }
 }
@@ -157,19 +160,19 @@ fn has_type(value: &Value, name: &Value) -> bool {
     }
 }
 
-/// What stands between backquotes in `text`.
+/// Returns the spans of `text` that are enclosed in backticks.
 pub fn quoted(text: &str) -> BTreeSet<String> {
     text.split('`').skip(1).step_by(2).map(str::to_owned).collect()
 }
 
-/// The part of the document below a heading.
+/// Returns the document's text between `heading` and the next heading.
 fn section(heading: &str) -> &'static str {
     let start = DOCUMENT.find(&format!("\n{heading}\n")).unwrap_or_else(|| panic!("no heading {heading}"));
     let rest = &DOCUMENT[start + heading.len() + 2..];
     &rest[..rest.find("\n#").unwrap_or(rest.len())]
 }
 
-/// The rows of the tables in a section whose first column is called `column`: the name in it, and the second column.
+/// Returns the first two cells of each row, from those tables under `heading` whose first column is titled `column`.
 fn rows(heading: &str, column: &str) -> Vec<(String, &'static str)> {
     let mut inside = false;
     let mut rows = Vec::new();
@@ -187,18 +190,18 @@ fn names(heading: &str, column: &str) -> BTreeSet<String> {
     rows(heading, column).into_iter().map(|(name, _)| name).filter(|name| !name.contains('.')).collect()
 }
 
-/// A scenario under the manual scheduler with this script.
-fn manual(script: Value) -> Value {
+/// Returns a scenario that runs `script` under the manual scheduler.
+fn manual_scenario(script: Value) -> Value {
     json!({
         "version": 1, "protocol": "raft", "nodes": 3, "network": { "model": "asynchronous", "scheduler": "manual" },
         "disk": {}, "clients": { "count": 1, "operations": 1 }, "script": script, "stop": { "events": 9 }
     })
 }
 
-/// The names that the parser lists when it refuses `file`: what follows `marker` in its sentence.
-fn listed(file: &Value, marker: &str) -> BTreeSet<String> {
-    let sentence = Scenario::from_json(file.to_string()).expect_err("a file with an error");
-    let (_, list) = sentence.split_once(marker).unwrap_or_else(|| panic!("{sentence}"));
+/// Parses the invalid `file`, and returns the names that the error message lists after `marker`.
+fn names_in_error(file: &Value, marker: &str) -> BTreeSet<String> {
+    let error = Scenario::from_json(file.to_string()).expect_err("a file with an error");
+    let (_, list) = error.split_once(marker).unwrap_or_else(|| panic!("{error}"));
     list.split(", ").map(str::to_owned).collect()
 }
 
@@ -217,13 +220,13 @@ fn every_field_is_documented_and_in_the_schema() {
         ("/stop", "### Stop", &schema["properties"]["stop"]),
         ("/script/0/match", "### Message filter", &schema["definitions"]["match"]),
     ] {
-        let mut file = manual(json!([{ "do": "drop", "match": {} }]));
+        let mut file = manual_scenario(json!([{ "do": "drop", "match": {} }]));
         file.pointer_mut(pointer).expect(pointer)["unknown"] = json!(1);
         if pointer.is_empty() {
-            // The scenario of a program has all fields.
+            // Only the scenario of a JavaScript protocol accepts every field.
             file["protocol"] = json!("javascript");
         }
-        let known = listed(&file, " has ");
+        let known = names_in_error(&file, " has ");
         assert_eq!(names(heading, "field"), known, "the document, {heading}");
         assert_eq!(fields(part), known, "the schema, {heading}");
     }
@@ -232,13 +235,13 @@ fn every_field_is_documented_and_in_the_schema() {
 #[test]
 fn every_verb_is_documented_and_in_the_schema() {
     let schema = Schemas::read().scenario;
-    let verbs = listed(&manual(json!([{}])), "missing; expected one of ");
+    let verbs = names_in_error(&manual_scenario(json!([{}])), "missing; expected one of ");
     assert_eq!(names("### Script step", "verb"), verbs);
     let steps = schema["definitions"]["step"]["oneOf"].as_array().unwrap();
     let in_schema = |verb: &str| steps.iter().find(|step| step["properties"]["do"]["const"] == verb);
     assert_eq!(steps.len(), verbs.len());
     for (verb, documented) in rows("### Script step", "verb") {
-        let mut known = listed(&manual(json!([{ "do": verb, "unknown": 1 }])), " has ");
+        let mut known = names_in_error(&manual_scenario(json!([{ "do": verb, "unknown": 1 }])), " has ");
         assert_eq!(fields(in_schema(&verb).expect(&verb)), known, "the schema, {verb}");
         known.retain(|name| !["do", "at_ms", "optional"].contains(&name.as_str()));
         assert_eq!(quoted(documented), known, "the document, {verb}");
@@ -247,8 +250,8 @@ fn every_verb_is_documented_and_in_the_schema() {
 
 #[test]
 fn every_condition_is_documented_and_in_the_schema() {
-    let expect = |that: Value| manual(json!([{ "do": "expect", "that": that }]));
-    let conditions = listed(&expect(json!({})), "which has one of ");
+    let expect = |that: Value| manual_scenario(json!([{ "do": "expect", "that": that }]));
+    let conditions = names_in_error(&expect(json!({})), "which has one of ");
     assert_eq!(names("### Condition", "condition"), conditions);
     let schema = Schemas::read().scenario;
     let forms = schema["definitions"]["condition"]["anyOf"].as_array().unwrap();
@@ -258,7 +261,7 @@ fn every_condition_is_documented_and_in_the_schema() {
         let fitting = forms.iter().filter(|form| form["properties"].get(&condition).is_some());
         let mut in_schema: BTreeSet<String> = fitting.flat_map(fields).collect();
         assert!(in_schema.remove(&condition), "the schema lacks {condition}");
-        let known = match listed(&expect(json!({ &condition: 1, "unknown": 1 })), "unknown field; ") {
+        let known = match names_in_error(&expect(json!({ &condition: 1, "unknown": 1 })), "unknown field; ") {
             known if known.iter().any(|text| text.ends_with("no other fields")) => BTreeSet::new(),
             known => known.iter().map(|name| name.rsplit(' ').next().unwrap().to_owned()).collect(),
         };
@@ -270,7 +273,7 @@ fn every_condition_is_documented_and_in_the_schema() {
     }
 }
 
-/// The scenarios of the document in this language.
+/// Returns the code blocks in `language` from the document's sections on scenarios.
 fn examples(language: &str) -> Vec<&'static str> {
     let start = format!("```{language}\n");
     let (scenarios, _) = DOCUMENT.split_once("\n## Link\n").expect("the section after the scenarios");
@@ -285,17 +288,17 @@ fn every_scenario_and_example_is_accepted_by_parser_and_schema() {
     assert!(examples("json").len() >= 5);
     for text in shipped.chain(examples("json")) {
         let file = serde_json::from_str(text).unwrap();
-        let refused = Scenario::from_json(text).err().or_else(|| schemas.refuses_scenario(&file));
-        assert!(refused.is_none(), "{}: {}", file["title"], refused.unwrap());
+        let rejected = Scenario::from_json(text).err().or_else(|| schemas.scenario_error(&file));
+        assert!(rejected.is_none(), "{}: {}", file["title"], rejected.unwrap());
     }
 }
 
-/// All values inside `value`, as pointers.
+/// Appends the JSON pointers of `value` and of every value nested in it to `found`.
 fn pointers(value: &Value, prefix: &str, found: &mut Vec<String>) {
     found.push(prefix.to_owned());
     match value {
         Value::Array(items) => {
-            (0..).zip(items).for_each(|(at, item): (usize, _)| pointers(item, &format!("{prefix}/{at}"), found));
+            (0..).zip(items).for_each(|(index, item): (usize, _)| pointers(item, &format!("{prefix}/{index}"), found));
         }
         Value::Object(fields) => {
             fields.iter().for_each(|(name, value)| pointers(value, &format!("{prefix}/{name}"), found));
@@ -304,9 +307,10 @@ fn pointers(value: &Value, prefix: &str, found: &mut Vec<String>) {
     }
 }
 
-/// `value` with one thing wrong, or just other, in every place.
-pub fn damaged(value: &Value) -> Vec<Value> {
-    let other = [
+/// Returns copies of `value` that each have one change: a replaced value, a removed field or an unknown field. Some
+/// copies may still be valid.
+pub fn mutations(value: &Value) -> Vec<Value> {
+    let replacements = [
         json!(null),
         json!(true),
         json!(-1),
@@ -326,18 +330,18 @@ pub fn damaged(value: &Value) -> Vec<Value> {
         json!({}),
     ];
     let mut all = Vec::new();
-    let mut places = Vec::new();
-    pointers(value, "", &mut places);
-    for place in places {
-        for other in &other {
+    let mut all_pointers = Vec::new();
+    pointers(value, "", &mut all_pointers);
+    for pointer in all_pointers {
+        for replacement in &replacements {
             let mut changed = value.clone();
-            *changed.pointer_mut(&place).unwrap() = other.clone();
+            *changed.pointer_mut(&pointer).unwrap() = replacement.clone();
             all.push(changed);
         }
-        if let Some(Value::Object(fields)) = value.pointer(&place) {
+        if let Some(Value::Object(fields)) = value.pointer(&pointer) {
             for name in fields.keys().map(String::as_str).chain(["unknown"]) {
                 let mut changed = value.clone();
-                let fields = changed.pointer_mut(&place).unwrap().as_object_mut().unwrap();
+                let fields = changed.pointer_mut(&pointer).unwrap().as_object_mut().unwrap();
                 if fields.remove(name).is_none() {
                     fields.insert(name.to_owned(), json!(1));
                 }
@@ -349,7 +353,7 @@ pub fn damaged(value: &Value) -> Vec<Value> {
 }
 
 #[test]
-fn the_parser_refuses_what_the_schema_refuses() {
+fn the_parser_rejects_what_the_schema_rejects() {
     let schemas = Schemas::read();
     let steps = json!([
         { "at_ms": 1, "do": "propose", "node": 0, "value": "x" }, { "do": "restart", "node": 0, "disk": "lost" },
@@ -365,17 +369,18 @@ fn the_parser_refuses_what_the_schema_refuses() {
         { "do": "expect", "that": { "any": [{ "property": "Validity", "is": "holds" }, { "events": { "at_least": 1 } }] } },
         { "do": "expect", "that": { "any": [{ "stalled": "any" }, { "broken": "majority up" }, { "lists": "equal" }] } }
     ]);
-    let mut refused = 0;
-    let files = examples("json").into_iter().map(|text| serde_json::from_str(text).unwrap()).chain([manual(steps)]);
-    for file in files.flat_map(|file| damaged(&file)).filter(|file| schemas.refuses_scenario(file).is_some()) {
-        refused += 1;
+    let mut rejected = 0;
+    let files =
+        examples("json").into_iter().map(|text| serde_json::from_str(text).unwrap()).chain([manual_scenario(steps)]);
+    for file in files.flat_map(|file| mutations(&file)).filter(|file| schemas.scenario_error(file).is_some()) {
+        rejected += 1;
         assert!(Scenario::from_json(file.to_string()).is_err(), "the parser accepts {file}");
     }
-    assert!(refused > 1000, "only {refused} files are refused by the schema");
+    assert!(rejected > 1000, "only {rejected} files are refused by the schema");
 }
 
 #[test]
-fn histories_are_judged_alike_by_reader_and_schema() {
+fn parser_and_schema_agree_on_histories() {
     let (schemas, document) = (Schemas::read(), include_str!("../../../../docs/histories.md"));
     let block = |language: &str| {
         let (_, rest) = document.split_once(&format!("```{language}\n")).expect("an example");
@@ -383,9 +388,9 @@ fn histories_are_judged_alike_by_reader_and_schema() {
     };
     linearizable::parse(block("jsonl")).expect("the history of the document");
     for line in block("jsonl").lines() {
-        assert_eq!(schemas.refuses_history(&serde_json::from_str(line).unwrap()), None, "{line}");
+        assert_eq!(schemas.history_error(&serde_json::from_str(line).unwrap()), None, "{line}");
     }
-    // The reader accepts more than the schema, for the files of other tools. Both refuse what has no meaning.
+    // The parser accepts more than the schema, to read other tools' files. Both must reject these invalid lines.
     for line in [
         json!({"type": "invoke", "f": "read"}),
         json!({"process": -1, "type": "invoke", "f": "read"}),
@@ -399,7 +404,7 @@ fn histories_are_judged_alike_by_reader_and_schema() {
         json!({"process": 0, "type": "invoke", "f": "append", "value": 1}),
         json!({"process": 0, "type": "invoke", "f": "read", "key": []}),
     ] {
-        assert!(schemas.refuses_history(&line).is_some() && linearizable::parse(&line.to_string()).is_err(), "{line}");
+        assert!(schemas.history_error(&line).is_some() && linearizable::parse(&line.to_string()).is_err(), "{line}");
     }
     for field in fields(&schemas.history) {
         assert!(section("## History entry").contains(&format!("\n| `{field}` | ")), "{field} is not documented");
@@ -408,7 +413,7 @@ fn histories_are_judged_alike_by_reader_and_schema() {
     assert_eq!(json!(verdict), serde_json::from_str::<Value>(block("json")).unwrap());
 }
 
-/// The names of all fields inside `value`.
+/// Adds the names of all fields nested in `value` to `found`.
 fn keys(value: &Value, found: &mut BTreeSet<String>) {
     match value {
         Value::Array(items) => items.iter().for_each(|item| keys(item, found)),
@@ -427,11 +432,11 @@ fn every_field_of_the_report_is_documented() {
         let mut session = Session::new(library::shipped(name).unwrap().scenario().unwrap()).unwrap();
         session.seek(2500);
         let mut report: Value = serde_json::from_str(&session.report().json()).unwrap();
-        // The messages of each kind have the kind's name.
+        // Ignore these keys, which are the protocol's message kinds.
         report["messages"] = report["messages"].as_object().unwrap().values().cloned().collect();
-        // The settings have the names of the protocol's settings.
+        // Ignore the protocol-specific names of settings.
         report["settings"].take();
-        // The variables have the names of the paper.
+        // Ignore the protocol-specific names of variables.
         report["nodes"].as_array_mut().unwrap().iter_mut().for_each(|node| drop(node["variables"].take()));
         let mut found = BTreeSet::new();
         keys(&report, &mut found);
@@ -447,7 +452,7 @@ pub fn protocols_schema() -> Value {
     let column = |list: &Value, name: &str| -> Value {
         list.as_array().unwrap().iter().map(|entry| entry[name].clone()).collect()
     };
-    let with = |name: &str, last: &str| -> Value {
+    let column_with = |name: &str, last: &str| -> Value {
         protocols.iter().map(|protocol| protocol[name].clone()).chain([json!(last)]).collect()
     };
     let setting = |setting: &Value| {
@@ -498,8 +503,8 @@ pub fn protocols_schema() -> Value {
         "$schema": "http://json-schema.org/draft-07/schema#",
         "title": "What each protocol adds to a scenario. Written by `cargo xtask update`.",
         "properties": { "protocol": {
-            "enum": with("id", "javascript"),
-            "enumDescriptions": with("about", "Your own protocol, in the field `code`.")
+            "enum": column_with("id", "javascript"),
+            "enumDescriptions": column_with("about", "Your own protocol, in the field `code`.")
         } },
         "allOf": cases.collect::<Vec<_>>()
     })

@@ -1,4 +1,4 @@
-//! The shipped scenarios show what their titles say.
+//! Tests that the built-in scenarios demonstrate what their titles and descriptions claim.
 
 use consensus_engine::protocol::NodeId;
 use consensus_engine::report::Report;
@@ -26,12 +26,12 @@ fn delivered(report: &Report) -> Vec<Vec<&str>> {
 }
 
 #[test]
-fn split_brain_two_lead_and_one_quorum_commits() {
+fn a_split_brain_has_two_leaders_but_only_the_majority_commits() {
     let report = report("raft-split-brain");
     let [old, new] = &report.leaders[..] else { panic!("two leaderships: {:?}", report.leaders) };
     assert_eq!((old.node, old.epoch, new.node, new.epoch), (4, 1, 1, 2));
-    let together = (new.from_ms, old.to_ms.expect("the old leader steps down"));
-    assert!(together.0 > 3000 && together.1 > 6000, "both believe that they lead, from and to {together:?}");
+    let overlap = (new.from_ms, old.to_ms.expect("the old leader steps down"));
+    assert!(overlap.0 > 3000 && overlap.1 > 6000, "both believe that they lead, from and to {overlap:?}");
     let logs: Vec<_> = report.nodes.iter().map(|node| &node.log).map(|log| format!("{log:?}")).collect();
     assert!(logs.iter().all(|log| *log == logs[0]), "after healing all logs agree");
 
@@ -45,12 +45,18 @@ fn split_brain_two_lead_and_one_quorum_commits() {
 }
 
 #[test]
-fn titles_and_texts_use_the_words_of_the_field() {
+fn titles_and_descriptions_use_standard_terminology() {
     for shipped in library::all().chain(library::BUGS) {
         let scenario = shipped.scenario().unwrap();
         let text = format!("{} {}", scenario.title, scenario.watch).to_lowercase();
-        let private = |word: &&str| ["list", "confirm", "ask", "place"].iter().any(|stem| word.starts_with(stem));
-        assert_eq!(text.split(|letter: char| !letter.is_alphabetic()).find(private), None, "{}", shipped.stem);
+        let is_nonstandard =
+            |word: &&str| ["list", "confirm", "ask", "place"].iter().any(|stem| word.starts_with(stem));
+        assert_eq!(
+            text.split(|character: char| !character.is_alphabetic()).find(is_nonstandard),
+            None,
+            "{}",
+            shipped.stem
+        );
     }
 }
 
@@ -75,7 +81,7 @@ fn zab_orders_everything_in_its_first_epoch() {
 }
 
 #[test]
-fn a_node_that_comes_back_is_brought_in_line_by_trunc_and_by_diff() {
+fn rejoining_zab_nodes_are_synchronized_by_trunc_and_by_diff() {
     let report = report("zab-epochs");
     let [old, new] = &report.leaders[..] else { panic!("two leaderships: {:?}", report.leaders) };
     assert_eq!((old.node, old.epoch, new.epoch), (4, 1, 2));
@@ -83,7 +89,7 @@ fn a_node_that_comes_back_is_brought_in_line_by_trunc_and_by_diff() {
     assert!(orders.iter().all(|order| order == &orders[0]), "{:?}", orders.iter().map(Vec::len).collect::<Vec<_>>());
     assert_eq!(orders[0].iter().filter(|value| **value == "stray").count(), 1, "the client asked again elsewhere");
 
-    // How NEWLEADER brought them in line, as it was on its way.
+    // Replay the run to collect the synchronization mode of each NEWLEADER message in flight.
     let scenario = library::shipped("zab-epochs").unwrap().scenario().unwrap();
     let mut session = Session::new(scenario).unwrap();
     let kind =
@@ -99,27 +105,28 @@ fn a_node_that_comes_back_is_brought_in_line_by_trunc_and_by_diff() {
             }
         }
     }
-    let ways: Vec<(u8, &str)> = seen.iter().rev().take(2).rev().map(|(_, to, sync)| (*to, sync.as_str())).collect();
-    assert_eq!(ways, [(4, "TRUNC"), (1, "DIFF")]);
+    let sync_modes: Vec<(u8, &str)> =
+        seen.iter().rev().take(2).rev().map(|(_, to, sync)| (*to, sync.as_str())).collect();
+    assert_eq!(sync_modes, [(4, "TRUNC"), (1, "DIFF")]);
 }
 
 #[test]
-fn three_of_five_down_stall_and_one_restart_ends_it() {
+fn raft_stalls_with_three_of_five_nodes_down_and_resumes_after_one_restart() {
     let stalled = report("raft-no-quorum");
     let why = stalled.stalled.as_ref().expect("stalled");
     assert_eq!((why.cause, &why.nodes[..]), ("no quorum reachable", &[1, 2, 4][..]));
     assert!(why.why.contains("3 of 5 nodes must be up"), "{}", why.why);
     assert_eq!(status(&stalled, "Validity"), "stalled");
 
-    let again = report("raft-quorum-back");
-    assert!(again.stalled.is_none());
-    assert_eq!(status(&again, "Validity"), "holds");
-    let most = |report: &Report| report.nodes.iter().map(|node| node.delivered.len()).max();
-    assert!(most(&again) > most(&stalled));
+    let recovered = report("raft-quorum-back");
+    assert!(recovered.stalled.is_none());
+    assert_eq!(status(&recovered, "Validity"), "holds");
+    let max_delivered = |report: &Report| report.nodes.iter().map(|node| node.delivered.len()).max();
+    assert!(max_delivered(&recovered) > max_delivered(&stalled));
 }
 
 #[test]
-fn a_duel_of_twenty_ballots_decides_nothing_until_one_is_left_alone() {
+fn duelling_proposers_decide_nothing_until_one_ballot_is_uncontested() {
     let duel = report("paxos-duel");
     assert!(duel.leaders.len() >= 19, "each ballot had its quorum of promises: {}", duel.leaders.len());
     assert!(duel.nodes.iter().all(|node| node.delivered.is_empty()));
@@ -158,7 +165,7 @@ fn a_reply_overtakes_its_question_under_fifo_and_never_under_causal() {
 }
 
 #[test]
-fn without_its_sequencer_the_order_stands_still_and_says_so() {
+fn a_crashed_sequencer_stalls_delivery_with_a_diagnosis() {
     let report = report("sequencer-dies");
     let stalled = report.stalled.as_ref().expect("stalled");
     assert_eq!((stalled.cause, &stalled.nodes[..]), ("sequencer down", &[0][..]));
@@ -205,9 +212,9 @@ fn the_published_protocol_loses_a_write_though_every_assumption_holds() {
     scenario.variant = "correct";
     let mut session = Session::new(scenario).unwrap();
     session.run();
-    let closed = session.report();
-    assert!(!closed.violated() && closed.assumptions.is_empty(), "{}", closed.json());
-    assert_eq!(delivered(&closed), vec![vec!["red", "blue"]; 3]);
+    let repaired = session.report();
+    assert!(!repaired.violated() && repaired.assumptions.is_empty(), "{}", repaired.json());
+    assert_eq!(delivered(&repaired), vec![vec!["red", "blue"]; 3]);
 }
 
 #[test]
@@ -228,13 +235,13 @@ fn floodset_decides_after_f_plus_1_rounds_whoever_crashes_in_mid_broadcast() {
 }
 
 #[test]
-fn floodset_outside_its_world_disagrees_and_says_what_was_assumed() {
+fn floodset_without_synchrony_violates_agreement_and_reports_the_broken_assumptions() {
     let report = session("floodset-outside").report();
     assert_eq!(delivered(&report), [["red"], ["red"], ["blue"]]);
     assert_eq!((status(&report, "Agreement"), status(&report, "Validity")), ("violated", "holds"));
-    let broken: Vec<&str> = report.assumptions.iter().map(|one| one.broken).collect();
-    let told = "The network is synchronous, and every node knows Δ.";
-    assert_eq!(broken, [told, "A message arrives before its round is over."]);
+    let broken: Vec<&str> = report.assumptions.iter().map(|assumption| assumption.broken).collect();
+    let synchrony = "The network is synchronous, and every node knows Δ.";
+    assert_eq!(broken, [synchrony, "A message arrives before its round is over."]);
 }
 
 #[test]

@@ -1,6 +1,7 @@
-//! `docs/file-formats.md` and the JSON Schemas of lessons, challenges and collections say the same as the code.
+//! Checks that `docs/file-formats.md` and the JSON Schemas agree with the parsers of lessons, challenges and
+//! collections.
 
-use super::scenario_format::{Schemas, damaged, fields, quoted};
+use super::scenario_format::{Schemas, fields, mutations, quoted};
 use consensus_engine::learning::practice::KINDS;
 use consensus_engine::learning::{Challenge, Collection, Lesson};
 use serde_json::{Value, json};
@@ -42,7 +43,7 @@ impl Kind {
     }
 }
 
-/// The files that the document shows.
+/// Returns the document's example challenges, lessons and collections.
 fn examples() -> Vec<Value> {
     let (_, rest) = DOCUMENT.split_once("\n## Challenge\n").expect("the section on challenges");
     let (files, _) = rest.split_once("\n## Practice set\n").expect("the section after courses");
@@ -50,7 +51,7 @@ fn examples() -> Vec<Value> {
     blocks.map(|block| serde_json::from_str(block).expect("an example in JSON")).collect()
 }
 
-/// The names in the first column of the table that follows `text` in the document.
+/// Returns the names in the first column of the table that follows `text` in the document.
 fn table_after(text: &str) -> BTreeSet<String> {
     let (_, rest) = DOCUMENT.split_once(text).unwrap_or_else(|| panic!("no text {text}"));
     let rows = rest.lines().skip_while(|line| !line.starts_with("| field")).take_while(|line| line.starts_with('|'));
@@ -58,10 +59,10 @@ fn table_after(text: &str) -> BTreeSet<String> {
     names.filter(|name| !name.contains('.')).collect()
 }
 
-/// The fields that the parser lists when it refuses an unknown one.
-fn known(kind: Kind, file: &Value) -> BTreeSet<String> {
-    let sentence = kind.parse(&file.to_string()).expect_err("a file with an unknown field");
-    let (_, list) = sentence.split_once(" has ").unwrap_or_else(|| panic!("{sentence}"));
+/// Returns the valid fields that the parser lists when it rejects the unknown field in `file`.
+fn known_fields(kind: Kind, file: &Value) -> BTreeSet<String> {
+    let error = kind.parse(&file.to_string()).expect_err("a file with an unknown field");
+    let (_, list) = error.split_once(" has ").unwrap_or_else(|| panic!("{error}"));
     list.split(", ").map(str::to_owned).collect()
 }
 
@@ -71,11 +72,11 @@ fn every_field_is_documented_and_in_the_schema() {
     for (kind, heading) in
         [(Kind::Challenge, "\n## Challenge\n"), (Kind::Lesson, "\n## Lesson\n"), (Kind::Collection, "\n## Course\n")]
     {
-        let known = known(kind, &json!({ "version": 1, "unknown": 1 }));
+        let known = known_fields(kind, &json!({ "version": 1, "unknown": 1 }));
         assert_eq!(table_after(heading), known, "the document, {kind:?}");
         assert_eq!(fields(kind.schema(&schemas)), known, "the schema, {kind:?}");
     }
-    let step = |step: Value| known(Kind::Lesson, &json!({ "version": 1, "steps": [step] }));
+    let step = |step: Value| known_fields(Kind::Lesson, &json!({ "version": 1, "steps": [step] }));
     let kinds = ["ask", "tasks", "challenges"].map(|kind| step(json!({ kind: 1, "unknown": 1 })));
     let all: BTreeSet<String> = kinds.into_iter().flatten().collect();
     assert_eq!(table_after("\n### Lesson step\n"), all, "the document, steps");
@@ -92,7 +93,7 @@ fn every_example_is_accepted_by_parser_and_schema() {
     for file in &examples {
         let kind = Kind::of(file);
         assert_eq!(kind.parse(&file.to_string()), Ok(()), "{}", file["title"]);
-        assert_eq!(schemas.refuses(kind.schema(&schemas), file), None, "{}", file["title"]);
+        assert_eq!(schemas.validation_error(kind.schema(&schemas), file), None, "{}", file["title"]);
         if kind == Kind::Lesson {
             assert_eq!(
                 Lesson::from_json(&file.to_string()).and_then(|lesson| lesson.check()),
@@ -112,7 +113,7 @@ fn every_challenge_and_lesson_is_accepted_by_its_schema() {
     for entry in folder("../../www/challenges").chain(folder("../../www/lessons")) {
         let path = entry.expect("an entry").path();
         let file = serde_json::from_str(&std::fs::read_to_string(&path).expect("a text")).expect("JSON");
-        assert_eq!(schemas.refuses(Kind::of(&file).schema(&schemas), &file), None, "{}", path.display());
+        assert_eq!(schemas.validation_error(Kind::of(&file).schema(&schemas), &file), None, "{}", path.display());
     }
 }
 
@@ -123,15 +124,17 @@ fn every_kind_of_practice_question_is_documented_and_in_the_schema() {
 }
 
 #[test]
-fn the_parser_refuses_what_the_schema_refuses() {
+fn the_parser_rejects_what_the_schema_rejects() {
     let schemas = Schemas::read();
-    let mut refused = 0;
+    let mut rejected = 0;
     for example in examples() {
         let kind = Kind::of(&example);
-        for file in damaged(&example).iter().filter(|file| schemas.refuses(kind.schema(&schemas), file).is_some()) {
-            refused += 1;
+        for file in
+            mutations(&example).iter().filter(|file| schemas.validation_error(kind.schema(&schemas), file).is_some())
+        {
+            rejected += 1;
             assert!(kind.parse(&file.to_string()).is_err(), "the parser accepts {file}");
         }
     }
-    assert!(refused > 1000, "only {refused} files are refused by the schema");
+    assert!(rejected > 1000, "only {rejected} files are refused by the schema");
 }

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The definitions that get an interface of their own.
 const NAMED: [(&str, &str); 2] = [("#/definitions/step", "Step"), ("#/definitions/condition", "Condition")];
 
-/// All that some schemas allow in one place.
+/// The union of the types that the schemas allow for one value.
 #[derive(Default)]
 struct Shape {
     name: Option<&'static str>,
@@ -29,7 +29,7 @@ impl Shape {
         let list = |keyword: &str| schema[keyword].as_array().into_iter().flatten();
         match schema["$ref"].as_str() {
             Some(address) if !address.starts_with('#') => self.add(&read(address), root),
-            Some(address) => match NAMED.iter().find(|(own, _)| *own == address) {
+            Some(address) => match NAMED.iter().find(|(named_address, _)| *named_address == address) {
                 Some((_, name)) => self.name = Some(name),
                 None => self.add(root.pointer(&address[1..]).unwrap(), root),
             },
@@ -59,9 +59,9 @@ impl Shape {
     }
 
     fn typescript(&self, indent: &str) -> String {
-        // Beside `string`, an editor would not offer the words.
-        let has_words = self.scalars.iter().any(|scalar| scalar.starts_with('"'));
-        let scalars = self.scalars.iter().filter(|scalar| !has_words || *scalar != "string").cloned();
+        // Omit `string` from a union with string literals, or editors would not suggest the literals.
+        let has_string_literals = self.scalars.iter().any(|scalar| scalar.starts_with('"'));
+        let scalars = self.scalars.iter().filter(|scalar| !has_string_literals || *scalar != "string").cloned();
         let scalars = scalars.collect::<Vec<_>>().join(" | ");
         match (self.name, &self.items) {
             (Some(name), _) => format!("Fields<{name}>"),

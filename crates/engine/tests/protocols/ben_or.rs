@@ -1,4 +1,4 @@
-//! Ben-Or's protocol in scenarios and sessions.
+//! Tests that Ben-Or's binary consensus accepts only the values 0 and 1, both from a script and interactively.
 
 use crate::support::n;
 use consensus_engine::{Scenario, Session, Verb};

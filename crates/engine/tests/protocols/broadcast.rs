@@ -1,5 +1,5 @@
-//! The same protocols in the simulated world: crashes with restarts of every protocol, which no promise covers and no
-//! order breaks under; and the schedules that only a restart can show.
+//! Tests the broadcast protocols under crashes and restarts. Their guarantees do not cover restarts, but a restart with
+//! an intact disk must still not violate their delivery order.
 
 use crate::support::Random;
 use consensus_engine::properties::{Property, Status};
@@ -7,9 +7,9 @@ use consensus_engine::simulation::{Options, World};
 use serde_json::{Value, json};
 use std::sync::Arc;
 
-const RUNGS: [&str; 5] = ["best-effort", "reliable", "fifo", "causal", "sequencer"];
+const PROTOCOLS: [&str; 5] = ["best-effort", "reliable", "fifo", "causal", "sequencer"];
 
-fn world(scenario: &Value) -> World {
+fn run_to_end(scenario: &Value) -> World {
     let scenario = super::runs::scenario(scenario);
     let mut world = World::new(Arc::new(scenario), Arc::default(), Options { trace: false, properties: true }).unwrap();
     while world.step() {}
@@ -23,8 +23,9 @@ fn violated(world: &World) -> Option<(&'static str, String)> {
     })
 }
 
-/// Five seconds of crashes and restarts of any node under a workload, then a minute in which everybody is up.
-fn storm(protocol: &str, seed: u64) -> Value {
+/// Returns a one-minute scenario with a client workload, in which every node crashes and restarts at random for roughly
+/// the first five seconds.
+fn random_restarts(protocol: &str, seed: u64) -> Value {
     let mut random = Random(seed);
     let nodes = 2 + random.below(4);
     let mut script = Vec::new();
@@ -39,7 +40,7 @@ fn storm(protocol: &str, seed: u64) -> Value {
     }
     let loss = [0.0, 0.1, 0.4][random.below(3)];
     let duplication = [0.0, 0.1][random.below(2)];
-    let slowest = [200, 20_000][random.below(2)];
+    let max_disk_us = [200, 20_000][random.below(2)];
     script.sort_by_key(|step| step["at_ms"].as_u64());
     json!({
         "version": 1, "title": "storm", "protocol": protocol, "nodes": nodes, "seed": seed,
@@ -47,7 +48,7 @@ fn storm(protocol: &str, seed: u64) -> Value {
             "model": "partially-synchronous", "min_ms": 1, "delta_ms": 50, "gst_ms": 4000,
             "loss": loss, "duplication": duplication,
         },
-        "disk": { "min_us": 100, "max_us": slowest },
+        "disk": { "min_us": 100, "max_us": max_disk_us },
         "clients": {
             "count": 3, "operations": 150, "state_machine": "log", "think_ms": 20, "timeout_ms": 1000,
         },
@@ -56,16 +57,16 @@ fn storm(protocol: &str, seed: u64) -> Value {
     })
 }
 
-/// After the storm every node has delivered what any has, in the order that its protocol keeps.
+/// In the end, all nodes have delivered equally many messages, in the order that the protocol guarantees.
 #[test]
 fn restarts_with_the_disk_break_no_order_and_lose_nothing() {
-    for protocol in RUNGS {
+    for protocol in PROTOCOLS {
         let mut delivered = 0;
         for seed in 0..40 {
-            let world = world(&storm(protocol, seed));
+            let world = run_to_end(&random_restarts(protocol, seed));
             assert_eq!(violated(&world), None, "{protocol}, seed {seed}");
             let lengths: Vec<u64> = world.up().iter().map(|node| world.application(node).position).collect();
-            assert!(lengths.windows(2).all(|two| two[0] == two[1]), "{protocol}, seed {seed}: {lengths:?}");
+            assert!(lengths.windows(2).all(|pair| pair[0] == pair[1]), "{protocol}, seed {seed}: {lengths:?}");
             assert_eq!(lengths.len(), usize::from(world.scenario().nodes));
             delivered += lengths[0];
         }
@@ -73,12 +74,12 @@ fn restarts_with_the_disk_break_no_order_and_lose_nothing() {
     }
 }
 
-/// A request whose write a crash cuts off is no broadcast: the next message of the node has its number, and no order
-/// waits for the lost one.
+/// If a crash interrupts a request's disk write, the request was never broadcast. The node's next message reuses its
+/// sequence number, so no receiver waits for the lost one.
 #[test]
-fn a_request_that_a_crash_cuts_off_was_no_broadcast() {
-    for protocol in RUNGS {
-        let world = world(&json!({
+fn a_request_lost_in_a_crash_does_not_count_as_broadcast() {
+    for protocol in PROTOCOLS {
+        let world = run_to_end(&json!({
             "version": 1, "title": "cut off", "protocol": protocol, "nodes": 3, "seed": 1,
             "network": { "model": "partially-synchronous", "min_ms": 5, "delta_ms": 50, "gst_ms": 0 },
             "disk": { "min_us": 500, "max_us": 500 },
@@ -97,10 +98,10 @@ fn a_request_that_a_crash_cuts_off_was_no_broadcast() {
     }
 }
 
-/// S1, `restart-numbers`: two nodes ask, n3 alone hears of the numbers, the sequencer restarts, both ask again, the
-/// second first.
+/// Runs the schedule that exposes variant S1, `restart-numbers`. n1 and n2 request sequence numbers, and only n3 learns
+/// them. The sequencer restarts, and then n2 retransmits its request before n1 does.
 fn restarted_sequencer(variant: &str) -> World {
-    world(&json!({
+    run_to_end(&json!({
         "version": 1, "title": "The numbers start again", "protocol": "sequencer", "variant": variant, "nodes": 4,
         "seed": 1,
         "network": { "model": "asynchronous", "scheduler": "manual" },

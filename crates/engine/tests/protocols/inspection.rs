@@ -1,4 +1,4 @@
-//! Roles, timer purposes and variables as data, against what the nodes do in random runs.
+//! Checks that the roles, timer purposes and variables that protocols expose for inspection match how the nodes behave.
 
 use consensus_engine::protocol::{Datum, NodeId, NodeRole, TimerPurpose};
 use consensus_engine::protocols::registry;
@@ -8,7 +8,7 @@ use consensus_engine::simulation::{EventKind, World};
 use consensus_engine::swarm;
 
 /// Calls `check` with the world before and after each of the first events.
-fn steps(scenario: Scenario, mut check: impl FnMut(&World, &World)) {
+fn for_each_step(scenario: Scenario, mut check: impl FnMut(&World, &World)) {
     let mut world = Session::new(scenario).unwrap().at(0);
     let mut before = world.clone();
     while world.events() < 1200 && world.step() {
@@ -22,9 +22,9 @@ fn random_runs() -> impl Iterator<Item = Scenario> {
 }
 
 #[test]
-fn data_says_what_the_text_of_a_variable_says() {
+fn the_typed_value_of_a_variable_matches_its_text() {
     for scenario in random_runs() {
-        steps(scenario, |_, world| {
+        for_each_step(scenario, |_, world| {
             let node = world.trace().events.last().unwrap().node;
             let show = |value| world.values().show(value);
             let variables = world.cluster().variables(node, &show);
@@ -42,7 +42,9 @@ fn data_says_what_the_text_of_a_variable_says() {
                         let values: Vec<String> = values.iter().map(|value| show(*value)).collect();
                         text.trim_matches(['{', '}', '?']) == values.join(", ")
                     }
-                    Datum::Positions(all) => all.iter().all(|(node, at)| text.contains(&format!("{node}: {at}"))),
+                    Datum::Positions(indices) => {
+                        indices.iter().all(|(node, index)| text.contains(&format!("{node}: {index}")))
+                    }
                     _ => true,
                 };
                 assert!(agrees, "{}: {name} is {text} and {datum:?}", world.scenario().title);
@@ -55,28 +57,33 @@ fn data_says_what_the_text_of_a_variable_says() {
 fn a_timer_does_what_its_purpose_says() {
     let mut seen = Vec::new();
     for scenario in random_runs() {
-        steps(scenario, |before, after| {
+        for_each_step(scenario, |before, after| {
             let event = after.trace().events.last().unwrap();
-            let (node, was, is) = (event.node, before.cluster(), after.cluster());
+            let (node, old_cluster, new_cluster) = (event.node, before.cluster(), after.cluster());
             assert_eq!(
-                is.role(node).map(|role| role == NodeRole::Leader),
-                is.summary(node).map(|summary| summary.leads)
+                new_cluster.role(node).map(|role| role == NodeRole::Leader),
+                new_cluster.summary(node).map(|summary| summary.leads)
             );
             if event.kind != EventKind::Fire {
                 return;
             }
-            let (purpose, role) = (was.timer_purpose(node, event.aux), is.role(node).unwrap());
+            let (purpose, role) = (old_cluster.timer_purpose(node, event.aux), new_cluster.role(node).unwrap());
             let epoch = |world: &World| world.cluster().summary(node).unwrap().epoch;
-            let right = match purpose {
+            let matches_purpose = match purpose {
                 TimerPurpose::Election => role.in_election() || after.scenario().nodes == 1,
-                TimerPurpose::QuorumCheck => was.role(node) == Some(NodeRole::Leader),
+                TimerPurpose::QuorumCheck => old_cluster.role(node) == Some(NodeRole::Leader),
                 TimerPurpose::Heartbeat => {
-                    matches!(was.role(node), Some(NodeRole::Leader | NodeRole::ProspectiveLeader))
+                    matches!(old_cluster.role(node), Some(NodeRole::Leader | NodeRole::ProspectiveLeader))
                 }
-                TimerPurpose::Retransmit => was.role(node) == Some(role) && epoch(before) == epoch(after),
+                TimerPurpose::Retransmit => old_cluster.role(node) == Some(role) && epoch(before) == epoch(after),
                 _ => true,
             };
-            assert!(right, "{}, event {}: {purpose:?} leaves a {role:?}", after.scenario().title, before.events());
+            assert!(
+                matches_purpose,
+                "{}, event {}: {purpose:?} leaves a {role:?}",
+                after.scenario().title,
+                before.events()
+            );
             if !seen.contains(&purpose) {
                 seen.push(purpose);
             }

@@ -1,4 +1,5 @@
-//! The cost of Lamport's total order, and what a crash does to it.
+//! Tests the message cost of Lamport's total order broadcast, and its behaviour after a crash. The numbered deviations
+//! from the paper are listed in `docs/deviations.md`.
 
 use crate::support::n;
 use consensus_engine::Session;

@@ -1,4 +1,5 @@
-//! The FloodSet log and the randomised log: what each survives, and what it costs.
+//! Tests the fault tolerance and message cost of the leaderless replicated logs built on FloodSet and on Ben-Or (the
+//! "randomised log"). The numbered deviations from the papers are listed in `docs/deviations.md`.
 
 use super::runs::with_fields;
 use consensus_engine::checker::{answer, request::CheckRequest};
@@ -8,19 +9,19 @@ use consensus_engine::scenario::library;
 use consensus_engine::session::Session;
 use serde_json::{Value, json};
 
-fn run(protocol: &str, nodes: u8, model: &str, more: Value) -> Session {
+fn run(protocol: &str, nodes: u8, model: &str, overrides: Value) -> Session {
     let file = json!({"version": 1, "protocol": protocol, "nodes": nodes, "network": {"model": model}});
-    super::runs::run(&with_fields(file, more))
+    super::runs::run(&with_fields(file, overrides))
 }
 
-/// Returns a run with clients that never stop, and these steps at one second.
-fn busy(protocol: &str, nodes: u8, model: &str, steps: &[Value]) -> Session {
+/// Runs a scenario under continuous client load, and performs `steps` after one second.
+fn run_under_load(protocol: &str, nodes: u8, model: &str, steps: &[Value]) -> Session {
     let script: Vec<Value> = steps.iter().map(|step| with_fields(step.clone(), json!({"at_ms": 1000}))).collect();
-    let more = json!({"clients": {"count": 3, "operations": 1000}, "script": script, "stop": {"at_ms": 20_000}});
-    run(protocol, nodes, model, more)
+    let overrides = json!({"clients": {"count": 3, "operations": 1000}, "script": script, "stop": {"at_ms": 20_000}});
+    run(protocol, nodes, model, overrides)
 }
 
-/// Returns how many commands a node has delivered that were sent after the steps.
+/// Counts the commands submitted after the first second that `node` has delivered.
 fn later_commands(session: &Session, node: u8) -> usize {
     let world = session.world();
     let later = world.clients().history().iter().filter(|operation| operation.invoked.0 > 1_000_000);
@@ -34,7 +35,8 @@ fn crashes(nodes: impl IntoIterator<Item = u8>) -> Vec<Value> {
 #[test]
 fn the_floodset_log_grows_whichever_node_survives() {
     for survivor in 0..5 {
-        let session = busy("floodset-log", 5, "synchronous", &crashes((0..5).filter(|node| *node != survivor)));
+        let session =
+            run_under_load("floodset-log", 5, "synchronous", &crashes((0..5).filter(|node| *node != survivor)));
         assert!(later_commands(&session, survivor) > 20 && session.world().monitor().violated().is_none());
     }
 }
@@ -44,15 +46,15 @@ fn the_floodset_log_grows_whichever_node_survives() {
 /// change.
 #[test]
 fn the_floodset_log_diverges_when_messages_are_late() {
-    let session = busy("floodset-log", 5, "asynchronous", &[json!({"do": "start-adversary"})]);
+    let session = run_under_load("floodset-log", 5, "asynchronous", &[json!({"do": "start-adversary"})]);
     assert!(session.world().monitor().violated().is_some());
 }
 
 #[test]
 fn the_randomised_log_grows_under_the_adversary_that_stops_raft() {
     let steps = [crashes([0, 1]), vec![json!({"do": "start-adversary"})]].concat();
-    assert!(later_commands(&busy("ben-or-log", 5, "asynchronous", &steps), 4) >= 6);
-    assert_eq!(later_commands(&busy("raft", 5, "asynchronous", &steps), 4), 0);
+    assert!(later_commands(&run_under_load("ben-or-log", 5, "asynchronous", &steps), 4) >= 6);
+    assert_eq!(later_commands(&run_under_load("raft", 5, "asynchronous", &steps), 4), 0);
 }
 
 /// Deviation 7. A node writes each step to its disk before it sends it. After a wait of `retry_ms`, it sends `Status`,
@@ -61,14 +63,14 @@ fn the_randomised_log_grows_under_the_adversary_that_stops_raft() {
 #[test]
 fn the_randomised_log_brings_a_restarted_node_up_to_date() {
     let script = json!([{"at_ms": 500, "do": "crash", "node": 2}, {"at_ms": 9000, "do": "restart", "node": 2}]);
-    let more = json!({"clients": {"count": 2, "operations": 5}, "script": script, "stop": {"at_ms": 12_000}});
-    assert_eq!(run("ben-or-log", 3, "synchronous", more).world().application(NodeId(2)).applied, 10);
+    let overrides = json!({"clients": {"count": 2, "operations": 5}, "script": script, "stop": {"at_ms": 12_000}});
+    assert_eq!(run("ben-or-log", 3, "synchronous", overrides).world().application(NodeId(2)).applied, 10);
 }
 
 #[test]
 fn the_randomised_log_grows_among_25_nodes() {
-    let more = json!({"clients": {"count": 3, "operations": 10}, "stop": {"at_ms": 20_000}});
-    assert_eq!(run("ben-or-log", 25, "synchronous", more).world().application(NodeId(24)).applied, 30);
+    let overrides = json!({"clients": {"count": 3, "operations": 10}, "stop": {"at_ms": 20_000}});
+    assert_eq!(run("ben-or-log", 25, "synchronous", overrides).world().application(NodeId(24)).applied, 30);
 }
 
 /// Deviation 5. A node that has decided an epoch sends `Decided` with its commands, and leaves the epoch. In the
@@ -79,8 +81,8 @@ fn an_epoch_costs_what_its_rounds_add_up_to() {
         let script: Vec<Value> =
             (0..nodes).map(|node| json!({"at_ms": 1, "do": "propose", "node": node, "value": "x"})).collect();
         let messages = |protocol, settings| {
-            let more = json!({"settings": settings, "script": script, "stop": {"at_ms": 5000}});
-            run(protocol, nodes, "synchronous", more).world().trace().messages.len()
+            let overrides = json!({"settings": settings, "script": script, "stop": {"at_ms": 5000}});
+            run(protocol, nodes, "synchronous", overrides).world().trace().messages.len()
         };
         let round = usize::from(nodes) * usize::from(nodes - 1);
         assert_eq!(messages("floodset-log", json!({})), usize::from(nodes) * round);

@@ -1,4 +1,7 @@
-//! Two-faced nodes in the four logs for crashes, and in PBFT.
+//! Tests Byzantine nodes in the four crash-tolerant replication protocols and in PBFT.
+//!
+//! A Byzantine node (a "liar" in the settings) equivocates by running as two twins ("faces"), each of which talks to a
+//! different part of the cluster.
 
 use super::runs::with_fields;
 use consensus_engine::checker::walks::{Plan, Walks};
@@ -8,25 +11,25 @@ use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use serde_json::{Value, json};
 
-const CRASH_LOGS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];
+const CRASH_TOLERANT_PROTOCOLS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];
 const MODELS: [&str; 3] = ["synchronous", "partially-synchronous", "asynchronous"];
 
-fn file(protocol: &str, nodes: u8, model: &str, more: Value) -> Value {
-    let usual = json!({"version": 1, "protocol": protocol, "nodes": nodes, "network": {"model": model},
+fn file(protocol: &str, nodes: u8, model: &str, overrides: Value) -> Value {
+    let defaults = json!({"version": 1, "protocol": protocol, "nodes": nodes, "network": {"model": model},
         "clients": {"count": 2, "operations": 1000}, "stop": {"at_ms": 12_000}});
-    with_fields(usual, more)
+    with_fields(defaults, overrides)
 }
 
-pub fn scenario(protocol: &str, nodes: u8, model: &str, more: Value) -> Result<Scenario, String> {
-    Scenario::from_json(file(protocol, nodes, model, more).to_string())
+pub fn scenario(protocol: &str, nodes: u8, model: &str, overrides: Value) -> Result<Scenario, String> {
+    Scenario::from_json(file(protocol, nodes, model, overrides).to_string())
 }
 
-pub fn run(protocol: &str, nodes: u8, model: &str, more: Value) -> Session {
-    super::runs::run(&file(protocol, nodes, model, more))
+pub fn run(protocol: &str, nodes: u8, model: &str, overrides: Value) -> Session {
+    super::runs::run(&file(protocol, nodes, model, overrides))
 }
 
-/// Returns a run whose leader at two seconds lies from then on.
-fn with_lying_leader(protocol: &str, nodes: u8, model: &str, seed: u64) -> Session {
+/// Returns a run in which the current leader turns Byzantine after two seconds.
+fn with_byzantine_leader(protocol: &str, nodes: u8, model: &str, seed: u64) -> Session {
     let honest = run(protocol, nodes, model, json!({"seed": seed, "stop": {"at_ms": 2000}}));
     let leader = honest.world().leaderships().last().unwrap().node;
     let settings = json!({"liars": 1, "first_liar": leader.0, "lie_from_ms": 2000});
@@ -42,9 +45,9 @@ fn has_forked(session: &Session) -> bool {
 }
 
 #[test]
-fn a_lying_leader_forks_each_log_for_crashes() {
-    for (protocol, nodes) in CRASH_LOGS.into_iter().flat_map(|protocol| [(protocol, 3), (protocol, 5)]) {
-        let session = with_lying_leader(protocol, nodes, "synchronous", 1);
+fn a_byzantine_leader_forks_the_log_of_each_crash_tolerant_protocol() {
+    for (protocol, nodes) in CRASH_TOLERANT_PROTOCOLS.into_iter().flat_map(|protocol| [(protocol, 3), (protocol, 5)]) {
+        let session = with_byzantine_leader(protocol, nodes, "synchronous", 1);
         assert!(has_forked(&session), "{protocol}, {nodes} nodes");
         assert_eq!(session.report().assumptions[0].broken, "A node may crash, but it never lies.");
     }
@@ -53,7 +56,7 @@ fn a_lying_leader_forks_each_log_for_crashes() {
 #[test]
 fn pbft_outlasts_a_lying_primary() {
     for (nodes, model) in (4..=7).flat_map(|nodes| MODELS.map(|model| (nodes, model))) {
-        let session = with_lying_leader("pbft", nodes, model, 1);
+        let session = with_byzantine_leader("pbft", nodes, model, 1);
         let world = session.world();
         assert!(world.monitor().violated().is_none() && world.too_many_liars().is_none(), "{nodes}, {model}");
         let answered = world
@@ -66,7 +69,7 @@ fn pbft_outlasts_a_lying_primary() {
 }
 
 #[test]
-fn pbft_forks_with_a_third_of_liars() {
+fn pbft_forks_when_a_third_of_the_nodes_are_byzantine() {
     for (nodes, liars) in [(3, 1), (4, 2), (7, 3)] {
         let script = ["x", "y"].map(|value| json!({"at_ms": 0, "do": "propose", "node": 0, "value": value}));
         let session = run("pbft", nodes, "synchronous", json!({"settings": {"liars": liars}, "script": script}));
@@ -77,11 +80,11 @@ fn pbft_forks_with_a_third_of_liars() {
 
 #[test]
 fn a_run_is_the_same_until_its_liars_begin() {
-    for protocol in CRASH_LOGS.into_iter().chain(["pbft"]) {
+    for protocol in CRASH_TOLERANT_PROTOCOLS.into_iter().chain(["pbft"]) {
         let script = json!([{"at_ms": 700, "do": "crash", "node": 1}, {"at_ms": 1500, "do": "restart", "node": 1}]);
         let trace = |settings: Value| {
-            let more = json!({"settings": settings, "script": script, "stop": {"at_ms": 2999}});
-            run(protocol, 5, "partially-synchronous", more).report().trace_hash
+            let overrides = json!({"settings": settings, "script": script, "stop": {"at_ms": 2999}});
+            run(protocol, 5, "partially-synchronous", overrides).report().trace_hash
         };
         assert_eq!(trace(json!({"liars": 2, "lie_from_ms": 3000})), trace(json!({})), "{protocol}");
         assert_ne!(trace(json!({"liars": 2, "lie_from_ms": 200})), trace(json!({})), "{protocol}");
@@ -89,10 +92,10 @@ fn a_run_is_the_same_until_its_liars_begin() {
 }
 
 #[test]
-fn a_liar_and_a_crash_are_named_as_the_cause_of_a_stall() {
-    let more =
+fn a_byzantine_node_and_a_crash_are_diagnosed_as_the_cause_of_a_stall() {
+    let overrides =
         json!({"settings": {"liars": 1, "second_face": 0b11000}, "script": [{"at_ms": 0, "do": "crash", "node": 4}]});
-    let session = run("pbft", 5, "synchronous", more);
+    let session = run("pbft", 5, "synchronous", overrides);
     let diagnosis = diagnose(session.world()).unwrap();
     assert_eq!((diagnosis.kind, diagnosis.nodes), (Cause::Liars, NodeSet::of(NodeId(0))));
     assert!(session.world().monitor().violated().is_none());
@@ -120,20 +123,20 @@ fn a_command_of_pbft_costs_two_n_times_n_minus_one_messages() {
 }
 
 #[test]
-fn a_backup_that_leaves_its_view_alone_is_no_stall() {
+fn a_view_change_by_a_single_backup_is_not_a_stall() {
     let script = json!([
         {"at_ms": 0, "do": "partition", "groups": [[3]]},
         {"at_ms": 0, "do": "propose", "node": 3, "value": "x"},
         {"at_ms": 1000, "do": "heal"}
     ]);
-    let more = json!({"script": script, "clients": {"count": 1, "operations": 1}, "stop": {"at_ms": 30_000}});
-    let session = run("pbft", 4, "synchronous", more);
+    let overrides = json!({"script": script, "clients": {"count": 1, "operations": 1}, "stop": {"at_ms": 30_000}});
+    let session = run("pbft", 4, "synchronous", overrides);
     assert_eq!(session.world().cluster().summary(NodeId(3)).unwrap().role, "view change");
     assert_eq!(diagnose(session.world()), None);
 }
 
 #[test]
-fn walks_blame_neither_a_liar_that_restarts_nor_too_few_nodes() {
+fn random_walks_report_no_false_violation_for_byzantine_restarts_or_small_clusters() {
     for (nodes, liars, sizes) in [(3, 2, 3..=3), (5, 1, 3..=5)] {
         let scenario = scenario("pbft", nodes, "asynchronous", json!({"settings": {"liars": liars}})).unwrap();
         let mut plan = Plan::default();
@@ -145,15 +148,15 @@ fn walks_blame_neither_a_liar_that_restarts_nor_too_few_nodes() {
 }
 
 #[test]
-fn impossible_liars_are_refused() {
-    for (settings, why) in [
+fn invalid_byzantine_settings_are_rejected() {
+    for (settings, expected) in [
         (json!({"liars": 3}), "liars must be below the number of nodes"),
         (json!({"liars": 1, "first_liar": 3}), "first_liar must be one of the 3 nodes"),
         (json!({"liars": 1, "second_face": 8}), "second_face must name only the 3 nodes"),
         (json!({"liars": 1, "snapshot_every": 5}), "cannot be combined with snapshot_every"),
         (json!({"liars": 1, "initial_members": 2}), "cannot be combined with initial_members"),
     ] {
-        let refusal = scenario("raft", 3, "synchronous", json!({"settings": settings})).unwrap_err();
-        assert!(refusal.contains(why), "{refusal}");
+        let error = scenario("raft", 3, "synchronous", json!({"settings": settings})).unwrap_err();
+        assert!(error.contains(expected), "{error}");
     }
 }

@@ -1,4 +1,5 @@
-//! What runs, searches, walks and histories say about a cluster with liars.
+//! Tests the verdicts of simulated runs, exhaustive searches, random walks and the linearizability checker on clusters
+//! with Byzantine nodes ("liars" in the settings). Such a node equivocates by running as two twins.
 
 use super::liars::{run, scenario};
 use consensus_engine::checker::answer::{Answer, ask};
@@ -34,14 +35,14 @@ fn property(session: &Session, name: &str) -> Property {
 }
 
 #[test]
-fn a_counterexample_says_whether_it_rests_on_too_many_liars() {
+fn a_counterexample_says_whether_it_needs_too_many_byzantine_nodes() {
     let request = || json!({"timeouts": 0, "clients_stay": true});
     let too_few = shipped("pbft-too-few-nodes");
-    let blamed = "Total order is violated in a run in which at least a third of the nodes are Byzantine (1 Byzantine node among 3 nodes)";
-    assert_eq!(search(&too_few, request()).verdict(), blamed);
-    assert_eq!(walks_verdict(&too_few, 3), blamed);
+    let expected = "Total order is violated in a run in which at least a third of the nodes are Byzantine (1 Byzantine node among 3 nodes)";
+    assert_eq!(search(&too_few, request()).verdict(), expected);
+    assert_eq!(walks_verdict(&too_few, 3), expected);
 
-    // The walk has its own number of nodes.
+    // The verdict states the walk's cluster size, not the scenario's.
     let in_raft = walks_verdict(&scenario("raft", 5, "asynchronous", json!({"settings": {"liars": 1}})).unwrap(), 3);
     assert!(
         in_raft.ends_with("is violated in a run in which a node is Byzantine (1 Byzantine node among 3 nodes)"),
@@ -53,7 +54,7 @@ fn a_counterexample_says_whether_it_rests_on_too_many_liars() {
     assert_eq!(walks_verdict(&broken, 4), "Total order is violated");
 }
 
-/// Searches the first term of Raft, in which n0 lies and each of the `candidates` can time out once.
+/// Searches the first term of Raft, in which n0 is Byzantine and each of the `candidates` can time out once.
 fn election(nodes: u8, candidates: &[u8]) -> Answer {
     let settings = json!({"liars": 1, "pre_vote": false, "check_quorum": false});
     let scenario = scenario("raft", nodes, "asynchronous", json!({"settings": settings, "clients": null})).unwrap();
@@ -62,9 +63,9 @@ fn election(nodes: u8, candidates: &[u8]) -> Answer {
     search(&scenario, json!({"timeouts": timeouts, "epochs": 1, "properties": ["Election Safety"]}))
 }
 
-/// Two majorities need n + 1 votes if n is odd, and n + 2 if it is even. The liar adds only one.
+/// Two majorities need n + 1 votes if n is odd, and n + 2 if it is even. The Byzantine node adds only one.
 #[test]
-fn a_two_faced_voter_elects_two_leaders_on_three_or_five_nodes_but_not_on_four() {
+fn an_equivocating_voter_elects_two_leaders_on_three_or_five_nodes_but_not_on_four() {
     for nodes in [3, 5] {
         let found = election(nodes, &[1, nodes - 1]).counterexample.expect("two leaders");
         assert_eq!(found.run.unwrap().violated[0].name, "Election Safety", "the run of {nodes} nodes shows it");
@@ -73,7 +74,7 @@ fn a_two_faced_voter_elects_two_leaders_on_three_or_five_nodes_but_not_on_four()
 }
 
 #[test]
-fn a_liar_that_leads_beside_an_honest_leader_is_not_counted() {
+fn a_byzantine_leader_beside_an_honest_one_does_not_violate_election_safety() {
     let deliver =
         |kind: &str, from: u8, to: u8| json!({"do": "deliver", "match": {"kind": kind, "from": from, "to": to}});
     let elect = |candidate: u8, voter: u8| {
@@ -81,9 +82,9 @@ fn a_liar_that_leads_beside_an_honest_leader_is_not_counted() {
         [fire, deliver("RequestVote", candidate, voter), deliver("RequestVoteResponse", voter, candidate)]
     };
     let script = [elect(2, 0), elect(0, 1)].concat();
-    let more = json!({"settings": {"liars": 1, "pre_vote": false}, "clients": null, "script": script,
+    let overrides = json!({"settings": {"liars": 1, "pre_vote": false}, "clients": null, "script": script,
         "network": {"model": "asynchronous", "scheduler": "manual"}, "disk": {"min_us": 0, "max_us": 0}});
-    let session = run("raft", 3, "asynchronous", more);
+    let session = run("raft", 3, "asynchronous", overrides);
     let leaders: Vec<_> =
         session.world().leaderships().iter().map(|leadership| (leadership.node, leadership.epoch)).collect();
     assert_eq!(leaders, [(NodeId(2), 1), (NodeId(0), 1)]);
@@ -92,8 +93,8 @@ fn a_liar_that_leads_beside_an_honest_leader_is_not_counted() {
 }
 
 #[test]
-fn only_invariants_that_can_speak_of_honest_nodes_are_watched() {
-    for (protocol, own) in [
+fn only_invariants_that_apply_to_honest_nodes_are_monitored() {
+    for (protocol, expected_invariants) in [
         ("raft", &["Election Safety"][..]),
         ("zab", &["Leadership"]),
         ("vr", &["Committed logs agree", "One primary per view"]),
@@ -102,14 +103,18 @@ fn only_invariants_that_can_speak_of_honest_nodes_are_watched() {
     ] {
         let session = run(protocol, 4, "synchronous", json!({"settings": {"liars": 1}, "stop": {"at_ms": 1}}));
         let names = session.properties().into_iter().map(|property| property.name);
-        assert_eq!(names.skip_while(|name| *name != "Linearizability").skip(1).collect::<Vec<_>>(), own);
+        assert_eq!(
+            names.skip_while(|name| *name != "Linearizability").skip(1).collect::<Vec<_>>(),
+            expected_invariants
+        );
         let source = property(&session, "State Machine Safety").source;
         assert_eq!(source.contains("Raft"), protocol == "raft", "{source}");
     }
 }
 
-/// Asserts that the run and the judge of histories agree. Returns the verdict, and the number of replies without a result.
-fn judge_both_ways(file: &Value) -> (bool, usize) {
+/// Asserts that the run's monitor and the history checker agree on linearizability. Returns the verdict, and the number
+/// of replies without a result.
+fn check_linearizability_both_ways(file: &Value) -> (bool, usize) {
     let session = super::runs::run(file);
     let history = report::history(session.world());
     let holds = property(&session, "Linearizability").status == Status::Holds;
@@ -117,17 +122,17 @@ fn judge_both_ways(file: &Value) -> (bool, usize) {
     (holds, history.matches(r#""type":"info""#).count())
 }
 
-/// A client that asks again is told only that its command is done, and after a fork the logs differ on where.
+/// A client that retries learns only that its command was executed, and forked logs disagree on its index.
 #[test]
 fn a_history_gets_the_verdict_of_its_run_after_a_fork() {
     let logs = library::all()
         .chain(library::BUGS)
         .map(|shipped| shipped.scenario().unwrap())
         .filter(|scenario| scenario.protocol.problem == Problem::Replication);
-    let (mut verdicts, mut untold) = ([0; 2], 0);
+    let (mut verdicts, mut unknown_results) = ([0; 2], 0);
     for scenario in logs.filter(|scenario| scenario.setup().has_liars() || scenario.variant != "correct") {
         let mut file = scenario.to_value();
-        verdicts[usize::from(judge_both_ways(&file).0)] += 1;
+        verdicts[usize::from(check_linearizability_both_ways(&file).0)] += 1;
         if !scenario.setup().has_liars() {
             continue;
         }
@@ -136,24 +141,25 @@ fn a_history_gets_the_verdict_of_its_run_after_a_fork() {
             (0..scenario.nodes).flat_map(|first| (0..scenario.nodes).map(move |second| (first, second)))
         {
             (file["script"][0]["node"], file["script"][1]["node"]) = (json!(first), json!(second));
-            let (holds, without_result) = judge_both_ways(&file);
+            let (holds, without_result) = check_linearizability_both_ways(&file);
             verdicts[usize::from(holds)] += 1;
-            untold += without_result;
+            unknown_results += without_result;
         }
     }
-    assert!(verdicts.iter().all(|count| *count >= 10) && untold >= 10, "{verdicts:?} {untold}");
+    assert!(verdicts.iter().all(|count| *count >= 10) && unknown_results >= 10, "{verdicts:?} {unknown_results}");
 }
 
-/// Runs PBFT on four replicas, of which n0 lies, with a crash at 1 ms and commands for the nodes `asked`.
-fn with_crash(crashed: u8, lie_from_ms: u64, asked: &[u8]) -> Session {
+/// Runs PBFT on four replicas, of which n0 is Byzantine. Node `crashed` crashes at 1 ms, and each of the `recipients`
+/// then receives a command.
+fn with_crash(crashed: u8, lie_from_ms: u64, recipients: &[u8]) -> Session {
     let mut script = vec![json!({"at_ms": 1, "do": "crash", "node": crashed})];
-    script.extend(asked.iter().map(|node| json!({"at_ms": 10, "do": "propose", "node": node, "value": "red"})));
+    script.extend(recipients.iter().map(|node| json!({"at_ms": 10, "do": "propose", "node": node, "value": "red"})));
     let settings = json!({"liars": 1, "lie_from_ms": lie_from_ms});
     run("pbft", 4, "synchronous", json!({"settings": settings, "script": script, "clients": null}))
 }
 
 #[test]
-fn a_liar_and_a_crash_that_leave_no_honest_quorum_break_an_assumption() {
+fn a_byzantine_node_and_a_crash_that_leave_no_honest_quorum_break_an_assumption() {
     let broken = |session: &Session| -> Vec<_> {
         report::Report::of(session.world())
             .assumptions
@@ -175,12 +181,12 @@ fn a_liar_and_a_crash_that_leave_no_honest_quorum_break_an_assumption() {
     assert_eq!(recovered.world().ended(), Some(&EndReason::Time), "the expectation is met");
 }
 
-/// The faces can still complete a quorum, so the command is pending, not stalled.
+/// The twins can still complete a quorum, so the command is pending, not stalled.
 #[test]
-fn a_command_that_liars_may_hold_up_says_why_progress_is_not_promised() {
+fn a_command_that_byzantine_nodes_may_block_reports_why_progress_is_not_guaranteed() {
     let script = json!([{"at_ms": 10, "do": "propose", "node": 3, "value": "red"}]);
-    let more = json!({"settings": {"liars": 3}, "script": script, "clients": null, "stop": {"at_ms": 11}});
-    let too_many = run("pbft", 4, "synchronous", more);
+    let overrides = json!({"settings": {"liars": 3}, "script": script, "clients": null, "stop": {"at_ms": 11}});
+    let too_many = run("pbft", 4, "synchronous", overrides);
     for (session, reason) in [
         (with_crash(3, 0, &[1]), "; progress is not promised while fewer than 3 of the 4 nodes are honest and up"),
         (too_many, "; progress is not promised with 3 Byzantine nodes among 4 nodes"),
@@ -193,7 +199,7 @@ fn a_command_that_liars_may_hold_up_says_why_progress_is_not_promised() {
 }
 
 #[test]
-fn a_search_names_the_liars_and_their_faces() {
+fn a_search_names_the_byzantine_nodes_and_their_twins() {
     let too_few = shipped("pbft-too-few-nodes");
     let text = search(&too_few, json!({"timeouts": 0, "clients_stay": true})).text();
     assert!(text.starts_with("pbft, correct, 3 nodes, n0 is Byzantine: "), "{text}");

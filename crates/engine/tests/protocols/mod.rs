@@ -1,4 +1,4 @@
-//! The protocols in whole runs and searches. `crates/protocols/tests` tests their handlers.
+//! Tests the protocols in full simulations and in the model checker. `crates/protocols/tests` tests their handlers.
 
 mod ben_or;
 mod broadcast;

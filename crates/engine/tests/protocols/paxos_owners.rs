@@ -1,4 +1,4 @@
-//! Ballots that a scenario assigns to proposers.
+//! Tests the Paxos settings `ballots` and `proposers`: parallel lists that assign ballot numbers to specific nodes.
 
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Recording, link};
@@ -53,14 +53,14 @@ fn files_links_and_reports_carry_the_lists() {
 }
 
 #[test]
-fn lists_that_do_not_give_each_ballot_one_owner_are_refused() {
-    for (ballots, proposers, sentence) in [
+fn lists_that_do_not_give_each_ballot_one_owner_are_rejected() {
+    for (ballots, proposers, expected) in [
         (json!([1, 2]), json!([0]), "settings: ballots and proposers must have the same length, not 2 and 1"),
         (json!([2, 2]), json!([0, 1]), "settings: ballots must ascend, but 2 follows 2"),
         (json!([1]), json!([3]), "settings: proposers must be nodes from 0 to 2, not 3"),
         (json!([0]), json!([0]), "settings.ballots: expected a list of up to 100 integers from 1 to"),
     ] {
-        let refusal = scenario(json!({ "ballots": ballots, "proposers": proposers }), json!([])).unwrap_err();
-        assert!(refusal.starts_with(sentence), "{refusal}");
+        let error = scenario(json!({ "ballots": ballots, "proposers": proposers }), json!([])).unwrap_err();
+        assert!(error.starts_with(expected), "{error}");
     }
 }

@@ -1,4 +1,5 @@
-//! The pseudocode of every protocol against its handlers.
+//! Checks each protocol's pseudocode against its handlers. A handler reports the rules that it applies, and each rule
+//! belongs to a line of the pseudocode.
 
 mod declarations;
 
@@ -12,10 +13,10 @@ use consensus_engine::simulation::World;
 use consensus_engine::swarm;
 use std::collections::BTreeSet;
 
-/// The number of random runs of a correct protocol, and the most that a broken variant gets to depart from its line.
+/// The number of random runs of a correct protocol, and the maximum for a broken variant to reach its faulty rule.
 const SEEDS: u64 = 40;
-/// The number of events after which a run is left.
-const EVENTS: u32 = 2000;
+/// The maximum number of events per run.
+const MAX_EVENTS: u32 = 2000;
 
 /// Returns the protocols that have pseudocode, which is optional.
 fn protocols() -> impl Iterator<Item = &'static AnyProtocol> {
@@ -32,29 +33,31 @@ fn world(scenario: &Scenario) -> World {
     Session::new(scenario.clone()).unwrap().world().clone()
 }
 
-/// Returns a random scenario. Every third one has a flag turned over, because the swarm leaves some of them alone.
-fn random(protocol: &'static AnyProtocol, variant: &'static str, seed: u64) -> Scenario {
-    let plain = swarm::generate(protocol, variant, seed);
+/// Returns a random scenario. Every third seed inverts a boolean setting, because the generator never varies some of
+/// them.
+fn random_scenario(protocol: &'static AnyProtocol, variant: &'static str, seed: u64) -> Scenario {
+    let generated = swarm::generate(protocol, variant, seed);
     let flags = protocol.settings.iter().filter_map(|setting| match setting.kind {
         SettingKind::Flag { default } => Some((setting.name, SettingValue::Flag(!default))),
         _ => None,
     });
     let Some(flag) = (if seed.is_multiple_of(3) { flags.cycle().nth(seed as usize / 3) } else { None }) else {
-        return plain;
+        return generated;
     };
-    let mut turned = plain.clone();
-    turned.settings.retain(|(name, _)| *name != flag.0);
-    turned.settings.push(flag);
-    if protocol.configure(&turned.setup()).is_ok() { turned } else { plain }
+    let mut toggled = generated.clone();
+    toggled.settings.retain(|(name, _)| *name != flag.0);
+    toggled.settings.push(flag);
+    if protocol.configure(&toggled.setup()).is_ok() { toggled } else { generated }
 }
 
-/// Returns the scenarios that come with the page, and those that reach what no random run does.
-fn written(protocol: &AnyProtocol, variant: &'static str) -> Vec<Scenario> {
+/// Returns the built-in scenarios, and extra ones for the rules that no random run reaches.
+fn scripted_scenarios(protocol: &AnyProtocol, variant: &'static str) -> Vec<Scenario> {
     let shipped = library::all().chain(library::BUGS).map(|shipped| shipped.scenario().unwrap());
     let rare = include_str!("../testdata/rare-rules.jsonl").lines().map(|line| Scenario::from_json(line).unwrap());
-    let own = shipped.chain(rare).filter(|scenario| scenario.protocol == protocol);
+    let matching = shipped.chain(rare).filter(|scenario| scenario.protocol == protocol);
     // The script that breaks a variant leads the correct protocol to the line that the variant lacks.
-    own.filter(|scenario| variant == "correct" || scenario.variant == variant)
+    matching
+        .filter(|scenario| variant == "correct" || scenario.variant == variant)
         .map(|scenario| Scenario { variant, ..scenario })
         .collect()
 }
@@ -64,7 +67,7 @@ fn check_reports(scenario: &Scenario, reached: &mut BTreeSet<&'static str>) {
     let code = pseudocode(scenario.protocol);
     let mut world = world(scenario);
     let mut rules: Vec<&Rule> = Vec::new();
-    while world.events() < EVENTS
+    while world.events() < MAX_EVENTS
         && let Some(applied) = world.step_reporting()
     {
         let event = world.trace().events[world.events() as usize - 1];
@@ -89,10 +92,12 @@ fn every_handled_event_reports_a_rule_and_every_line_is_reached() {
     let mut missed = Vec::new();
     for protocol in protocols() {
         let mut reached = BTreeSet::new();
-        let random = (0..SEEDS).map(|seed| random(protocol, "correct", seed));
-        random.chain(written(protocol, "correct")).for_each(|scenario| check_reports(&scenario, &mut reached));
-        let taken = |line: &Line| line.rules.iter().any(|rule| reached.contains(rule.name));
-        let lines = pseudocode(protocol).lines().filter(|(_, line)| !taken(line));
+        let random = (0..SEEDS).map(|seed| random_scenario(protocol, "correct", seed));
+        random
+            .chain(scripted_scenarios(protocol, "correct"))
+            .for_each(|scenario| check_reports(&scenario, &mut reached));
+        let is_reached = |line: &Line| line.rules.iter().any(|rule| reached.contains(rule.name));
+        let lines = pseudocode(protocol).lines().filter(|(_, line)| !is_reached(line));
         missed.extend(lines.map(|(_, line)| format!("{protocol:?}: {}", line.text)));
     }
     assert!(missed.is_empty(), "no run reaches {missed:#?}");
@@ -106,8 +111,8 @@ fn every_broken_variant_reports_where_it_departs_from_a_line() {
             let rules = pseudocode(protocol).lines().flat_map(|(_, line)| line.rules);
             let departures: Vec<_> = rules.filter(|rule| rule.variant == Some(variant.id)).collect();
             let mut reached = BTreeSet::new();
-            let random = (0..SEEDS).map(|seed| random(protocol, variant.id, seed));
-            let departs = written(protocol, variant.id).into_iter().chain(random).any(|scenario| {
+            let random = (0..SEEDS).map(|seed| random_scenario(protocol, variant.id, seed));
+            let departs = scripted_scenarios(protocol, variant.id).into_iter().chain(random).any(|scenario| {
                 check_reports(&scenario, &mut reached);
                 departures.iter().any(|rule| reached.contains(rule.name))
             });
@@ -124,9 +129,9 @@ fn reporting_changes_no_run() {
     for protocol in protocols() {
         let variants = protocol.variants.iter().map(|variant| variant.id).chain(["correct"; 4]);
         for (seed, variant) in (0..).zip(variants) {
-            let scenario = random(protocol, variant, seed);
+            let scenario = random_scenario(protocol, variant, seed);
             let (mut silent, mut reporting) = (world(&scenario), world(&scenario));
-            while silent.events() < EVENTS && silent.step() {
+            while silent.events() < MAX_EVENTS && silent.step() {
                 reporting.step_reporting().expect("as many events");
             }
             assert_eq!(silent.trace().hash(), reporting.trace().hash(), "{}", scenario.title);
@@ -156,7 +161,7 @@ fn the_core_is_short_and_names_its_sections_and_only_variants_that_exist() {
 }
 
 /// Returns the run of the correct protocol under the script that breaks `variant`, before its first event.
-fn mended(protocol: &str, variant: &str) -> Session {
+fn correct_session(protocol: &str, variant: &str) -> Session {
     let scenario = library::bug(protocol, variant).unwrap().scenario().unwrap();
     Session::new(Scenario { variant: "correct", ..scenario }).unwrap()
 }
@@ -172,14 +177,14 @@ fn run_to(session: &mut Session, rule: &Rule) -> Explanation {
 
 #[test]
 fn a_proposer_says_why_it_changes_its_value() {
-    let mut session = mended("paxos", "own-value");
+    let mut session = correct_session("paxos", "own-value");
     let explanation = run_to(&mut session, &paxos::pseudocode::ADOPT_VALUE);
     let reason = explanation.reason(&paxos::pseudocode::ADOPT_VALUE).unwrap();
     assert!(reason.sentence.starts_with("I must propose “red” instead of my own “blue”: it was accepted in ballot 3,"));
     assert_eq!(reason.block.section, "§2.2");
     assert_eq!(explanation.event.node.0, 2);
     assert!(explanation.fields.contains(&("maxVal", "red".to_owned())), "{:?}", explanation.fields);
-    // The past is explained in the same way, and nothing is found behind the cursor.
+    // A past event keeps its explanation, and there is nothing to find or explain after the end of the run.
     session.run();
     assert_eq!(session.explain(explanation.number), Some(explanation));
     assert_eq!(session.next_applying(10_000, |rule| *rule == *paxos::pseudocode::ADOPT_VALUE), None);
@@ -187,7 +192,7 @@ fn a_proposer_says_why_it_changes_its_value() {
 }
 
 #[test]
-fn a_voter_says_why_it_refuses_and_shows_what_changed() {
+fn a_voter_says_why_it_rejects_and_shows_what_changed() {
     let scenario = r#"{"version": 1, "protocol": "raft", "nodes": 3, "settings": {"pre_vote": false, "check_quorum": false},
         "network": {"model": "asynchronous", "scheduler": "manual"}, "script": [
         {"do": "fire", "node": 0, "timer": "Election"},
@@ -206,10 +211,10 @@ fn a_voter_says_why_it_refuses_and_shows_what_changed() {
     assert_eq!(sentences(&second_vote), ["refused: I have already voted for n0 in term 1"]);
     assert_eq!(second_vote.changes, []);
 
-    let behind = run_to(&mut session, &raft::pseudocode::OLDER_LAST_TERM);
-    assert_eq!(sentences(&behind)[1], "refused: the candidate's last term 0 is older than mine, 1");
+    let stale_log = run_to(&mut session, &raft::pseudocode::OLDER_LAST_TERM);
+    assert_eq!(sentences(&stale_log)[1], "refused: the candidate's last term 0 is older than mine, 1");
     let change = |name| {
-        let change = behind.changes.iter().find(|change| change.name == name).expect(name);
+        let change = stale_log.changes.iter().find(|change| change.name == name).expect(name);
         (change.before.as_deref(), change.after.as_deref())
     };
     assert_eq!(change("role"), (Some("leader"), Some("follower")));

@@ -1,6 +1,6 @@
-//! State machine replication, for every replicated protocol of the registry and every state machine: through faults and
-//! retries each command is applied once, the state is the same on all nodes after the same prefix, and what the clients
-//! saw is linearizable by the checker that knows nothing of the run.
+//! Tests state machine replication for every replication protocol and state machine. Despite faults and retries, each
+//! command must be applied exactly once, all nodes must have the same state after the same log prefix, and an
+//! independent checker must find the clients' history linearizable.
 
 use consensus_engine::comparison;
 use consensus_engine::erased::AnyProtocol;
@@ -17,7 +17,8 @@ use std::collections::{BTreeMap, BTreeSet};
 const MACHINES: [(&str, StateMachine); 3] =
     [("log", StateMachine::Log), ("register", StateMachine::Register), ("kv", StateMachine::Kv)];
 
-/// Impatient clients in a cluster to which everything happens, snapshots or not.
+/// Returns a scenario with short client timeouts and many kinds of fault. Even seeds enable snapshots, if the protocol
+/// has them.
 fn scenario(info: &'static AnyProtocol, machine: &str, seed: u64) -> Scenario {
     let snapshots = info.settings.iter().find(|setting| seed.is_multiple_of(2) && setting.name == "snapshot_every");
     let settings = snapshots.map_or(String::new(), |setting| format!(r#""settings": {{"{}": 10}},"#, setting.name));
@@ -60,28 +61,28 @@ fn state(world: &World, node: NodeId) -> State {
     (application.state(world.values()), application.applied, last)
 }
 
-/// A run to its end, and what was seen of the states on the way.
-struct Watched {
+/// A finished run, with the result of comparing the nodes' states along the way.
+struct ComparedRun {
     session: Session,
     /// How often a state was compared with another of the same prefix.
     compared: u32,
-    /// The first two that differed.
-    differ: Option<String>,
+    /// A description of the first two states that differed.
+    divergence: Option<String>,
 }
 
-/// Runs to the end; whenever a node's position has changed, its state is compared with what every other node, at any
-/// time, had there.
-fn watched(scenario: Scenario) -> Watched {
+/// Runs `scenario` to its end. Whenever a node reaches another log index, compares its state with the first state that
+/// any node had at that index.
+fn run_comparing_states(scenario: Scenario) -> ComparedRun {
     let nodes = usize::from(scenario.nodes);
     let session = Session::new(scenario).expect("a session");
-    let mut watched = Watched { session, compared: 0, differ: None };
+    let mut run = ComparedRun { session, compared: 0, divergence: None };
     let mut states: BTreeMap<u64, State> = BTreeMap::new();
-    let mut at = vec![0; nodes];
-    while watched.session.step() {
+    let mut last_positions = vec![0; nodes];
+    while run.session.step() {
         for node in NodeId::all(nodes) {
-            let world = watched.session.world();
+            let world = run.session.world();
             let position = world.application(node).position;
-            if position == std::mem::replace(&mut at[node.index()], position) || position == 0 {
+            if position == std::mem::replace(&mut last_positions[node.index()], position) || position == 0 {
                 continue;
             }
             let now = state(world, node);
@@ -89,57 +90,57 @@ fn watched(scenario: Scenario) -> Watched {
                 states.insert(position, now);
                 continue;
             };
-            watched.compared += 1;
-            // Who starts from a snapshot has been handed nothing.
-            let other = before.2.zip(now.2).is_some_and(|(before, now)| before != now);
-            if (&before.0, before.1) != (&now.0, now.1) || other {
-                let words = format!("{node} at {position} is {now:?}, and was {before:?} elsewhere");
-                watched.differ.get_or_insert(words);
+            run.compared += 1;
+            // A node that has just loaded a snapshot has no last command to compare.
+            let commands_differ = before.2.zip(now.2).is_some_and(|(before, now)| before != now);
+            if (&before.0, before.1) != (&now.0, now.1) || commands_differ {
+                let description = format!("{node} at {position} is {now:?}, and was {before:?} elsewhere");
+                run.divergence.get_or_insert(description);
             }
         }
     }
-    watched
+    run
 }
 
-fn holds(session: &Session, title: &str) {
+fn assert_properties_hold(session: &Session, title: &str) {
     for Property { name, status, .. } in session.properties() {
         assert!(matches!(status, Status::Holds | Status::NotPromised { .. }), "{title}: {name}: {status:?}");
     }
 }
 
-/// Why not every node has taken each command that was asked for exactly once, if so.
-fn not_once(world: &World) -> Option<String> {
-    let asked: BTreeSet<Command> = world.clients().history().iter().map(|operation| operation.command).collect();
+/// Describes the first node, if any, that has not applied each submitted command exactly once.
+fn exactly_once_violation(world: &World) -> Option<String> {
+    let submitted: BTreeSet<Command> = world.clients().history().iter().map(|operation| operation.command).collect();
     NodeId::all(usize::from(world.scenario().nodes)).find_map(|node| {
         let application = world.application(node);
-        let taken = application.delivered.iter().filter(|delivery| delivery.applied);
-        let distinct: BTreeSet<Command> = taken.clone().map(|delivery| delivery.command).collect();
+        let executed = application.delivered.iter().filter(|delivery| delivery.applied);
+        let distinct: BTreeSet<Command> = executed.clone().map(|delivery| delivery.command).collect();
         let wrong = match application.applied {
-            _ if distinct.len() != taken.count() => "one of them twice",
-            _ if !distinct.is_subset(&asked) => "one that nobody asked for",
-            applied if applied != asked.len() as u64 => "the total differs",
+            _ if distinct.len() != executed.count() => "one of them twice",
+            _ if !distinct.is_subset(&submitted) => "one that nobody asked for",
+            applied if applied != submitted.len() as u64 => "the total differs",
             _ => return None,
         };
-        Some(format!("{node} has taken {} of {} commands, {wrong}", application.applied, asked.len()))
+        Some(format!("{node} has taken {} of {} commands, {wrong}", application.applied, submitted.len()))
     })
 }
 
-fn judged(world: &World) -> linearizable::Verdict {
+fn check_history(world: &World) -> linearizable::Verdict {
     linearizable::check(&linearizable::parse(&report::history(world)).expect("a history"))
 }
 
-fn replicates(machine: &str) {
+fn assert_replicates(machine: &str) {
     for info in comparison::protocols() {
-        let (mut retries, mut compared, mut open_for_long) = (0, 0, 0);
+        let (mut retries, mut compared, mut slow_operations) = (0, 0, 0);
         for seed in 1..=6 {
             let scenario = scenario(info, machine, seed);
             let title = scenario.title.clone();
-            let Watched { session, compared: states, differ } = watched(scenario);
+            let ComparedRun { session, compared: states, divergence } = run_comparing_states(scenario);
             let world = session.world();
             assert!(world.clients().all_answered(), "{title}: {} wait", world.clients().outstanding());
-            holds(&session, &title);
-            assert_eq!((differ, not_once(world)), (None, None), "{title}");
-            let verdict = judged(world);
+            assert_properties_hold(&session, &title);
+            assert_eq!((divergence, exactly_once_violation(world)), (None, None), "{title}");
+            let verdict = check_history(world);
             assert_eq!((verdict.linearizable, verdict.operations), (Some(true), 402), "{title}: {:?}", verdict.witness);
             compared += states;
             retries +=
@@ -150,12 +151,12 @@ fn replicates(machine: &str) {
                 .history()
                 .iter()
                 .filter_map(|operation| Some((operation.invoked.0, operation.answered?.0)));
-            open_for_long += times.filter(|times| slow(*times)).count();
+            slow_operations += times.filter(|times| slow(*times)).count();
         }
-        // Else nothing was shown.
+        // The test is vacuous unless the runs have enough retries, slow operations and comparisons.
         assert!(
-            retries > 100 && open_for_long > 50 && compared > 3_000,
-            "{}: {retries} {open_for_long} {compared}",
+            retries > 100 && slow_operations > 50 && compared > 3_000,
+            "{}: {retries} {slow_operations} {compared}",
             info.id
         );
     }
@@ -163,21 +164,21 @@ fn replicates(machine: &str) {
 
 #[test]
 fn a_log_is_replicated() {
-    replicates("log");
+    assert_replicates("log");
 }
 
 #[test]
 fn a_register_is_replicated() {
-    replicates("register");
+    assert_replicates("register");
 }
 
 #[test]
 fn keys_and_values_are_replicated() {
-    replicates("kv");
+    assert_replicates("kv");
 }
 
 #[test]
-fn each_state_machine_of_the_format_is_among_them() {
+fn each_state_machine_name_selects_its_state_machine() {
     for info in comparison::protocols() {
         for (machine, expected) in MACHINES {
             assert_eq!(scenario(info, machine, 1).clients.map(|clients| clients.state_machine), Some(expected));
@@ -185,17 +186,17 @@ fn each_state_machine_of_the_format_is_among_them() {
     }
 }
 
-/// The history of a run in the middle: what is not answered is open, and may or may not have had its effect.
+/// In the history of an unfinished run, an unanswered operation may or may not have taken effect.
 #[test]
 fn a_history_cut_short_is_linearizable_too() {
     for info in comparison::protocols() {
         for (machine, _) in MACHINES {
             let mut session = Session::new(scenario(info, machine, 3)).expect("a session");
             let mut open = 0;
-            for at in (1..=14).map(|half| half * 500_000) {
+            for at in (1..=14).map(|half_seconds| half_seconds * 500_000) {
                 session.play(at, u32::MAX);
                 open += session.world().clients().outstanding();
-                let verdict = judged(session.world());
+                let verdict = check_history(session.world());
                 assert_eq!(verdict.linearizable, Some(true), "{} {machine} {at}: {:?}", info.id, verdict.witness);
             }
             assert!(open > 0, "{} {machine}", info.id);
@@ -203,21 +204,20 @@ fn a_history_cut_short_is_linearizable_too() {
     }
 }
 
-/// Broken variants are seen: by what is compared here, and from the history alone whenever the property that watches
-/// the run sees it.
+/// The checks in this file detect broken variants, and the history checker agrees with the run's own monitor.
 #[test]
 fn broken_variants_are_caught() {
     let replicated = |scenario: &Scenario| scenario.protocol.problem == Problem::Replication;
     let bugs = library::BUGS.iter().map(|bug| (bug.stem, bug.scenario().expect(bug.stem)));
     let (mut differing, mut twice, mut refuted) = (Vec::new(), Vec::new(), 0);
     for (stem, scenario) in bugs.filter(|(_, scenario)| replicated(scenario)) {
-        let Watched { session, differ, .. } = watched(scenario);
-        differing.extend(differ.map(|_| stem));
-        twice.extend(not_once(session.world()).filter(|why| why.ends_with("twice")).map(|_| stem));
+        let ComparedRun { session, divergence, .. } = run_comparing_states(scenario);
+        differing.extend(divergence.map(|_| stem));
+        twice.extend(exactly_once_violation(session.world()).filter(|why| why.ends_with("twice")).map(|_| stem));
         let property =
             session.properties().into_iter().find(|property| property.name == "Linearizability").expect(stem);
         let violated = matches!(property.status, Status::Violated { .. });
-        let verdict = judged(session.world());
+        let verdict = check_history(session.world());
         assert_eq!(verdict.linearizable, Some(!violated), "{stem}: {:?}", verdict.witness);
         if let Witness::Conflict(conflict) = verdict.witness {
             // Two answers, and the write that they have seen.
@@ -230,7 +230,7 @@ fn broken_variants_are_caught() {
     assert!(refuted > 5, "{refuted}");
 }
 
-/// The answers that clients read are part of the history: with one answer from another time the history is not linearizable.
+/// The history includes the results of reads, so replacing one with a stale value makes it non-linearizable.
 #[test]
 fn a_stale_read_is_refuted_from_the_history_alone() {
     let mut session = Session::new(scenario(comparison::protocols().next().unwrap(), "register", 1)).unwrap();

@@ -1,4 +1,4 @@
-//! The scenarios that the swarm generates.
+//! Tests that the random scenarios generated for swarm testing are valid.
 
 use consensus_engine::{Session, registry, swarm};
 

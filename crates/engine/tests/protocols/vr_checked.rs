@@ -1,4 +1,4 @@
-//! The exhaustive checker on Viewstamped Replication, within small bounds: one request, one timeout of each replica.
+//! Model-checks Viewstamped Replication within small bounds: one request, and at most one timeout per replica.
 
 use consensus_engine::checker::answer::{Answer, ask};
 use consensus_engine::checker::cluster::Question;
@@ -7,17 +7,17 @@ use consensus_engine::properties::Name;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scenario;
 
-/// Returns the question with these crashes and views.
+/// Returns a checker query for lost acknowledged writes, with these bounds on crashes and views.
 fn question(crashes: u8, views: u64) -> Question {
     let mut question = Question { only: vec![Name::AcknowledgedWriteNotLost], ..Question::default() };
     question.bounds.crashes = crashes;
     question.bounds.epochs = Some(views);
-    // ViewChange once; neither Commit nor Resend, which only say again what a set of messages never loses.
+    // Let ViewChange fire once. Commit and Resend only retransmit, and the checker's message set loses nothing.
     question.bounds.timeouts_of[..3].copy_from_slice(&[Some(1), Some(0), Some(0)]);
     question
 }
 
-/// Searches from the start of three replicas, within this number of states.
+/// Searches at most `states` states, breadth first, from the initial state of three replicas.
 fn search(variant: &str, question: &Question, states: u64) -> Answer {
     let scenario = format!(
         "{{\"version\": 1, \"title\": \"t\", \"protocol\": \"vr\", \"variant\": \"{variant}\", \"nodes\": 3, \"seed\": 1,
@@ -28,10 +28,9 @@ fn search(variant: &str, question: &Question, states: u64) -> Answer {
     ask(&scenario, question, Order::Breadth, Bounds { states, ..Bounds::NONE }, 1).unwrap()
 }
 
-/// Every interleaving up to the depth at which the variants break: the rule left out is found, and the correct protocol
-/// is clean in as many states.
+/// The search finds a counterexample for each broken variant, and none for the correct protocol with the same bounds.
 #[test]
-fn the_checker_finds_what_one_exchange_and_a_late_answer_do() {
+fn the_checker_finds_the_flaws_of_one_exchange_and_answers_old_primary() {
     for (variant, crashes) in [("answers-old-primary", 0), ("one-exchange", 1)] {
         let broken = search(variant, &question(crashes, 1), 200_000);
         assert!(broken.counterexample.is_some(), "{variant}: {}", broken.text());
@@ -43,9 +42,9 @@ fn the_checker_finds_what_one_exchange_and_a_late_answer_do() {
     }
 }
 
-/// V3 as the checker finds it: n1 and n2 crash, one after the other, only n1 times out, and the client asks n0. Within these
-/// bounds the correct protocol has no violation in any state. With all replicas free to crash and to time out, it has more
-/// than 30 million states, and only random walks cover that (`crates/checker/tests/checker/walks/variants.rs`).
+/// Finds the flaw of variant V3, `as-published`: n1 and n2 crash in turn, only n1 times out, and the client contacts
+/// n0. Within these bounds, the correct protocol has no violation. If any replica may crash and time out, there are
+/// over 30 million states, which only random walks cover (`crates/checker/tests/checker/walks/variants.rs`).
 #[test]
 #[ignore = "a million states"]
 fn the_checker_finds_the_published_flaw_and_none_in_the_repair_within_the_same_bounds() {

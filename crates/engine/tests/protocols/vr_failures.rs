@@ -1,4 +1,5 @@
-//! More failures than the group can bear: the ledger, the diagnosis and the promises of a whole run.
+//! Tests Viewstamped Replication with up to f failures and with more: which assumptions a run reports as broken, how a
+//! stall is diagnosed, and which properties still hold.
 
 use consensus_engine::properties::Assumption;
 use consensus_engine::report::Report;
@@ -17,7 +18,7 @@ fn run(nodes: u8, script: Value) -> Report {
     super::runs::run(&scenario).report()
 }
 
-fn at(at_ms: u64, verb: &str, node: u8) -> Value {
+fn step_at(at_ms: u64, verb: &str, node: u8) -> Value {
     match verb {
         "restart" => json!({ "at_ms": at_ms, "do": verb, "node": node, "disk": "kept" }),
         "propose" => json!({ "at_ms": at_ms, "do": verb, "node": node, "value": format!("v{at_ms}") }),
@@ -29,12 +30,18 @@ fn status(report: &Report, name: &str) -> &'static str {
     report.properties.iter().find(|property| property.name == name).unwrap().status
 }
 
-/// A group that loses all its memories at once has lost its log: it stands still and says why, and makes nothing up.
+/// If all replicas crash at once, the log is lost. The group stalls with a diagnosis, and violates no property.
 #[test]
-fn a_total_restart_stands_still_with_a_diagnosis() {
-    let script = [at(500, "propose", 0), at(2000, "crash", 0), at(2000, "crash", 1), at(2000, "crash", 2)];
-    let back = [at(3000, "restart", 0), at(3000, "restart", 1), at(3000, "restart", 2), at(4000, "propose", 1)];
-    let report = run(3, json!([script, back].concat()));
+fn restarting_all_replicas_stalls_with_a_diagnosis() {
+    let script =
+        [step_at(500, "propose", 0), step_at(2000, "crash", 0), step_at(2000, "crash", 1), step_at(2000, "crash", 2)];
+    let restarts = [
+        step_at(3000, "restart", 0),
+        step_at(3000, "restart", 1),
+        step_at(3000, "restart", 2),
+        step_at(4000, "propose", 1),
+    ];
+    let report = run(3, json!([script, restarts].concat()));
     assert!(!report.violated(), "{}", report.json());
     let stalled = report.stalled.as_ref().expect("stalled");
     assert_eq!(
@@ -54,14 +61,14 @@ fn a_total_restart_stands_still_with_a_diagnosis() {
 #[test]
 fn a_crash_while_another_recovers_is_one_too_many() {
     let script = json!([
-        at(500, "propose", 0),
-        at(2000, "crash", 2),
+        step_at(500, "propose", 0),
+        step_at(2000, "crash", 2),
         json!({ "at_ms": 2010, "do": "partition", "groups": [[2]] }),
-        at(2020, "restart", 2),
-        at(3000, "crash", 1),
+        step_at(2020, "restart", 2),
+        step_at(3000, "crash", 1),
         json!({ "at_ms": 3010, "do": "heal" }),
-        at(3020, "restart", 1),
-        at(4000, "propose", 0)
+        step_at(3020, "restart", 1),
+        step_at(4000, "propose", 0)
     ]);
     let report = run(3, script);
     assert!(!report.violated(), "{}", report.json());
@@ -70,13 +77,17 @@ fn a_crash_while_another_recovers_is_one_too_many() {
     assert_eq!(report.nodes[0].log.len(), 2, "what n0 knows it keeps");
 }
 
-/// As long as no more than f have failed at once, all comes back: every replica crashes, one after the other.
+/// Every replica may crash in turn without losing data, as long as at most f have failed at any time.
 #[test]
 fn every_replica_may_crash_one_after_the_other() {
-    let mut script = vec![at(500, "propose", 0)];
+    let mut script = vec![step_at(500, "propose", 0)];
     for (round, node) in (0..3).chain(0..3).zip([0, 1, 2, 0, 1, 2]) {
         let from = 2000 + 4000 * (script.len() as u64 / 3 + round / 3);
-        script.extend([at(from, "crash", node), at(from + 500, "restart", node), at(from + 2000, "propose", node)]);
+        script.extend([
+            step_at(from, "crash", node),
+            step_at(from + 500, "restart", node),
+            step_at(from + 2000, "propose", node),
+        ]);
     }
     let report = run(3, json!(script));
     assert!(!report.violated() && report.assumptions.is_empty(), "{}", report.json());
@@ -88,15 +99,18 @@ fn every_replica_may_crash_one_after_the_other() {
 #[test]
 fn a_primary_that_hears_no_quorum_is_replaced() {
     let cut = |from: u8| json!({ "at_ms": 1000, "do": "cut", "from": from, "to": 0 });
-    let report = run(3, json!([at(500, "propose", 0), cut(1), cut(2), at(1500, "propose", 0), at(6000, "propose", 1)]));
+    let report = run(
+        3,
+        json!([step_at(500, "propose", 0), cut(1), cut(2), step_at(1500, "propose", 0), step_at(6000, "propose", 1)]),
+    );
     assert!(!report.violated(), "{}", report.json());
     assert_eq!([1, 2].map(|node| report.nodes[node].delivered.len()), [3, 3]);
 }
 
-/// A restart is no help where the log is gone; the engine proposes none.
+/// A restart cannot help once a majority has lost the log, so the diagnosis suggests none.
 #[test]
-fn no_restart_is_proposed_that_would_only_recover() {
-    let script = json!([at(2000, "crash", 1), at(2000, "crash", 2), at(2500, "propose", 0)]);
+fn no_restart_is_suggested_if_recovery_cannot_finish() {
+    let script = json!([step_at(2000, "crash", 1), step_at(2000, "crash", 2), step_at(2500, "propose", 0)]);
     let scenario = json!({
         "version": 1, "title": "t", "protocol": "vr", "nodes": 3, "seed": 3,
         "network": { "model": "partially-synchronous", "min_ms": 5, "delta_ms": 20 },
@@ -108,12 +122,12 @@ fn no_restart_is_proposed_that_would_only_recover() {
     assert!(diagnosis.stuck);
 }
 
-/// Random storms crash more than f at once now and then, and lasting cuts keep some replicas from recovering. After most
-/// storms progress is owed, so that the swarm demands something.
+/// Random scenarios sometimes crash more than f replicas at once, and permanent link cuts keep some from recovering.
+/// Most must still end in a state that requires progress, or the swarm's liveness check would be vacuous.
 #[test]
-fn most_storms_leave_a_group_that_owes_progress() {
+fn most_random_scenarios_end_in_a_state_that_requires_progress() {
     let info = consensus_engine::protocols::registry::find("vr").unwrap();
-    let (mut owing, mut bounded, mut broken) = (0, 0, 0);
+    let (mut progress_required, mut bounded, mut broken) = (0, 0, 0);
     for seed in 0..400 {
         let scenario = swarm::generate(info, "correct", seed);
         let model = scenario.network.model;
@@ -121,9 +135,9 @@ fn most_storms_leave_a_group_that_owes_progress() {
         let mut world = World::new(Arc::new(scenario), Arc::default(), options).unwrap();
         while world.step() {}
         bounded += u32::from(model != Model::Asynchronous);
-        owing += u32::from(model != Model::Asynchronous && world.can_progress());
+        progress_required += u32::from(model != Model::Asynchronous && world.can_progress());
         broken += u32::from(world.ledger().is_broken(Assumption::MajorityUp));
     }
-    assert!(owing * 4 > bounded * 3, "{owing} of {bounded}");
+    assert!(progress_required * 4 > bounded * 3, "{progress_required} of {bounded}");
     assert!(broken > 20, "{broken}");
 }

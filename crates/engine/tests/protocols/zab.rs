@@ -1,4 +1,4 @@
-//! Zab under cut links and lost disks.
+//! Tests Zab's leader election under partial connectivity, and a follower's recovery after it loses its disk.
 
 use crate::support::n;
 use consensus_engine::{Scenario, Session};
@@ -7,8 +7,8 @@ use serde_json::json;
 /// n0, n1 and n3 reach each other. n2 and n4 reach n3 only, and n4 has the best vote.
 #[test]
 fn a_quorum_elects_a_leader_although_the_best_vote_is_that_of_a_node_outside() {
-    let apart = [(0, 2), (0, 4), (1, 2), (1, 4), (2, 4)];
-    let cuts = apart.iter().flat_map(|(a, b)| [(a, b), (b, a)]);
+    let disconnected_pairs = [(0, 2), (0, 4), (1, 2), (1, 4), (2, 4)];
+    let cuts = disconnected_pairs.iter().flat_map(|(a, b)| [(a, b), (b, a)]);
     let mut script: Vec<_> = cuts.map(|(a, b)| json!({ "at_ms": 0, "do": "cut", "from": a, "to": b })).collect();
     script.push(json!({ "at_ms": 100, "do": "propose", "node": 0, "value": "x" }));
     let scenario = json!({

@@ -1,10 +1,12 @@
-//! Random walks: crash and restart between any two writes, loss, copies, disorder on links, timers at any moment.
+//! Tests Zab with random walks. Nodes crash and restart between any two disk writes, timers fire at any time, and
+//! messages are lost, duplicated and reordered.
 
 use crate::support::{Cluster, Envelope, Move, Random, Walk, command, n};
 use consensus_engine::properties::{Moment, Monitor, Observation};
 use consensus_protocols::protocol::{Protocol, SettingValue};
 use consensus_protocols::protocols::zab::{Zab, ZabMessage, ZabTimer};
 
+/// The possible steps of a walk, each with its relative weight.
 const MOVES: &[(usize, Move<ZabTimer>)] = &[
     (560, Move::Deliver),
     (6, Move::Duplicate),
@@ -18,31 +20,35 @@ const MOVES: &[(usize, Move<ZabTimer>)] = &[
     (6, Move::Restart),
 ];
 
-/// Draws a message: nearly always the oldest of its link, so that channels last for a while.
-fn oldest_of_a_link(zabs: &Cluster<Zab>, random: &mut Random) -> u64 {
-    let Envelope { id, from, to, .. } = zabs.network[random.below(zabs.network.len().min(12))];
+/// Picks a message to deliver. It is nearly always the oldest on its link, because reordering breaks Zab's channels.
+fn oldest_of_a_link(cluster: &Cluster<Zab>, random: &mut Random) -> u64 {
+    let Envelope { id, from, to, .. } = cluster.network[random.below(cluster.network.len().min(12))];
     if random.per_mille(10) {
         id
     } else {
-        zabs.network.iter().find(|m| m.from == from && m.to == to).map_or(id, |m| m.id)
+        cluster
+            .network
+            .iter()
+            .find(|envelope| envelope.from == from && envelope.to == to)
+            .map_or(id, |envelope| envelope.id)
     }
 }
 
-/// A walk whose facts go to the monitors of Zab's properties.
-struct Monitored {
+/// A random walk that passes the facts reported by its nodes to the monitor of Zab's properties.
+struct MonitoredWalk {
     walk: Walk<Zab>,
     monitor: Monitor,
     /// The number of facts that the monitors have seen.
     seen: usize,
 }
 
-impl Monitored {
-    fn new(variant: &str, seed: u64) -> Monitored {
+impl MonitoredWalk {
+    fn new(variant: &str, seed: u64) -> MonitoredWalk {
         let mut random = Random(seed);
         let nodes = [1, 2, 3, 3, 3, 4, 5, 5, 5, 7][random.below(10)];
         let max_diff = SettingValue::Integer(1 + random.below(8) as u64);
         let walk = Walk::with_slow_disks(Cluster::new(nodes, variant, &[("max_diff", max_diff)]), random);
-        Monitored { walk, monitor: Monitor::new(Zab::INFO, usize::from(nodes)), seen: 0 }
+        MonitoredWalk { walk, monitor: Monitor::new(Zab::INFO, usize::from(nodes)), seen: 0 }
     }
 
     fn observe(&mut self, observation: Observation) {
@@ -71,33 +77,33 @@ impl Monitored {
         self.monitor.violated().map(|violation| violation.name).or(disorder)
     }
 
-    /// Ends all faults, and demands that a new command reaches every node.
+    /// Ends all faults, and asserts that every node delivers a new command.
     fn heal(&mut self) {
         for node in self.walk.cluster.nodes() {
             if !self.walk.cluster.up(node) {
                 self.observe(Observation::Restarted { node, disk_lost: false });
             }
         }
-        let Walk { cluster: zabs, random, .. } = &mut self.walk;
-        zabs.heal();
+        let Walk { cluster, random, .. } = &mut self.walk;
+        cluster.heal();
         let last = command(2, 1);
         for round in 0..200 {
-            zabs.settle();
-            if let Some(leader) = zabs.leader()
-                && !zabs.order.values().any(|command| *command == last)
+            cluster.settle();
+            if let Some(leader) = cluster.leader()
+                && !cluster.order.values().any(|command| *command == last)
             {
-                zabs.request(n(leader), last);
+                cluster.request(n(leader), last);
             }
-            zabs.settle();
-            if zabs.nodes().all(|node| zabs.delivered(node).contains(&last)) {
+            cluster.settle();
+            if cluster.nodes().all(|node| cluster.delivered(node).contains(&last)) {
                 return;
             }
-            zabs.fire_all(ZabTimer::Tick);
-            zabs.settle();
-            zabs.fire_all(ZabTimer::Election);
-            let node = random.node(zabs);
+            cluster.fire_all(ZabTimer::Tick);
+            cluster.settle();
+            cluster.fire_all(ZabTimer::Election);
+            let node = random.node(cluster);
             if round % 4 == 3 {
-                zabs.fire_if_armed(node, ZabTimer::Timeout);
+                cluster.fire_if_armed(node, ZabTimer::Timeout);
             }
         }
         panic!("the healed cluster does not deliver");
@@ -109,7 +115,7 @@ impl Monitored {
 fn random_walks_are_safe_and_end_well() {
     let (mut crashes, mut delivered, mut epochs) = (0, 0, 0);
     for seed in 0..300 {
-        let mut monitored = Monitored::new("correct", seed);
+        let mut monitored = MonitoredWalk::new("correct", seed);
         for _ in 0..5000 {
             assert_eq!(monitored.step(), None, "seed {seed}: {:?}", monitored.walk.cluster.disorder);
         }
@@ -124,28 +130,29 @@ fn random_walks_are_safe_and_end_well() {
     assert!(crashes > 1000 && delivered > 3000 && epochs > 1000, "{crashes} {delivered} {epochs}");
 }
 
-/// Those that few coincidences show. For the others there is the swarm, and a scenario each (tests/broken.rs).
-const SOON: [&str; 4] = ["propose-to-synced", "keep-tail", "broadcast-unsynced", "hole-in-diff"];
+/// The broken variants that a short walk exposes. The others are covered by the swarm, and by their scenarios in
+/// `tests/library/broken.rs`.
+const EASILY_FOUND_VARIANTS: [&str; 4] = ["propose-to-synced", "keep-tail", "broadcast-unsynced", "hole-in-diff"];
 
-/// The same walks find variants: some property of the card falls.
+/// The same walks find a property violation in each of these broken variants.
 #[test]
 fn random_walks_find_variants() {
-    for card in Zab::INFO.variants.iter().filter(|card| SOON.contains(&card.id)) {
+    for variant in Zab::INFO.variants.iter().filter(|variant| EASILY_FOUND_VARIANTS.contains(&variant.id)) {
         let found = (0..3000).find(|seed| {
-            let mut monitored = Monitored::new(card.id, *seed);
+            let mut monitored = MonitoredWalk::new(variant.id, *seed);
             (0..3000).any(|_| monitored.step().is_some())
         });
-        println!("{}: seed {found:?}", card.id);
-        assert!(found.is_some(), "{}", card.id);
+        println!("{}: seed {found:?}", variant.id);
+        assert!(found.is_some(), "{}", variant.id);
     }
 }
 
-/// Whatever comes, from whomever, in whatever state: no panic, and nothing is delivered that nobody asked for.
+/// Injects messages recorded in unrelated walks. No node may panic or deliver a command from an unknown client.
 #[test]
-fn any_message_at_any_time_is_no_panic() {
+fn arbitrary_messages_cause_no_panic() {
     let mut seen: Vec<Envelope<ZabMessage>> = Vec::new();
     for seed in 0..60 {
-        let mut monitored = Monitored::new("correct", seed);
+        let mut monitored = MonitoredWalk::new("correct", seed);
         for _ in 0..600 {
             if monitored.walk.cluster.slots.len() != 3 {
                 break;
@@ -158,18 +165,18 @@ fn any_message_at_any_time_is_no_panic() {
     }
     let mut random = Random(1);
     for _ in 0..200 {
-        let mut zabs = Cluster::<Zab>::new(3, "correct", &[]);
+        let mut cluster = Cluster::<Zab>::new(3, "correct", &[]);
         for _ in 0..200 {
             let Envelope { from, to, message, .. } = seen[random.below(seen.len())].clone();
             if from.0 < 3 && to.0 < 3 && from != to {
-                zabs.receive(to, from, message);
+                cluster.receive(to, from, message);
             }
             if random.per_mille(300) {
-                let ids = zabs.in_flight(|_| true);
-                ids.first().into_iter().for_each(|id| zabs.deliver(*id));
+                let ids = cluster.in_flight(|_| true);
+                ids.first().into_iter().for_each(|id| cluster.deliver(*id));
             }
         }
-        let fine = |c: &consensus_protocols::protocol::Command| c.client.0 <= 2;
-        assert!((0..3).all(|node| zabs.delivered(n(node)).iter().all(fine)));
+        let has_known_client = |command: &consensus_protocols::protocol::Command| command.client.0 <= 2;
+        assert!((0..3).all(|node| cluster.delivered(n(node)).iter().all(has_known_client)));
     }
 }

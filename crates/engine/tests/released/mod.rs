@@ -1,5 +1,5 @@
-//! Programs that were written against a release keep working, and data that a release has stored keeps opening. See
-//! `tests/released/README.md`.
+//! Tests backward compatibility: programs written against an earlier release must still work, and data saved by it must
+//! still open. Releases are named by commit hash. See `tests/released/README.md`.
 
 #[rustfmt::skip]
 mod api;

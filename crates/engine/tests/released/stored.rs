@@ -1,4 +1,5 @@
-//! Scenarios, links, lessons and challenges as each release has stored them.
+//! Tests that scenarios, links, lessons, challenges and slide decks saved by earlier releases still behave the same.
+//! The fixtures are in `tests/released`, in one folder per release, named by its commit hash.
 
 use consensus_engine::learning::deck::{Run, Slide};
 use consensus_engine::learning::grade::grade;
@@ -14,14 +15,14 @@ fn repository() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
-/// Returns the lines of the file `name` of all releases that have one.
+/// Parses the JSON Lines file `name` of every release that has one.
 fn stored(name: &str) -> Vec<Value> {
     let releases = std::fs::read_dir(repository().join("tests/released")).expect("a folder");
     let texts = releases.filter_map(|release| std::fs::read_to_string(release.unwrap().path().join(name)).ok());
     texts.flat_map(|text| text.lines().map(|line| line.parse().expect("JSON")).collect::<Vec<_>>()).collect()
 }
 
-fn learning(kind: &str) -> Vec<Value> {
+fn stored_documents(kind: &str) -> Vec<Value> {
     stored("learning.jsonl").into_iter().filter(|line| line["kind"] == kind).collect()
 }
 
@@ -56,7 +57,7 @@ fn stored_links_give_the_same_runs() {
 
 #[test]
 fn stored_lessons_play() {
-    let lines = learning("lesson");
+    let lines = stored_documents("lesson");
     assert!(lines.len() >= 79);
     for line in &lines {
         let played = Lesson::from_json(&line["file"].to_string()).and_then(|lesson| lesson.check());
@@ -66,12 +67,12 @@ fn stored_lessons_play() {
         let collection = Collection::from_json(&line["file"].to_string()).unwrap();
         collection.lessons.iter().map(|group| group.items.len()).sum()
     };
-    assert_eq!(learning("collection").iter().map(count_lessons).collect::<BTreeSet<usize>>(), [19, 30].into());
+    assert_eq!(stored_documents("collection").iter().map(count_lessons).collect::<BTreeSet<usize>>(), [19, 30].into());
 }
 
-/// Reads the deck as a program of 9c5e5465 does, and compares it with what the page of that release showed.
+/// Reads the deck as a program for 9c5e5465 does, and compares it with what the page of that release showed.
 #[test]
-fn stored_captions_stand_at_the_same_moments() {
+fn stored_captions_appear_at_the_same_events() {
     let file = |name: &str| std::fs::read_to_string(repository().join("tests/released/9c5e5465").join(name)).unwrap();
     let mut moments = Vec::new();
     for (number, slide) in (1..).zip(Deck::from_json(&file("deck.json")).unwrap().unwrap().slides) {
@@ -89,7 +90,7 @@ fn stored_captions_stand_at_the_same_moments() {
     assert_eq!(json!(moments), file("moments.json").parse::<Value>().unwrap()["deck"]);
 }
 
-/// A program of 9c5e5465 gets the slides of a deck as links, and can store those in a deck of its own.
+/// A program written against 9c5e5465 gets a deck's slides as links, and may store those in a deck of its own.
 #[test]
 fn a_bare_link_with_a_narration_keeps_its_caption() {
     let file = std::fs::read_to_string(repository().join("tests/released/9c5e5465/deck.json")).unwrap();
@@ -104,17 +105,17 @@ fn a_bare_link_with_a_narration_keeps_its_caption() {
     assert_eq!(Deck::from_json(&bare.to_string()), Ok(Some(deck)));
 }
 
-/// Homework that was right stays right, against the lecturer's old file and against the challenge that is shipped today.
+/// A solution that passed must still pass, against both the stored challenge and its current version.
 #[test]
 fn stored_solutions_meet_their_challenges() {
-    let lines = learning("challenge");
+    let lines = stored_documents("challenge");
     assert!(lines.len() >= 123);
     for line in &lines {
         let id = text(&line["file"]["id"]);
         let shipped = std::fs::read_to_string(repository().join(format!("www/challenges/{id}.json"))).expect(id);
         for (file, which) in [(line["file"].to_string(), "stored"), (shipped, "shipped")] {
             let challenge = Challenge::from_json(&file).unwrap_or_else(|why| panic!("{id}, {which}: {why}"));
-            // The searches behind a claim are part of the tests of the challenges.
+            // `tests/learning/challenges.rs` verifies the claims that a challenge is impossible.
             if line["solution"] != "impossible" {
                 let grade = grade(&challenge, &link::decode(text(&line["solution"])).expect(id).0);
                 assert!(grade.met, "{id}, {which}: {:?}", grade.reasons);
@@ -123,10 +124,10 @@ fn stored_solutions_meet_their_challenges() {
     }
 }
 
-/// Addresses and stored progress name scenarios and lessons.
+/// URLs and saved progress refer to scenarios and lessons by name, so those names must keep working.
 #[test]
 fn released_names_are_still_shipped() {
-    for line in learning("lesson") {
+    for line in stored_documents("lesson") {
         let id = text(&line["file"]["id"]);
         assert!(repository().join(format!("www/lessons/{id}.json")).exists(), "{id}");
     }

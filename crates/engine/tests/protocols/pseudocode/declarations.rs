@@ -1,15 +1,17 @@
-//! The declared state and messages against the inspector, and each write of a handler against the text of its lines.
+//! Checks that the variables and messages declared in the pseudocode match those that the state inspector shows, and
+//! that whenever a handler changes a variable, one of the pseudocode lines that it reports writes that variable.
 
-use super::{protocols, pseudocode, random, world, written};
+use super::{protocols, pseudocode, random_scenario, scripted_scenarios, world};
 use consensus_engine::protocol::pseudocode::{Declaration, Declared};
 use consensus_engine::protocol::{NodeId, Variable};
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::{EventKind, World};
 use std::collections::BTreeSet;
 
-/// The number of random runs of each protocol, and the number of events after which a run is left.
+/// The number of random runs of each protocol.
 const SEEDS: u64 = 40;
-const EVENTS: u32 = 1500;
+/// The maximum number of events per run.
+const MAX_EVENTS: u32 = 1500;
 
 /// Volatile variables that only pace messages or timeouts. The lines describe them in words.
 const UNDECLARED: &[&str] = &["heard since check", "in flight", "probing", "lease until", "queue", "state transfer"];
@@ -27,9 +29,10 @@ fn writes(text: &str, name: &str) -> bool {
     };
     let changes = |statement: &str, verbs: [&str; 2], preposition: &str| {
         let object = format!(" {preposition} {name}");
-        let ends = |at: usize| !statement[at + object.len()..].starts_with(|c: char| c.is_alphanumeric() || c == '-');
+        let ends_at_word_boundary =
+            |offset: usize| !statement[offset + object.len()..].starts_with(|c: char| c.is_alphanumeric() || c == '-');
         verbs.iter().any(|verb| statement.trim_start_matches("otherwise ").starts_with(verb))
-            && statement.match_indices(&object).any(|(at, _)| ends(at))
+            && statement.match_indices(&object).any(|(offset, _)| ends_at_word_boundary(offset))
     };
     text.split([';', ':', '\n']).map(str::trim).any(|statement| {
         assigns(statement)
@@ -41,7 +44,7 @@ fn writes(text: &str, name: &str) -> bool {
 /// Returns whether the inspector's `value` is the declared `initial` one. "[0, …]" stands for a list of zeros.
 fn is_initial(value: &str, initial: &str) -> bool {
     match initial.strip_prefix('[').and_then(|list| list.strip_suffix(", …]")) {
-        Some(item) => value.trim_matches(['[', ']']).split(", ").all(|own| own == item),
+        Some(item) => value.trim_matches(['[', ']']).split(", ").all(|element| element == item),
         None => value == initial || value.is_empty() && initial == "[]",
     }
 }
@@ -61,13 +64,13 @@ fn find<'a>(all: &'a [(&str, Declaration)], kind: Declared, name: &str) -> Optio
     all.iter().find(|(other, declared)| declared.kind == kind && *other == name).map(|(_, declared)| declared)
 }
 
-/// What the runs of one protocol have shown.
+/// The variables, message fields and mismatches seen in the runs of one protocol.
 #[derive(Default)]
 struct Findings {
     variables: BTreeSet<&'static str>,
     /// The kind of a message, and one of its fields.
     fields: BTreeSet<(&'static str, &'static str)>,
-    faults: BTreeSet<String>,
+    mismatches: BTreeSet<String>,
 }
 
 impl Findings {
@@ -77,15 +80,15 @@ impl Findings {
         let setup = scenario.setup();
         let mut world = world(scenario);
         let mut states = vec![Vec::new(); usize::from(scenario.nodes)];
-        let mut messages = 0;
-        while world.events() < EVENTS
+        let mut next_message_id = 0;
+        while world.events() < MAX_EVENTS
             && let Some(applied) = world.step_reporting()
         {
             let event = world.trace().events[world.events() as usize - 1];
             if !event.runs_handler() {
                 continue;
             }
-            let lit: Vec<&str> =
+            let applied_lines: Vec<&str> =
                 applied.iter().filter_map(|step| code.line_of(step.rule)).map(|(_, line)| line.text).collect();
             let before = std::mem::replace(&mut states[event.node.index()], variables(&world, event.node));
             for variable in &states[event.node.index()] {
@@ -95,7 +98,7 @@ impl Findings {
                 let Some(declared) = find(&all, kind, name) else {
                     // Most protocols derive the role from other variables.
                     if variable.durable || !(name == "role" || UNDECLARED.contains(&name)) {
-                        self.faults.insert(format!("{name} is not declared as {kind:?}"));
+                        self.mismatches.insert(format!("{name} is not declared as {kind:?}"));
                     }
                     continue;
                 };
@@ -105,13 +108,13 @@ impl Findings {
                     _ => before.contains(variable),
                 };
                 let source = DERIVED.iter().find(|(derived, _)| *derived == name).map_or(name, |(_, source)| source);
-                let is_written = || declared.exists(&setup) && lit.iter().any(|text| writes(text, source));
+                let is_written = || declared.exists(&setup) && applied_lines.iter().any(|text| writes(text, source));
                 if !unchanged && !is_written() {
                     let rules: BTreeSet<&str> = applied.iter().map(|step| step.rule.name).collect();
-                    self.faults.insert(format!("{name} changes, but no line of {rules:?} writes it"));
+                    self.mismatches.insert(format!("{name} changes, but no line of {rules:?} writes it"));
                 }
             }
-            messages = self.read_messages(&world, &all, messages);
+            next_message_id = self.read_messages(&world, &all, next_message_id);
         }
     }
 
@@ -125,8 +128,8 @@ impl Findings {
             let declared = declared.filter(|declared| declared.exists(&scenario.setup()));
             for (field, _) in world.cluster().message_fields(slot, &|_| String::new()) {
                 self.fields.insert((kind, field));
-                if !declared.is_some_and(|declared| declared.fields().any(|own| own == field)) {
-                    self.faults.insert(format!("{field} of {kind} is not declared"));
+                if !declared.is_some_and(|declared| declared.fields().any(|declared_field| declared_field == field)) {
+                    self.mismatches.insert(format!("{field} of {kind} is not declared"));
                 }
             }
         }
@@ -136,29 +139,29 @@ impl Findings {
     fn check_shown(&mut self, declared: &Declaration) {
         let name = declared.name();
         if matches!(declared.kind, Declared::Durable | Declared::Volatile) && !self.variables.contains(name) {
-            self.faults.insert(format!("the inspector never shows {name}"));
+            self.mismatches.insert(format!("the inspector never shows {name}"));
         }
         for field in declared.fields().filter(|field| !self.fields.contains(&(name, *field))) {
-            self.faults.insert(format!("the inspector never shows {field} of {name}"));
+            self.mismatches.insert(format!("the inspector never shows {field} of {name}"));
         }
     }
 }
 
 #[test]
-fn every_write_has_a_lit_line_and_the_declarations_are_what_the_inspector_shows() {
-    let mut faults = Vec::new();
+fn every_write_has_a_reported_line_and_the_declarations_match_the_inspector() {
+    let mut mismatches = Vec::new();
     for protocol in protocols() {
         let mut findings = Findings::default();
-        let random = (0..SEEDS).map(|seed| random(protocol, "correct", seed));
-        random.chain(written(protocol, "correct")).for_each(|scenario| findings.run(&scenario));
+        let random = (0..SEEDS).map(|seed| random_scenario(protocol, "correct", seed));
+        random.chain(scripted_scenarios(protocol, "correct")).for_each(|scenario| findings.run(&scenario));
         let declarations = pseudocode(protocol).declarations();
         declarations.iter().for_each(|declared| findings.check_shown(declared));
         for kind in [Declared::Assumption, Declared::Durable, Declared::Message] {
             assert!(declarations.iter().any(|declared| declared.kind == kind), "{protocol:?} declares no {kind:?}");
         }
-        faults.extend(findings.faults.iter().map(|fault| format!("{}: {fault}", protocol.id)));
+        mismatches.extend(findings.mismatches.iter().map(|mismatch| format!("{}: {mismatch}", protocol.id)));
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
 }
 
 #[test]

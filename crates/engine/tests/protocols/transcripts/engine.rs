@@ -1,5 +1,5 @@
-//! The engine behind a transcript. Every command is one more step of one scenario, which is run again from its start: a
-//! run is a function of its scenario, so what was answered before happens again, and the rest is the answer.
+//! Executes the commands of a transcript test. Each action appends a step to a scenario, which is then rerun from the
+//! start. Runs are deterministic, so the earlier events repeat, and only the new ones are printed.
 
 use super::look;
 use consensus_engine::protocol::NodeId;
@@ -9,8 +9,8 @@ use consensus_engine::simulation::{EndReason, World};
 use serde_json::{Map, Value as Json, json};
 use std::fmt::Write as _;
 
-/// A verb's fields in the order in which a line may give them without their names.
-const FORMS: &[(&str, &[&str])] = &[
+/// The names of each command's positional arguments, in order.
+const POSITIONAL_FIELDS: &[(&str, &[&str])] = &[
     ("propose", &["node", "value"]),
     ("crash", &["node"]),
     ("restart", &["node", "disk"]),
@@ -29,53 +29,54 @@ const FORMS: &[(&str, &[&str])] = &[
     ("settle", &[]),
 ];
 
-/// A scenario that grows by a step a command.
+/// A scenario whose script grows by one step per action.
 pub struct Engine {
     scenario: Map<String, Json>,
     steps: Vec<Json>,
-    /// Whether a hand delivers the messages; else steps happen at `clock_ms`.
+    /// Whether commands deliver the messages. Otherwise the network does, and steps are scheduled at `clock_ms`.
     manual: bool,
     clock_ms: u64,
     session: Session,
-    /// How many events have been told.
-    told: u32,
+    /// The number of events that earlier commands have already covered.
+    reported_events: u32,
 }
 
 impl Engine {
-    /// The scenario, nothing done yet.
+    /// Starts the JSON scenario in `header` with an empty script.
     pub fn new(header: &str) -> Engine {
         let scenario: Map<String, Json> = serde_json::from_str(header).expect("a scenario in JSON");
         let manual = scenario["network"]["scheduler"] == "manual";
         let session = open(&scenario, &[], manual, 0).unwrap_or_else(|error| panic!("{error}"));
-        let mut engine = Engine { scenario, steps: Vec::new(), manual, clock_ms: 0, session, told: 0 };
+        let mut engine = Engine { scenario, steps: Vec::new(), manual, clock_ms: 0, session, reported_events: 0 };
         engine.run(&mut String::new());
         engine
     }
 
-    /// Does the command, if it is one, and answers.
+    /// Executes `command`, and returns its output or the reason why it was rejected.
     pub fn answer(&mut self, command: &str) -> String {
-        let mut words = command.split_whitespace();
-        let verb = words.next().unwrap_or_default();
-        let words: Vec<&str> = words.collect();
-        if let Some(answer) = look::at(&self.session, verb, &words) {
+        let mut arguments = command.split_whitespace();
+        let verb = arguments.next().unwrap_or_default();
+        let arguments: Vec<&str> = arguments.collect();
+        if let Some(answer) = look::query(&self.session, verb, &arguments) {
             return answer;
         }
         match verb {
             "run" if !self.manual => {
-                let ms: u64 = words.first().and_then(|ms| ms.parse().ok()).expect("run N, in ms");
+                let ms: u64 = arguments.first().and_then(|ms| ms.parse().ok()).expect("run N, in ms");
                 self.clock_ms += ms;
-                self.again(None)
+                self.rerun(None)
             }
-            _ => match step(verb, &words) {
-                Some(step) => self.again(Some(step)),
+            _ => match parse_step(verb, &arguments) {
+                Some(step) => self.rerun(Some(step)),
                 None => "refused: no such command\n".to_owned(),
             },
         }
         .replace("the scenario: ", "")
     }
 
-    /// Runs it all again, with one more step if there is one, and tells what is new.
-    fn again(&mut self, step: Option<Map<String, Json>>) -> String {
+    /// Reruns the scenario with `step` appended, if given, and describes the new events. A rejected step changes
+    /// nothing.
+    fn rerun(&mut self, step: Option<Map<String, Json>>) -> String {
         let mut steps = self.steps.clone();
         if let Some(mut step) = step {
             if !self.manual {
@@ -86,18 +87,18 @@ impl Engine {
         let last = steps.len().saturating_sub(1);
         let session = match open(&self.scenario, &steps, self.manual, self.clock_ms) {
             Ok(session) => session,
-            Err(sentence) => return refusal(&sentence, last),
+            Err(error) => return format_rejection(&error, last),
         };
         let before = std::mem::replace(&mut self.session, session);
-        let told = self.told;
+        let reported_events = self.reported_events;
         let mut answer = String::new();
         self.run(&mut answer);
-        if let Some(EndReason::Refused(sentence)) = self.session.world().ended()
-            && sentence.starts_with(&format!("script[{last}]"))
+        if let Some(EndReason::Refused(error)) = self.session.world().ended()
+            && error.starts_with(&format!("script[{last}]"))
             && !steps.is_empty()
         {
-            let answer = refusal(sentence, last);
-            (self.session, self.told) = (before, told);
+            let answer = format_rejection(error, last);
+            (self.session, self.reported_events) = (before, reported_events);
             return answer;
         }
         self.steps = steps;
@@ -105,31 +106,31 @@ impl Engine {
     }
 
     fn run(&mut self, answer: &mut String) {
-        let mut before = Seen::of(self.session.world());
+        let mut before = Progress::of(self.session.world());
         while self.session.step() {
             let world = self.session.world();
-            let now = Seen::of(world);
-            if now.events > self.told {
-                self.tell(&before, &now, answer);
+            let now = Progress::of(world);
+            if now.events > self.reported_events {
+                self.describe_changes(&before, &now, answer);
             }
             before = now;
         }
-        self.told = before.events;
+        self.reported_events = before.events;
     }
 
-    /// One event: what happened, what it sent, what was delivered, what it means.
-    fn tell(&self, before: &Seen, now: &Seen, answer: &mut String) {
+    /// Appends the events, sent messages, deliveries and milestones between `before` and `now` to `answer`.
+    fn describe_changes(&self, before: &Progress, now: &Progress, answer: &mut String) {
         let world = self.session.world();
         for event in before.events..now.events {
             let line = self.session.line(event).unwrap_or_default();
-            // Where messages travel by themselves only what stands out is told.
-            if !line.ends_with("disk has written") && (self.manual || look::stands_out(world, event)) {
+            // With automatic delivery, print only elections and faults.
+            if !line.ends_with("disk has written") && (self.manual || look::is_election_or_fault(world, event)) {
                 let time = if self.manual { String::new() } else { look::time(world, event) };
                 writeln!(answer, "{time}{line}").unwrap();
             }
         }
         if self.manual {
-            answer.push_str(&look::sends(world, before.messages));
+            answer.push_str(&look::sent_messages(world, before.messages));
         }
         for (node, from) in NodeId::all(before.delivered.len()).zip(&before.delivered) {
             let delivered = &world.application(node).delivered;
@@ -139,37 +140,37 @@ impl Engine {
                 writeln!(answer, "    {node} delivers {}: {value}{repeat}", delivery.position).unwrap();
             }
         }
-        for mark in world.trace().milestones.iter().skip(before.marks) {
-            let words = describe_milestone(world, mark.node, mark.kind);
-            if words != "fault" && !words.contains(" delivers ") {
-                writeln!(answer, "    {words}").unwrap();
+        for milestone in world.trace().milestones.iter().skip(before.milestones) {
+            let description = describe_milestone(world, milestone.node, milestone.kind);
+            if description != "fault" && !description.contains(" delivers ") {
+                writeln!(answer, "    {description}").unwrap();
             }
         }
     }
 }
 
-/// How far a run is: what comes behind is new.
-struct Seen {
+/// Counts of what a run has produced so far, used to find what the next step adds.
+struct Progress {
     events: u32,
     messages: usize,
-    marks: usize,
+    milestones: usize,
     delivered: Vec<usize>,
 }
 
-impl Seen {
-    fn of(world: &World) -> Seen {
+impl Progress {
+    fn of(world: &World) -> Progress {
         let nodes = NodeId::all(usize::from(world.scenario().nodes));
-        Seen {
+        Progress {
             events: world.events(),
             messages: world.trace().messages.len(),
-            marks: world.trace().milestones.len(),
+            milestones: world.trace().milestones.len(),
             delivered: nodes.map(|node| world.application(node).delivered.len()).collect(),
         }
     }
 }
 
-/// The session of the scenario with these steps. By hand it ends where the last of them is done: at a step that cannot
-/// be done, a message of a node to itself, which never waits for a hand.
+/// Opens a session with `steps` as its script. Under the manual scheduler, an extra step that always fails ends the
+/// run: it delivers a message from n0 to itself, and such messages never wait for manual delivery.
 fn open(scenario: &Map<String, Json>, steps: &[Json], manual: bool, clock_ms: u64) -> Result<Session, String> {
     let mut scenario = scenario.clone();
     let mut steps = steps.to_vec();
@@ -183,35 +184,37 @@ fn open(scenario: &Map<String, Json>, steps: &[Json], manual: bool, clock_ms: u6
     Session::new(Scenario::from_json(Json::Object(scenario).to_string())?)
 }
 
-fn refusal(sentence: &str, last: usize) -> String {
-    let sentence = sentence.trim_start_matches(&format!("script[{last}]")).trim_start_matches([':', '.', ' ']);
-    format!("refused: {sentence}\n")
+fn format_rejection(error: &str, last: usize) -> String {
+    let error = error.trim_start_matches(&format!("script[{last}]")).trim_start_matches([':', '.', ' ']);
+    format!("refused: {error}\n")
 }
 
-/// The step of a command; `None` when there is no such verb.
-fn step(verb: &str, words: &[&str]) -> Option<Map<String, Json>> {
+/// Parses a command into a script step. Returns `None` if the command is unknown or malformed.
+fn parse_step(verb: &str, arguments: &[&str]) -> Option<Map<String, Json>> {
     let mut step = Map::from_iter([("do".to_owned(), json!(verb))]);
     if verb == "partition" {
-        let group = |group: &&str| group.split(',').map(number).collect::<Vec<Json>>();
-        step.insert("groups".to_owned(), json!(words.iter().map(group).collect::<Vec<_>>()));
+        let group = |group: &&str| group.split(',').map(number_or_string).collect::<Vec<Json>>();
+        step.insert("groups".to_owned(), json!(arguments.iter().map(group).collect::<Vec<_>>()));
         return Some(step);
     }
-    let (_, names) = FORMS.iter().find(|(name, _)| *name == verb)?;
+    let (_, names) = POSITIONAL_FIELDS.iter().find(|(name, _)| *name == verb)?;
     let mut matching = Map::new();
-    for (place, word) in words.iter().enumerate() {
+    for (index, word) in arguments.iter().enumerate() {
         match word.split_once('=') {
-            Some((name @ ("from" | "to" | "kind"), value)) => drop(matching.insert(name.to_owned(), number(value))),
-            Some((name, value)) => drop(step.insert(name.to_owned(), number(value))),
+            Some((name @ ("from" | "to" | "kind"), value)) => {
+                drop(matching.insert(name.to_owned(), number_or_string(value)));
+            }
+            Some((name, value)) => drop(step.insert(name.to_owned(), number_or_string(value))),
             None => {
-                // What is left of the line is the last field: a value may have blanks.
-                let name = names.get(place.min(names.len() - 1))?;
+                // Extra words extend the last field, because a value may contain spaces.
+                let name = names.get(index.min(names.len() - 1))?;
                 let text = match step.get(*name) {
                     Some(before) => json!(format!("{} {word}", before.as_str()?)),
                     None => {
                         if *name == "value" {
                             json!(word)
                         } else {
-                            number(word)
+                            number_or_string(word)
                         }
                     }
                 };
@@ -225,6 +228,6 @@ fn step(verb: &str, words: &[&str]) -> Option<Map<String, Json>> {
     Some(step)
 }
 
-fn number(word: &str) -> Json {
+fn number_or_string(word: &str) -> Json {
     word.parse::<i64>().map_or_else(|_| json!(word), |number| json!(number))
 }

@@ -1,4 +1,4 @@
-//! Looking at the world without touching it.
+//! Formats the simulation's state for transcript tests, and implements their read-only commands, such as `show`.
 
 use consensus_engine::properties::Status;
 use consensus_engine::protocol::NodeId;
@@ -6,15 +6,15 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::{MilestoneKind, World};
 use std::fmt::Write as _;
 
-/// The answer to a command that only looks; `None` when it is another.
-pub fn at(session: &Session, command: &str, words: &[&str]) -> Option<String> {
+/// Returns the output of a read-only command, or `None` if `command` is not one.
+pub fn query(session: &Session, command: &str, arguments: &[&str]) -> Option<String> {
     let world = session.world();
     let mut nodes: Vec<NodeId> = NodeId::all(usize::from(world.scenario().nodes)).collect();
-    if let Some(node) = words.first().and_then(|word| word.parse().ok()) {
+    if let Some(node) = arguments.first().and_then(|word| word.parse().ok()) {
         nodes.retain(|other| *other == NodeId(node));
     }
-    let per_node = |look: fn(&World, NodeId) -> String| {
-        nodes.iter().map(|node| format!("{node} {}", look(world, *node)).trim_end().to_owned() + "\n").collect()
+    let per_node = |describe: fn(&World, NodeId) -> String| {
+        nodes.iter().map(|node| format!("{node} {}", describe(world, *node)).trim_end().to_owned() + "\n").collect()
     };
     Some(match command {
         "show" => per_node(fields),
@@ -29,20 +29,20 @@ pub fn at(session: &Session, command: &str, words: &[&str]) -> Option<String> {
 }
 
 fn fields(world: &World, node: NodeId) -> String {
-    let Some(view) = world.cluster().summary(node) else { return "is down".to_owned() };
+    let Some(summary) = world.cluster().summary(node) else { return "is down".to_owned() };
     let show = |value| world.values().show(value);
     let fields = world.cluster().variables(node, &show);
     let fields: Vec<String> = fields.iter().map(|field| format!("{}={}", field.name, field.value)).collect();
-    format!("{}: {}", view.role, fields.join(" "))
+    format!("{}: {}", summary.role, fields.join(" "))
 }
 
-/// "1:one 1:two | 2:three": epoch and value of every place, what is known to be committed before the bar.
+/// Formats a node's log as `epoch:value` entries, with a bar before the first uncommitted one: "1:one 1:two | 2:three".
 fn log(world: &World, node: NodeId) -> String {
-    let Some(view) = world.cluster().summary(node) else { return "is down".to_owned() };
-    let mut text = if view.first > 1 { format!("(snapshot up to {})", view.first - 1) } else { String::new() };
-    for position in view.first..=view.last {
-        let bar = if position == view.committed + 1 { " |" } else { "" };
-        if let Some(row) = world.cluster().log_entry(node, position) {
+    let Some(summary) = world.cluster().summary(node) else { return "is down".to_owned() };
+    let mut text = if summary.first > 1 { format!("(snapshot up to {})", summary.first - 1) } else { String::new() };
+    for index in summary.first..=summary.last {
+        let bar = if index == summary.committed + 1 { " |" } else { "" };
+        if let Some(row) = world.cluster().log_entry(node, index) {
             write!(text, "{bar} {}:{}", row.epoch, world.values().show(row.command.value)).unwrap();
         }
     }
@@ -74,7 +74,7 @@ fn in_flight(world: &World) -> String {
     if lines.is_empty() { "none\n".to_owned() } else { lines }
 }
 
-/// All that do not hold, and how many do.
+/// Lists the properties that do not hold, followed by the number that do.
 fn properties(session: &Session) -> String {
     let (mut text, mut holding) = (String::new(), 0);
     for property in session.properties() {
@@ -93,8 +93,8 @@ fn properties(session: &Session) -> String {
     text + &format!("{holding} hold\n")
 }
 
-/// What was sent since there were `from` messages: one line for equal messages of one event.
-pub fn sends(world: &World, from: usize) -> String {
+/// Lists the sent messages, starting at index `from`. Consecutive identical messages share a line.
+pub fn sent_messages(world: &World, from: usize) -> String {
     let mut lines: Vec<(String, String)> = Vec::new();
     for (id, record) in (from as u32..).zip(world.trace().messages.iter().skip(from)) {
         let flight = world.in_flight().find(|(_, flight)| flight.id == id);
@@ -110,7 +110,7 @@ pub fn sends(world: &World, from: usize) -> String {
     lines.iter().map(|(to, text)| format!("    → {to}: {text}\n")).collect()
 }
 
-/// "Promise bal=3 maxVBal=none", with what it carries.
+/// Formats a message with its fields, such as "Promise bal=3 maxVBal=none".
 fn message(world: &World, slot: u32, kind: u8) -> String {
     let show = |value| world.values().show(value);
     let fields = world.cluster().message_fields(slot, &show);
@@ -118,13 +118,19 @@ fn message(world: &World, slot: u32, kind: u8) -> String {
     world.scenario().protocol.message_kinds()[usize::from(kind)].name.to_owned() + &fields.concat()
 }
 
-/// Whether somebody was elected, or something was done to the world, in this event.
-pub fn stands_out(world: &World, event: u32) -> bool {
-    let elected = |kind| matches!(kind, MilestoneKind::Elected { .. } | MilestoneKind::Fault);
-    world.trace().milestones.iter().rev().take(50).any(|mark| mark.event == event && elected(mark.kind))
+/// Returns whether `event`, which must be recent, elected a leader or injected a fault.
+pub fn is_election_or_fault(world: &World, event: u32) -> bool {
+    let is_notable = |kind| matches!(kind, MilestoneKind::Elected { .. } | MilestoneKind::Fault);
+    world
+        .trace()
+        .milestones
+        .iter()
+        .rev()
+        .take(50)
+        .any(|milestone| milestone.event == event && is_notable(milestone.kind))
 }
 
-/// "  3.410 ms  ".
+/// Formats the time of `event` as a right-aligned column, such as "3.410 ms".
 pub fn time(world: &World, event: u32) -> String {
     let at = world.trace().events[event as usize].at;
     format!("{:>6}.{:03} ms  ", at / 1000, at % 1000)

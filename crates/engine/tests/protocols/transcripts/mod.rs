@@ -1,13 +1,13 @@
-//! Transcripts: commands and the engine's answers, as text that is read and reviewed like prose. The files are
-//! `tests/testdata/<protocol>/*.txt`; `cargo xtask update` writes the answers again.
+//! Transcript tests: text files of commands, each followed by the engine's expected output. The files are
+//! `tests/testdata/<protocol>/*.txt`, and `cargo xtask update` regenerates their output.
 //!
-//! A file begins with a scenario (JSON, without script and stop) and a blank line. A line `> …` is a command, `# …` a
-//! remark; everything else is the engine's. Commands are the script's verbs, their fields in order or by name:
+//! A file begins with a JSON scenario (without `script` and `stop`) and a blank line. After that, `> …` is a command,
+//! `# …` is a comment, and everything else is output. Most commands are script steps, with positional or named fields:
 //!
 //! ```text
 //! > propose 0 red          > crash 1                > partition 0,1 2,3,4
 //! > deliver kind=Prepare from=0 count=all           > fire 1 Retry
-//! > run 300                (ms, where messages travel by themselves)
+//! > run 300                (advances by 300 ms; not under the manual scheduler)
 //! > show [node]   > log   > delivered   > leaders   > flights   > properties   > stalled
 //! ```
 
@@ -17,19 +17,19 @@ mod look;
 use engine::Engine;
 use std::path::{Path, PathBuf};
 
-/// The text as it should be: the same commands with the answers that the engine gives now.
+/// Returns the transcript with the same commands and the engine's current output.
 fn replay(text: &str) -> String {
     let (header, commands) = text.split_once("\n\n").expect("a scenario, a blank line, commands");
     let mut engine = Engine::new(header);
     let mut output = format!("{header}\n");
     for line in commands.lines() {
         if line.starts_with('#') {
-            // A remark stands by the command that follows it.
-            let apart = if output.lines().last().is_some_and(|last| last.starts_with('#')) { "" } else { "\n" };
-            output += &format!("{apart}{line}\n");
+            // Leave no blank line between a comment and the command that follows it.
+            let separator = if output.lines().last().is_some_and(|last| last.starts_with('#')) { "" } else { "\n" };
+            output += &format!("{separator}{line}\n");
         } else if let Some(command) = line.strip_prefix("> ") {
-            let apart = if output.lines().last().is_some_and(|last| last.starts_with('#')) { "" } else { "\n" };
-            output += &format!("{apart}> {command}\n{}", engine.answer(command));
+            let separator = if output.lines().last().is_some_and(|last| last.starts_with('#')) { "" } else { "\n" };
+            output += &format!("{separator}> {command}\n{}", engine.answer(command));
         }
     }
     output
@@ -64,7 +64,7 @@ fn every_transcript_is_up_to_date() {
 }
 
 #[test]
-fn a_command_that_cannot_be_done_is_answered_by_a_sentence_and_changes_nothing() {
+fn an_invalid_command_prints_an_error_and_changes_nothing() {
     let header = "{\"version\": 1, \"title\": \"t\", \"protocol\": \"paxos\", \"nodes\": 3, \"seed\": 1,\n \
                   \"network\": {\"model\": \"asynchronous\", \"scheduler\": \"manual\"}}";
     let mut engine = Engine::new(header);
