@@ -1,4 +1,4 @@
-//! Ben-Or on the hand-driven cluster.
+//! Helpers for the Ben-Or tests: constructors for clusters and messages.
 
 use crate::support::{Cluster, n};
 use consensus_protocols::protocol::{SettingValue, Value};
@@ -8,12 +8,12 @@ use consensus_protocols::protocols::ben_or::{BenOr, command};
 pub const ZERO: Value = Value(0);
 pub const ONE: Value = Value(1);
 
-/// Ben-Or with `nodes` nodes, as many of which may be down as are fewer than half.
+/// Starts `nodes` nodes with the default f, the largest minority.
 pub fn ben_or(nodes: u8, variant: &str) -> Cluster<BenOr> {
     Cluster::new(nodes, variant, &[])
 }
 
-/// Ben-Or with `nodes` nodes, `f` of which may be down.
+/// Starts `nodes` nodes, `f` of which may be down.
 pub fn with_f(nodes: u8, f: u64) -> Cluster<BenOr> {
     Cluster::new(nodes, "correct", &[("f", SettingValue::Integer(f))])
 }
@@ -27,12 +27,12 @@ pub fn proposal(round: u64, value: Option<Value>) -> BenOrMessage {
 }
 
 impl Cluster<BenOr> {
-    /// A client asks node `at` for `value`.
+    /// Gives node `at` the input `value`.
     pub fn propose(&mut self, at: u8, value: Value) {
         self.request(n(at), command(value));
     }
 
-    /// The nodes begin round 1 with these values, and what they sent is lost.
+    /// Starts round 1 at n0, n1, … with these inputs, and drops the messages that they send.
     pub fn begin(&mut self, values: &[Value]) {
         (0..).zip(values).for_each(|(at, value)| self.propose(at, *value));
         self.lose_all();

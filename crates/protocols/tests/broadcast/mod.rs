@@ -1,6 +1,6 @@
-//! The broadcasts below total order and the fixed sequencer, driven by hand: a test per sentence, every broken variant
-//! on a schedule that does the correct algorithm no harm, and walks at random with loss, repeats, disorder, slow disks
-//! and crashes.
+//! Tests best-effort, reliable, FIFO and causal broadcast, and the fixed sequencer. Each rule has a test, and each
+//! broken variant fails on a schedule that the correct algorithm survives. Random walks add loss, duplication,
+//! reordering, slow disks and crashes.
 
 mod best_effort;
 mod causal;

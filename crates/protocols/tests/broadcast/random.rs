@@ -1,5 +1,5 @@
-//! Walks at random: loss, repeats, disorder, slow disks, crashes and restarts, requests that are asked twice. What is
-//! promised holds at every look; once all nodes are up and the network is whole, everybody has everything.
+//! Random walks of the broadcast protocols, with loss, duplication, reordering, slow disks, crashes, restarts and
+//! duplicate requests. Safety is checked periodically. Once the faults end, every node must deliver every message.
 
 use super::referee::{Broadcasts, Referee};
 use crate::support::{Cluster, Random, value};
@@ -19,7 +19,7 @@ struct Run<P: Protocol> {
     asked: u32,
     /// Whether the nodes crash in this walk.
     crashes: bool,
-    /// Per 1000 messages.
+    /// The number of messages lost per 1000.
     loss: u64,
     seed: u64,
     correct: bool,
@@ -55,7 +55,7 @@ where
                 self.referee.request(&mut self.cluster, node, value(self.asked));
             }
             3 if up && self.asked > 0 => {
-                // Asked again: by this node broadcast already, or not at all if it was another that was asked.
+                // Repeat a request, but only at the node that first received it, and only after delivery.
                 let number = 1 + self.random.below(self.asked as usize) as u32;
                 if self.cluster.delivered(node).contains(&value(number)) && self.referee.was_asked(node, value(number))
                 {
@@ -69,7 +69,7 @@ where
                 self.cluster.write_one(node);
             }
             9 => self.fire(node),
-            _ => self.a_message_arrives(),
+            _ => self.deliver_or_lose_message(),
         }
     }
 
@@ -93,7 +93,7 @@ where
         }
     }
 
-    fn a_message_arrives(&mut self) {
+    fn deliver_or_lose_message(&mut self) {
         if self.cluster.network.is_empty() {
             return;
         }
@@ -107,7 +107,7 @@ where
         }
     }
 
-    /// Everybody is up and everything arrives, until nothing is left to arrive.
+    /// Restarts all crashed nodes, and runs until no message is in flight and no timer is armed.
     fn heal(&mut self) {
         for node in self.cluster.nodes() {
             self.cluster.release_disk(node);
@@ -127,20 +127,20 @@ where
         panic!("seed {}: the links never come to rest", self.seed);
     }
 
-    /// The first promise that the walk breaks.
+    /// Runs the walk, and returns the first violation as the error.
     fn verdict(mut self) -> Result<(), String> {
         let promised = |property: &&&str| P::INFO.promises.contains(*property);
         let safety: Vec<&str> = SAFETY.iter().filter(promised).copied().collect();
-        let told = |why: String, seed: u64| format!("{why} (seed {seed})");
+        let with_seed = |why: String, seed: u64| format!("{why} (seed {seed})");
         for _ in 0..12 {
             for _ in 0..25 {
                 self.step();
             }
-            self.referee.judge(&self.cluster, &safety).map_err(|why| told(why, self.seed))?;
+            self.referee.judge(&self.cluster, &safety).map_err(|why| with_seed(why, self.seed))?;
         }
         self.heal();
-        self.referee.judge(&self.cluster, &safety).map_err(|why| told(why, self.seed))?;
-        self.referee.judge(&self.cluster, P::INFO.promises).map_err(|why| told(why, self.seed))?;
+        self.referee.judge(&self.cluster, &safety).map_err(|why| with_seed(why, self.seed))?;
+        self.referee.judge(&self.cluster, P::INFO.promises).map_err(|why| with_seed(why, self.seed))?;
         if P::INFO.promises.contains(&"Total order") {
             assert_eq!(self.cluster.disorder, None, "seed {}", self.seed);
         }
@@ -188,8 +188,8 @@ fn sequencer_keeps_its_promises() {
     keeps_its_promises::<Sequencer>();
 }
 
-/// The walks reach what the variants leave out: each is caught, by the property that its card names. (`no-relay` needs
-/// a sender that never comes back; here everybody does.)
+/// The walks find a violation of the property that each broken variant declares. `no-relay` is excluded: it needs a
+/// sender that never restarts, and here all nodes do.
 #[test]
 fn every_variant_is_caught_by_its_property() {
     fn caught<P: Protocol>(left_out: &[&str])

@@ -1,5 +1,4 @@
-//! Judges a run by its broadcasts and what each node delivered: the properties of broadcast, stated without regard to
-//! any algorithm.
+//! Checks the broadcast properties against a run's requests and deliveries, independently of any algorithm.
 
 use crate::support::Cluster;
 use consensus_protocols::protocol::{Command, NodeId, Protocol};
@@ -7,7 +6,8 @@ use consensus_protocols::protocols::dissemination::{Disk, Stamp};
 use consensus_protocols::protocols::sequencer;
 use std::collections::BTreeMap;
 
-/// A disk that tells whether its node has broadcast a command. A request whose write a crash cut off was none.
+/// Persistent state that shows whether its node has broadcast a command. A request does not count as broadcast if the
+/// node crashed before writing it.
 pub trait Broadcasts {
     fn has_broadcast(&self, command: Command) -> bool;
 }
@@ -25,33 +25,33 @@ impl Broadcasts for sequencer::Disk {
     }
 }
 
-/// A request: who was asked, for what, and what it had delivered by then.
-struct Asked {
+/// A broadcast request. `past` holds the commands that the node had delivered by then.
+struct Request {
     node: NodeId,
     command: Command,
     past: Vec<Command>,
 }
 
-/// Notes the requests of a run.
+/// Records the requests of a run, and checks the deliveries against them.
 #[derive(Default)]
 pub struct Referee {
-    asked: Vec<Asked>,
+    asked: Vec<Request>,
 }
 
 impl Referee {
-    /// Asks `node` to broadcast `command`, and notes it.
+    /// Asks `node` to broadcast `command`, and records the request.
     pub fn request<P: Protocol>(&mut self, cluster: &mut Cluster<P>, node: NodeId, command: Command) {
-        self.asked.push(Asked { node, command, past: cluster.delivered(node).to_vec() });
+        self.asked.push(Request { node, command, past: cluster.delivered(node).to_vec() });
         cluster.request(node, command);
     }
 
-    /// Whether `node` was asked for `command` before.
+    /// Returns whether `node` has been asked to broadcast `command`.
     pub fn was_asked(&self, node: NodeId, command: Command) -> bool {
         self.asked.iter().any(|asked| asked.node == node && asked.command == command)
     }
 
-    /// The first of the named properties that the run breaks, in words. What must come in the end (Validity,
-    /// Agreement) is judged as if the end were now.
+    /// Checks the named properties, and describes the first violation. The liveness properties (Validity and Agreement)
+    /// are checked as if the run had ended.
     pub fn judge<P: Protocol>(&self, cluster: &Cluster<P>, properties: &[&str]) -> Result<(), String>
     where
         P::Stable: Broadcasts,
@@ -86,7 +86,7 @@ impl Referee {
     where
         P::Stable: Broadcasts,
     {
-        let missing = |asked: &&Asked| {
+        let missing = |asked: &&Request| {
             let broadcast = cluster.slots[asked.node.index()].disk.has_broadcast(asked.command);
             cluster.up(asked.node) && broadcast && !cluster.delivered(node).contains(&asked.command)
         };
@@ -118,16 +118,16 @@ impl Referee {
         None
     }
 
-    /// "For any message m1 that potentially caused a message m2, no process delivers m2 unless it has already
-    /// delivered m1": what the sender had delivered when it was asked.
+    /// "For any message m1 that potentially caused a message m2, no process delivers m2 unless it has already delivered
+    /// m1". The causes are the commands that the sender had delivered at the time of the request.
     fn causal_order<P: Protocol>(&self, cluster: &Cluster<P>, node: NodeId) -> Option<String> {
         let mut rank = BTreeMap::new();
-        for (place, command) in cluster.delivered(node).iter().enumerate() {
-            rank.entry(*command).or_insert(place);
+        for (index, command) in cluster.delivered(node).iter().enumerate() {
+            rank.entry(*command).or_insert(index);
         }
-        for (command, place) in &rank {
+        for (command, index) in &rank {
             let asked = self.asked.iter().find(|asked| asked.command == *command)?;
-            if let Some(cause) = asked.past.iter().find(|cause| rank.get(cause).is_none_or(|at| at > place)) {
+            if let Some(cause) = asked.past.iter().find(|cause| rank.get(cause).is_none_or(|at| at > index)) {
                 return Some(format!("{node} delivers {command:?} without its cause {cause:?}"));
             }
         }
@@ -151,7 +151,7 @@ fn agreement<P: Protocol>(cluster: &Cluster<P>, node: NodeId) -> Option<String> 
     None
 }
 
-/// Of any two nodes one has delivered a prefix of the other's sequence.
+/// Checks that, of any two nodes, one has delivered a prefix of the other's sequence.
 fn total_order<P: Protocol>(cluster: &Cluster<P>, node: NodeId) -> Option<String> {
     for other in cluster.nodes().filter(|other| cluster.up(*other)) {
         let both = cluster.delivered(node).iter().zip(cluster.delivered(other));

@@ -1,4 +1,4 @@
-//! FloodSet: its section of the book sentence by sentence, and random runs in lock step and in the simulated world.
+//! Tests FloodSet against each rule in Lynch's *Distributed Algorithms*, §6.2.1, and in random synchronous runs.
 
 mod random;
 mod sentences;

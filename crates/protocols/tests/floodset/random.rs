@@ -1,5 +1,5 @@
-//! Random runs in lock step, as the book has them: at most f nodes crash, each in a round of its own choice, and any of
-//! its messages of that round may be lost.
+//! Random runs of FloodSet in synchronous rounds, as in Lynch's model. At most f nodes crash, each in a random round,
+//! and any of a node's messages from that round may be lost.
 
 use super::sentences::{floodset, round};
 use crate::support::{Random, n, value};
@@ -7,45 +7,45 @@ use consensus_protocols::protocol::{Command, Inspect, NodeSet};
 use consensus_protocols::protocols::floodset::Round;
 use consensus_protocols::protocols::floodset::variant::VARIANTS;
 
-/// One run; an error is the property that it breaks.
+/// Executes one run, and returns the name of a violated property as the error.
 fn run(variant: &str, seed: u64) -> Result<(), &'static str> {
     let mut random = Random(seed);
     let nodes = 1 + random.below(7) as u8;
     let f = random.below(usize::from(nodes)) as u64;
-    let mut c = floodset(nodes, f, variant);
+    let mut cluster = floodset(nodes, f, variant);
     let f = if f == 0 { (u64::from(nodes) - 1) / 2 } else { f };
     let mut asked: Vec<Command> = Vec::new();
     for node in 0..nodes {
         if random.per_mille(700) {
             let command = value(1 + random.below(3) as u32);
             asked.push(command);
-            c.request(n(node), command);
+            cluster.request(n(node), command);
         }
     }
     let mut crashes = f;
     for _ in 0..f + 2 {
-        c.fire_all(Round);
-        for node in c.nodes() {
-            if crashes > 0 && c.up(node) && random.per_mille(250) {
+        cluster.fire_all(Round);
+        for node in cluster.nodes() {
+            if crashes > 0 && cluster.up(node) && random.per_mille(250) {
                 crashes -= 1;
                 let reached = NodeSet(random.next() as u32);
-                c.lose_where(|e| e.from == node && !reached.contains(e.to));
-                c.crash(node);
+                cluster.lose_where(|e| e.from == node && !reached.contains(e.to));
+                cluster.crash(node);
             }
         }
-        c.settle();
+        cluster.settle();
     }
-    round(&mut c);
-    let up: Vec<_> = c.nodes().filter(|node| c.up(*node)).collect();
-    if c.disorder.is_some() {
+    round(&mut cluster);
+    let up: Vec<_> = cluster.nodes().filter(|node| cluster.up(*node)).collect();
+    if cluster.disorder.is_some() {
         return Err("Agreement");
     }
-    if up.iter().any(|node| c.delivered(*node).iter().any(|command| !asked.contains(command))) {
+    if up.iter().any(|node| cluster.delivered(*node).iter().any(|command| !asked.contains(command))) {
         return Err("Validity");
     }
-    // Whoever heard of a value at all: then all did.
-    let heard = up.iter().any(|node| c.node(*node).log_entry(1).is_some());
-    if heard && up.iter().any(|node| c.delivered(*node).len() != 1) {
+    // If any running node knows a value, all of them must have decided.
+    let heard = up.iter().any(|node| cluster.node(*node).log_entry(1).is_some());
+    if heard && up.iter().any(|node| cluster.delivered(*node).len() != 1) {
         return Err("Termination");
     }
     Ok(())

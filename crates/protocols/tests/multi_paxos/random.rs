@@ -1,7 +1,7 @@
 //! Random walks: crash and restart between any two writes, lost disks, loss, duplication, reordering, timers at any
 //! moment. Then everything is healed, and a new command must reach every node.
 
-use super::rig::Nodes;
+use super::rig::MultiPaxosCluster;
 use crate::support::{BallotOracle, Move, Random, Walk, command, mostly_old, n};
 use consensus_protocols::protocol::SettingValue;
 use consensus_protocols::protocols::multi_paxos::{MultiPaxosTimer, VARIANTS};
@@ -17,25 +17,26 @@ const MOVES: &[(usize, Move<MultiPaxosTimer>)] = &[
     (2, Move::Restart),
 ];
 
-/// A walk that has ended.
-struct Walked {
-    cluster: Nodes,
+/// The final state of a random walk, and its fault counts.
+struct WalkOutcome {
+    cluster: MultiPaxosCluster,
     oracle: BallotOracle,
     crashes: u32,
     wipes: u32,
 }
 
-impl Walked {
+impl WalkOutcome {
     fn violated(&mut self) -> Vec<&'static str> {
         self.oracle.check(&self.cluster, |disk| disk.lost)
     }
 }
 
-/// Takes `steps` steps, or fewer if a property is violated. The size, the settings and the rate of loss come from the seed.
-fn walk(variant: &str, seed: u64, steps: u32) -> Walked {
+/// Takes `steps` steps, or fewer if a property is violated. The size, the settings and the rate of loss come from the
+/// seed.
+fn walk(variant: &str, seed: u64, steps: u32) -> WalkOutcome {
     let mut random = Random(seed);
     let nodes = [1, 2, 3, 3, 3, 4, 5, 5, 5, 7][random.below(10)];
-    // Who leaves a position out has no snapshot that its name fits.
+    // `gap-skipped` skips slots, so a snapshot would not contain the prefix that its index claims.
     let snapshots = variant != "gap-skipped" && random.per_mille(500);
     let settings = [
         ("window", SettingValue::Integer([1, 2, 3, 64][random.below(4)])),
@@ -43,7 +44,7 @@ fn walk(variant: &str, seed: u64, steps: u32) -> Walked {
         ("snapshot_every", SettingValue::Integer(if snapshots { 1 + random.below(9) as u64 } else { 0 })),
     ];
     let loss = [20, 100, 400][random.below(3)];
-    let mut walk = Walk::with_slow_disks(Nodes::new(nodes, variant, &settings), random);
+    let mut walk = Walk::with_slow_disks(MultiPaxosCluster::new(nodes, variant, &settings), random);
     let (mut oracle, mut wipes) = (BallotOracle::default(), 0);
     for i in 0..steps {
         let mut step = walk.draw(mostly_old, MOVES);
@@ -63,54 +64,55 @@ fn walk(variant: &str, seed: u64, steps: u32) -> Walked {
             break;
         }
     }
-    Walked { cluster: walk.cluster, oracle, crashes: walk.crashes, wipes }
+    WalkOutcome { cluster: walk.cluster, oracle, crashes: walk.crashes, wipes }
 }
 
-/// Ends all faults, and demands that a new command reaches every node.
-fn heal(c: &mut Nodes, random: &mut Random) {
-    let nodes = c.slots.len() as u8;
-    c.heal();
+/// Ends all faults, and asserts that a new command reaches every node.
+fn heal(cluster: &mut MultiPaxosCluster, random: &mut Random) {
+    let nodes = cluster.slots.len() as u8;
+    cluster.heal();
     let last = command(2, 1);
     for _ in 0..80 {
-        match c.leader() {
+        match cluster.leader() {
             Some(leader) => {
-                if !c.order.values().any(|command| *command == last) {
-                    c.request(n(leader), last);
-                    c.settle();
+                if !cluster.order.values().any(|command| *command == last) {
+                    cluster.request(n(leader), last);
+                    cluster.settle();
                 }
-                if c.leads(leader) {
-                    c.fire(n(leader), MultiPaxosTimer::Heartbeat);
+                if cluster.leads(leader) {
+                    cluster.fire(n(leader), MultiPaxosTimer::Heartbeat);
                 }
             }
-            None => _ = c.fire_if_armed(random.node(c), MultiPaxosTimer::Election),
+            None => _ = cluster.fire_if_armed(random.node(cluster), MultiPaxosTimer::Election),
         }
-        c.settle();
-        let most = c.order.keys().last().copied().unwrap_or(0);
-        let reached = |node: u8| c.committed(node) == most;
-        if c.order.values().any(|command| *command == last) && (0..nodes).all(reached) {
+        cluster.settle();
+        let last_slot = cluster.order.keys().last().copied().unwrap_or(0);
+        let reached = |node: u8| cluster.committed(node) == last_slot;
+        if cluster.order.values().any(|command| *command == last) && (0..nodes).all(reached) {
             return;
         }
     }
     panic!("the healed cluster does not deliver everywhere");
 }
 
-/// One value a ballot and slot, one chosen value a slot, promises kept, one order, and when the faults end the cluster
-/// delivers again, everywhere.
+/// Each ballot proposes one value per slot, each slot has one chosen value, promises never decrease, and all nodes
+/// deliver in the same order. Once the faults end, every node delivers again.
 #[test]
 fn random_walks_are_safe_and_end_well() {
     let (mut crashes, mut wipes, mut delivered, mut no_ops, mut ballots, mut snapshots) = (0, 0, 0, 0, 0, 0);
     for seed in 0..4000 {
-        let mut walked = walk("correct", seed, 4000);
-        assert_eq!(walked.violated(), [""; 0], "seed {seed}: {:?}", walked.cluster.disorder);
-        let c = &mut walked.cluster;
-        (crashes, wipes) = (crashes + walked.crashes, wipes + walked.wipes);
-        delivered += c.order.len();
-        no_ops += c.order.values().filter(|command| command.is_noop()).count();
-        ballots += c.slots.iter().map(|slot| slot.disk.promised.0).max().unwrap_or(0) / c.slots.len() as u64;
-        snapshots += c.slots.iter().filter(|slot| slot.delivered_from > 1).count();
-        heal(c, &mut Random(seed ^ 0xfeed));
-        assert_eq!(walked.violated(), [""; 0], "seed {seed}, healed: {:?}", walked.cluster.disorder);
-        for delivered in walked.cluster.order.values().filter(|command| !command.is_noop()) {
+        let mut outcome = walk("correct", seed, 4000);
+        assert_eq!(outcome.violated(), [""; 0], "seed {seed}: {:?}", outcome.cluster.disorder);
+        let cluster = &mut outcome.cluster;
+        (crashes, wipes) = (crashes + outcome.crashes, wipes + outcome.wipes);
+        delivered += cluster.order.len();
+        no_ops += cluster.order.values().filter(|command| command.is_noop()).count();
+        ballots +=
+            cluster.slots.iter().map(|slot| slot.disk.promised.0).max().unwrap_or(0) / cluster.slots.len() as u64;
+        snapshots += cluster.slots.iter().filter(|slot| slot.delivered_from > 1).count();
+        heal(cluster, &mut Random(seed ^ 0xfeed));
+        assert_eq!(outcome.violated(), [""; 0], "seed {seed}, healed: {:?}", outcome.cluster.disorder);
+        for delivered in outcome.cluster.order.values().filter(|command| !command.is_noop()) {
             assert!([1, 2].contains(&delivered.client.0), "seed {seed}: nobody asked for {delivered:?}");
         }
     }
@@ -123,7 +125,7 @@ fn random_walks_are_safe_and_end_well() {
     );
 }
 
-/// The same walks find every variant that breaks something at all.
+/// The same walks find every variant whose violation the ballot oracle can detect.
 #[test]
 fn random_walks_find_every_safety_variant() {
     for card in VARIANTS.iter().filter(|card| !["Validity", "No duplication"].contains(&card.breaks)) {
@@ -133,9 +135,9 @@ fn random_walks_find_every_safety_variant() {
     }
 }
 
-/// One seed, one run.
+/// The seed determines the run.
 #[test]
-fn a_seed_is_a_run() {
+fn the_seed_determines_the_run() {
     let history = |seed| walk("correct", seed, 2000).cluster.history;
     assert_eq!(history(11), history(11));
     assert_ne!(history(11), history(12));

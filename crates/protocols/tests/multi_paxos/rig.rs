@@ -1,4 +1,4 @@
-//! Multi-Paxos on the hand-driven cluster: its messages and disks in few words.
+//! Helpers for the Multi-Paxos tests: elections, and constructors for clusters, messages and disks.
 
 use crate::support::{Cluster, command, n};
 use consensus_protocols::protocol::{Command, Inspect, LogEntry};
@@ -6,43 +6,43 @@ use consensus_protocols::protocols::multi_paxos::{
     Ballot, Disk, Entry, MultiPaxos, MultiPaxosMessage, MultiPaxosTimer, Proposal, Slot,
 };
 
-pub type Nodes = Cluster<MultiPaxos>;
+pub type MultiPaxosCluster = Cluster<MultiPaxos>;
 
-/// A cluster with the defaults.
-pub fn paxos(nodes: u8) -> Nodes {
-    Nodes::with(nodes, &[])
+/// Starts a cluster with the default settings.
+pub fn paxos(nodes: u8) -> MultiPaxosCluster {
+    MultiPaxosCluster::with(nodes, &[])
 }
 
-/// A cluster whose node 0 leads its first ballot and everybody knows.
-pub fn led(nodes: u8) -> Nodes {
-    let mut c = paxos(nodes);
-    elect(&mut c, 0);
-    c
+/// Starts a cluster in which all nodes follow n0 in its first ballot.
+pub fn with_leader(nodes: u8) -> MultiPaxosCluster {
+    let mut cluster = paxos(nodes);
+    elect(&mut cluster, 0);
+    cluster
 }
 
 /// Fires the node's election timer and delivers everything that follows. The node must lead then.
-pub fn elect(c: &mut Nodes, node: u8) {
-    c.fire_and_settle(node, MultiPaxosTimer::Election);
-    assert!(c.leads(node), "{} leads", n(node));
+pub fn elect(cluster: &mut MultiPaxosCluster, node: u8) {
+    cluster.fire_and_settle(node, MultiPaxosTimer::Election);
+    assert!(cluster.leads(node), "{} leads", n(node));
 }
 
-/// The node begins a ballot, and leads by the promises of these acceptors, in this order.
-pub fn elect_by(c: &mut Nodes, node: u8, acceptors: &[u8]) {
-    c.fire(n(node), MultiPaxosTimer::Election);
+/// Starts a ballot at `node`, and exchanges Prepare and Promise with each of `acceptors` in order.
+pub fn elect_by(cluster: &mut MultiPaxosCluster, node: u8, acceptors: &[u8]) {
+    cluster.fire(n(node), MultiPaxosTimer::Election);
     for acceptor in acceptors {
-        c.pass_only("Prepare", node, *acceptor);
-        c.pass_only("Promise", *acceptor, node);
+        cluster.pass_only("Prepare", node, *acceptor);
+        cluster.pass_only("Promise", *acceptor, node);
     }
 }
 
-/// A heartbeat of `node`, and all that follows.
-pub fn beat(c: &mut Nodes, node: u8) {
-    c.fire_and_settle(node, MultiPaxosTimer::Heartbeat);
+/// Fires the node's heartbeat timer, and delivers all resulting messages.
+pub fn heartbeat_round(cluster: &mut MultiPaxosCluster, node: u8) {
+    cluster.fire_and_settle(node, MultiPaxosTimer::Heartbeat);
 }
 
-/// What stands in a slot of a node: ballot and command.
-pub fn at(c: &Nodes, node: u8, slot: Slot) -> Option<(u64, Command)> {
-    c.node(n(node)).log_entry(slot).map(|LogEntry { epoch, command }| (epoch, command))
+/// Returns the ballot and the command in a slot of the node's log.
+pub fn proposal_at(cluster: &MultiPaxosCluster, node: u8, slot: Slot) -> Option<(u64, Command)> {
+    cluster.node(n(node)).log_entry(slot).map(|LogEntry { epoch, command }| (epoch, command))
 }
 
 pub fn entry(slot: Slot, ballot: u64, command: Command) -> Entry {
@@ -81,14 +81,14 @@ pub fn decision(ballot: u64, chosen: Slot, decided: &[Entry]) -> MultiPaxosMessa
     MultiPaxosMessage::Decision { ballot: Ballot(ballot), chosen, snapshot: None, decided: decided.to_vec() }
 }
 
-/// A disk with this promise and log.
+/// Returns a disk with this promise and log.
 pub fn with_log(promised: u64, chosen: Slot, entries: &[Entry]) -> Disk {
     let mut disk = Disk { promised: Ballot(promised), chosen, ..Disk::default() };
     entries.iter().for_each(|entry| disk.log.set(*entry));
     disk
 }
 
-/// The command of the paper's number.
+/// Returns a distinct command for each number, such as the paper's "command 135".
 pub fn numbered(number: u32) -> Command {
     command(9, number)
 }

@@ -1,5 +1,5 @@
-//! Every rule left out is seen to break something on a schedule made by hand, and the same schedule with the rule in place
-//! is safe. The scenarios of `www/scenarios/bugs` show the same in the simulation.
+//! Tests the broken variants of Multi-Paxos, each of which omits one rule. Each fails on a scripted schedule that the
+//! correct protocol survives. The scenarios of `www/scenarios/bugs` show the same in the simulation.
 
 use super::rig::*;
 use crate::support::{A, B, BallotOracle, C, Cluster, n};
@@ -8,98 +8,98 @@ use consensus_protocols::protocol::{Effect, Protocol};
 use consensus_protocols::protocols::multi_paxos::{MultiPaxosTimer, VARIANTS};
 
 /// A schedule that a variant does not survive.
-type Schedule = fn(&str) -> Nodes;
+type Schedule = fn(&str) -> MultiPaxosCluster;
 
-/// By the variant's id.
+/// Pairs each variant's id with the schedule that breaks it.
 const SCHEDULES: &[(&str, Schedule)] = &[
-    ("gap-skipped", an_execution_behind_a_gap),
-    ("promise-omits-chosen", a_leader_that_was_told_nothing),
+    ("gap-skipped", an_execution_after_a_gap),
+    ("promise-omits-chosen", a_leader_that_missed_a_decision),
     ("wiped-votes", an_old_promise_of_a_lost_disk),
     ("volatile-promise", a_promise_that_is_forgotten),
     ("accept-without-persist", a_crash_between_answer_and_write),
 ];
 
-fn led_by(nodes: u8, variant: &str) -> Nodes {
-    let mut c = Cluster::new(nodes, variant, &[]);
-    elect(&mut c, 0);
-    c
+fn variant_with_leader(nodes: u8, variant: &str) -> MultiPaxosCluster {
+    let mut cluster = Cluster::new(nodes, variant, &[]);
+    elect(&mut cluster, 0);
+    cluster
 }
 
-fn an_execution_behind_a_gap(variant: &str) -> Nodes {
-    let mut c = led_by(3, variant);
-    c.request(n(0), A);
-    c.lose_all();
-    c.request(n(0), B);
-    c.settle();
-    c
+fn an_execution_after_a_gap(variant: &str) -> MultiPaxosCluster {
+    let mut cluster = variant_with_leader(3, variant);
+    cluster.request(n(0), A);
+    cluster.lose_all();
+    cluster.request(n(0), B);
+    cluster.settle();
+    cluster
 }
 
-fn a_leader_that_was_told_nothing(variant: &str) -> Nodes {
-    let mut c = led_by(3, variant);
-    c.request(n(0), A);
-    c.settle_among(&[0, 1]);
-    c.fire(n(0), MultiPaxosTimer::Heartbeat);
-    c.settle_among(&[0, 1]);
-    elect_by(&mut c, 2, &[1]);
-    c.request(n(2), B);
-    c.settle();
-    c
+fn a_leader_that_missed_a_decision(variant: &str) -> MultiPaxosCluster {
+    let mut cluster = variant_with_leader(3, variant);
+    cluster.request(n(0), A);
+    cluster.settle_among(&[0, 1]);
+    cluster.fire(n(0), MultiPaxosTimer::Heartbeat);
+    cluster.settle_among(&[0, 1]);
+    elect_by(&mut cluster, 2, &[1]);
+    cluster.request(n(2), B);
+    cluster.settle();
+    cluster
 }
 
-fn an_old_promise_of_a_lost_disk(variant: &str) -> Nodes {
-    let mut c = led_by(5, variant);
-    c.fire(n(3), MultiPaxosTimer::Election);
-    c.pass("Prepare", 3, 4);
-    let old = c.in_flight(|m| m.is("Promise") && m.goes(4, 3))[0];
-    c.wipe(4);
-    c.request(n(0), A);
-    c.settle_among(&[0, 1, 2]);
-    c.fire(n(0), MultiPaxosTimer::Heartbeat);
-    c.settle_among(&[0, 4]);
-    assert_eq!(c.delivered(n(4)), [A], "an instance observed");
-    c.request(n(0), B);
-    c.settle_among(&[0, 1]);
-    c.settle_among(&[0, 4]);
-    c.pass("Prepare", 3, 2);
-    c.pass("Promise", 2, 3);
-    c.deliver(old);
-    assert!(c.leads(3));
-    c.request(n(3), C);
-    c.settle();
-    c
+fn an_old_promise_of_a_lost_disk(variant: &str) -> MultiPaxosCluster {
+    let mut cluster = variant_with_leader(5, variant);
+    cluster.fire(n(3), MultiPaxosTimer::Election);
+    cluster.pass("Prepare", 3, 4);
+    let old = cluster.in_flight(|m| m.is("Promise") && m.goes(4, 3))[0];
+    cluster.wipe(4);
+    cluster.request(n(0), A);
+    cluster.settle_among(&[0, 1, 2]);
+    cluster.fire(n(0), MultiPaxosTimer::Heartbeat);
+    cluster.settle_among(&[0, 4]);
+    assert_eq!(cluster.delivered(n(4)), [A], "an instance observed");
+    cluster.request(n(0), B);
+    cluster.settle_among(&[0, 1]);
+    cluster.settle_among(&[0, 4]);
+    cluster.pass("Prepare", 3, 2);
+    cluster.pass("Promise", 2, 3);
+    cluster.deliver(old);
+    assert!(cluster.leads(3));
+    cluster.request(n(3), C);
+    cluster.settle();
+    cluster
 }
 
-fn a_promise_that_is_forgotten(variant: &str) -> Nodes {
-    let mut c = led_by(3, variant);
-    c.fire(n(1), MultiPaxosTimer::Election);
-    c.pass("Prepare", 1, 2);
-    c.bounce(2);
-    c.request(n(0), A);
-    c.settle_among(&[0, 2]);
-    c.pass("Promise", 2, 1);
-    c.request(n(1), B);
-    c.settle();
-    c
+fn a_promise_that_is_forgotten(variant: &str) -> MultiPaxosCluster {
+    let mut cluster = variant_with_leader(3, variant);
+    cluster.fire(n(1), MultiPaxosTimer::Election);
+    cluster.pass("Prepare", 1, 2);
+    cluster.bounce(2);
+    cluster.request(n(0), A);
+    cluster.settle_among(&[0, 2]);
+    cluster.pass("Promise", 2, 1);
+    cluster.request(n(1), B);
+    cluster.settle();
+    cluster
 }
 
-fn a_crash_between_answer_and_write(variant: &str) -> Nodes {
-    let mut c = led_by(3, variant);
-    c.hold_disk(n(1));
-    c.request(n(0), A);
-    c.pass("Accept", 0, 1);
-    c.crash(n(1));
-    c.settle_where(|m| m.goes(1, 0));
-    c.release_disk(n(1));
-    c.restart(n(1));
-    c.lose_all();
-    elect_by(&mut c, 1, &[2]);
-    c.request(n(1), B);
-    c.settle();
-    c
+fn a_crash_between_answer_and_write(variant: &str) -> MultiPaxosCluster {
+    let mut cluster = variant_with_leader(3, variant);
+    cluster.hold_disk(n(1));
+    cluster.request(n(0), A);
+    cluster.pass("Accept", 0, 1);
+    cluster.crash(n(1));
+    cluster.settle_where(|m| m.goes(1, 0));
+    cluster.release_disk(n(1));
+    cluster.restart(n(1));
+    cluster.lose_all();
+    elect_by(&mut cluster, 1, &[2]);
+    cluster.request(n(1), B);
+    cluster.settle();
+    cluster
 }
 
 #[test]
-fn every_variant_falls_on_its_schedule_and_the_correct_code_does_not() {
+fn every_variant_fails_on_its_schedule_and_the_correct_code_does_not() {
     for (variant, schedule) in SCHEDULES {
         let broken = BallotOracle::default().check(&schedule(variant), |disk| disk.lost);
         assert!(!broken.is_empty(), "{variant} survives");
@@ -115,24 +115,25 @@ fn every_variant_falls_on_its_schedule_and_the_correct_code_does_not() {
     }
 }
 
-/// M1a: the leader itself says which slot it waits for, and nothing behind it is executed; a no-op would be.
+/// Variant M1a: the leader reports the slot that it waits for, and executes nothing after it. The correct protocol
+/// fills the slot with a no-op.
 #[test]
 fn a_gap_that_is_not_filled_stalls() {
     for (variant, executed) in [("gap-not-filled", &[][..]), ("correct", &[Command::NOOP, B, C][..])] {
-        let mut c = an_execution_behind_a_gap(variant);
-        c.crash(n(0));
-        elect(&mut c, 1);
-        c.request(n(1), C);
-        c.settle();
-        assert_eq!(c.delivered(n(1)), executed, "{variant}");
-        let stalls = c.node(n(1)).waits(&c.config) == [Wait::Slot { position: 1 }];
+        let mut cluster = an_execution_after_a_gap(variant);
+        cluster.crash(n(0));
+        elect(&mut cluster, 1);
+        cluster.request(n(1), C);
+        cluster.settle();
+        assert_eq!(cluster.delivered(n(1)), executed, "{variant}");
+        let stalls = cluster.node(n(1)).waits(&cluster.config) == [Wait::Slot { position: 1 }];
         assert_eq!(stalls, executed.is_empty(), "{variant}");
     }
 }
 
-/// M4: the variant does not let the application see that it knows the command.
+/// Variant M4 bypasses the application's check for duplicate commands.
 #[test]
-fn a_variant_executes_without_asking_for_repeats() {
+fn a_variant_executes_without_checking_for_duplicates() {
     use consensus_protocols::protocol::{Context, NodeId, Setup};
     use consensus_protocols::protocols::multi_paxos::MultiPaxos;
     for (variant, checked) in [("executes-twice", false), ("correct", true)] {

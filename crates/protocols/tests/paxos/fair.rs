@@ -1,4 +1,4 @@
-//! From here on the world is kind: messages arrive within bounds, timers fire when they are due, nobody crashes.
+//! A fair scheduler for liveness tests: messages arrive within bounds, timers fire when due, and no node crashes.
 
 use crate::support::{Cluster, Envelope, Random};
 use consensus_protocols::protocol::{Effect, NodeId, Protocol, Timer};
@@ -11,8 +11,8 @@ pub struct Bounds {
     pub disk: (u64, u64),
 }
 
-/// Δ of 50 ms, as the simulated world has it unless told otherwise.
-pub const USUAL: Bounds = Bounds { delay: (5_000, 50_000), disk: (100, 500) };
+/// A maximum delay Δ of 50 ms, the simulation's default.
+pub const DEFAULT_BOUNDS: Bounds = Bounds { delay: (5_000, 50_000), disk: (100, 500) };
 
 enum Due<P: Protocol> {
     Message(Envelope<P::Message>),
@@ -20,19 +20,19 @@ enum Due<P: Protocol> {
     Disk(NodeId),
 }
 
-/// A timer that was armed before the handler ran and was not touched by it.
+/// A sentinel timeout range for a timer that is already scheduled. A handler that resets the timer overwrites it.
 const UNTOUCHED: (u64, u64) = (u64::MAX, u64::MAX);
 
-/// How a kind run went.
+/// The outcome of a fair run.
 #[derive(Clone, Copy, Debug)]
-pub struct Ending {
+pub struct Outcome {
     /// How long it ran, in microseconds.
     pub time: u64,
     /// Whether it ended because nothing was left to happen.
-    pub silent: bool,
+    pub idle: bool,
 }
 
-struct Agenda<P: Protocol> {
+struct Scheduler<P: Protocol> {
     now: u64,
     serial: u64,
     due: BTreeMap<(u64, u64), Due<P>>,
@@ -42,7 +42,7 @@ struct Agenda<P: Protocol> {
     bounds: Bounds,
 }
 
-impl<P: Protocol> Agenda<P> {
+impl<P: Protocol> Scheduler<P> {
     fn add(&mut self, (min, max): (u64, u64), due: Due<P>) -> (u64, u64) {
         let at = self.now + min + self.random.next() % (max - min + 1);
         self.serial += 1;
@@ -50,8 +50,8 @@ impl<P: Protocol> Agenda<P> {
         (at, self.serial)
     }
 
-    /// Takes note of what the last step brought.
-    fn note(&mut self, cluster: &mut Cluster<P>) {
+    /// Schedules the messages, writes and timers that the last step produced.
+    fn schedule_effects(&mut self, cluster: &mut Cluster<P>) {
         for envelope in cluster.take_all() {
             self.add(self.bounds.delay, Due::Message(envelope));
         }
@@ -79,8 +79,8 @@ impl<P: Protocol> Agenda<P> {
     }
 }
 
-impl<P: Protocol> Agenda<P> {
-    /// Leaves the cluster as it would be found: messages under way, timers with what is left of them.
+impl<P: Protocol> Scheduler<P> {
+    /// Returns pending messages to the cluster's network, and sets each timer to its remaining time.
     fn put_back(self, cluster: &mut Cluster<P>) {
         for ((at, _), due) in self.due {
             match due {
@@ -102,8 +102,8 @@ pub fn run<P: Protocol>(
     seed: u64,
     limit: u64,
     done: impl Fn(&Cluster<P>) -> bool,
-) -> Ending {
-    let mut agenda = Agenda {
+) -> Outcome {
+    let mut scheduler = Scheduler {
         now: 0,
         serial: 0,
         due: BTreeMap::new(),
@@ -115,31 +115,31 @@ pub fn run<P: Protocol>(
     for slot in &mut cluster.slots {
         slot.slow = true;
     }
-    agenda.note(cluster);
+    scheduler.schedule_effects(cluster);
     while !done(cluster) {
-        let Some((&(at, serial), _)) = agenda.due.first_key_value() else {
-            return Ending { time: agenda.now, silent: true };
+        let Some((&(at, serial), _)) = scheduler.due.first_key_value() else {
+            return Outcome { time: scheduler.now, idle: true };
         };
         if at > limit {
-            agenda.now = limit;
+            scheduler.now = limit;
             break;
         }
-        let due = agenda.due.remove(&(at, serial)).expect("just seen");
-        agenda.now = at;
+        let due = scheduler.due.remove(&(at, serial)).expect("just seen");
+        scheduler.now = at;
         match due {
             Due::Message(Envelope { from, to, message, .. }) => cluster.receive(to, from, message),
             Due::Timer(node, timer) => {
-                agenda.armed.remove(&(node, timer));
+                scheduler.armed.remove(&(node, timer));
                 cluster.fire(node, timer);
             }
             Due::Disk(node) => {
-                agenda.writing[node.index()] = false;
+                scheduler.writing[node.index()] = false;
                 cluster.write_one(node);
             }
         }
-        agenda.note(cluster);
+        scheduler.schedule_effects(cluster);
     }
-    let time = agenda.now;
-    agenda.put_back(cluster);
-    Ending { time, silent: false }
+    let time = scheduler.now;
+    scheduler.put_back(cluster);
+    Outcome { time, idle: false }
 }

@@ -1,16 +1,16 @@
-//! Paxos on the hand-driven cluster.
+//! Helpers for the tests of single-decree Paxos.
 
 use crate::support::{BallotOracle, Cluster};
 use consensus_protocols::protocol::{Command, Fact, NodeId};
 use consensus_protocols::protocols::paxos::stable::Proposal;
 use consensus_protocols::protocols::paxos::{Paxos, ballot::Ballot};
 
-/// The proposal of `command` numbered `ballot`.
+/// Returns the proposal of `command` numbered `ballot`.
 pub fn proposal(ballot: u64, command: Command) -> Proposal {
     Proposal { ballot: Ballot(ballot), command }
 }
 
-/// Paxos with `nodes` nodes.
+/// Starts `nodes` nodes of `variant` with the default settings.
 pub fn paxos(nodes: u8, variant: &str) -> Cluster<Paxos> {
     Cluster::new(nodes, variant, &[])
 }
@@ -20,7 +20,7 @@ pub fn violated(cluster: &Cluster<Paxos>) -> Vec<&'static str> {
     BallotOracle::default().check(cluster, |_| false)
 }
 
-/// The facts of node `at` that `wanted` picks.
+/// Filters and maps the facts that node `at` has reported.
 pub fn facts<T>(cluster: &Cluster<Paxos>, at: u8, wanted: impl Fn(Fact) -> Option<T>) -> Vec<T> {
     cluster.history.iter().filter(|(node, _)| *node == NodeId(at)).filter_map(|&(_, fact)| wanted(fact)).collect()
 }

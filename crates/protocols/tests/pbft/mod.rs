@@ -1,5 +1,5 @@
-//! Castro and Liskov, *Practical Byzantine Fault Tolerance*, 1999, one test for each rule. A test makes up the messages that no
-//! two-faced node would send.
+//! Castro and Liskov, *Practical Byzantine Fault Tolerance*, 1999, one test for each rule. The tests also forge
+//! messages that the simulation's equivocating nodes would never send.
 
 mod normal;
 mod view_change;
@@ -8,7 +8,7 @@ use crate::support::Cluster;
 use consensus_protocols::protocol::Command;
 use consensus_protocols::protocols::pbft::{Message, Pbft};
 
-/// Returns a cluster in view 0, whose primary is n0. Four replicas tolerate one liar, and seven tolerate two.
+/// Returns a cluster in view 0, whose primary is n0. Four replicas tolerate one Byzantine node, and seven tolerate two.
 fn replicas(count: u8) -> Cluster<Pbft> {
     Cluster::with(count, &[])
 }

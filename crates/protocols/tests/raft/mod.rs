@@ -1,5 +1,5 @@
-//! The rules of the Raft paper (extended version) one by one, its figures, and what breaks without a rule.
-//! Each test says the rule in our words and ends with its place in the paper.
+//! The rules of the Raft paper (extended version) one by one, its figures, and what breaks without a rule. Each test's
+//! comment paraphrases a rule and cites its section.
 
 mod elections;
 mod figures;

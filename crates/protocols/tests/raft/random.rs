@@ -1,6 +1,6 @@
 //! Random walks: crash and restart between any two writes, loss, duplication, reordering, timers at any moment.
 
-use super::rig::{Rafts, log_matching, violations};
+use super::rig::{RaftCluster, log_matching, violations};
 use super::variants::BY_SCENARIO;
 use crate::support::{Cluster, LogOracle, Move, Random, Walk, command, mostly_old, n};
 use consensus_protocols::protocol::{Protocol, SettingValue};
@@ -34,27 +34,28 @@ fn begin(variant: &str, seed: u64) -> Walk<Raft> {
     Walk::with_slow_disks(Cluster::new(nodes, variant, &settings), random)
 }
 
-/// Ends all faults, and demands that a new command reaches every node.
-fn heal(rafts: &mut Rafts, random: &mut Random) {
-    let nodes = rafts.slots.len() as u8;
-    rafts.heal();
+/// Ends all faults, and asserts that a new command reaches every node.
+fn heal(cluster: &mut RaftCluster, random: &mut Random) {
+    let nodes = cluster.slots.len() as u8;
+    cluster.heal();
     let last = command(2, 1);
     for round in 0..60 {
-        rafts.settle();
-        match rafts.leader() {
+        cluster.settle();
+        match cluster.leader() {
             Some(leader) if round % 20 != 19 => {
-                if !rafts.order.values().any(|c| *c == last) {
-                    rafts.request(n(leader), last);
+                if !cluster.order.values().any(|command| *command == last) {
+                    cluster.request(n(leader), last);
                 }
-                rafts.settle();
-                if rafts.leads(leader) {
-                    rafts.fire(n(leader), RaftTimer::Heartbeat);
+                cluster.settle();
+                if cluster.leads(leader) {
+                    cluster.fire(n(leader), RaftTimer::Heartbeat);
                 }
             }
-            _ => _ = rafts.fire_if_armed(random.node(rafts), RaftTimer::Election),
+            _ => _ = cluster.fire_if_armed(random.node(cluster), RaftTimer::Election),
         }
-        rafts.settle();
-        let everywhere = (0..nodes).all(|node| rafts.delivered(n(node)).contains(&last) || covered(rafts, node, &last));
+        cluster.settle();
+        let everywhere =
+            (0..nodes).all(|node| cluster.delivered(n(node)).contains(&last) || is_in_snapshot(cluster, node, &last));
         if everywhere {
             return;
         }
@@ -62,10 +63,10 @@ fn heal(rafts: &mut Rafts, random: &mut Random) {
     panic!("the healed cluster does not deliver");
 }
 
-/// Whether the node's snapshot includes the command.
-fn covered(rafts: &Rafts, node: u8, wanted: &consensus_protocols::protocol::Command) -> bool {
-    let from = rafts.slots[usize::from(node)].delivered_from;
-    rafts.order.iter().any(|(position, command)| command == wanted && *position < from)
+/// Returns whether the node's snapshot includes the command.
+fn is_in_snapshot(cluster: &RaftCluster, node: u8, wanted: &consensus_protocols::protocol::Command) -> bool {
+    let from = cluster.slots[usize::from(node)].delivered_from;
+    cluster.order.iter().any(|(position, command)| command == wanted && *position < from)
 }
 
 /// Takes `steps` steps, or fewer if a property is violated. Returns the violations.
@@ -89,23 +90,23 @@ fn random_walks_are_safe_and_end_well() {
     for seed in 0..400 {
         let mut walk = begin("correct", seed);
         assert_eq!(take_steps(&mut walk, 4000), [], "seed {seed}");
-        let mut rafts = walk.cluster;
+        let mut cluster = walk.cluster;
         crashes += walk.crashes;
-        delivered += rafts.order.len();
-        terms += rafts.slots.iter().map(|slot| slot.disk.current_term).max().unwrap_or(0);
-        snapshots += rafts.slots.iter().filter(|slot| slot.delivered_from > 1).count();
+        delivered += cluster.order.len();
+        terms += cluster.slots.iter().map(|slot| slot.disk.current_term).max().unwrap_or(0);
+        snapshots += cluster.slots.iter().filter(|slot| slot.delivered_from > 1).count();
         let mut random = Random(seed ^ 0xfeed);
-        heal(&mut rafts, &mut random);
-        assert_eq!(violations(&rafts), [], "seed {seed}, healed");
+        heal(&mut cluster, &mut random);
+        assert_eq!(violations(&cluster), [], "seed {seed}, healed");
         let mut seen = BTreeSet::new();
-        for delivered in rafts.order.values().filter(|c| !c.is_noop()) {
+        for delivered in cluster.order.values().filter(|command| !command.is_noop()) {
             assert!([1, 2].contains(&delivered.client.0), "seed {seed}: nobody asked for {delivered:?}");
             seen.insert(*delivered);
         }
         assert!(!seen.is_empty(), "seed {seed}");
-        let longest = (0..rafts.slots.len() as u8).map(|node| rafts.summary(n(node)).last).max();
-        assert!((0..rafts.slots.len() as u8).all(|node| Some(rafts.summary(n(node)).last) == longest));
-        assert!(rafts.log(0).is_sorted_by_key(|entry| entry.epoch), "seed {seed}");
+        let longest = (0..cluster.slots.len() as u8).map(|node| cluster.summary(n(node)).last).max();
+        assert!((0..cluster.slots.len() as u8).all(|node| Some(cluster.summary(n(node)).last) == longest));
+        assert!(cluster.log(0).is_sorted_by_key(|entry| entry.epoch), "seed {seed}");
     }
     // A walk that elects nobody, delivers nothing or never crashes would prove nothing.
     assert!(

@@ -1,74 +1,75 @@
-//! Raft on the hand-driven cluster: settings, logs as short lists, and the five properties of Figure 3.
+//! Helpers for the Raft tests: constructors for clusters, messages and logs, and checks of the safety properties in the
+//! paper's Figure 3. A log is written as the list of its entries' terms.
 
 use crate::support::{Cluster, Envelope, LogOracle, command, n};
 use consensus_protocols::protocol::{Inspect, SettingValue};
 use consensus_protocols::protocols::raft::{Entries, Entry, Raft, RaftMessage, RaftStable, RaftTimer, Term};
 
-pub type Rafts = Cluster<Raft>;
-pub type Under = Envelope<RaftMessage>;
+pub type RaftCluster = Cluster<Raft>;
+pub type RaftEnvelope = Envelope<RaftMessage>;
 
-/// The paper's §5 to the letter: no PreVote, no quorum check, no no-op.
+/// Settings for the basic algorithm of the paper's §5: no PreVote, no quorum check, no no-op.
 pub const PAPER: &[(&str, SettingValue)] = &[
     ("pre_vote", SettingValue::Flag(false)),
     ("check_quorum", SettingValue::Flag(false)),
     ("no_op", SettingValue::Flag(false)),
 ];
 
-/// A cluster by the paper's §5.
-pub fn paper(nodes: u8) -> Rafts {
+/// Starts a cluster with the [`PAPER`] settings.
+pub fn basic_cluster(nodes: u8) -> RaftCluster {
     Cluster::new(nodes, "correct", PAPER)
 }
 
-/// The same with a rule left out.
-pub fn broken(nodes: u8, variant: &str) -> Rafts {
+/// Starts a cluster of `variant` with the [`PAPER`] settings.
+pub fn broken(nodes: u8, variant: &str) -> RaftCluster {
     Cluster::new(nodes, variant, PAPER)
 }
 
-/// A cluster with the defaults.
-pub fn defaults(nodes: u8) -> Rafts {
-    Rafts::with(nodes, &[])
+/// Starts a cluster with the default settings.
+pub fn defaults(nodes: u8) -> RaftCluster {
+    RaftCluster::with(nodes, &[])
 }
 
-/// A cluster by §5 whose node 0 leads term 1 and everybody knows.
-pub fn led(nodes: u8) -> Rafts {
-    let mut rafts = paper(nodes);
-    elect(&mut rafts, 0);
-    rafts
+/// Starts a cluster with the [`PAPER`] settings, in which all nodes follow node 0 in term 1.
+pub fn with_leader(nodes: u8) -> RaftCluster {
+    let mut cluster = basic_cluster(nodes);
+    elect(&mut cluster, 0);
+    cluster
 }
 
 /// Fires the node's election timer and delivers everything that follows. The node must have won.
-pub fn elect(rafts: &mut Rafts, node: u8) {
-    rafts.fire_and_settle(node, RaftTimer::Election);
-    assert!(rafts.leads(node), "{} has won", n(node));
+pub fn elect(cluster: &mut RaftCluster, node: u8) {
+    cluster.fire_and_settle(node, RaftTimer::Election);
+    assert!(cluster.leads(node), "{} has won", n(node));
 }
 
-/// A heartbeat of `node`, and all that follows.
-pub fn beat(rafts: &mut Rafts, node: u8) {
-    rafts.fire_and_settle(node, RaftTimer::Heartbeat);
+/// Fires the node's heartbeat timer, and delivers all resulting messages.
+pub fn heartbeat_round(cluster: &mut RaftCluster, node: u8) {
+    cluster.fire_and_settle(node, RaftTimer::Heartbeat);
 }
 
-/// The terms of the node's log, as the paper's figures draw them.
-pub fn terms(rafts: &Rafts, node: u8) -> Vec<u64> {
-    rafts.log(node).iter().map(|row| row.epoch).collect()
+/// Returns the terms of the node's log, as the paper's figures draw them.
+pub fn terms(cluster: &RaftCluster, node: u8) -> Vec<u64> {
+    cluster.log(node).iter().map(|row| row.epoch).collect()
 }
 
-/// The terms on the node's disk.
-pub fn terms_on_disk(rafts: &Rafts, node: u8) -> Vec<Term> {
-    let log = &rafts.slots[usize::from(node)].disk.log;
+/// Returns the terms of the log on the node's disk.
+pub fn terms_on_disk(cluster: &RaftCluster, node: u8) -> Vec<Term> {
+    let log = &cluster.slots[usize::from(node)].disk.log;
     (log.base() + 1..=log.last_index()).map(|i| log.get(i).expect("an entry inside the log").term).collect()
 }
 
-/// The entry that stands at `index` in every log that holds `term` there (Log Matching).
+/// Returns an entry whose command depends only on `index` and `term`, so that test logs satisfy Log Matching.
 pub fn entry(index: u32, term: Term) -> Entry {
     Entry { term, command: command(term, index) }
 }
 
-/// Entries of these terms from `first` on.
+/// Returns entries with these terms, starting at index `first`.
 pub fn entries(first: u32, terms: &[Term]) -> Entries {
     Entries::collect(terms.iter().zip(first..).map(|(term, index)| entry(index, *term)).collect::<Vec<_>>().into_iter())
 }
 
-/// A disk whose log has these terms.
+/// Returns a disk whose log has these terms.
 pub fn disk(current_term: Term, terms: &[Term]) -> RaftStable {
     let mut stable = RaftStable { current_term, ..RaftStable::default() };
     for (index, term) in (1..).zip(terms) {
@@ -77,19 +78,19 @@ pub fn disk(current_term: Term, terms: &[Term]) -> RaftStable {
     stable
 }
 
-/// A cluster by §5 that starts from disks with these logs; each node's term is its log's last.
-pub fn with_logs(logs: &[&[Term]]) -> Rafts {
-    let mut rafts = paper(logs.len() as u8);
-    start_from(&mut rafts, logs);
-    rafts
+/// Starts a cluster with the [`PAPER`] settings and these logs. Each node's term is that of its last entry.
+pub fn with_logs(logs: &[&[Term]]) -> RaftCluster {
+    let mut cluster = basic_cluster(logs.len() as u8);
+    start_from(&mut cluster, logs);
+    cluster
 }
 
 /// Starts every node of a cluster from a disk with its log.
-pub fn start_from(rafts: &mut Rafts, logs: &[&[Term]]) {
-    rafts.start_all_from(logs.iter().map(|log| disk(log.last().copied().unwrap_or(0), log)));
+pub fn start_from(cluster: &mut RaftCluster, logs: &[&[Term]]) {
+    cluster.start_all_from(logs.iter().map(|log| disk(log.last().copied().unwrap_or(0), log)));
 }
 
-/// AppendEntries of `leader`.
+/// Builds an AppendEntries from `leader`. `prev` is (prevLogIndex, prevLogTerm).
 pub fn append(leader: u8, term: Term, prev: (u32, Term), entries: Entries, leader_commit: u32) -> RaftMessage {
     RaftMessage::AppendEntries {
         term,
@@ -101,15 +102,15 @@ pub fn append(leader: u8, term: Term, prev: (u32, Term), entries: Entries, leade
     }
 }
 
-/// RequestVote of `candidate` with a log that ends at `last`: index and term.
+/// Builds a RequestVote from `candidate`. `last` is (lastLogIndex, lastLogTerm).
 pub fn request_vote(candidate: u8, term: Term, last: (u32, Term)) -> RaftMessage {
     RaftMessage::RequestVote { term, candidate_id: n(candidate), last_log_index: last.0, last_log_term: last.1 }
 }
 
-/// Takes the answer that `from` last sent to a RequestVote or AppendEntries: its term and whether it agrees.
-pub fn answer(rafts: &mut Rafts, from: u8) -> (Term, bool) {
-    let at = rafts.network.iter().rposition(|envelope| envelope.from == n(from)).expect("an answer");
-    match rafts.network.remove(at).message {
+/// Removes the latest response of `from` from the network. Returns its term, and whether the request succeeded.
+pub fn take_response(cluster: &mut RaftCluster, from: u8) -> (Term, bool) {
+    let at = cluster.network.iter().rposition(|envelope| envelope.from == n(from)).expect("an answer");
+    match cluster.network.remove(at).message {
         RaftMessage::RequestVoteResponse { term, vote_granted } => (term, vote_granted),
         RaftMessage::PreVoteResponse { term, vote_granted } => (term, vote_granted),
         RaftMessage::AppendEntriesResponse { term, success, .. } => (term, success),
@@ -117,22 +118,22 @@ pub fn answer(rafts: &mut Rafts, from: u8) -> (Term, bool) {
     }
 }
 
-/// Figure 3's properties over what has happened: those that do not hold, and how.
-pub fn violations(rafts: &Rafts) -> Vec<(&'static str, String)> {
-    let mut violations = LogOracle::default().check(rafts);
-    violations.extend(log_matching(rafts).map(|why| ("Log Matching", why)));
+/// Returns the name and a description of each property of Figure 3 that the run has violated.
+pub fn violations(cluster: &RaftCluster) -> Vec<(&'static str, String)> {
+    let mut violations = LogOracle::default().check(cluster);
+    violations.extend(log_matching(cluster).map(|why| ("Log Matching", why)));
     violations
 }
 
-/// "If two logs contain an entry with the same index and term, then the logs are identical in all entries up through
-/// the given index."
-pub fn log_matching(rafts: &Rafts) -> Option<String> {
-    let up: Vec<u8> = rafts.nodes().filter(|node| rafts.up(*node)).map(|node| node.0).collect();
+/// Describes a violation of Log Matching, if any: "If two logs contain an entry with the same index and term, then the
+/// logs are identical in all entries up through the given index."
+pub fn log_matching(cluster: &RaftCluster) -> Option<String> {
+    let up: Vec<u8> = cluster.nodes().filter(|node| cluster.up(*node)).map(|node| node.0).collect();
     for (i, a) in up.iter().enumerate() {
         for b in &up[i + 1..] {
-            let (a_state, b_state) = (rafts.node(n(*a)), rafts.node(n(*b)));
+            let (a_state, b_state) = (cluster.node(n(*a)), cluster.node(n(*b)));
             let mut same_above = false;
-            let (a_summary, b_summary) = (rafts.summary(n(*a)), rafts.summary(n(*b)));
+            let (a_summary, b_summary) = (cluster.summary(n(*a)), cluster.summary(n(*b)));
             let last = a_summary.last.min(b_summary.last);
             let first = a_summary.first.max(b_summary.first);
             for position in (first..=last).rev() {

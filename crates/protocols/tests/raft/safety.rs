@@ -1,6 +1,6 @@
-//! §5.4: safety.
+//! Tests the election restriction and the commit rule (§5.4 of the Raft paper).
 
-use super::rig::{answer, append, elect, entries, paper, request_vote, terms, with_logs};
+use super::rig::{append, basic_cluster, elect, entries, request_vote, take_response, terms, with_logs};
 use crate::support::{command, n};
 use consensus_protocols::protocols::raft::{RaftMessage, RaftTimer};
 
@@ -22,74 +22,74 @@ fn votes_go_to_logs_at_least_as_up_to_date() {
         (&[2], (1, 2), true),
     ];
     for (log, last, expected) in cases {
-        let mut rafts = with_logs(&[log, &[], &[]]);
-        rafts.receive(n(0), n(1), request_vote(1, 3, last));
-        assert_eq!(answer(&mut rafts, 0), (3, expected), "{log:?} asked by a log that ends at {last:?}");
+        let mut cluster = with_logs(&[log, &[], &[]]);
+        cluster.receive(n(0), n(1), request_vote(1, 3, last));
+        assert_eq!(take_response(&mut cluster, 0), (3, expected), "{log:?} asked by a log that ends at {last:?}");
     }
 }
 
-/// A vote that is refused because of the log is still to be had by another candidate of the term.
+/// A node that rejects a candidate because of its log can still vote for another one in that term.
 /// Reference: §5.4.1
 #[test]
-fn a_refusal_leaves_the_vote() {
-    let mut rafts = with_logs(&[&[1, 1], &[], &[]]);
-    rafts.receive(n(0), n(1), request_vote(1, 2, (1, 1)));
-    assert_eq!(answer(&mut rafts, 0), (2, false));
-    rafts.receive(n(0), n(2), request_vote(2, 2, (2, 1)));
-    assert_eq!(answer(&mut rafts, 0), (2, true));
+fn a_rejection_leaves_the_vote() {
+    let mut cluster = with_logs(&[&[1, 1], &[], &[]]);
+    cluster.receive(n(0), n(1), request_vote(1, 2, (1, 1)));
+    assert_eq!(take_response(&mut cluster, 0), (2, false));
+    cluster.receive(n(0), n(2), request_vote(2, 2, (2, 1)));
+    assert_eq!(take_response(&mut cluster, 0), (2, true));
 }
 
-/// A candidate tells where its log ends.
+/// RequestVote carries the index and term of the candidate's last entry.
 /// Reference: §5.4.1, Figure 2
 #[test]
-fn a_candidate_tells_its_last_index_and_term() {
-    let mut rafts = with_logs(&[&[1, 1, 2], &[], &[]]);
-    rafts.fire(n(0), RaftTimer::Election);
+fn a_candidate_sends_its_last_index_and_term() {
+    let mut cluster = with_logs(&[&[1, 1, 2], &[], &[]]);
+    cluster.fire(n(0), RaftTimer::Election);
     let asked = request_vote(0, 3, (3, 2));
-    assert!(rafts.network.iter().all(|m| m.message == asked));
+    assert!(cluster.network.iter().all(|m| m.message == asked));
 }
 
-/// Who wins holds every committed entry: a candidate without one meets a voter that has it in every majority.
+/// A leader holds every committed entry, because every majority includes a voter that has the entry.
 /// Reference: §5.4.1
 #[test]
 fn a_leader_holds_all_committed_entries() {
     // Index 2 is on nodes 0, 1 and 2 of five.
     let logs: [&[u32]; 5] = [&[1, 2], &[1, 2], &[1, 2], &[1], &[]];
     for candidate in 0..5u8 {
-        let mut rafts = with_logs(&logs);
+        let mut cluster = with_logs(&logs);
         for _ in 0..3 {
-            rafts.fire_and_settle(candidate, RaftTimer::Election);
-            if rafts.leads(candidate) {
+            cluster.fire_and_settle(candidate, RaftTimer::Election);
+            if cluster.leads(candidate) {
                 break;
             }
         }
-        assert_eq!(rafts.leads(candidate), candidate <= 2, "{}", n(candidate));
+        assert_eq!(cluster.leads(candidate), candidate <= 2, "{}", n(candidate));
     }
 }
 
-/// A leader does not take an entry of an earlier term for committed because a majority stores it; with an entry of
-/// its own term committed, the earlier ones are too.
+/// A leader does not commit an entry of an earlier term just because a majority stores it; with an entry of its own
+/// term committed, the earlier ones are too.
 /// Reference: §5.4.2
 #[test]
 fn only_entries_of_the_current_term_commit_by_counting() {
-    let mut rafts = with_logs(&[&[1, 2], &[], &[]]);
-    elect(&mut rafts, 0);
-    assert_eq!((terms(&rafts, 1), terms(&rafts, 2)), (vec![1, 2], vec![1, 2]), "everybody stores both");
-    assert_eq!(rafts.committed(0), 0);
-    rafts.request(n(0), command(9, 1));
-    rafts.settle();
-    assert_eq!(rafts.committed(0), 3);
+    let mut cluster = with_logs(&[&[1, 2], &[], &[]]);
+    elect(&mut cluster, 0);
+    assert_eq!((terms(&cluster, 1), terms(&cluster, 2)), (vec![1, 2], vec![1, 2]), "everybody stores both");
+    assert_eq!(cluster.committed(0), 0);
+    cluster.request(n(0), command(9, 1));
+    cluster.settle();
+    assert_eq!(cluster.committed(0), 3);
 }
 
 /// The commit point moves to the highest index that a majority has, not to the highest that somebody has.
 /// Reference: §5.3, §5.4.2
 #[test]
 fn the_commit_index_is_what_a_majority_has() {
-    let mut rafts = super::rig::led(5);
+    let mut cluster = super::rig::with_leader(5);
     for serial in 1..=4 {
-        rafts.request(n(0), command(1, serial));
+        cluster.request(n(0), command(1, serial));
     }
-    rafts.lose_all();
+    cluster.lose_all();
     let acknowledge = |match_index| RaftMessage::AppendEntriesResponse {
         term: 1,
         success: true,
@@ -100,8 +100,8 @@ fn the_commit_index_is_what_a_majority_has() {
     };
     let steps = [(1, 3, 0), (2, 1, 1), (3, 2, 2), (2, 4, 3), (4, 4, 4), (1, 2, 4)];
     for (from, match_index, expected) in steps {
-        rafts.receive(n(0), n(from), acknowledge(match_index));
-        assert_eq!(rafts.committed(0), expected);
+        cluster.receive(n(0), n(from), acknowledge(match_index));
+        assert_eq!(cluster.committed(0), expected);
     }
 }
 
@@ -109,11 +109,11 @@ fn the_commit_index_is_what_a_majority_has() {
 /// Reference: §5.4.2
 #[test]
 fn replicated_entries_keep_their_terms() {
-    let mut rafts = with_logs(&[&[1, 2, 2], &[1], &[]]);
-    elect(&mut rafts, 0);
+    let mut cluster = with_logs(&[&[1, 2, 2], &[1], &[]]);
+    elect(&mut cluster, 0);
     for follower in [1, 2] {
-        assert_eq!(terms(&rafts, follower), [1, 2, 2]);
-        assert_eq!(rafts.log(follower), rafts.log(0));
+        assert_eq!(terms(&cluster, follower), [1, 2, 2]);
+        assert_eq!(cluster.log(follower), cluster.log(0));
     }
 }
 
@@ -122,21 +122,21 @@ fn replicated_entries_keep_their_terms() {
 /// Reference: §5.4.3, State Machine Safety
 #[test]
 fn nobody_applies_another_entry_at_the_same_index() {
-    let mut rafts = paper(3);
-    rafts.receive(n(2), n(1), append(1, 1, (0, 0), entries(1, &[1, 1, 1]), 1));
-    rafts.lose_all();
-    rafts.receive(n(0), n(1), append(1, 1, (0, 0), entries(1, &[1]), 1));
-    rafts.lose_all();
+    let mut cluster = basic_cluster(3);
+    cluster.receive(n(2), n(1), append(1, 1, (0, 0), entries(1, &[1, 1, 1]), 1));
+    cluster.lose_all();
+    cluster.receive(n(0), n(1), append(1, 1, (0, 0), entries(1, &[1]), 1));
+    cluster.lose_all();
     // Node 0 leads term 2 with a log of one entry, node 1 votes; node 2 has two more of term 1.
-    rafts.fire(n(0), RaftTimer::Election);
-    rafts.settle_among(&[0, 1]);
-    rafts.request(n(0), command(9, 1));
-    rafts.settle_among(&[0, 1]);
-    assert_eq!(rafts.committed(0), 2);
-    rafts.lose_all();
+    cluster.fire(n(0), RaftTimer::Election);
+    cluster.settle_among(&[0, 1]);
+    cluster.request(n(0), command(9, 1));
+    cluster.settle_among(&[0, 1]);
+    assert_eq!(cluster.committed(0), 2);
+    cluster.lose_all();
     for _ in 0..3 {
-        super::rig::beat(&mut rafts, 0);
+        super::rig::heartbeat_round(&mut cluster, 0);
     }
-    assert_eq!(rafts.delivered(n(2)), rafts.delivered(n(0)));
-    assert_eq!(rafts.disorder, None);
+    assert_eq!(cluster.delivered(n(2)), cluster.delivered(n(0)));
+    assert_eq!(cluster.disorder, None);
 }

@@ -1,8 +1,7 @@
-//! A cluster of any protocol, driven by hand: a test calls a method for every message, timer, disk write and crash.
-//! Nothing else happens.
+//! A test cluster for any protocol. The test triggers every message delivery, timeout, disk write and crash.
 //!
-//! The effects of a handler happen in order and, at first, immediately. After [`Cluster::hold_disk`] they stop before the
-//! next disk write, and a crash drops those that have not happened, as in the simulation.
+//! A handler's effects are applied in order, by default immediately. After [`Cluster::hold_disk`], they pause before
+//! each disk write, and a crash drops the pending ones, as in the simulation.
 
 use consensus_protocols::protocol::{
     Chooser, Command, Context, Effect, Fact, Inspect, Message, Messages, NodeId, NodeSummary, Protocol, SettingValue,
@@ -13,14 +12,14 @@ use std::collections::{BTreeMap, VecDeque};
 /// A message in flight.
 #[derive(Clone, Debug)]
 pub struct Envelope<M> {
-    /// Never used twice in a cluster's life.
+    /// Unique within the cluster.
     pub id: u64,
     pub from: NodeId,
     pub to: NodeId,
     pub message: M,
 }
 
-/// Splitmix64: for `choose`, and for tests that walk at random. One seed, one walk.
+/// A deterministic SplitMix64 generator, for the protocols' random choices and for randomised tests.
 #[derive(Clone, Debug)]
 pub struct Random(pub u64);
 
@@ -33,14 +32,14 @@ impl Random {
         z ^ (z >> 31)
     }
 
-    /// A number in `0..bound`.
+    /// Returns a number in `0..bound`.
     pub fn below(&mut self, bound: usize) -> usize {
         (self.next() % bound as u64) as usize
     }
 
-    /// True in `of` of 1000 cases.
-    pub fn per_mille(&mut self, of: u64) -> bool {
-        self.next() % 1000 < of
+    /// Returns true with probability `chance` / 1000.
+    pub fn per_mille(&mut self, chance: u64) -> bool {
+        self.next() % 1000 < chance
     }
 }
 
@@ -50,11 +49,11 @@ impl Chooser for Random {
     }
 }
 
-/// One node: its state machine while it is up, its disk, and what surrounds them.
+/// One node: its state machine while it is up, its disk, and a record of its effects.
 pub struct Slot<P: Protocol> {
     /// `None` while the node is down.
     pub node: Option<P>,
-    /// What is on the disk.
+    /// The persisted state.
     pub disk: P::Stable,
     /// Effects that have yet to happen.
     pub waiting: VecDeque<Effect>,
@@ -63,46 +62,46 @@ pub struct Slot<P: Protocol> {
     writes: Writes<P>,
     /// Whether effects stop before a write.
     pub slow: bool,
-    /// Armed timers with their ranges.
+    /// Armed timers, with their minimum and maximum timeouts in µs.
     pub timers: BTreeMap<P::Timer, (u64, u64)>,
-    /// How often each kind of timer was set, over restarts: setting it again restarts it.
+    /// How often each timer was set or reset, across restarts.
     pub set: BTreeMap<P::Timer, u32>,
-    /// What reached the application since the node started, from position `delivered_from`.
+    /// The commands delivered to the application, starting at index `delivered_from`. A crash clears them.
     pub delivered: Vec<Command>,
-    /// The position of the first of `delivered`: behind the snapshot that was installed.
+    /// The log index of `delivered[0]`: 1, or the index after the installed snapshot.
     pub delivered_from: u64,
-    /// Clients that were sent elsewhere.
+    /// Redirected requests, each with the suggested node, if any.
     pub redirects: Vec<(Command, Option<NodeId>)>,
-    /// Clients that were answered once more.
+    /// Duplicate requests that were answered again.
     pub replies: Vec<Command>,
-    /// Reads that were answered without a place in the order.
+    /// Reads that were answered without a log entry.
     pub answers: Vec<Command>,
     /// Snapshots that were taken here.
     pub snapshots: Vec<SnapshotRef>,
-    /// Everything that was observed, over restarts.
+    /// The facts that the node has reported, across restarts.
     pub facts: Vec<Fact>,
 }
 
-/// A cluster.
+/// The nodes, the network between them, and the history that the oracles check.
 pub struct Cluster<P: Protocol> {
     pub config: P::Config,
     pub slots: Vec<Slot<P>>,
     /// Messages in flight, in the order in which they were sent.
     pub network: Vec<Envelope<P::Message>>,
-    /// What each position was first delivered as, at any node.
+    /// For each log index, the first command that any node delivered there.
     pub order: BTreeMap<u64, Command>,
-    /// The first delivery that contradicts `order` or leaves a gap, in words.
+    /// Describes the first delivery that contradicts `order` or leaves a gap.
     pub disorder: Option<String>,
-    /// Each fact with its node, in the order of the whole cluster.
+    /// The facts that all nodes have reported, in chronological order.
     pub history: Vec<(NodeId, Fact)>,
-    /// What every node's clock shows, µs.
+    /// The time on every node's clock, in µs.
     pub now: u64,
     next_id: u64,
     random: Random,
 }
 
 impl<P: Protocol> Cluster<P> {
-    /// `nodes` nodes of `variant` with these settings, just started on empty disks.
+    /// Starts `nodes` nodes of `variant` with the given settings and empty disks.
     pub fn new(nodes: u8, variant: &str, given: &[(&'static str, SettingValue)]) -> Self {
         let setup = Setup { nodes: usize::from(nodes), variant, given, declared: P::INFO.settings, delta: None };
         let config = P::configure(&setup).expect("settings that suit the protocol");
@@ -142,22 +141,22 @@ impl<P: Protocol> Cluster<P> {
         cluster
     }
 
-    /// `nodes` nodes of the correct protocol with these settings.
+    /// Starts `nodes` nodes of the correct protocol with these settings.
     pub fn with(nodes: u8, given: &[(&'static str, SettingValue)]) -> Self {
         Cluster::new(nodes, "correct", given)
     }
 
-    /// The nodes.
+    /// Returns the ids of all nodes, including crashed ones.
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<P> {
         NodeId::all(self.slots.len())
     }
 
-    /// The state machine of a node that is up.
+    /// Returns the state machine of a node that is up.
     pub fn node(&self, node: NodeId) -> &P {
         self.slots[node.index()].node.as_ref().expect("a node that is up")
     }
 
-    /// What a node that is up shows of its state.
+    /// Returns the state summary of a node that is up.
     pub fn summary(&self, node: NodeId) -> NodeSummary
     where
         P: Inspect,
@@ -165,12 +164,12 @@ impl<P: Protocol> Cluster<P> {
         self.node(node).summary(&self.config)
     }
 
-    /// Whether the node is up.
+    /// Returns whether the node is up.
     pub fn up(&self, node: NodeId) -> bool {
         self.slots[node.index()].node.is_some()
     }
 
-    /// What the node has delivered since it started.
+    /// Returns the commands that the node has delivered since it started.
     pub fn delivered(&self, node: NodeId) -> &[Command] {
         &self.slots[node.index()].delivered
     }
@@ -190,7 +189,7 @@ impl<P: Protocol> Cluster<P> {
         self.run(node);
     }
 
-    /// Puts a message into the node as if it came from `from`, whether or not it was ever sent.
+    /// Delivers a message to the node as if it came from `from`, whether or not it was ever sent.
     pub fn receive(&mut self, node: NodeId, from: NodeId, message: P::Message) {
         self.handle(node, |state, config, ctx| state.on_message(config, from, message, ctx));
     }
@@ -202,17 +201,17 @@ impl<P: Protocol> Cluster<P> {
         self.handle(node, |state, config, ctx| state.on_timer(config, timer, ctx));
     }
 
-    /// A client asks the node.
+    /// Submits a client's command to the node.
     pub fn request(&mut self, node: NodeId, command: Command) {
         self.handle(node, |state, config, ctx| state.on_request(config, command, ctx));
     }
 
-    /// A client asks the node to read.
+    /// Submits a read-only request to the node.
     pub fn query(&mut self, node: NodeId, command: Command) {
         self.handle(node, |state, config, ctx| state.on_read(config, command, ctx));
     }
 
-    /// The node stops; what waits for its disk is gone. What it sent stays in flight.
+    /// Crashes the node and drops its pending effects. Messages that it has sent stay in flight.
     pub fn crash(&mut self, node: NodeId) {
         let slot = &mut self.slots[node.index()];
         slot.node = None;
@@ -224,7 +223,7 @@ impl<P: Protocol> Cluster<P> {
         slot.delivered_from = 1;
     }
 
-    /// The node starts from its disk.
+    /// Restarts a crashed node from its disk.
     pub fn restart(&mut self, node: NodeId) {
         let slot = &mut self.slots[node.index()];
         assert!(slot.node.is_none(), "{node} is up");
@@ -243,28 +242,28 @@ impl<P: Protocol> Cluster<P> {
 
     // ---- the disk
 
-    /// From now on the node's effects stop before each write.
+    /// Makes the node's effects pause before each write.
     pub fn hold_disk(&mut self, node: NodeId) {
         self.slots[node.index()].slow = true;
     }
 
-    /// Lets one write be done, and what stands behind it up to the next. False when none waits.
+    /// Completes one write and applies the effects up to the next one. Returns false if no write is pending.
     pub fn write_one(&mut self, node: NodeId) -> bool {
         let slot = &mut self.slots[node.index()];
         let Some(Effect::Persist) = slot.waiting.front() else { return false };
         slot.waiting.pop_front();
-        self.happen(node, Effect::Persist);
+        self.apply_effect(node, Effect::Persist);
         self.run(node);
         true
     }
 
-    /// The disk is quick again: everything that waits happens.
+    /// Undoes [`Cluster::hold_disk`] and applies all pending effects.
     pub fn release_disk(&mut self, node: NodeId) {
         self.slots[node.index()].slow = false;
         self.run(node);
     }
 
-    /// Lets effects happen, up to the next write if the disk is slow.
+    /// Applies pending effects, stopping at the next write if the disk is held.
     fn run(&mut self, node: NodeId) {
         loop {
             let slot = &mut self.slots[node.index()];
@@ -272,16 +271,16 @@ impl<P: Protocol> Cluster<P> {
                 return;
             }
             let Some(effect) = slot.waiting.pop_front() else { return };
-            self.happen(node, effect);
+            self.apply_effect(node, effect);
         }
     }
 
-    fn happen(&mut self, node: NodeId, effect: Effect) {
+    fn apply_effect(&mut self, node: NodeId, effect: Effect) {
         let slot = &mut self.slots[node.index()];
         match effect {
             Effect::Persist => slot.disk.apply(&slot.writes.pop_front().expect("a write")),
-            Effect::Send { to, slot: place, .. } => {
-                let message = slot.messages.remove(place as usize);
+            Effect::Send { to, slot: index, .. } => {
+                let message = slot.messages.remove(index as usize);
                 if to == node {
                     return self.receive(node, node, message);
                 }
@@ -338,18 +337,18 @@ impl<P: Protocol> Cluster<P> {
         self.receive(to, from, message);
     }
 
-    /// Like [`Cluster::deliver`], and the message stays in flight.
+    /// Delivers a copy of the message, and leaves the original in flight.
     pub fn deliver_copy(&mut self, id: u64) {
         let envelope = self.network.iter().find(|envelope| envelope.id == id).expect("a message in flight").clone();
         self.receive(envelope.to, envelope.from, envelope.message);
     }
 
-    /// The messages in flight that meet the condition.
+    /// Returns the ids of the messages in flight that meet the condition.
     pub fn in_flight(&self, wanted: impl Fn(&Envelope<P::Message>) -> bool) -> Vec<u64> {
         self.network.iter().filter(|envelope| wanted(envelope)).map(|envelope| envelope.id).collect()
     }
 
-    /// Delivers the messages that are in flight now and meet the condition, oldest first. How many they were.
+    /// Delivers the messages that are in flight now and meet the condition, oldest first. Returns the count.
     pub fn deliver_where(&mut self, wanted: impl Fn(&Envelope<P::Message>) -> bool) -> usize {
         let ids = self.in_flight(wanted);
         for id in &ids {
@@ -358,7 +357,7 @@ impl<P: Protocol> Cluster<P> {
         ids.len()
     }
 
-    /// Delivers everything that meets the condition, and what that sends, until nothing is left that does.
+    /// Delivers messages that meet the condition, including newly sent ones, until none is left.
     pub fn settle_where(&mut self, wanted: impl Fn(&Envelope<P::Message>) -> bool) {
         for _ in 0..10_000 {
             let Some(id) = self.network.iter().find(|envelope| wanted(envelope)).map(|envelope| envelope.id) else {
@@ -369,7 +368,7 @@ impl<P: Protocol> Cluster<P> {
         panic!("the cluster does not settle");
     }
 
-    /// Delivers everything.
+    /// Delivers messages until the network is empty.
     pub fn settle(&mut self) {
         self.settle_where(|_| true);
     }
@@ -389,7 +388,7 @@ impl<P: Protocol> Cluster<P> {
         self.network.clear();
     }
 
-    /// The messages in flight, taken out.
+    /// Removes and returns all messages in flight.
     pub fn take_all(&mut self) -> Vec<Envelope<P::Message>> {
         std::mem::take(&mut self.network)
     }
@@ -397,12 +396,12 @@ impl<P: Protocol> Cluster<P> {
 
 /// Conditions on messages in flight.
 impl<M: Message> Envelope<M> {
-    /// Whether the message is of this kind.
+    /// Returns whether the message is of this kind.
     pub fn is(&self, kind: &str) -> bool {
         M::KINDS[usize::from(self.message.kind())].name == kind
     }
 
-    /// Whether it goes from `from` to `to`.
+    /// Returns whether the message goes from `from` to `to`.
     pub fn goes(&self, from: u8, to: u8) -> bool {
         self.from == NodeId(from) && self.to == NodeId(to)
     }

@@ -1,5 +1,5 @@
-//! Safety properties over the facts that nodes report. They share no code with the engine's monitors, so that each checks the
-//! other. An oracle reads each fact once, however often it is asked.
+//! Safety properties over the facts that nodes report. They share no code with the engine's monitors, so that each
+//! checks the other. An oracle reads each fact once, however often `check` is called.
 
 use super::Cluster;
 use consensus_protocols::protocol::{Command, Fact, NodeId, NodeSet, Problem, Protocol, majority};
@@ -21,7 +21,7 @@ impl Log {
     }
 }
 
-/// Judges leaders and logs, under the names of Raft's Figure 3.
+/// Checks leaders and logs against the safety properties in Figure 3 of the Raft paper.
 #[derive(Default)]
 pub struct LogOracle {
     read: usize,
@@ -78,7 +78,8 @@ impl LogOracle {
     }
 }
 
-/// Judges ballots. A command counts as chosen as soon as a majority has it on disk in one ballot, even if no node learns that.
+/// Checks the safety properties of Paxos. A command counts as chosen as soon as a majority has it on disk in one
+/// ballot, even if no node learns that.
 #[derive(Default)]
 pub struct BallotOracle {
     read: usize,

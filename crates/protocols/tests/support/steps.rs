@@ -1,4 +1,4 @@
-//! What a test does to a cluster, with nodes by their numbers and messages by their kinds.
+//! Shorthands that drive a test cluster. They identify nodes by number and messages by kind.
 
 use super::{Cluster, n};
 use consensus_protocols::protocol::{NodeId, Protocol, Stable};
@@ -96,7 +96,7 @@ impl<P: Protocol> Cluster<P> {
         (0..).zip(disks).for_each(|(node, disk)| self.start_from(node, disk));
     }
 
-    /// Ends all faults: loses what is in flight, lets all writes be done, and restarts the crashed nodes.
+    /// Ends all faults: loses what is in flight, completes pending writes, and restarts the crashed nodes.
     pub fn heal(&mut self) {
         self.lose_all();
         for node in self.nodes() {

@@ -1,4 +1,4 @@
-//! What a test sees of a cluster, with nodes by their numbers and messages by their kinds.
+//! Shorthands that inspect a test cluster. They identify nodes by number and messages by kind.
 
 use super::{Cluster, n};
 use consensus_protocols::protocol::{Command, Inspect, LogEntry, Protocol};
@@ -72,7 +72,7 @@ impl<P: Protocol + Inspect> Cluster<P> {
         (summary.first..=summary.last).map(|position| state.log_entry(position).expect("an entry")).collect()
     }
 
-    /// Returns the commands of those entries.
+    /// Returns the commands of the entries after a node's snapshot.
     pub fn commands(&self, node: u8) -> Vec<Command> {
         self.log(node).iter().map(|entry| entry.command).collect()
     }

@@ -31,7 +31,7 @@ pub struct Step<T> {
 /// Draws one of the messages in flight, and returns its id.
 type Pick<P> = fn(&Cluster<P>, &mut Random) -> u64;
 
-/// Draws any message sometimes, and otherwise one of the oldest, so that runs make progress.
+/// Draws a message, usually one of the oldest, so that runs make progress.
 pub fn mostly_old<P: Protocol>(cluster: &Cluster<P>, random: &mut Random) -> u64 {
     let window = if random.per_mille(800) { cluster.network.len().min(6) } else { cluster.network.len() };
     cluster.network[random.below(window)].id

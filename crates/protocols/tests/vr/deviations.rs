@@ -1,7 +1,8 @@
-//! What is not in the paper, or is done otherwise: `docs/deviations.md`.
+//! Tests our deviations from *Viewstamped Replication Revisited*. See `docs/deviations.md`.
 
 use super::rig::{
-    answer, beat, full_answer, group, op, prepare, serials, start_view_change, time_out, violations, write,
+    backup_response, group, heartbeat_round, op, prepare, primary_response, serials, start_view_change, time_out,
+    violations, write,
 };
 use crate::support::{Cluster, n};
 use consensus_protocols::protocol::{Protocol, Setup, Stable};
@@ -31,12 +32,12 @@ fn no_recovery_ends_in_a_view_that_was_left() {
     let x = group.slots[2].disk.nonce;
     let asked = group.take_from(2);
     assert_eq!(asked[0], (0, VrMessage::Recovery { i: n(2), x, v: 1 }));
-    group.receive(n(2), n(0), full_answer(0, x, &[], 0, 0));
-    group.receive(n(2), n(1), answer(0, x, 1));
+    group.receive(n(2), n(0), primary_response(0, x, &[], 0, 0));
+    group.receive(n(2), n(1), backup_response(0, x, 1));
     assert_eq!(group.role(2), "recovering");
 }
 
-/// Whoever is behind the view that a recovering replica tells starts the view change to it.
+/// A replica that receives a RECOVERY with a later view starts a view change to that view.
 #[test]
 fn a_recovery_brings_the_others_to_the_view_that_was_left() {
     let mut group = group(3);
@@ -51,7 +52,7 @@ fn a_recovery_brings_the_others_to_the_view_that_was_left() {
 }
 
 /// The schedule of V3, message by message: the published protocol loses what n0 has acknowledged, ours does not. n1's
-/// STARTVIEWCHANGE, which nothing on its disk remembers, does no harm.
+/// STARTVIEWCHANGE, which is not recorded on its disk, does no harm.
 #[test]
 fn a_forgotten_start_view_change_loses_nothing() {
     for (variant, safe) in [("as-published", false), ("correct", true)] {
@@ -99,8 +100,8 @@ fn nothing_is_given_up_before_the_new_state_is_there() {
     assert_eq!((group.epoch(2), serials(&group, 2)), (1, vec![]), "§5.2");
 }
 
-/// The primary sends PREPARE of its last request again, in the place of COMMIT, to those that have not prepared it; who
-/// lacks more asks for it.
+/// The primary sends PREPARE of its last request again, instead of COMMIT, to those that have not prepared it. A backup
+/// that lacks earlier entries requests them.
 ///
 /// Deviation 3. Nodes repeat unanswered messages. The primary repeats `PREPARE`, and a replica that needs the current
 /// state asks another replica each time. In the source: Repetition is a minor detail (§4.1, §4.2). Reason: Messages may
@@ -121,7 +122,7 @@ fn an_unprepared_entry_is_sent_again() {
     assert_eq!(group.committed(0), 2);
 }
 
-/// In a view change, a recovery and a state transfer, what is not answered is asked again.
+/// In a view change, a recovery and a state transfer, unanswered messages are retransmitted.
 #[test]
 fn a_message_that_is_not_answered_is_asked_again() {
     let mut group = group(3);
@@ -153,7 +154,7 @@ fn the_next_replica_is_asked_for_the_state() {
     assert_eq!(asked, [1, 3, 4, 0, 1]);
 }
 
-/// A replica that nobody joins stays in its view change and repeats STARTVIEWCHANGE: it counts no views alone.
+/// An isolated replica repeats STARTVIEWCHANGE for the same view, and does not keep increasing its view-number.
 #[test]
 fn a_replica_alone_counts_no_views() {
     let mut group = group(3);
@@ -189,7 +190,7 @@ fn a_primary_that_commits_nothing_starts_a_view_change() {
     assert_eq!((group.role(0), group.epoch(0)), ("view-change", 1));
 }
 
-/// Waits grow with the view changes that fail, up to four times.
+/// The timeout grows with each failed view change, up to four times its initial value.
 #[test]
 fn waits_grow_while_view_changes_fail() {
     let mut group = group(5);
@@ -208,14 +209,13 @@ fn waits_grow_while_view_changes_fail() {
     assert_eq!(waits, expected);
 }
 
-/// A STARTVIEWCHANGE for a view that is past is answered with the view that is, so that its sender can ask for the
-/// state.
+/// A STARTVIEWCHANGE for an old view is answered with the current view, so that its sender can ask for the state.
 ///
 /// Deviation 5. A replica answers a `STARTVIEWCHANGE` for an old view with a `COMMIT` of the present view. In the
 /// source: It ignores messages for old views (§4.1). Reason: The sender may not hear the primary and would wait
 /// forever.
 #[test]
-fn a_node_that_calls_to_a_past_view_is_told_of_the_present_one() {
+fn a_stale_start_view_change_is_answered_with_the_current_view() {
     let mut group = group(3);
     group.fire(n(2), VrTimer::ViewChange);
     group.lose_all();
@@ -232,7 +232,7 @@ fn a_node_that_calls_to_a_past_view_is_told_of_the_present_one() {
     assert_eq!((group.role(2), group.epoch(2)), ("backup", group.epoch(0)), "n1 alone has told it");
 }
 
-/// A replica in a view change that sees the view at work asks for its state: STARTVIEW may be lost.
+/// A replica in a view change that learns that the view has started asks for its state: STARTVIEW may be lost.
 #[test]
 fn a_lost_start_view_does_no_harm() {
     let mut group = group(3);
@@ -241,11 +241,11 @@ fn a_lost_start_view_does_no_harm() {
     group.settle_where(|m| !m.is("STARTVIEW"));
     group.lose_all();
     assert_eq!([0, 1, 2].map(|node| group.role(node)), ["view-change", "primary", "view-change"]);
-    beat(&mut group, 1);
+    heartbeat_round(&mut group, 1);
     assert_eq!([0, 1, 2].map(|node| group.role(node)), ["backup", "primary", "backup"]);
 }
 
-/// In a group of four three are a quorum: f + 1 = 2 of 2f + 2 would not meet another two.
+/// A group of four needs a quorum of three, because two sets of f + 1 = 2 replicas need not intersect.
 #[test]
 fn in_an_even_group_a_quorum_is_a_majority() {
     let setup = |nodes| Setup { nodes, variant: "correct", given: &[], declared: Vr::INFO.settings, delta: None };
@@ -257,7 +257,8 @@ fn in_an_even_group_a_quorum_is_a_majority() {
     assert_eq!(group.committed(0), 0);
 }
 
-/// A replica whose disk is lost recovers, too, with a nonce off its clock; what it forgets besides is the paper's risk.
+/// A replica whose disk is lost recovers, too, using its clock as the nonce. It forgets its view-number, a risk that
+/// the published protocol shares.
 #[test]
 fn a_lost_disk_means_recovery() {
     let mut group = group(3);

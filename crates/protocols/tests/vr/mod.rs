@@ -1,5 +1,5 @@
 //! Viewstamped Replication: the paper's protocol sections sentence by sentence, what our deviations from it do, and
-//! long random runs. Each test says the rule in our words and ends with its place in the paper.
+//! long random runs. Each test's comment paraphrases a rule and cites its section.
 
 mod deviations;
 mod normal;

@@ -1,6 +1,8 @@
-//! §4.1: normal operation.
+//! Tests normal operation (§4.1 of *Viewstamped Replication Revisited*).
 
-use super::rig::{beat, do_view_change, entry, group, op, prepare, prepare_ok, serials, start_view_change, write};
+use super::rig::{
+    do_view_change, entry, group, heartbeat_round, op, prepare, prepare_ok, serials, start_view_change, write,
+};
 use crate::support::n;
 use consensus_protocols::protocols::vr::{VrMessage, VrTimer};
 
@@ -38,7 +40,7 @@ fn a_replica_in_a_view_change_processes_no_requests() {
 /// A message of an earlier view is dropped.
 /// Reference: §4.1
 #[test]
-fn a_node_that_is_behind_is_not_heard() {
+fn messages_of_an_earlier_view_are_ignored() {
     let mut group = group(3);
     super::rig::time_out(&mut group, 2, &[0, 1, 2]);
     let armed = group.slots[2].set[&VrTimer::ViewChange];
@@ -109,7 +111,7 @@ fn an_entry_that_leaves_the_log_leaves_the_client_table() {
     group.request(n(0), op(1));
     group.lose_all();
     super::rig::time_out(&mut group, 1, &[1, 2]);
-    beat(&mut group, 1);
+    heartbeat_round(&mut group, 1);
     assert!(serials(&group, 0).is_empty());
     super::rig::time_out(&mut group, 2, &[0, 1, 2]);
     super::rig::time_out(&mut group, 1, &[0, 1, 2]);
@@ -148,7 +150,7 @@ fn f_different_backups_commit() {
     assert_eq!((group.committed(0), group.delivered(n(0))), (1, &[op(1)][..]));
 }
 
-/// With an operation all earlier ones are committed, and they are executed in order.
+/// Committing an operation commits all earlier ones, and they are executed in order.
 /// Reference: §4.1, step 5
 #[test]
 fn a_prepareok_stands_for_all_earlier_ones() {
@@ -160,7 +162,8 @@ fn a_prepareok_stands_for_all_earlier_ones() {
     assert_eq!(group.committed(0), 3);
 }
 
-/// The next PREPARE tells of the commit; an idle primary sends COMMIT. Backups then execute, and answer no client.
+/// The next PREPARE carries the commit-number; an idle primary sends COMMIT. Backups then execute, and answer no
+/// client.
 /// Reference: §4.1, steps 6 and 7
 #[test]
 fn backups_learn_of_the_commit_by_prepare_or_commit() {
@@ -207,12 +210,12 @@ fn requests_write_nothing_to_the_disk() {
     let mut group = group(3);
     (0..3).for_each(|node| group.hold_disk(n(node)));
     write(&mut group, 0, 1..=5);
-    beat(&mut group, 0);
+    heartbeat_round(&mut group, 0);
     assert_eq!([0, 1, 2].map(|node| group.committed(node)), [5, 5, 5]);
     assert!((0..3).all(|node| !group.write_one(n(node))));
 }
 
-/// A group of one commits alone, and nobody hears its messages.
+/// A group of one commits alone, and sends no messages.
 /// Reference: §4.1, with f = 0
 #[test]
 fn a_group_of_one_commits_at_once() {
@@ -222,7 +225,7 @@ fn a_group_of_one_commits_at_once() {
     assert!(group.network.is_empty());
 }
 
-/// No message makes a replica stumble that is not to it, or too late.
+/// A primary ignores messages that are stale or meant for backups.
 /// Reference: §4.1
 #[test]
 fn a_primary_ignores_what_only_backups_heed() {

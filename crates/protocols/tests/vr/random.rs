@@ -1,12 +1,12 @@
 //! Random walks: crash and restart between any two writes, loss, duplication, reordering, timers at any moment; and
-//! messages that nobody sent.
+//! forged messages.
 
 use super::rig::{Group, entry, group, violations};
 use crate::support::{Cluster, LogOracle, Move, Random, Walk, command, mostly_old, n};
 use consensus_protocols::protocol::{Inspect, Protocol};
 use consensus_protocols::protocols::vr::{Report, Vr, VrMessage, VrTimer};
 
-/// How many have failed: down, or up and not yet recovered.
+/// Counts the replicas that are down or still recovering.
 fn failed(group: &Group) -> usize {
     group.nodes().filter(|node| !group.up(*node) || group.role(node.0) == "recovering").count()
 }
@@ -24,7 +24,7 @@ const MOVES: &[(usize, Move<VrTimer>)] = &[
     (3, Move::Restart),
 ];
 
-/// Ends all faults, and demands that a new request is executed everywhere.
+/// Ends all faults, and asserts that a new request is executed everywhere.
 fn heal(group: &mut Group, random: &mut Random, seed: u64) {
     let nodes = group.slots.len() as u8;
     group.heal();
@@ -52,8 +52,8 @@ fn heal(group: &mut Group, random: &mut Random, seed: u64) {
     panic!("seed {seed}: the healed group does not deliver");
 }
 
-/// Nothing committed is ever lost and all execute alike, however many fail; and when never more than f had failed at
-/// once, the group delivers again once the faults end.
+/// However many replicas fail, no committed operation is lost and all execute the same sequence. If at most f have
+/// failed at any time, the group delivers again once the faults end.
 /// Reference: §8.1 and §8.2
 #[test]
 fn random_walks_are_safe_and_end_well() {
@@ -62,12 +62,12 @@ fn random_walks_are_safe_and_end_well() {
         let mut random = Random(seed);
         let nodes = [1, 2, 3, 3, 3, 3, 4, 5, 5, 5][random.below(10)];
         let within_f = random.per_mille(500);
-        let most_failed = if within_f { usize::from(nodes - 1) / 2 } else { usize::from(nodes) };
+        let max_failed = if within_f { usize::from(nodes - 1) / 2 } else { usize::from(nodes) };
         let mut walk = Walk::with_slow_disks(group(nodes), random);
         for _ in 0..3000 {
             let (step, before) = (walk.draw(mostly_old, MOVES), failed(&walk.cluster));
             let delivers = step.action == Move::Deliver;
-            if step.action != Move::Crash || before < most_failed {
+            if step.action != Move::Crash || before < max_failed {
                 walk.take(step);
             }
             recoveries += u32::from(delivers && failed(&walk.cluster) < before);
@@ -107,7 +107,7 @@ fn any_message(random: &mut Random, nodes: u8) -> VrMessage {
     }
 }
 
-/// No message makes a node panic, whether or not anybody could have sent it, in no variant.
+/// Arbitrary messages, including impossible ones, cause no panic in any variant.
 #[test]
 fn no_message_makes_a_node_panic() {
     let variants = Vr::INFO.variants.iter().map(|card| card.id).chain(["correct"]);
@@ -142,8 +142,8 @@ fn no_message_makes_a_node_panic() {
     }
 }
 
-/// A short walk made for what goes wrong in view changes and recoveries: messages stay under way for
-/// long, timeouts are frequent, and whoever crashes is mostly back at once. What is violated by then.
+/// Runs a short walk that stresses view changes and recovery, and returns its violations. Messages are delayed for
+/// long, timeouts are frequent, and a crashed replica usually recovers at once.
 fn short_walk(variant: &str, nodes: u8, seed: u64) -> Vec<(&'static str, String)> {
     const MOVES: &[(usize, Move<VrTimer>)] = &[
         (55, Move::Deliver),
@@ -175,8 +175,8 @@ fn short_walk(variant: &str, nodes: u8, seed: u64) -> Vec<(&'static str, String)
     violations(&walk.cluster)
 }
 
-/// Each variant with the size of a group and a short walk that breaks it; for V3 one that V2 survives.
-const FOUND: &[(&str, u8, u64)] = &[
+/// Each variant, with the group size and seed of a short walk that breaks it. The walk for V3 does not break V2.
+const COUNTEREXAMPLES: &[(&str, u8, u64)] = &[
     ("one-exchange", 3, 4074),
     ("truncate-on-get-state", 3, 74_658),
     ("as-published", 3, 644_690),
@@ -189,9 +189,9 @@ const FOUND: &[(&str, u8, u64)] = &[
 /// The same short walks find every variant, and the correct protocol survives them, and many more.
 #[test]
 fn short_walks_break_every_variant_and_never_the_correct_protocol() {
-    let variants: Vec<_> = FOUND.iter().map(|(variant, ..)| *variant).collect();
+    let variants: Vec<_> = COUNTEREXAMPLES.iter().map(|(variant, ..)| *variant).collect();
     assert_eq!(variants, Vr::INFO.variants.iter().map(|card| card.id).collect::<Vec<_>>());
-    for (variant, nodes, seed) in FOUND {
+    for (variant, nodes, seed) in COUNTEREXAMPLES {
         assert!(!short_walk(variant, *nodes, *seed).is_empty(), "{variant}");
         assert_eq!(short_walk("correct", *nodes, *seed), [], "{variant}");
     }

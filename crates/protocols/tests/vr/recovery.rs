@@ -1,13 +1,13 @@
-//! §4.3 and §8.2: recovery.
+//! Tests recovery (§4.3 and §8.2 of *Viewstamped Replication Revisited*).
 
 use super::rig::{
-    answer, beat, do_view_change, full_answer, group, op, prepare, serials, start_view, start_view_change, time_out,
-    violations, write,
+    backup_response, do_view_change, group, heartbeat_round, op, prepare, primary_response, serials, start_view,
+    start_view_change, time_out, violations, write,
 };
 use crate::support::n;
 use consensus_protocols::protocols::vr::{VrMessage, VrTimer};
 
-/// A replica that comes back asks all others, with a nonce that it has not used before.
+/// A replica that restarts sends RECOVERY to all others, with a nonce that it has not used before.
 /// Reference: §4.3, step 1
 ///
 /// Deviation 9. A replica counts its starts on the disk and uses this number as the nonce of a recovery. If the disk is
@@ -64,8 +64,8 @@ fn a_node_that_is_normal_answers_and_the_primary_sends_its_log() {
     let ask = VrMessage::Recovery { i: n(2), x: 7, v: 0 };
     group.receive(n(0), n(2), ask.clone());
     group.receive(n(1), n(2), ask.clone());
-    assert_eq!(group.take_from(0), [(2, full_answer(0, 7, &[0, 0], 2, 0))]);
-    assert_eq!(group.take_from(1), [(2, answer(0, 7, 1))]);
+    assert_eq!(group.take_from(0), [(2, primary_response(0, 7, &[0, 0], 2, 0))]);
+    assert_eq!(group.take_from(1), [(2, backup_response(0, 7, 1))]);
     group.fire(n(1), VrTimer::ViewChange);
     group.lose_all();
     group.receive(n(1), n(2), ask);
@@ -78,36 +78,36 @@ fn a_node_that_is_normal_answers_and_the_primary_sends_its_log() {
 fn f_plus_one_answers_with_the_primary_s_end_a_recovery() {
     let mut group = group(5);
     group.bounce(4);
-    group.receive(n(4), n(1), answer(0, 2, 1));
-    group.receive(n(4), n(1), answer(0, 2, 1));
-    group.receive(n(4), n(2), answer(0, 2, 2));
-    group.receive(n(4), n(3), answer(0, 2, 3));
+    group.receive(n(4), n(1), backup_response(0, 2, 1));
+    group.receive(n(4), n(1), backup_response(0, 2, 1));
+    group.receive(n(4), n(2), backup_response(0, 2, 2));
+    group.receive(n(4), n(3), backup_response(0, 2, 3));
     assert_eq!(group.role(4), "recovering", "three, but not the primary's");
     group.take_from(4);
-    group.receive(n(4), n(0), full_answer(0, 2, &[0, 0], 1, 0));
+    group.receive(n(4), n(0), primary_response(0, 2, &[0, 0], 1, 0));
     assert_eq!((group.role(4), serials(&group, 4)), ("backup", vec![1, 2]));
     assert_eq!(group.delivered(n(4)), [op(1)]);
     let mut group = super::rig::group(5);
     group.bounce(4);
-    group.receive(n(4), n(0), full_answer(0, 2, &[], 0, 0));
-    group.receive(n(4), n(1), answer(0, 2, 1));
+    group.receive(n(4), n(0), primary_response(0, 2, &[], 0, 0));
+    group.receive(n(4), n(1), backup_response(0, 2, 1));
     assert_eq!(group.role(4), "recovering", "the primary's, but only two");
 }
 
-/// It is the primary of the latest view that it learns of which counts.
+/// Recovery needs a response from the primary of the latest view that the replica learns of.
 /// Reference: §4.3, step 3
 #[test]
 fn an_earlier_primary_is_not_enough() {
     let mut group = group(3);
     group.bounce(2);
-    group.receive(n(2), n(0), full_answer(0, 2, &[0], 1, 0));
-    group.receive(n(2), n(1), answer(3, 2, 1));
+    group.receive(n(2), n(0), primary_response(0, 2, &[0], 1, 0));
+    group.receive(n(2), n(1), backup_response(3, 2, 1));
     assert_eq!(group.role(2), "recovering", "n0 is the primary of view 3 as well, but answered in view 0");
-    group.receive(n(2), n(0), full_answer(3, 2, &[0, 3], 1, 0));
+    group.receive(n(2), n(0), primary_response(3, 2, &[0, 3], 1, 0));
     assert_eq!((group.role(2), group.epoch(2), serials(&group, 2)), ("backup", 3, vec![1, 2]));
 }
 
-/// Answers that carry another nonce are to another recovery.
+/// Answers that carry another nonce belong to another recovery, and are ignored.
 /// Reference: §4.3 and §8.2
 #[test]
 fn answers_to_an_earlier_recovery_are_not_counted() {
@@ -164,7 +164,7 @@ fn a_view_change_to_a_recovering_primary_gives_way() {
     assert_eq!((group.role(1), group.epoch(1), serials(&group, 1)), ("backup", 2, vec![1]));
 }
 
-/// The primary's memory comes back in a later view than its own.
+/// A crashed primary can recover only in a later view.
 /// Reference: §4.3
 #[test]
 fn a_primary_that_crashes_recovers_in_a_later_view() {
@@ -175,12 +175,12 @@ fn a_primary_that_crashes_recovers_in_a_later_view() {
     assert_eq!(group.role(0), "recovering", "nobody but itself was the primary");
     time_out(&mut group, 1, &[1, 2]);
     group.fire_and_settle(0, VrTimer::Resend);
-    beat(&mut group, 1);
+    heartbeat_round(&mut group, 1);
     assert_eq!((group.role(0), group.epoch(0), group.committed(0)), ("backup", 1, 3));
 }
 
 /// The recovery protocol is live with f failed: f + 1 others answer. With f + 1 failed at once nobody ever recovers,
-/// and nothing is made up.
+/// but safety still holds.
 /// Reference: §8.2, liveness
 #[test]
 fn more_than_f_failed_at_once_never_recover() {
@@ -202,14 +202,14 @@ fn more_than_f_failed_at_once_never_recover() {
             group.fire(n(node), VrTimer::Resend);
         }
         group.request(n(0), op(3));
-        beat(&mut group, 0);
+        heartbeat_round(&mut group, 0);
     }
     assert_eq!([2, 3, 4].map(|node| group.role(node)), ["recovering"; 3]);
     assert_eq!(group.committed(0), 2, "and without them nothing commits");
     assert_eq!(violations(&group), []);
 }
 
-/// Nothing that only one life of a replica knew is acted on before the disk says that it has lived.
+/// A replica sends nothing until its first start is recorded on disk, so that it can detect a later restart.
 /// Reference: §4.3: a node needs to know that it has crashed
 #[test]
 fn a_first_start_says_nothing_before_it_is_on_the_disk() {

@@ -1,4 +1,4 @@
-//! §5.2: state transfer.
+//! Tests state transfer (§5.2 of *Viewstamped Replication Revisited*).
 
 use super::rig::{entry, group, log, op, prepare, prepare_ok, serials, start_view_change, time_out, write};
 use crate::support::n;
@@ -16,17 +16,17 @@ fn new_state(v: u32, views: &[u32], at: u32, k: u32) -> VrMessage {
 /// Within its view a replica needs to learn about requests after its op-number.
 /// Reference: §5.2
 #[test]
-fn within_its_view_a_replica_asks_behind_its_op_number() {
+fn within_its_view_a_replica_asks_for_entries_after_its_op_number() {
     let mut group = group(3);
     group.receive(n(1), n(0), prepare(0, 1, 1, 0));
     group.receive(n(1), n(0), prepare(0, 4, 4, 0));
     assert_eq!(group.take_from(1), [(0, prepare_ok(0, 1, 1)), (0, get_state(0, 1, 1))]);
 }
 
-/// Of a later view it needs to learn about requests after the latest committed one.
+/// For a later view, a replica needs to learn about requests after the latest committed one.
 /// Reference: §5.2
 #[test]
-fn of_a_later_view_a_replica_asks_behind_its_commit_number() {
+fn of_a_later_view_a_replica_asks_for_entries_after_its_commit_number() {
     let mut group = group(3);
     group.receive(n(2), n(0), prepare(0, 1, 1, 0));
     group.receive(n(2), n(0), prepare(0, 2, 2, 1));
@@ -38,12 +38,12 @@ fn of_a_later_view_a_replica_asks_behind_its_commit_number() {
 /// A replica answers only in status normal and in the view that is asked for, with its log after n′.
 /// Reference: §5.2
 #[test]
-fn a_node_that_is_in_that_view_answers_with_the_log_behind() {
+fn a_node_that_is_in_that_view_answers_with_the_log_suffix() {
     let mut group = group(3);
     write(&mut group, 0, 1..=3);
     group.receive(n(1), n(2), get_state(0, 1, 2));
-    let behind = [entry(0, 2), entry(0, 3)].into_iter().collect();
-    assert_eq!(group.take_from(1), [(2, VrMessage::NewState { v: 0, l: behind, n: 3, k: 2 })]);
+    let suffix = [entry(0, 2), entry(0, 3)].into_iter().collect();
+    assert_eq!(group.take_from(1), [(2, VrMessage::NewState { v: 0, l: suffix, n: 3, k: 2 })]);
     group.receive(n(1), n(2), get_state(1, 1, 2));
     group.receive(n(1), n(2), get_state(0, 4, 2));
     assert_eq!(group.take_from(1), [], "another view; more than it has");
@@ -68,8 +68,8 @@ fn new_state_is_appended() {
     assert_eq!((serials(&group, 1).len(), group.committed(1)), (3, 3), "an old one removes nothing");
 }
 
-/// Requests after the latest committed one may have been reordered in the view change: they give way to those of the
-/// later view.
+/// Requests after the latest committed one may have been reordered in the view change: they are replaced by those of
+/// the later view.
 /// Reference: §5.2
 #[test]
 fn new_state_of_a_later_view_replaces_what_is_not_committed() {
@@ -83,7 +83,7 @@ fn new_state_of_a_later_view_replaces_what_is_not_committed() {
     assert_eq!(group.delivered(n(2)), [op(1)]);
 }
 
-/// A node that has got behind brings itself up to date, over whatever it has missed.
+/// A lagging replica catches up, whether it has missed requests or a view change.
 /// Reference: §5.2
 #[test]
 fn a_replica_that_was_cut_off_catches_up() {

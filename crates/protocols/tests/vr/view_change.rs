@@ -1,8 +1,8 @@
-//! §4.2: view changes.
+//! Tests view changes (§4.2 of *Viewstamped Replication Revisited*).
 
 use super::rig::{
-    beat, do_view_change, group, op, prepare, prepare_ok, serials, start_view, start_view_change, time_out, violations,
-    write,
+    do_view_change, group, heartbeat_round, op, prepare, prepare_ok, serials, start_view, start_view_change, time_out,
+    violations, write,
 };
 use crate::support::n;
 use consensus_protocols::protocols::vr::{Report, VrMessage, VrTimer};
@@ -18,7 +18,7 @@ fn silence_starts_a_view_change() {
     assert_eq!(group.take_from(2), [(0, start_view_change(1, 2)), (1, start_view_change(1, 2))]);
 }
 
-/// PREPARE and COMMIT are the primary's voice.
+/// PREPARE and COMMIT from the primary reset a backup's view-change timer.
 /// Reference: §4.2
 #[test]
 fn a_backup_that_hears_the_primary_restarts_its_timer() {
@@ -34,7 +34,7 @@ fn a_backup_that_hears_the_primary_restarts_its_timer() {
 /// A replica joins when it receives STARTVIEWCHANGE or DOVIEWCHANGE for a view with a larger number than its own.
 /// Reference: §4.2, step 1
 #[test]
-fn either_message_of_a_later_view_calls_to_it() {
+fn either_message_of_a_later_view_starts_a_view_change() {
     for message in [start_view_change(4, 2), do_view_change(4, &[], 0, 0, 2)] {
         let mut group = group(3);
         group.receive(n(1), n(2), message);
@@ -47,7 +47,7 @@ fn either_message_of_a_later_view_calls_to_it() {
     assert_eq!(group.role(2), "backup", "the view has started: its number is not larger");
 }
 
-/// With STARTVIEWCHANGE from f others, and not before, a replica sends its log, the view it is from, op-number and
+/// With STARTVIEWCHANGE from f others, and not before, a replica sends its log, its last normal view, op-number and
 /// commit-number to the primary of the new view.
 /// Reference: §4.2, step 2
 #[test]
@@ -81,8 +81,9 @@ fn f_plus_one_reports_start_the_view() {
     assert_eq!((group.role(1), group.epoch(1)), ("primary", 1));
 }
 
-/// A new primary of view 4 in a group of three, node 1, which has the reports of node 2 and its own.
-fn chosen(own: (&[u32], u32, u32), other: (&[u32], u32, u32)) -> super::rig::Group {
+/// Makes node 1 of three the primary of view 4, from its own DOVIEWCHANGE and that of node 2. Each argument is (log,
+/// last normal view, commit-number).
+fn start_view_from(own: (&[u32], u32, u32), other: (&[u32], u32, u32)) -> super::rig::Group {
     let mut group = group(3);
     group.receive(n(1), n(2), do_view_change(4, other.0, other.1, other.2, 2));
     group.receive(n(1), n(1), do_view_change(4, own.0, own.1, own.2, 1));
@@ -90,7 +91,7 @@ fn chosen(own: (&[u32], u32, u32), other: (&[u32], u32, u32)) -> super::rig::Gro
     group
 }
 
-/// The log of the largest v′ is the new one, however short.
+/// The new primary selects the log with the largest last normal view v′, however short it is.
 /// Reference: §4.2, step 3
 ///
 /// Deviation 10. A log entry contains the view in which it received its number. In the source: It does not, unlike in
@@ -98,31 +99,31 @@ fn chosen(own: (&[u32], u32, u32), other: (&[u32], u32, u32)) -> super::rig::Gro
 /// not.
 #[test]
 fn the_log_of_the_latest_normal_view_starts_the_view() {
-    let group = chosen((&[0, 0, 0], 0, 0), (&[3], 3, 0));
+    let group = start_view_from((&[0, 0, 0], 0, 0), (&[3], 3, 0));
     assert_eq!(serials(&group, 1), [1]);
     let row = consensus_protocols::protocol::Inspect::log_entry(group.node(n(1)), 1).unwrap();
     assert_eq!(row.epoch, 3, "the other one's");
 }
 
-/// Among several of the same v′ it is the longest.
+/// Among logs with the same v′, the new primary selects the longest.
 /// Reference: §4.2, step 3
 #[test]
 fn of_one_view_the_longest_log_starts_the_next() {
-    assert_eq!(serials(&chosen((&[3], 3, 0), (&[3, 3], 3, 0)), 1), [1, 2]);
-    assert_eq!(serials(&chosen((&[3, 3], 3, 0), (&[3], 3, 0)), 1), [1, 2]);
+    assert_eq!(serials(&start_view_from((&[3], 3, 0), (&[3, 3], 3, 0)), 1), [1, 2]);
+    assert_eq!(serials(&start_view_from((&[3, 3], 3, 0), (&[3], 3, 0)), 1), [1, 2]);
 }
 
 /// The commit-number is the largest of the reports, whoever's log was taken; what is committed is executed.
 /// Reference: §4.2, steps 3 and 4
 #[test]
 fn the_largest_commit_number_counts() {
-    let mut group = chosen((&[3, 3], 3, 0), (&[3], 3, 1));
+    let mut group = start_view_from((&[3, 3], 3, 0), (&[3], 3, 1));
     assert_eq!((group.committed(1), group.delivered(n(1))), (1, &[op(1)][..]));
-    let news = group.take_from(1).into_iter().filter(|(_, m)| matches!(m, VrMessage::StartView { .. }));
-    assert_eq!(news.collect::<Vec<_>>(), [(0, start_view(4, &[3, 3], 1)), (2, start_view(4, &[3, 3], 1))]);
+    let start_views = group.take_from(1).into_iter().filter(|(_, m)| matches!(m, VrMessage::StartView { .. }));
+    assert_eq!(start_views.collect::<Vec<_>>(), [(0, start_view(4, &[3, 3], 1)), (2, start_view(4, &[3, 3], 1))]);
 }
 
-/// Who receives STARTVIEW replaces its log, takes the view-number, and acknowledges what is not committed.
+/// A replica that receives STARTVIEW replaces its log, takes the view-number, and acknowledges what is not committed.
 /// Reference: §4.2, step 5
 #[test]
 fn start_view_replaces_the_log() {
@@ -140,7 +141,7 @@ fn start_view_replaces_the_log() {
     assert_eq!(group.take_from(2), [], "all is committed: nothing to acknowledge");
 }
 
-/// What had not committed may survive, and commits in the new view.
+/// An uncommitted request may survive, and commits in the new view.
 /// Reference: §4.2
 #[test]
 fn uncommitted_requests_commit_in_the_new_view() {
@@ -164,7 +165,7 @@ fn an_executed_command_survives() {
     group.lose_all();
     group.crash(n(0));
     time_out(&mut group, 2, &[1, 2, 3]);
-    beat(&mut group, 1);
+    heartbeat_round(&mut group, 1);
     assert_eq!((group.role(1), serials(&group, 1)), ("primary", vec![1, 2, 3, 4]));
     assert_eq!(violations(&group), []);
 }

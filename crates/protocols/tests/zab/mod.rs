@@ -1,5 +1,5 @@
-//! The steps of the Zab paper (DSN 2011, §IV) one by one, what the paper leaves open, and what the channels do.
-//! Each test says the rule in our words and ends with its place in the paper.
+//! The steps of the Zab paper (DSN 2011, §IV) one by one, what the paper leaves open, and what the channels do. Each
+//! test's comment paraphrases a rule and cites its step or section.
 
 mod broadcast;
 mod channels;

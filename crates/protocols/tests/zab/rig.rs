@@ -1,34 +1,35 @@
-//! Zab on the hand-driven cluster: histories as short lists, and the ways into each phase.
+//! Helpers for the Zab tests, which bring a cluster into each phase. A history is written as a list of zxids, each an
+//! (epoch, counter) pair.
 
 use crate::support::{Cluster, Envelope, command, n};
 use consensus_protocols::protocols::zab::{Body, History, Txn, Vote, Zab, ZabMessage, ZabStable, ZabTimer, Zxid};
 
-pub type Zabs = Cluster<Zab>;
-pub type Under = Envelope<ZabMessage>;
+pub type ZabCluster = Cluster<Zab>;
+pub type ZabEnvelope = Envelope<ZabMessage>;
 
-/// A cluster with the defaults, its first votes under way.
-pub fn started(nodes: u8) -> Zabs {
+/// Starts a cluster with the default settings. Its first votes are in flight.
+pub fn started(nodes: u8) -> ZabCluster {
     Cluster::new(nodes, "correct", &[])
 }
 
-/// A cluster whose highest node leads epoch 1, everybody in Broadcast.
-pub fn led(nodes: u8) -> Zabs {
-    let mut zabs = started(nodes);
-    zabs.settle();
-    assert!(zabs.leads(nodes - 1));
-    zabs
+/// Starts a cluster whose highest node leads epoch 1, with every node in the Broadcast phase.
+pub fn with_leader(nodes: u8) -> ZabCluster {
+    let mut cluster = started(nodes);
+    cluster.settle();
+    assert!(cluster.leads(nodes - 1));
+    cluster
 }
 
 pub fn zxid(epoch: u32, counter: u32) -> Zxid {
     Zxid { epoch, counter }
 }
 
-/// The transaction with this zxid, in whatever history.
+/// Returns a transaction whose command depends only on its zxid.
 pub fn txn(epoch: u32, counter: u32) -> Txn {
     Txn { zxid: zxid(epoch, counter), command: command(epoch, counter) }
 }
 
-/// A disk with this f.p, f.a and history.
+/// Returns a disk with this accepted epoch (f.p), current epoch (f.a) and history.
 pub fn disk(accepted: u32, current: u32, zxids: &[(u32, u32)]) -> ZabStable {
     let txns: Vec<Txn> = zxids.iter().map(|(epoch, counter)| txn(*epoch, *counter)).collect();
     let mut history = History::default();
@@ -37,29 +38,30 @@ pub fn disk(accepted: u32, current: u32, zxids: &[(u32, u32)]) -> ZabStable {
     ZabStable { starts: 1, accepted_epoch: accepted, promised_to, current_epoch: current, history }
 }
 
-/// A cluster that starts from these disks; node 0 must not have promised anything that matters to whom.
-pub fn from_disks(disks: &[ZabStable]) -> Zabs {
-    let mut zabs = started(disks.len() as u8);
-    zabs.start_all_from(disks.iter().cloned());
-    zabs
+/// Starts a cluster from these disks. [`disk`] records every promise as made to node 0, so a test must not depend on
+/// who received it.
+pub fn from_disks(disks: &[ZabStable]) -> ZabCluster {
+    let mut cluster = started(disks.len() as u8);
+    cluster.start_all_from(disks.iter().cloned());
+    cluster
 }
 
-/// The zxids of the history on the node's disk.
-pub fn on_disk(zabs: &Zabs, node: u8) -> Vec<(u32, u32)> {
-    let history = &zabs.slots[usize::from(node)].disk.history;
-    (1..=history.last()).map(|place| history.zxid(place)).map(|zxid| (zxid.epoch, zxid.counter)).collect()
+/// Returns the zxids of the history on the node's disk.
+pub fn on_disk(cluster: &ZabCluster, node: u8) -> Vec<(u32, u32)> {
+    let history = &cluster.slots[usize::from(node)].disk.history;
+    (1..=history.last()).map(|index| history.zxid(index)).map(|zxid| (zxid.epoch, zxid.counter)).collect()
 }
 
-/// f.p and f.a on the node's disk.
-pub fn epochs(zabs: &Zabs, node: u8) -> (u32, u32) {
-    let disk = &zabs.slots[usize::from(node)].disk;
+/// Returns the accepted epoch (f.p) and the current epoch (f.a) on the node's disk.
+pub fn epochs(cluster: &ZabCluster, node: u8) -> (u32, u32) {
+    let disk = &cluster.slots[usize::from(node)].disk;
     (disk.accepted_epoch, disk.current_epoch)
 }
 
-/// What the only message of this kind between these two says; it stays under way.
+/// Returns the body of the only message of this kind on the link, and leaves the message in flight.
 #[track_caller]
-pub fn said(zabs: &Zabs, kind: &str, from: u8, to: u8) -> Body {
-    let found: Vec<&Under> = zabs.network.iter().filter(|m| m.is(kind) && m.goes(from, to)).collect();
+pub fn sent_body(cluster: &ZabCluster, kind: &str, from: u8, to: u8) -> Body {
+    let found: Vec<&ZabEnvelope> = cluster.network.iter().filter(|m| m.is(kind) && m.goes(from, to)).collect();
     assert_eq!(found.len(), 1, "{kind} from n{from} to n{to}");
     match &found[0].message {
         ZabMessage::Channel { body, .. } => body.clone(),
@@ -67,63 +69,62 @@ pub fn said(zabs: &Zabs, kind: &str, from: u8, to: u8) -> Body {
     }
 }
 
-/// Takes the oldest message of this kind, with its content changed.
-pub fn tamper(zabs: &mut Zabs, kind: &str, change: fn(&mut Body)) -> ZabMessage {
-    let at = zabs.network.iter().position(|m| m.is(kind)).expect("a message under way");
-    let mut message = zabs.network.remove(at).message;
+/// Removes the oldest message of this kind from the network, and returns it with `change` applied to its body.
+pub fn tamper(cluster: &mut ZabCluster, kind: &str, change: fn(&mut Body)) -> ZabMessage {
+    let at = cluster.network.iter().position(|m| m.is(kind)).expect("a message under way");
+    let mut message = cluster.network.remove(at).message;
     if let ZabMessage::Channel { body, .. } = &mut message {
         change(body);
     }
     message
 }
 
-/// The votes under way from `from` to `to`, oldest first.
-pub fn votes(zabs: &Zabs, from: u8, to: u8) -> Vec<Vote> {
-    let of = |m: &Under| match m.message {
+/// Returns the votes in flight from `from` to `to`, oldest first.
+pub fn votes(cluster: &ZabCluster, from: u8, to: u8) -> Vec<Vote> {
+    let of = |m: &ZabEnvelope| match m.message {
         ZabMessage::Notification { vote, .. } if m.goes(from, to) => Some(vote),
         _ => None,
     };
-    zabs.network.iter().filter_map(of).collect()
+    cluster.network.iter().filter_map(of).collect()
 }
 
-/// Lets all votes arrive among `group`, and the elections that a quorum has agreed on end: `leader` begins to lead, and
-/// the others follow it. Nothing that they say on their channels arrives.
-pub fn elect(zabs: &mut Zabs, leader: u8, group: &[u8]) {
-    let vote = |m: &Under| m.is("Notification") && group.contains(&m.from.0) && group.contains(&m.to.0);
-    zabs.settle_where(vote);
+/// Completes an election within `group`, and asserts that the others follow `leader`. Delivers only votes.
+pub fn elect(cluster: &mut ZabCluster, leader: u8, group: &[u8]) {
+    let vote = |m: &ZabEnvelope| m.is("Notification") && group.contains(&m.from.0) && group.contains(&m.to.0);
+    cluster.settle_where(vote);
     for node in std::iter::once(leader).chain(group.iter().copied().filter(|node| *node != leader)) {
-        if zabs.role(node) == "LOOKING" {
-            zabs.fire(n(node), ZabTimer::Election);
+        if cluster.role(node) == "LOOKING" {
+            cluster.fire(n(node), ZabTimer::Election);
         }
     }
-    zabs.lose(&["Notification"]);
-    assert_eq!(zabs.role(leader), "LEADING");
+    cluster.lose(&["Notification"]);
+    assert_eq!(cluster.role(leader), "LEADING");
     for node in group.iter().filter(|node| **node != leader) {
-        assert_eq!(zabs.role(*node), "FOLLOWING", "n{node}");
+        assert_eq!(cluster.role(*node), "FOLLOWING", "n{node}");
     }
 }
 
-/// `node` loses patience with its leader.
-pub fn give_up(zabs: &mut Zabs, node: u8) {
-    while zabs.role(node) != "LOOKING" {
-        zabs.fire(n(node), ZabTimer::Timeout);
+/// Fires the node's timeout until it is LOOKING.
+pub fn time_out(cluster: &mut ZabCluster, node: u8) {
+    while cluster.role(node) != "LOOKING" {
+        cluster.fire(n(node), ZabTimer::Timeout);
     }
 }
 
-/// `node`, which is LOOKING, hears from `leader` itself and sends it CEPOCH; not delivered yet.
-pub fn find(zabs: &mut Zabs, node: u8, leader: u8) {
-    zabs.lose(&["Notification"]);
-    zabs.fire(n(node), ZabTimer::Election);
-    zabs.pass_only("Notification", node, leader);
-    zabs.pass_only("Notification", leader, node);
-    zabs.lose(&["Notification"]);
-    assert_eq!(zabs.role(node), "FOLLOWING");
+/// Makes a LOOKING node exchange votes with `leader` and follow it. The node's CEPOCH stays in flight.
+pub fn find(cluster: &mut ZabCluster, node: u8, leader: u8) {
+    cluster.lose(&["Notification"]);
+    cluster.fire(n(node), ZabTimer::Election);
+    cluster.pass_only("Notification", node, leader);
+    cluster.pass_only("Notification", leader, node);
+    cluster.lose(&["Notification"]);
+    assert_eq!(cluster.role(node), "FOLLOWING");
 }
 
-/// `node` comes to `leader` again, up to its ACK-E; NEWLEADER is under way to it.
-pub fn join(zabs: &mut Zabs, node: u8, leader: u8) {
-    find(zabs, node, leader);
-    zabs.pass_only("CEPOCH", node, leader);
-    zabs.pass_only("NEWEPOCH", leader, node);
-    zabs.pass_only("ACK-E", node, leader);
+/// Takes `node` through Discovery with `leader`, up to its ACK-E. The leader's NEWLEADER stays in flight.
+pub fn join(cluster: &mut ZabCluster, node: u8, leader: u8) {
+    find(cluster, node, leader);
+    cluster.pass_only("CEPOCH", node, leader);
+    cluster.pass_only("NEWEPOCH", leader, node);
+    cluster.pass_only("ACK-E", node, leader);
 }

@@ -1,11 +1,12 @@
-//! Back to LOOKING: a follower without a leader, a leader without a quorum.
+//! Tests the timeouts that return a Zab node to LOOKING, when a follower loses its leader or a leader its quorum.
 
 use super::rig::*;
 use crate::support::{command, n};
 use consensus_protocols::protocol::Fact;
 use consensus_protocols::protocols::zab::ZabTimer;
 
-/// A follower that hears nothing from its leader starts a new iteration; every message of the leader's puts it off.
+/// A follower that hears nothing from its leader starts a new iteration; every message from the leader resets the
+/// timer.
 /// Reference: §V, heartbeats
 ///
 /// Deviation 11. There are three timeouts: for a follower that hears nothing from its leader, for a leader without a
@@ -13,40 +14,40 @@ use consensus_protocols::protocols::zab::ZabTimer;
 /// (§V). Reason: A simulation needs exact rules.
 #[test]
 fn a_follower_without_a_leader_looks_for_one() {
-    let mut zabs = led(3);
-    let before = zabs.slots[0].set[&ZabTimer::Timeout];
-    zabs.fire(n(2), ZabTimer::Tick);
-    zabs.pass_only("PING", 2, 0);
-    assert_eq!(zabs.slots[0].set[&ZabTimer::Timeout], before + 1);
-    zabs.fire(n(0), ZabTimer::Timeout);
-    assert_eq!(zabs.role(0), "LOOKING");
+    let mut cluster = with_leader(3);
+    let before = cluster.slots[0].set[&ZabTimer::Timeout];
+    cluster.fire(n(2), ZabTimer::Tick);
+    cluster.pass_only("PING", 2, 0);
+    assert_eq!(cluster.slots[0].set[&ZabTimer::Timeout], before + 1);
+    cluster.fire(n(0), ZabTimer::Timeout);
+    assert_eq!(cluster.role(0), "LOOKING");
 }
 
-/// A leader that has not heard a quorum since it looked last gives up.
+/// A leader that has not heard from a quorum since its last check steps down.
 /// Reference: §V, heartbeats
 #[test]
 fn a_leader_without_a_quorum_gives_up() {
-    let mut zabs = led(3);
-    zabs.fire(n(2), ZabTimer::Timeout);
-    assert!(zabs.leads(2), "it has heard both since it leads");
-    zabs.fire_and_settle(2, ZabTimer::Tick);
-    zabs.fire(n(2), ZabTimer::Timeout);
-    assert!(zabs.leads(2), "PONG is enough");
-    zabs.fire(n(2), ZabTimer::Timeout);
-    assert_eq!(zabs.role(2), "LOOKING");
-    assert!(zabs.slots[2].facts.contains(&Fact::StepsDown));
+    let mut cluster = with_leader(3);
+    cluster.fire(n(2), ZabTimer::Timeout);
+    assert!(cluster.leads(2), "it has heard both since it leads");
+    cluster.fire_and_settle(2, ZabTimer::Tick);
+    cluster.fire(n(2), ZabTimer::Timeout);
+    assert!(cluster.leads(2), "PONG is enough");
+    cluster.fire(n(2), ZabTimer::Timeout);
+    assert_eq!(cluster.role(2), "LOOKING");
+    assert!(cluster.slots[2].facts.contains(&Fact::StepsDown));
 }
 
-/// One follower of two is enough for a quorum of three.
+/// In a cluster of three, the leader and one follower are a quorum.
 /// Reference: §V, heartbeats
 #[test]
 fn a_leader_with_a_quorum_goes_on() {
-    let mut zabs = led(3);
-    zabs.crash(n(0));
+    let mut cluster = with_leader(3);
+    cluster.crash(n(0));
     for _ in 0..3 {
-        zabs.fire_and_settle(2, ZabTimer::Tick);
-        zabs.fire(n(2), ZabTimer::Timeout);
-        assert!(zabs.leads(2));
+        cluster.fire_and_settle(2, ZabTimer::Tick);
+        cluster.fire(n(2), ZabTimer::Timeout);
+        assert!(cluster.leads(2));
     }
 }
 
@@ -54,35 +55,35 @@ fn a_leader_with_a_quorum_goes_on() {
 /// Reference: §V, heartbeats; ZooKeeper, initLimit
 #[test]
 fn a_leader_that_is_not_established_gives_up() {
-    let mut zabs = started(3);
-    elect(&mut zabs, 2, &[1, 2]);
-    zabs.pass_only("CEPOCH", 1, 2);
-    zabs.pass_only("NEWEPOCH", 2, 1);
-    zabs.pass_only("ACK-E", 1, 2);
-    zabs.fire(n(2), ZabTimer::Timeout);
-    assert_eq!((zabs.role(2), epochs(&zabs, 2)), ("LOOKING", (1, 1)));
-    assert!(!zabs.slots[2].facts.iter().any(|fact| matches!(fact, Fact::Leads { .. } | Fact::StepsDown)));
+    let mut cluster = started(3);
+    elect(&mut cluster, 2, &[1, 2]);
+    cluster.pass_only("CEPOCH", 1, 2);
+    cluster.pass_only("NEWEPOCH", 2, 1);
+    cluster.pass_only("ACK-E", 1, 2);
+    cluster.fire(n(2), ZabTimer::Timeout);
+    assert_eq!((cluster.role(2), epochs(&cluster, 2)), ("LOOKING", (1, 1)));
+    assert!(!cluster.slots[2].facts.iter().any(|fact| matches!(fact, Fact::Leads { .. } | Fact::StepsDown)));
 }
 
-/// An old primary behind a partition commits nothing, and its tail is cut when it comes back.
+/// An old primary behind a partition commits nothing, and its uncommitted transactions are truncated when it rejoins.
 /// Reference: §III, primary order; §IV
 #[test]
 fn an_old_primary_commits_nothing() {
-    let mut zabs = led(3);
-    zabs.request(n(2), command(1, 1));
-    zabs.lose_all();
-    give_up(&mut zabs, 0);
-    give_up(&mut zabs, 1);
-    elect(&mut zabs, 1, &[0, 1]);
-    zabs.settle_among(&[0, 1]);
-    assert!(zabs.leads(1) && zabs.leads(2), "two believe that they lead, of two epochs");
-    zabs.request(n(1), command(2, 1));
-    zabs.settle_among(&[0, 1]);
-    zabs.request(n(2), command(1, 2));
-    zabs.lose_all();
-    assert_eq!((zabs.committed(1), zabs.committed(2)), (1, 0));
-    give_up(&mut zabs, 2);
-    zabs.settle();
-    assert_eq!(on_disk(&zabs, 2), [(2, 1)]);
-    assert_eq!(zabs.disorder, None);
+    let mut cluster = with_leader(3);
+    cluster.request(n(2), command(1, 1));
+    cluster.lose_all();
+    time_out(&mut cluster, 0);
+    time_out(&mut cluster, 1);
+    elect(&mut cluster, 1, &[0, 1]);
+    cluster.settle_among(&[0, 1]);
+    assert!(cluster.leads(1) && cluster.leads(2), "two believe that they lead, of two epochs");
+    cluster.request(n(1), command(2, 1));
+    cluster.settle_among(&[0, 1]);
+    cluster.request(n(2), command(1, 2));
+    cluster.lose_all();
+    assert_eq!((cluster.committed(1), cluster.committed(2)), (1, 0));
+    time_out(&mut cluster, 2);
+    cluster.settle();
+    assert_eq!(on_disk(&cluster, 2), [(2, 1)]);
+    assert_eq!(cluster.disorder, None);
 }
