@@ -10,6 +10,7 @@ mod changes;
 mod course;
 mod deck;
 mod drafts;
+mod error;
 mod files;
 mod homework;
 mod item;
@@ -21,6 +22,7 @@ mod snapshot;
 mod steps;
 
 pub use drafts::stored_authoring_state;
+pub use error::ActionError;
 pub use learning::use_activity;
 
 use crate::dom;
@@ -37,11 +39,12 @@ use consensus_presentation::headline::Try;
 use consensus_presentation::internal::changes::{Outcome, act_together, with_longer_timeouts};
 use consensus_presentation::internal::{arrival, command};
 use consensus_presentation::network::cuts;
-use consensus_presentation::player::Player;
+use consensus_presentation::player::{Player, StartError};
 use consensus_presentation::setup;
 use consensus_presentation::view::View;
 use consensus_presentation::{labels, spacetime};
 use std::cell::RefCell;
+use std::fmt::Display;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -192,14 +195,14 @@ impl Actions {
     }
 
     /// Shows the reason why an action was not possible.
-    pub fn show_error(&self, message: String) {
-        self.set_notice(Some(Notice::Error(message)));
+    pub fn show_error(&self, error: impl Display) {
+        self.set_notice(Some(Notice::Error(error.to_string())));
     }
 
     /// Shows the reason if an action has failed.
-    pub fn report_error(&self, outcome: Result<(), String>) {
-        if let Err(message) = outcome {
-            self.show_error(message);
+    pub fn report_error(&self, outcome: Result<(), impl Display>) {
+        if let Err(error) = outcome {
+            self.show_error(error);
         }
     }
 
@@ -252,7 +255,7 @@ impl Actions {
     fn report_no_effect(&self) {
         let has_ended = !self.playback.read(|session, _| accepts_actions(session.world()));
         let reason = if has_ended { labels::ENDED } else { NO_EFFECT };
-        self.show_error(reason.to_owned());
+        self.show_error(reason);
     }
 
     /// Carries out the action that the headline suggests.
@@ -285,7 +288,7 @@ impl Actions {
                 self.start_or_report(Scenario { seed: scenario.seed + 1, ..scenario });
             }
             Try::Open(name) => {
-                if let Some(scenario) = library::shipped(name).and_then(|shipped| shipped.scenario().ok()) {
+                if let Some(scenario) = library::shipped(name).and_then(|shipped| shipped.try_scenario().ok()) {
                     self.start_or_report(scenario);
                 }
             }
@@ -321,7 +324,7 @@ impl Actions {
         recording.cursor = Some(event.into());
         // The hint on what to watch for describes the previous variant.
         recording.scenario.watch.clear();
-        let opened = self.playback.change(|player| player.open(recording));
+        let opened = self.playback.change(|player| player.try_open(recording));
         self.report_error(opened.map(|()| self.show_run()));
     }
 
@@ -352,21 +355,25 @@ impl Actions {
                 self.play();
                 true
             }
-            Err(message) => {
-                self.show_error(message);
+            Err(error) => {
+                self.show_error(error);
                 false
             }
         }
     }
 
     /// Starts a run of `scenario`. On error, the current run is kept.
-    pub fn start(&self, scenario: Scenario) -> Result<(), String> {
-        self.start_with(|player| player.start(&scenario))
+    pub fn start(&self, scenario: Scenario) -> Result<(), ActionError> {
+        self.start_with(|player| player.try_start(&scenario))
     }
 
     /// Calls `start` to load a new run into the player, then shows and plays that run.
-    fn start_with(&self, start: impl FnOnce(&mut Player) -> Result<(), String>) -> Result<(), String> {
-        self.visit(|| self.playback.change(start).map(|()| self.show_run()))?;
+    fn start_with(&self, start: impl FnOnce(&mut Player) -> Result<(), StartError>) -> Result<(), ActionError> {
+        self.visit(|| {
+            self.playback.change(start)?;
+            self.show_run();
+            Ok(())
+        })?;
         self.play();
         Ok(())
     }

@@ -1,13 +1,15 @@
 //! Loads the course that the page shows: the *shipped* one that comes with the playground, or a lecturer's own.
 //!
 //! A course is defined by a *collection*, a JSON file that lists lessons, challenges, practice sets, programming
-//! exercises and slide decks, either inline or by file name. Errors are messages for the user.
+//! exercises and slide decks, either inline or by file name.
 
+mod error;
 mod fetching;
 mod items;
 mod saved;
 pub mod store;
 
+pub use error::LoadError;
 pub use fetching::fetch;
 pub use items::{
     find_challenge, find_lesson, find_shipped_lesson, site_has_challenge, site_has_lesson, with_site_edits,
@@ -21,14 +23,12 @@ use consensus_engine::learning::deck::Run;
 use consensus_engine::learning::internal::{DeckEntry, DeckFile, Slide};
 use consensus_engine::learning::lesson::Exercise;
 use consensus_engine::learning::practice::PracticeSet;
-use consensus_engine::learning::{Challenge, Collection, Lesson};
+use consensus_engine::learning::{Challenge, Collection, DocumentError, Lesson};
 use consensus_engine::scenario::json;
 use consensus_presentation::authoring::internal::{Fields, Header};
 use consensus_presentation::collection::{Part, Shipped};
-use consensus_presentation::deck;
 use consensus_presentation::deck::internal::{AnySlide, Deck};
 use consensus_presentation::homework::Source;
-use consensus_presentation::outline;
 use fetching::{Fetched, Folder, escape, gather};
 use serde_json::Value;
 use std::rc::Rc;
@@ -182,7 +182,7 @@ fn folder_of(address: &str) -> Folder<'_> {
 }
 
 /// Loads the course opened in this tab, or else the one in the URL, or else the shipped one.
-pub async fn load() -> Result<Course, String> {
+pub async fn load() -> Result<Course, LoadError> {
     if let Some(opened) = stored_course() {
         return read(&opened.text, "").await;
     }
@@ -198,13 +198,13 @@ pub async fn load() -> Result<Course, String> {
 
 /// Loads the shipped course for listing its items, using the copies bundled at build time to need only two requests.
 /// Unlike [`find_lesson`] and [`find_challenge`], it misses any edits that the site's owner has made to the files.
-pub async fn load_shipped() -> Result<Course, String> {
+pub async fn load_shipped() -> Result<Course, LoadError> {
     let course = read_with_folder(Folder::Copies, &fetch(SHIPPED).await?, SHIPPED).await;
-    course.map_err(|message| format!("{SHIPPED}: {message}"))
+    course.map_err(|error| LoadError::in_file(SHIPPED, error))
 }
 
 /// Loads a lecturer's collection from the server and caches it. Falls back to the cached copy if loading fails.
-async fn load_hosted(address: String) -> Result<Course, String> {
+async fn load_hosted(address: String) -> Result<Course, LoadError> {
     let name = store::scoped_key("course");
     match load_from(&address).await {
         Ok(course) => {
@@ -216,38 +216,38 @@ async fn load_hosted(address: String) -> Result<Course, String> {
             Ok(course)
         }
         Err(load_error) => match read(&storage::read(&name).unwrap_or_default(), "").await {
-            Ok(copy) => Ok(Course { load_error: Some(load_error), ..copy }),
+            Ok(copy) => Ok(Course { load_error: Some(load_error.to_string()), ..copy }),
             Err(_) => Err(load_error),
         },
     }
 }
 
 /// Loads the collection at `address`.
-pub async fn load_from(address: &str) -> Result<Course, String> {
-    read(&fetch(address).await?, address).await.map_err(|message| format!("{address}: {message}"))
+pub async fn load_from(address: &str) -> Result<Course, LoadError> {
+    read(&fetch(address).await?, address).await.map_err(|error| LoadError::in_file(address, error))
 }
 
 /// Returns the JSON of the collection at `address`, with the lecturer's own files inlined.
-pub async fn fetch_inlined(address: &str) -> Result<String, String> {
-    let mut file = json::parse(fetch(address).await?.as_bytes())?;
+pub async fn fetch_inlined(address: &str) -> Result<String, LoadError> {
+    let mut file = json::try_parse(fetch(address).await?.as_bytes())?;
     gather(&mut file, folder_of(address), Shipped::Keep).await?;
     Ok(file.to_string())
 }
 
 /// Reads a local file that is to be handed out to students, and fetches the shipped files that it refers to.
-pub async fn source(text: &str) -> Result<Source, String> {
-    let found = Fetched::for_collection(&json::parse(text.as_bytes())?, Folder::Shipped).await?;
-    found.read(|find| Source::find(text, find))
+pub async fn source(text: &str) -> Result<Source, LoadError> {
+    let found = Fetched::for_collection(&json::try_parse(text.as_bytes())?, Folder::Shipped).await?;
+    found.read(|find| Source::try_find(text, find))
 }
 
 /// Parses a collection and loads the files that it refers to. `source` is its URL, or empty for a local file.
-pub async fn read(text: &str, source: &str) -> Result<Course, String> {
+pub async fn read(text: &str, source: &str) -> Result<Course, LoadError> {
     read_with_folder(folder_of(source), text, source).await
 }
 
-async fn read_with_folder(folder: Folder<'_>, text: &str, source: &str) -> Result<Course, String> {
-    let title = Collection::from_json(text)?.title;
-    let mut file = json::parse(text.as_bytes())?;
+async fn read_with_folder(folder: Folder<'_>, text: &str, source: &str) -> Result<Course, LoadError> {
+    let title = Collection::try_from_json(text)?.title;
+    let mut file = json::try_parse(text.as_bytes())?;
     let language = declared_language(&file);
     let mut decks = Vec::new();
     let scenarios = read_deck(text, source).await?;
@@ -258,14 +258,14 @@ async fn read_with_folder(folder: Folder<'_>, text: &str, source: &str) -> Resul
     for (number, deck) in (1..).zip(Part::Deck.items(&file)) {
         decks.extend(read_deck(&deck.to_string(), "").await?.map(|deck| attach_to_course(deck, number, &language)));
     }
-    let set = |item| PracticeSet::read(item).map(Rc::new);
+    let set = |item| PracticeSet::try_read(item).map(Rc::new);
     let mut course = Course {
         title,
         language,
         shipped,
         load_error: None,
-        lessons: parse_groups(&file, Part::Lesson, Lesson::from_json)?,
-        challenges: parse_groups(&file, Part::Challenge, Challenge::from_json)?,
+        lessons: parse_groups(&file, Part::Lesson, Lesson::try_from_json)?,
+        challenges: parse_groups(&file, Part::Challenge, Challenge::try_from_json)?,
         offered: Vec::new(),
         scenarios,
         practice: Part::Practice.items(&file).into_iter().map(set).collect::<Result<_, _>>()?,
@@ -294,7 +294,11 @@ fn attach_to_course(mut deck: Rc<Deck>, number: usize, language: &Option<String>
 type Group<T> = (String, Vec<Rc<T>>);
 
 /// Parses the groups of lessons or challenges in a collection whose files are all inlined.
-fn parse_groups<T>(file: &Value, part: Part, parse: fn(&str) -> Result<T, String>) -> Result<Vec<Group<T>>, String> {
+fn parse_groups<T>(
+    file: &Value,
+    part: Part,
+    parse: fn(&str) -> Result<T, DocumentError>,
+) -> Result<Vec<Group<T>>, LoadError> {
     let group = |group: &Value| {
         let items = group[part.field_in_group().unwrap_or_default()].as_array().into_iter().flatten();
         let items = items.map(|item| parse(&item.to_string()).map(Rc::new)).collect::<Result<_, _>>()?;
@@ -314,7 +318,8 @@ async fn load_linked_challenges(course: &Course) -> Vec<Rc<Challenge>> {
     let requests: Vec<_> = ids.into_iter().map(|id| files::file(&format!("challenges/{id}.json"))).collect();
     let mut challenges = Vec::new();
     for request in requests {
-        challenges.extend(fetching::text("", request).await.and_then(|text| Challenge::from_json(&text)).map(Rc::new));
+        let Ok(text) = fetching::text("", request).await else { continue };
+        challenges.extend(Challenge::try_from_json(&text).map(Rc::new));
     }
     challenges
 }
@@ -328,39 +333,39 @@ async fn prefetch_workbench(exercises: Vec<ListedExercise>) {
     }
 }
 
-/// Returns the file of the course's own exercise with this key.
-pub async fn exercise(key: &str) -> Result<String, String> {
+/// Returns the file of the course's own exercise with this key, or `None` if there is no such exercise.
+pub async fn exercise(key: &str) -> Result<Option<String>, LoadError> {
     let found = load().await?.exercises.into_iter().find(|exercise| exercise.key == key);
-    found.and_then(|exercise| exercise.file).ok_or_else(|| crate::workbench::words::no_exercise(key))
+    Ok(found.and_then(|exercise| exercise.file))
 }
 
 /// Loads a deck of the course, or that of the collection at `address`.
-pub async fn load_deck(address: &str) -> Result<Rc<Deck>, String> {
+pub async fn load_deck(address: &str) -> Result<Rc<Deck>, LoadError> {
     if address.starts_with(IN_COURSE) {
         let Course { scenarios, decks, .. } = load().await?;
         let found = scenarios.into_iter().chain(decks).find(|deck| deck.source == address);
-        return found.ok_or_else(|| outline::words::NO_DECK.to_owned());
+        return found.ok_or(LoadError::UnknownDeck);
     }
     let text = fetch(address).await?;
-    read_as_single_deck(&text, address).await.map_err(|message| format!("{address}: {message}"))
+    read_as_single_deck(&text, address).await.map_err(|error| LoadError::in_file(address, error))
 }
 
 /// Reads the scenarios of a collection as a deck. If it has none, concatenates its decks instead.
-async fn read_as_single_deck(text: &str, address: &str) -> Result<Rc<Deck>, String> {
+async fn read_as_single_deck(text: &str, address: &str) -> Result<Rc<Deck>, LoadError> {
     if let Some(deck) = read_deck(text, address).await? {
         return Ok(deck);
     }
     let Course { title, decks, language, .. } = read(text, address).await?;
     let slides: Vec<AnySlide> = decks.iter().flat_map(|deck| deck.slides.iter().cloned()).collect();
     if slides.is_empty() {
-        return Err(deck::words::NO_SCENARIOS.to_owned());
+        return Err(LoadError::EmptyDeck);
     }
     Ok(Rc::new(Deck { title, slides, source: address.to_owned(), language }))
 }
 
 /// Reads the top-level scenarios of a collection as a deck, loading the files that they refer to. `source` is the
 /// collection's URL, or empty for a local file.
-pub async fn read_deck(collection: &str, source: &str) -> Result<Option<Rc<Deck>>, String> {
+pub async fn read_deck(collection: &str, source: &str) -> Result<Option<Rc<Deck>>, LoadError> {
     let Some(DeckFile { title, entries }) = DeckFile::from_json(collection)? else { return Ok(None) };
     let folder = directory(source);
     let mut slides = Vec::new();
@@ -368,13 +373,13 @@ pub async fn read_deck(collection: &str, source: &str) -> Result<Option<Rc<Deck>
         slides.push(match entry {
             DeckEntry::Slide(slide) => AnySlide::Run(slide),
             DeckEntry::Plain(slide) => AnySlide::Plain(slide),
-            DeckEntry::File(name) if source.is_empty() => return Err(deck::words::needs_host(&name)),
+            DeckEntry::File(name) if source.is_empty() => return Err(LoadError::NeedsHost { name }),
             DeckEntry::File(name) => {
                 let text = fetching::text(&name, files::file(&format!("{folder}{}", escape(&name)))).await?;
-                AnySlide::Run(Slide::of(Run::from_file(&text).map_err(|message| format!("{name}: {message}"))?))
+                AnySlide::Run(Slide::of(Run::try_from_file(&text).map_err(|error| LoadError::in_file(&name, error))?))
             }
         });
     }
-    let language = declared_language(&json::parse(collection.as_bytes())?);
+    let language = declared_language(&json::try_parse(collection.as_bytes())?);
     Ok(Some(Rc::new(Deck { title, slides, source: source.to_owned(), language })))
 }

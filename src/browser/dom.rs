@@ -132,7 +132,8 @@ pub fn reveal(selector: String, at_top: bool) {
     let _ = window().request_animation_frame(scroll.unchecked_ref());
 }
 
-/// A new screen is rendered in the first frame and its run in the second, so [`focus_when_rendered`] starts trying in the third.
+/// A new screen is rendered in the first frame and its run in the second, so [`focus_when_rendered`] starts trying in
+/// the third.
 const FIRST_FOCUS_FRAME: u32 = 3;
 /// The frame after which [`focus_when_rendered`] gives up. A busy machine may need many frames.
 const LAST_FOCUS_FRAME: u32 = 120;

@@ -43,6 +43,19 @@ pub(crate) fn worker() -> Option<Worker> {
     try_worker().ok()
 }
 
+/// An `Error` that one of the site's scripts threw, or with which it rejected a promise.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{message}")]
+pub(crate) struct JavaScriptError {
+    message: String,
+}
+
+impl JavaScriptError {
+    pub(crate) fn new(thrown: JsValue) -> JavaScriptError {
+        JavaScriptError { message: error_message(thrown) }
+    }
+}
+
 /// Returns the message of the error with which [`file()`] or [`load`] was rejected.
 pub fn error_message(error: JsValue) -> String {
     error.unchecked_into::<js_sys::Error>().message().into()

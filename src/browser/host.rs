@@ -15,6 +15,7 @@ use consensus_presentation::labels::host as words;
 use consensus_presentation::player::Player;
 use gloo::utils::window;
 use js_sys::{Function, Object, Reflect};
+use std::fmt::Display;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
@@ -130,23 +131,24 @@ impl Remote {
 
     /// Opens the run of a link.
     #[wasm_bindgen(js_name = openLink)]
-    pub fn open_link(&self, link: &str) -> Result<(), String> {
-        self.actions.open_link(link, Screen::Run)
+    pub fn open_link(&self, link: &str) -> Result<(), JsValue> {
+        self.actions.open_link(link, Screen::Run).map_err(to_exception)
     }
 
     /// Opens a built-in scenario and pauses it, because embedded runs never autoplay.
     #[wasm_bindgen(js_name = openShipped)]
-    pub fn open_shipped(&self, name: &str) -> Result<(), String> {
+    pub fn open_shipped(&self, name: &str) -> Result<(), JsValue> {
         let shipped = library::find(name).ok_or_else(|| words::unknown_scenario(name))?;
-        self.actions.start(shipped.scenario()?)?;
+        let scenario = shipped.try_scenario().map_err(to_exception)?;
+        self.actions.start(scenario).map_err(to_exception)?;
         self.pause();
         Ok(())
     }
 
     /// Opens a file with a scenario, a link, a lesson, a challenge or a practice set.
     #[wasm_bindgen(js_name = openFile)]
-    pub fn open_file(&self, bytes: &[u8]) -> Result<(), String> {
-        self.actions.open_embedded_file(bytes)
+    pub fn open_file(&self, bytes: &[u8]) -> Result<(), JsValue> {
+        self.actions.open_embedded_file(bytes).map_err(to_exception)
     }
 
     /// Opens the exercise named by a URL's query and fragment. The status shows when loading has finished.
@@ -168,8 +170,8 @@ impl Remote {
 
     /// Restores the progress that `snapshot` returned. The same content must have just been opened.
     #[wasm_bindgen(js_name = returnTo)]
-    pub fn return_to(&self, snapshot: &str) -> Result<(), String> {
-        self.actions.restore_snapshot(snapshot)
+    pub fn return_to(&self, snapshot: &str) -> Result<(), JsValue> {
+        self.actions.restore_snapshot(snapshot).map_err(to_exception)
     }
 
     /// Makes the current moment the first stop.
@@ -226,15 +228,15 @@ impl Remote {
     }
 
     /// Returns the link to this moment.
-    pub fn link(&self) -> Result<String, String> {
-        self.actions.link()
+    pub fn link(&self) -> Result<String, JsValue> {
+        self.actions.link().map_err(to_exception)
     }
 
     /// Returns the figure of this moment, as SVG.
-    pub fn figure(&self) -> Result<String, String> {
+    pub fn figure(&self) -> Result<String, JsValue> {
         self.actions.playback.query(|player| {
             let request = Request { perspective: player.perspective(), ..Request::default() };
-            Ok(Figure::of(player.session(), player.shown(), &request)?.svg())
+            Ok(Figure::try_of(player.session(), player.shown(), &request).map_err(to_exception)?.svg())
         })
     }
 
@@ -293,4 +295,9 @@ impl Remote {
 
 fn next_lesson_step(progress: &LessonProgress) -> Option<usize> {
     if progress.is_last() { None } else { Some(progress.step + 1) }
+}
+
+/// Converts an error to the value that is thrown in JavaScript. The frame's script expects a plain string.
+fn to_exception(error: impl Display) -> JsValue {
+    error.to_string().into()
 }

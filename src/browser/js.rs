@@ -28,6 +28,7 @@ use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use std::borrow::Cow;
 use std::cell::RefCell;
+use std::fmt::Display;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use yew::Callback;
@@ -53,7 +54,8 @@ impl Run {
         let scenario = read_text_or_json(scenario, "a run expects the text of a scenario file, or the object in it")?;
         let recorded = !bare.unwrap_or(false);
         let options = Options { trace: recorded, properties: recorded };
-        let session = Scenario::from_json(scenario).and_then(|scenario| Session::with(scenario, Vec::new(), options));
+        let scenario = Scenario::try_from_json(scenario).map_err(js_error)?;
+        let session = Session::try_with(scenario, Vec::new(), options);
         session.map(|session| Run { session }).map_err(js_error)
     }
 
@@ -63,8 +65,8 @@ impl Run {
         #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] link: &JsValue,
     ) -> Result<Run, JsError> {
         let link = runs::resolve(read_text(link, "open expects the text of a link")?).map_err(js_error)?;
-        let (recording, _) = link::decode(&link).map_err(js_error)?;
-        Session::open(recording).map(|session| Run { session }).map_err(js_error)
+        let (recording, _) = link::try_decode(&link).map_err(js_error)?;
+        Session::try_open(recording).map(|session| Run { session }).map_err(js_error)
     }
 
     /// Advances by `count` events, by default one. Returns how many were executed, which is fewer if the run ends.
@@ -92,7 +94,7 @@ impl Run {
         #[wasm_bindgen(unchecked_param_type = "Input<Condition>")] condition: &JsValue,
     ) -> Result<bool, JsError> {
         let condition = read_text_or_json(condition, "runUntil expects a condition as an object")?;
-        let condition = Condition::from_json(&condition, self.session.scenario().nodes).map_err(js_error)?;
+        let condition = Condition::try_from_json(&condition, self.session.scenario().nodes).map_err(js_error)?;
         Ok(self.session.run_until(condition))
     }
 
@@ -104,7 +106,7 @@ impl Run {
     ) -> Result<bool, JsError> {
         let intervention = read_text_or_json(intervention, "intervene expects an intervention as an object")?;
         let manual = self.session.world().network().manual();
-        let action = Action::from_json(&intervention, self.session.scenario(), manual).map_err(js_error)?;
+        let action = Action::try_from_json(&intervention, self.session.scenario(), manual).map_err(js_error)?;
         Ok(self.session.act(action))
     }
 
@@ -145,7 +147,7 @@ impl Run {
         #[wasm_bindgen(unchecked_param_type = "(line: TraceHead | TraceEvent) => boolean | void")] each: &JsValue,
     ) -> Result<(), JsValue> {
         let each: &Function = each.dyn_ref().ok_or_else(|| JsError::new("trace expects a function"))?;
-        for line in JsonLines::new(Session::start(self.session.recording()).map_err(js_error)?, self.event()) {
+        for line in JsonLines::new(Session::initial_world(self.session.recording()).map_err(js_error)?, self.event()) {
             if each.call1(&JsValue::NULL, &JSON::parse(&line)?)? == JsValue::FALSE {
                 break;
             }
@@ -155,7 +157,7 @@ impl Run {
 
     /// Returns the URL fragment, including `#`, that opens this run at this event.
     pub fn link(&self) -> Result<String, JsError> {
-        link::encode(&self.session.recording()).map_err(js_error)
+        link::try_encode(&self.session.recording()).map_err(js_error)
     }
 }
 
@@ -251,7 +253,7 @@ fn read_text(value: &JsValue, type_error: &str) -> Result<String, JsError> {
         None if is_binary(value) => Uint8Array::new(value).to_vec(),
         None => return Err(JsError::new(type_error)),
     };
-    input::text(&bytes).map(Cow::into_owned).map_err(js_error)
+    input::try_text(&bytes).map(Cow::into_owned).map_err(js_error)
 }
 
 fn is_binary(value: &JsValue) -> bool {
@@ -271,8 +273,8 @@ fn to_js(value: &impl Serialize) -> Result<JsValue, JsError> {
     value.serialize(&Serializer::json_compatible()).map_err(|_| JsError::new("the result cannot be read"))
 }
 
-fn js_error(message: impl Into<String>) -> JsError {
-    JsError::new(&message.into())
+fn js_error(error: impl Display) -> JsError {
+    JsError::new(&error.to_string())
 }
 
 /// Checks that `count` is an integer that fits a `u32`. `function` names the caller in the error message.

@@ -44,13 +44,13 @@ struct Inner {
 }
 
 fn first_session() -> Session {
-    Session::new(setup::opening()).expect("the opening run is valid")
+    Session::try_new(setup::opening()).expect("the opening run is valid")
 }
 
 /// Loads the home page's run into `player`, and advances it until it has a leader and some log entries.
 pub fn open_first_run(player: &mut Player) {
     player.take(first_session());
-    player.run_to(setup::INITIAL_WIDTH_US);
+    player.run_to(setup::OPENING_US);
     player.introduce();
 }
 

@@ -71,18 +71,6 @@ pub mod words {
         format!("“{title}” is open. Now open the table with your students’ links.")
     }
 
-    pub fn no_scenario(name: &str) -> String {
-        format!("No scenario called “{name}” comes with the playground. Choose one under Explore.")
-    }
-
-    pub fn no_protocol(id: &str) -> String {
-        format!("No protocol called “{id}” comes with the playground.")
-    }
-
-    pub fn no_example(id: &str) -> String {
-        format!("The glossary has no run for “{id}”.")
-    }
-
     /// Returns the title of the run that illustrates a glossary term.
     pub fn example(term: &str) -> String {
         format!("{term}, in a run")

@@ -3,7 +3,7 @@
 //! The simulation run itself belongs to [`crate::playback`]. The *stage* is the picture of the nodes, the *playground*
 //! is the main screen with a freely controlled run, and the *workbench* is the editor for user-written protocols.
 
-use crate::courses::Course;
+use crate::courses::{Course, LoadError};
 use crate::drafts::Key;
 use crate::route::{Destination, Layout, Page, Route};
 use crate::workbench::model::Workbench;
@@ -279,7 +279,7 @@ pub struct State {
     /// The look-ahead; `None` while it is switched off.
     pub lookahead: Option<LookaheadStatus>,
     /// The course's lessons and challenges, or the error from loading them. `None` until loading ends.
-    pub course: Option<Result<Rc<Course>, String>>,
+    pub course: Option<Result<Rc<Course>, LoadError>>,
     /// The correct answer to the lesson's question, shown after a wrong answer.
     pub right_answer: Option<RightAnswer>,
     /// The verdict on the answer to a practice question, for screen readers.

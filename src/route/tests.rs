@@ -10,7 +10,7 @@ use consensus_presentation::setup;
 
 /// Returns a URL fragment that encodes a valid simulation run.
 fn run_link() -> String {
-    link::encode(&Recording::new(setup::opening())).unwrap()
+    link::try_encode(&Recording::new(setup::opening())).unwrap()
 }
 
 fn destination(address: &str) -> Destination {
@@ -134,7 +134,7 @@ fn released_addresses_keep_their_meaning() {
     assert_eq!(destination("?view=embed&amp;lesson=zab&amp;step=3"), Destination::Lesson(text("zab"), 2));
     let released = destination("?lesson=paxos&step=3");
     assert_eq!(released, Destination::ReleasedStep(text("paxos"), 2));
-    let shipped = Lesson::from_json(include_str!("../../www/lessons/paxos.json")).unwrap();
+    let shipped = Lesson::try_from_json(include_str!("../../www/lessons/paxos.json")).unwrap();
     assert_eq!([released.added_steps(shipped.steps.len()), released.added_steps(5)], [2, 0]);
     assert_eq!(destination("?practice=raft-vote&seed=x"), Destination::Practice(text("raft-vote"), Some(text("x"))));
     assert_eq!(destination("?deck=week%205/a+b.json"), Destination::Deck(text("week 5/a+b.json"), 0));

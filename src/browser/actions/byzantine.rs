@@ -5,12 +5,12 @@
 use super::Actions;
 use consensus_engine::protocol::NodeSet;
 use consensus_engine::scenario::Recording;
-use consensus_presentation::setup::liars;
+use consensus_presentation::setup::liars::{self, NoLeaderError};
 
 impl Actions {
     /// Makes the leader Byzantine from the current event on, and plays.
     pub fn make_leader_byzantine(&self) {
-        self.play_revised_run(self.playback.read(|session, _| liars::with_lying_leader(session)));
+        self.play_revised_run(self.playback.read(|session, _| liars::try_with_lying_leader(session)));
     }
 
     /// Rewinds to where the nodes became Byzantine, and plays with `audience` receiving the second twin's messages.
@@ -20,11 +20,14 @@ impl Actions {
     }
 
     /// Closes any dialog, replaces the run with `recording` and plays it. Shows any error as a notice.
-    fn play_revised_run(&self, recording: Result<Recording, String>) {
+    fn play_revised_run(&self, recording: Result<Recording, NoLeaderError>) {
         self.close();
-        let opened = recording.and_then(|recording| self.playback.change(|player| player.revise(recording)));
-        if let Err(message) = opened {
-            return self.show_error(message);
+        let recording = match recording {
+            Ok(recording) => recording,
+            Err(error) => return self.show_error(error),
+        };
+        if let Err(error) = self.playback.change(|player| player.try_revise(recording)) {
+            return self.show_error(error);
         }
         self.show_run();
         self.play();

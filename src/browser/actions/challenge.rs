@@ -3,7 +3,7 @@
 //! A *challenge* asks students to steer a run to a goal, starting at the *takeover* event. A *draft* is the lecturer's
 //! editable copy, stored in the browser.
 
-use super::Actions;
+use super::{ActionError, Actions};
 use crate::courses;
 use crate::drafts::{self, Key};
 use crate::route::Page;
@@ -25,7 +25,7 @@ pub(super) fn drafted_challenges() -> impl Iterator<Item = Rc<Challenge>> {
 }
 
 fn parse_challenge(draft: &Draft) -> Option<Challenge> {
-    Challenge::from_json(&draft.file.to_string()).ok()
+    Challenge::try_from_json(&draft.file.to_string()).ok()
 }
 
 impl Actions {
@@ -56,11 +56,11 @@ impl Actions {
             .read(|session, _| Recording { cursor: Some(session.head().events().into()), ..session.recording() });
         let existing = key.and_then(|key| Some((key, drafts::read(key)?)));
         let Some((key, mut draft)) = existing else {
-            let new_draft = challenge::from_run(&run, self.takeover(), super::drafts::random_id_suffix());
+            let new_draft = challenge::try_from_run(&run, self.takeover(), super::drafts::random_id_suffix());
             return self.report_error(new_draft.map(|draft| self.open_draft(draft)));
         };
-        if let Err(message) = challenge::set_run(&mut draft, &run, self.takeover()) {
-            return self.show_error(message);
+        if let Err(error) = challenge::try_set_run(&mut draft, &run, self.takeover()) {
+            return self.show_error(error);
         }
         self.edit_draft(key, None, |stored| *stored = draft);
         self.set_authoring(Some(Authoring::default()));
@@ -68,10 +68,14 @@ impl Actions {
     }
 
     /// Opens the run of a challenge in the playground, at the moment at which students take over.
-    pub fn open_draft_run(&self, key: Key, draft: &Draft) -> Result<(), String> {
-        let (run, takeover) = challenge::run_of(draft)?;
+    pub fn open_draft_run(&self, key: Key, draft: &Draft) -> Result<(), ActionError> {
+        let (run, takeover) = challenge::try_run_of(draft)?;
         let run = Recording { cursor: Some(takeover.into()), left_at_us: None, ..run };
-        self.visit(|| self.playback.change(|player| player.open(run)).map(|()| self.show_run_on(Screen::Run)))?;
+        self.visit(|| {
+            self.playback.change(|player| player.try_open(run))?;
+            self.show_run_on(Screen::Run);
+            Ok(())
+        })?;
         self.set_authoring(Some(Authoring { takeover: Some((self.state().visit, takeover)), draft: Some(key) }));
         Ok(())
     }
@@ -87,10 +91,10 @@ impl Actions {
     }
 
     /// Opens a draft as a student would get it.
-    pub fn try_challenge(&self, draft: &Draft) -> Result<(), String> {
-        let text = draft.text()?;
+    pub fn try_challenge(&self, draft: &Draft) -> Result<(), ActionError> {
+        let text = draft.try_text()?;
         courses::store_file(&text);
-        self.begin_as(Rc::new(Challenge::from_json(&text)?), Student::new(words::TRIAL_ID)?);
+        self.begin_as(Rc::new(Challenge::try_from_json(&text)?), Student::try_new(words::TRIAL_ID)?);
         Ok(())
     }
 }

@@ -30,7 +30,7 @@ impl Actions {
     pub fn start_changed(&self, change: impl FnOnce(&Scenario) -> Scenario) {
         let had_changes = self.playback.query(changes::can_start_again);
         match self.start_with(|player| changes::start_changed(player, change)) {
-            Err(message) => self.show_error(message),
+            Err(error) => self.show_error(error),
             Ok(()) if had_changes && !self.playback.query(changes::can_replay_faults) => {
                 self.notify(labels::WITHOUT_FAULTS.to_owned());
             }
@@ -42,7 +42,7 @@ impl Actions {
     pub fn replay_faults(&self) {
         match self.start_with(changes::replay_faults) {
             Ok(()) => self.notify(labels::FAULTS_STAY.to_owned()),
-            Err(message) => self.show_error(message),
+            Err(error) => self.show_error(error),
         }
     }
 }

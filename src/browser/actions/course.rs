@@ -3,7 +3,7 @@
 //! A course is defined by a *collection*, a JSON file that lists its lessons, challenges and other items. The lecturer
 //! edits it as a *draft* in the browser, and students get a copy without the solutions.
 
-use super::Actions;
+use super::{ActionError, Actions};
 use crate::courses::{self, OpenedCourse};
 use crate::drafts::{self, Key};
 use crate::route::{Destination, Page};
@@ -23,10 +23,10 @@ pub(super) fn drafted_assignments() -> Vec<Assignment> {
     let standalone = drafts.iter().filter_map(|(key, draft)| Entry::of_draft(*key, draft));
     let in_courses = drafts.iter().flat_map(|(_, draft)| Outline::read(draft).groups).flat_map(|group| group.entries);
     let to_assignment = |entry: Entry| match entry.part {
-        Part::Challenge => {
-            Challenge::from_json(&entry.item.to_string()).ok().map(|challenge| Assignment::Challenge(challenge.into()))
-        }
-        Part::Practice => PracticeSet::read(&entry.item).ok().map(|set| Assignment::Practice(set.into())),
+        Part::Challenge => Challenge::try_from_json(&entry.item.to_string())
+            .ok()
+            .map(|challenge| Assignment::Challenge(challenge.into())),
+        Part::Practice => PracticeSet::try_read(&entry.item).ok().map(|set| Assignment::Practice(set.into())),
         _ => None,
     };
     standalone.chain(in_courses).filter_map(to_assignment).collect()
@@ -53,21 +53,21 @@ impl Actions {
     }
 
     /// Previews the course draft `key` as students will see it, starting at `destination`.
-    pub async fn preview_course(&self, key: Key, destination: Destination) -> Result<(), String> {
-        let text = StudentsCopy::begin(&super::drafts::ready_to_save(key)?.file)?.text(false)?;
+    pub async fn preview_course(&self, key: Key, destination: Destination) -> Result<(), ActionError> {
+        let text = StudentsCopy::try_begin(&super::drafts::ready_to_save(key)?.file)?.try_text(false)?;
         self.show_course(OpenedCourse { text, draft: Some(key) }, destination).await
     }
 
     /// Opens the handout screen for the homework of the built-in lecture plan at `address`. The homework is the plan's
     /// practice set, so that each student submits one link and gets one mark.
-    pub async fn hand_out_homework(&self, address: &str) -> Result<(), String> {
-        let plan = json::parse(courses::fetch(address).await?.as_bytes())?;
+    pub async fn hand_out_homework(&self, address: &str) -> Result<(), ActionError> {
+        let plan = json::try_parse(courses::fetch(address).await?.as_bytes())?;
         let practice_set = &plan[Part::Practice.field()][0];
         self.open_handout_screen(&practice_set.to_string(), None, false).await
     }
 
     /// Makes a preview or a local file this tab's course, and navigates to `destination`.
-    pub async fn show_course(&self, opened: OpenedCourse, destination: Destination) -> Result<(), String> {
+    pub async fn show_course(&self, opened: OpenedCourse, destination: Destination) -> Result<(), ActionError> {
         let course = courses::read(&opened.text, "").await?;
         courses::store_course(Some(opened));
         self.update(|state| state.course = Some(Ok(Rc::new(course))));
@@ -82,7 +82,7 @@ impl Actions {
     }
 
     /// Opens a collection in the course editor, with a warning if some of its items have no solutions.
-    pub fn edit_course(&self, text: &str) -> Result<(), String> {
+    pub fn edit_course(&self, text: &str) -> Result<(), ActionError> {
         let key = store_course_draft(text)?;
         let contents = drafts::read(key).map(|draft| Outline::read(&draft)).unwrap_or_default();
         let handouts = contents.entries().filter(|entry| entry.is_handout()).count();
@@ -94,9 +94,9 @@ impl Actions {
 
 /// Stores a collection as a draft and returns its key. If the course already has a draft, adds the solutions that the
 /// draft lacks, so that the lecturer's copy and the students' copy share one draft.
-fn store_course_draft(text: &str) -> Result<Key, String> {
+fn store_course_draft(text: &str) -> Result<Key, ActionError> {
     let all_drafts = drafts::all();
-    let opened = outline::reopen(text, &all_drafts)?;
+    let opened = outline::try_reopen(text, &all_drafts)?;
     let Some((key, merged)) = outline::find_existing_draft(&opened, &all_drafts) else {
         return Ok(drafts::add(opened));
     };

@@ -3,8 +3,8 @@
 //! A *beat* is one narrated step of a run. A slide shows either a run or, if it is *plain*, static content. A [`Place`]
 //! identifies a slide and the point at which to enter it.
 
-use super::Actions;
 use super::navigation::OpenScreen;
+use super::{ActionError, Actions};
 use crate::route::{Pane, Route};
 use crate::state::Screen;
 use crate::{courses, dom, storage};
@@ -119,10 +119,10 @@ impl Actions {
         source: &str,
         slide: usize,
         link: Option<String>,
-    ) -> Result<OpenScreen, String> {
+    ) -> Result<OpenScreen, ActionError> {
         let deck = if source.is_empty() {
-            let text = storage::read(DECK_KEY).ok_or(words::NOT_STORED)?;
-            courses::read_deck(&text, "").await?.ok_or(words::NOT_STORED)?
+            let text = storage::read(DECK_KEY).ok_or(ActionError::DeckNotStored)?;
+            courses::read_deck(&text, "").await?.ok_or(ActionError::DeckNotStored)?
         } else {
             courses::load_deck(source).await?
         };
@@ -132,15 +132,18 @@ impl Actions {
         Ok(Box::new(move || actions.open_slide(Place { deck, slide, entry })))
     }
 
-    fn open_slide(&self, location: Place) -> Result<(), String> {
+    fn open_slide(&self, location: Place) -> Result<(), ActionError> {
         let screen = Screen::Slide(location.clone());
         self.set_screen(screen.clone());
         let AnySlide::Run(slide) = location.shown() else { return Ok(()) };
         // Show the error but stay on the slide, so that the lecturer can still advance to the next one.
-        self.report_error(match &slide.run {
-            Run::Link(link) => self.open_link(link, screen.clone()),
-            Run::Scenario(scenario) => self.playback.change(|player| player.start(scenario)).map(|()| self.show_run()),
-        });
+        match &slide.run {
+            Run::Link(link) => self.report_error(self.open_link(link, screen.clone())),
+            Run::Scenario(scenario) => {
+                let started = self.playback.change(|player| player.try_start(scenario));
+                self.report_error(started.map(|()| self.show_run()));
+            }
+        }
         self.playback.change(|player| player.narrate_slide(slide));
         self.playback.change(Player::begin_slide);
         match &location.entry {
@@ -159,7 +162,7 @@ impl Actions {
     /// Returns whether a link is a run of the current scenario. The deck may have been edited since the link was made.
     pub(super) fn matches_current_scenario(&self, link: &str) -> bool {
         // Encoding may omit parts of a scenario, so encode and decode the current one too before comparing.
-        let scenario = |link: &str| link::decode(link).ok().map(|(recording, _)| recording.scenario);
+        let scenario = |link: &str| link::try_decode(link).ok().map(|(recording, _)| recording.scenario);
         let current = self.link().ok().and_then(|link| scenario(&link));
         current.is_some() && current == scenario(link)
     }

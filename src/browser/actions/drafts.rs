@@ -1,7 +1,7 @@
 //! Actions that edit, save and hand out *drafts*: the challenges, lessons, decks and courses that a lecturer is
 //! writing, which are stored in the browser. [`Authoring`] is the state of the authoring toolbar.
 
-use super::Actions;
+use super::{ActionError, Actions};
 use crate::download::save;
 use crate::drafts::{self, Key};
 use crate::route::{Page, Route};
@@ -9,7 +9,7 @@ use crate::state::Authoring;
 use crate::{courses, dom, storage};
 use consensus_presentation::authoring::challenge::{self, Review};
 use consensus_presentation::authoring::steps::lesson;
-use consensus_presentation::authoring::{self, Draft, History, Kind, words};
+use consensus_presentation::authoring::{self, Draft, History, Kind};
 use consensus_presentation::outline::{Entry, Offer, Outline};
 
 /// The per-tab storage key that records whether the authoring toolbar is open.
@@ -26,17 +26,18 @@ pub(super) fn random_id_suffix() -> u16 {
 }
 
 /// Validates a draft and returns it ready for saving. A course gets the latest version of each entry's own draft.
-pub(super) fn ready_to_save(key: Key) -> Result<Draft, String> {
-    let draft = drafts::read(key).ok_or(words::NO_DRAFT)?;
+pub(super) fn ready_to_save(key: Key) -> Result<Draft, ActionError> {
+    let draft = drafts::read(key).ok_or(ActionError::DraftNotStored)?;
     if draft.kind != Kind::Course {
-        return authoring::saved(&draft).map(|_| draft);
+        authoring::try_saved(&draft)?;
+        return Ok(draft);
     }
     let mut outline = Outline::read(&draft);
     outline.refresh(&drafts::all());
     // Treat every file that the course refers to as available. A missing one is reported when the files are loaded.
     let to_offer = |entry: &Entry| entry.item.as_str().map(|name| Offer::new(entry.part, name, name, ""));
     let available: Vec<_> = outline.entries().filter_map(to_offer).collect();
-    outline.finish(&draft, &available)
+    Ok(outline.try_finish(&draft, &available)?)
 }
 
 impl Actions {
@@ -63,11 +64,11 @@ impl Actions {
     }
 
     /// Opens the editor with a copy of the challenge, lesson or course at `address`.
-    pub async fn edit_copy(&self, address: &str) -> Result<(), String> {
+    pub async fn edit_copy(&self, address: &str) -> Result<(), ActionError> {
         let text = courses::fetch(address).await?;
-        let Draft { kind, file, .. } = Draft::from_file(&text)?;
+        let Draft { kind, file, .. } = Draft::try_from_file(&text)?;
         match kind {
-            Kind::Challenge => self.open_draft(challenge::from_shipped(&text, random_id_suffix())?),
+            Kind::Challenge => self.open_draft(challenge::try_from_shipped(&text, random_id_suffix())?),
             Kind::Lesson => self.open_draft(Draft::new(kind, lesson::copy(file, dom::random_seed()))),
             _ => self.edit_course(&courses::fetch_inlined(address).await?)?,
         }
@@ -75,23 +76,23 @@ impl Actions {
     }
 
     /// Downloads the lecturer's copy of a draft, which includes the solutions. Returns the file's name and text.
-    pub fn download_lecturer_copy(&self, key: Key) -> Result<(String, String), String> {
+    pub fn download_lecturer_copy(&self, key: Key) -> Result<(String, String), ActionError> {
         let draft = ready_to_save(key)?;
         let has_solution = |entry: &Entry| entry.to_draft().is_some_and(|item| item.kind == Kind::Challenge);
         let suffix = if Outline::read(&draft).entries().any(has_solution) { "-with-solutions.json" } else { ".json" };
         let name = draft.file_name().replace(".json", suffix);
-        let text = draft.text()?;
+        let text = draft.try_text()?;
         save(&name, &text);
         Ok((name, text))
     }
 
     /// Downloads the lecturer's copy as a backup, because browser storage can be lost, and then opens the screen that
     /// exports the students' copy.
-    pub async fn hand_out_draft(&self, key: Key) -> Result<(), String> {
+    pub async fn hand_out_draft(&self, key: Key) -> Result<(), ActionError> {
         let draft = ready_to_save(key)?;
         if draft.kind == Kind::Challenge {
             // Only the validation is needed here.
-            Review::begin(&draft)?;
+            Review::try_begin(&draft)?;
         }
         let (name, text) = self.download_lecturer_copy(key)?;
         self.open_handout_screen(&text, Some((key, name)), challenge::gives_hints(&draft)).await

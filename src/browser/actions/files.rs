@@ -3,9 +3,9 @@
 //! A *collection* is the JSON file of a course. A *draft* is a lecturer's editable item, stored in the browser, and a
 //! *handout* is the students' copy of it, without solutions.
 
-use super::Actions;
 use super::course::drafted_assignments;
 use super::homework::{markable_assignments, open_for_marking};
+use super::{ActionError, Actions};
 use crate::courses::{self, OpenedCourse};
 use crate::drafts::{self, Key};
 use crate::route::{Destination, Page};
@@ -21,8 +21,7 @@ use consensus_presentation::authoring::internal::{Fields, Header};
 use consensus_presentation::authoring::{Draft, Kind};
 use consensus_presentation::collection::Part;
 use consensus_presentation::homework::Assignment;
-use consensus_presentation::labels;
-use consensus_presentation::marks::{self, Class};
+use consensus_presentation::marks::Class;
 use consensus_presentation::outline::{self, Outline};
 use consensus_presentation::record::{self, Record};
 use std::rc::Rc;
@@ -32,18 +31,18 @@ const ZIP_SIGNATURE: &[u8] = b"PK";
 
 /// Returns the JSON in a file, or `None` if it has none. For an exported HTML or ZIP file, returns the course inside,
 /// or just the item if the course only wraps a single item.
-async fn extract_json(bytes: &[u8]) -> Result<Option<String>, String> {
+async fn extract_json(bytes: &[u8]) -> Result<Option<String>, ActionError> {
     let is_html = bytes.get(..HTML_SIGNATURE.len()).is_some_and(|start| start.eq_ignore_ascii_case(HTML_SIGNATURE));
     if !is_html && !bytes.starts_with(ZIP_SIGNATURE) {
-        return Ok(input::text(bytes).ok().filter(|text| json::resembles(text)).map(|text| text.into_owned()));
+        return Ok(input::try_text(bytes).ok().filter(|text| json::resembles(text)).map(|text| text.into_owned()));
     }
     let Some(text) = single_file::course_in(bytes).await? else {
         // A ZIP file may be a spreadsheet, for which a later step has a better error message.
-        return if is_html { Err(outline::words::NO_COURSE.to_owned()) } else { Ok(None) };
+        return if is_html { Err(ActionError::NoCourseInFile) } else { Ok(None) };
     };
     let all_drafts = drafts::all();
-    let file = json::parse(text.as_bytes())?;
-    let course = outline::reopen(&text, &all_drafts)?;
+    let file = json::try_parse(text.as_bytes())?;
+    let course = outline::try_reopen(&text, &all_drafts)?;
     let items: Vec<_> = Part::ALL.into_iter().flat_map(|part| part.items(&file)).collect();
     Ok(Some(match items[..] {
         [item] if item["title"] == file["title"] && outline::find_existing_draft(&course, &all_drafts).is_none() => {
@@ -56,7 +55,7 @@ async fn extract_json(bytes: &[u8]) -> Result<Option<String>, String> {
 /// Returns the draft from which the handout of a challenge was made. The draft may have changed since.
 fn source_draft(handout: &str) -> Option<Key> {
     let all_drafts = drafts::all();
-    let outline = Outline::read(&outline::reopen(handout, &all_drafts).ok()?);
+    let outline = Outline::read(&outline::try_reopen(handout, &all_drafts).ok()?);
     let entry = outline.entries().next()?;
     let is_source = |key: &Key| drafts::handed_out(*key).is_some_and(|version| version.file["id"] == entry.item["id"]);
     entry.draft.or_else(|| all_drafts.into_iter().map(|(key, _)| key).find(is_source))
@@ -83,31 +82,32 @@ fn marking_candidates(course: &courses::Course) -> Vec<Assignment> {
 
 impl Actions {
     /// Spawns an asynchronous task, and shows its error as a notice if it fails.
-    pub fn spawn(&self, task: impl AsyncFnOnce(&Actions) -> Result<(), String> + 'static) {
+    pub fn spawn(&self, task: impl AsyncFnOnce(&Actions) -> Result<(), ActionError> + 'static) {
         let actions = self.clone();
         yew::platform::spawn_local(async move { actions.report_error(task(&actions).await) });
     }
 
     /// Opens a scenario file or a file that contains a link. On error, the screen is unchanged.
-    pub fn open_run_file(&self, text: &str) -> Result<(), String> {
+    pub fn open_run_file(&self, text: &str) -> Result<(), ActionError> {
         if link::in_file(text) || program::peek(text).is_some() {
             return self.visit(|| self.open_link(text, Screen::Run));
         }
-        self.start(Scenario::from_json(text)?)
+        self.start(Scenario::try_from_json(text)?)
     }
 
     /// Opens any file for a lecturer, in its editor if it has one. On the *Marking* page, makes the file's assignments
     /// available for marking instead.
-    pub async fn open_file(&self, bytes: &[u8]) -> Result<(), String> {
+    pub async fn open_file(&self, bytes: &[u8]) -> Result<(), ActionError> {
         let Some(text) = extract_json(bytes).await? else { return self.open_course_file(bytes).await };
-        input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
-        let file = json::parse(text.as_bytes())?;
+        input::try_check_size(text.len() as u64, bounds::FILE_BYTES)?;
+        let file = json::try_parse(text.as_bytes())?;
         let screen = self.state().screen.clone();
         let part = Part::of(&file);
         match part {
             Some(Part::Scenario) => return self.open_run_file(&text),
             Some(Part::Exercise) => {
-                return Task::store(text.as_bytes()).map(|key| self.navigate(Destination::Workbench(key)));
+                self.navigate(Destination::Workbench(Task::store(text.as_bytes())?));
+                return Ok(());
             }
             None if file.get("title").is_none() => return self.open_course_file(bytes).await,
             _ => {}
@@ -133,7 +133,7 @@ impl Actions {
         } else if header.handout || part == Some(Part::Practice) {
             self.open_handout_screen(&text, None, false).await?;
         } else {
-            match Draft::from_file(&text)? {
+            match Draft::try_from_file(&text)? {
                 draft if draft.kind == Kind::Course => self.edit_course(&text)?,
                 draft => self.open_draft(draft),
             }
@@ -142,8 +142,8 @@ impl Actions {
     }
 
     /// Marks a table of students' submissions, and shows the marks.
-    async fn open_submissions(&self, bytes: &[u8]) -> Result<(), String> {
-        let table = Table::read(bytes)?;
+    async fn open_submissions(&self, bytes: &[u8]) -> Result<(), ActionError> {
+        let table = Table::try_read(bytes)?;
         // If the course fails to load, challenges opened from files are enough for marking.
         let course = courses::with_site_edits(self.course().await.unwrap_or_default()).await;
         let mut class = Class::of(table, &marking_candidates(&course));
@@ -153,15 +153,15 @@ impl Actions {
     }
 
     /// Opens a lesson, a challenge, a practice set, a collection, saved progress, or a table of students' submissions.
-    pub async fn open_course_file(&self, bytes: &[u8]) -> Result<(), String> {
-        let text = input::text(bytes)?;
+    pub async fn open_course_file(&self, bytes: &[u8]) -> Result<(), ActionError> {
+        let text = input::try_text(bytes)?;
         self.set_notice(None);
         if !json::resembles(&text) {
             return self.open_submissions(bytes).await;
         }
         match self.open_exercise(&text)? {
             Some(Document::Collection(_)) => {
-                let file = json::parse(text.as_bytes())?;
+                let file = json::try_parse(text.as_bytes())?;
                 let is_deck = Part::ALL.iter().all(|part| *part == Part::Scenario || file.get(part.field()).is_none());
                 if !is_deck {
                     let opened = OpenedCourse { text: text.into_owned(), draft: None };
@@ -176,7 +176,7 @@ impl Actions {
                 let added = learner::update(|record| record.merge(&Record::from_json(&text)));
                 self.navigate(Page::Lessons);
                 if !learner::is_persisted() {
-                    return Err(marks::words::NOT_STORED.to_owned());
+                    return Err(ActionError::ProgressNotStored);
                 }
                 self.notify(record::words::merged(added));
             }
@@ -186,11 +186,11 @@ impl Actions {
     }
 
     /// Opens a file that the host page has passed to this iframe. An embedded run starts paused.
-    pub fn open_embedded_file(&self, bytes: &[u8]) -> Result<(), String> {
-        input::check_size(bytes.len() as u64, bounds::FILE_BYTES)?;
-        let text = input::text(bytes)?;
+    pub fn open_embedded_file(&self, bytes: &[u8]) -> Result<(), ActionError> {
+        input::try_check_size(bytes.len() as u64, bounds::FILE_BYTES)?;
+        let text = input::try_text(bytes)?;
         let scenario_fields = ["protocol", "nodes", "script"];
-        let is_run = match json::parse(text.as_bytes()) {
+        let is_run = match json::try_parse(text.as_bytes()) {
             Ok(file) => scenario_fields.iter().any(|field| file.get(field).is_some()),
             // The text may be a link. If it is not, the scenario parser reports the syntax error.
             Err(_) => true,
@@ -200,17 +200,17 @@ impl Actions {
         }
         match self.open_exercise(&text)? {
             None => Ok(()),
-            Some(_) => Err(labels::host::OTHER_FILE.to_owned()),
+            Some(_) => Err(ActionError::NotEmbeddable),
         }
     }
 
     /// Opens a lesson, a challenge or a practice set and returns `None`. Any other document is returned unopened.
-    fn open_exercise(&self, text: &str) -> Result<Option<Document>, String> {
-        if json::parse(text.as_bytes()).is_ok_and(|json| PracticeSet::resembles(&json)) {
+    fn open_exercise(&self, text: &str) -> Result<Option<Document>, ActionError> {
+        if json::try_parse(text.as_bytes()).is_ok_and(|json| PracticeSet::resembles(&json)) {
             self.visit(|| self.open_practice_set(text).unwrap_or(Ok(())))?;
             return Ok(None);
         }
-        match Document::from_json(text)? {
+        match Document::try_from_json(text)? {
             Document::Lesson(lesson) => self.visit(|| self.begin_lesson(Rc::new(*lesson), Some(0)))?,
             Document::Challenge(challenge) => self.visit(|| self.set_challenge(Rc::new(*challenge)))?,
             other => return Ok(Some(other)),

@@ -3,9 +3,9 @@
 //! A *personal* challenge has a different *instance* for each student ID. A [`Sheet`] is a practice set with one
 //! student's answers. A *handout* is the students' copy of a challenge, without the solution.
 
-use super::Actions;
 use super::challenge::drafted_challenges;
 use super::navigation::OpenScreen;
+use super::{ActionError, Actions};
 use crate::address::{self, HistoryEntry};
 use crate::drafts::Key;
 use crate::state::{Activity, Material, Screen};
@@ -14,7 +14,7 @@ use consensus_engine::learning::Challenge;
 use consensus_engine::learning::internal::Stamp;
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::scenario::{json, link};
-use consensus_presentation::homework::{Assignment, Instances, Sheet, Source, Student, instance, student_of, words};
+use consensus_presentation::homework::{Assignment, Instances, Sheet, Source, Student, instance, student_of};
 use consensus_presentation::learning::course::Attempt;
 use serde_json::json;
 use std::cell::RefCell;
@@ -129,25 +129,25 @@ impl Actions {
     }
 
     /// Opens the file of a practice set. Returns `None` if `text` is not such a file.
-    pub(super) fn open_practice_set(&self, text: &str) -> Option<Result<(), String>> {
-        let json = json::parse(text.as_bytes()).ok().filter(PracticeSet::resembles)?;
-        Some(PracticeSet::read(&json).map(Rc::new).map(|set| {
+    pub(super) fn open_practice_set(&self, text: &str) -> Option<Result<(), ActionError>> {
+        let json = json::try_parse(text.as_bytes()).ok().filter(PracticeSet::resembles)?;
+        Some(PracticeSet::try_read(&json).map_err(ActionError::from).map(Rc::new).map(|set| {
             record_opened(Assignment::Practice(set.clone()));
             self.set_sheet(Sheet::new(set, None));
         }))
     }
 
     /// Opens a link to a practice set. Returns `None` if `text` is not such a link.
-    pub(super) fn open_sheet(&self, text: &str) -> Option<Result<(), String>> {
-        let parsed = link::best(text).as_ref().and_then(Sheet::from_link)?;
-        Some(parsed.map(|sheet| self.set_sheet(sheet)))
+    pub(super) fn open_sheet(&self, text: &str) -> Option<Result<(), ActionError>> {
+        let parsed = link::best(text).as_ref().and_then(Sheet::try_from_link)?;
+        Some(parsed.map(|sheet| self.set_sheet(sheet)).map_err(ActionError::from))
     }
 
     /// Fetches a practice set, and returns a closure that opens it.
-    pub(super) async fn load_practice_set(&self, file: &str) -> Result<OpenScreen, String> {
+    pub(super) async fn load_practice_set(&self, file: &str) -> Result<OpenScreen, ActionError> {
         let actions = self.clone();
         let text = courses::fetch(file).await?;
-        let wrong_file_error = words::no_set(file);
+        let wrong_file_error = ActionError::NotAPracticeSet { file: file.to_owned() };
         Ok(Box::new(move || actions.open_practice_set(&text).unwrap_or(Err(wrong_file_error))))
     }
 
@@ -158,8 +158,8 @@ impl Actions {
         text: &str,
         draft: Option<(Key, String)>,
         hints: bool,
-    ) -> Result<(), String> {
-        let file = json::parse(text.as_bytes())?;
+    ) -> Result<(), ActionError> {
+        let file = json::try_parse(text.as_bytes())?;
         let source = open_for_marking(text).await?;
         self.visit_screen(Screen::Handout(Rc::new(Material { file, source, draft, hints })));
         Ok(())
@@ -167,7 +167,7 @@ impl Actions {
 }
 
 /// Reads a lecturer's file, and makes its challenges and practice sets available for marking.
-pub(super) async fn open_for_marking(text: &str) -> Result<Source, String> {
+pub(super) async fn open_for_marking(text: &str) -> Result<Source, ActionError> {
     let source = courses::source(text).await?;
     source.assignments.iter().rev().cloned().for_each(record_opened);
     Ok(source)

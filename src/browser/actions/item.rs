@@ -1,7 +1,7 @@
 //! Actions that keep an embedded playground on its *item*: the run, lesson or other content that the author of the host
 //! page chose for the iframe.
 
-use super::Actions;
+use super::{ActionError, Actions};
 use crate::route::{Destination, Layout, Page};
 use crate::state::{PinnedContent, Screen};
 use consensus_engine::scenario::Recording;
@@ -56,8 +56,8 @@ impl Actions {
         }
     }
 
-    fn reopen_run(&self, recording: &Recording, layout: Layout) -> Result<(), String> {
-        self.playback.change(|player| player.open(recording.clone()))?;
+    fn reopen_run(&self, recording: &Recording, layout: Layout) -> Result<(), ActionError> {
+        self.playback.change(|player| player.try_open(recording.clone()))?;
         self.playback.change(Player::begin_here);
         self.show_run_on(Screen::Run);
         self.update(|state| state.layout = layout);

@@ -6,10 +6,10 @@
 mod bookmark;
 mod versions;
 
-use super::Actions;
 use super::challenge::drafted_challenges;
 use super::navigation::OpenScreen;
-use crate::courses::{self, Course};
+use super::{ActionError, Actions};
+use crate::courses::{self, Course, LoadError};
 use crate::route::{Destination, Page, Route};
 use crate::state::{Activity, LessonProgress, Notice, Screen, State};
 use crate::{address, dom, learner, results};
@@ -40,7 +40,7 @@ const CHALLENGE_SPEED: usize = 6;
 
 impl Actions {
     /// Returns the page's course, loading it on first use.
-    pub async fn course(&self) -> Result<Rc<Course>, String> {
+    pub async fn course(&self) -> Result<Rc<Course>, LoadError> {
         if let Some(Ok(course)) = &self.state().course {
             return Ok(course.clone());
         }
@@ -56,7 +56,11 @@ impl Actions {
 
     /// Loads the lesson or challenge of a route, from the course or from the file opened in this tab, and returns a
     /// closure that opens it. `has_step_parameter` is whether the URL explicitly asks for a step.
-    pub(super) async fn load_activity(&self, route: &Route, has_step_parameter: bool) -> Result<OpenScreen, String> {
+    pub(super) async fn load_activity(
+        &self,
+        route: &Route,
+        has_step_parameter: bool,
+    ) -> Result<OpenScreen, ActionError> {
         let actions = self.clone();
         let link = route.fragment();
         if let Destination::Lesson(id, step) | Destination::ReleasedStep(id, step) = &route.destination {
@@ -84,7 +88,7 @@ impl Actions {
     }
 
     /// Loads a lesson, if possible without waiting for the whole course.
-    async fn find_lesson(&self, id: &str) -> Result<Rc<Lesson>, String> {
+    async fn find_lesson(&self, id: &str) -> Result<Rc<Lesson>, ActionError> {
         if self.state().course.is_none()
             && let Some(lesson) = courses::find_shipped_lesson(id).await
         {
@@ -95,15 +99,15 @@ impl Actions {
     }
 
     /// Returns the course, which is empty if it cannot be loaded, and the error message for an item that it lacks.
-    async fn course_or_empty(&self) -> (Rc<Course>, String) {
+    async fn course_or_empty(&self) -> (Rc<Course>, ActionError) {
         match self.course().await {
-            Ok(course) => (course, learning::words::NOT_IN_COLLECTION.to_owned()),
-            Err(message) => (Rc::default(), message),
+            Ok(course) => (course, ActionError::NotInCourse),
+            Err(error) => (Rc::default(), error.into()),
         }
     }
 
     /// Shows a lesson at the requested step, or where the learner left off.
-    pub(super) fn begin_lesson(&self, lesson: Rc<Lesson>, requested_step: Option<usize>) -> Result<(), String> {
+    pub(super) fn begin_lesson(&self, lesson: Rc<Lesson>, requested_step: Option<usize>) -> Result<(), ActionError> {
         let step = bookmark::initial_step(&lesson, requested_step);
         self.set_step(lesson, step)
     }
@@ -114,15 +118,15 @@ impl Actions {
     }
 
     /// Shows a step of a lesson with its run. The run starts playing if the step has tasks.
-    pub(super) fn set_step(&self, lesson: Rc<Lesson>, step: usize) -> Result<(), String> {
+    pub(super) fn set_step(&self, lesson: Rc<Lesson>, step: usize) -> Result<(), ActionError> {
         let activity = Activity::lesson(lesson.clone(), step);
         let is_next_step =
             self.state().lesson().is_some_and(|earlier| earlier.lesson.id == lesson.id && earlier.step + 1 == step);
         // A step without its own run continues the previous one. A learner who jumped here has no such run, and gets
         // the author's solution to the most recent tasks.
         let authors_run =
-            || if is_next_step { None } else { (0..step).rev().find_map(|earlier| lesson.solved(earlier).ok()) };
-        match lesson.open(step)?.or_else(authors_run) {
+            || if is_next_step { None } else { (0..step).rev().find_map(|earlier| lesson.try_solved(earlier).ok()) };
+        match lesson.try_open(step)?.or_else(authors_run) {
             Some(session) => self.show_session(session, activity),
             None => {
                 self.set_screen(Screen::Activity(activity.clone()));
@@ -207,9 +211,9 @@ impl Actions {
     }
 
     /// Shows a challenge at its beginning, without adding a history entry.
-    pub(super) fn set_challenge(&self, challenge: Rc<Challenge>) -> Result<(), String> {
+    pub(super) fn set_challenge(&self, challenge: Rc<Challenge>) -> Result<(), ActionError> {
         let Some(challenge) = self.instance_for(challenge, address::student()) else { return Ok(()) };
-        self.show_session(challenge.open()?, Activity::challenge(challenge.clone()));
+        self.show_session(challenge.try_open()?, Activity::challenge(challenge.clone()));
         self.apply_rules(&challenge);
         if versions::is_outdated(&challenge) {
             self.notify(CHANGED.to_owned());
@@ -232,10 +236,10 @@ impl Actions {
     /// Opens a challenge with the run of a link. If the link is damaged, the challenge begins again; if the run belongs
     /// to
     /// another scenario, it opens without the challenge.
-    fn resume_challenge(&self, challenge: Rc<Challenge>, link: &str) -> Result<(), String> {
-        let recording = match link::decode(link) {
+    fn resume_challenge(&self, challenge: Rc<Challenge>, link: &str) -> Result<(), ActionError> {
+        let recording = match link::try_decode(link) {
             Ok((recording, _)) => recording,
-            Err(message) => return self.set_challenge(challenge).map(|()| self.show_error(message)),
+            Err(error) => return self.set_challenge(challenge).map(|()| self.show_error(error)),
         };
         let Some(challenge) = self.instance_for(challenge, student_of(&recording.scenario)) else { return Ok(()) };
         self.open_link(link, Screen::Run)?;
@@ -298,9 +302,9 @@ impl Actions {
     /// Restarts an activity and plays the author's solution. Saves the link to the learner's own attempt first.
     fn play_solution(&self, activity: &Activity) {
         let helped = activity.helped();
-        let solution = match activity.solution() {
+        let solution = match activity.try_solution() {
             Ok(solution) => solution,
-            Err(message) => return self.show_error(message),
+            Err(error) => return self.show_error(error),
         };
         let own_attempt = self.shown_route().ok().and_then(|route| route.run);
         self.update(|state| state.own_attempt = own_attempt);
@@ -374,7 +378,7 @@ impl Actions {
         let exceeds_fault_bound = self.playback.read(|session, _| session.world().too_many_liars().is_some());
         let is_outside_model =
             exceeds_fault_bound || self.playback.view().broken.is_some_and(|broken| broken.outside.is_some());
-        match Challenge::on_correct_protocol(recording) {
+        match Challenge::try_on_correct_protocol(recording) {
             Ok(mut scenario) => {
                 scenario.title = headline::words::RESTORED.to_owned();
                 let usual_hint = headline::words::restored(scenario.protocol.problem);
@@ -383,7 +387,7 @@ impl Actions {
                 scenario.opens_at_us.get_or_insert(0);
                 self.start_or_report(scenario);
             }
-            Err(message) => self.show_error(message),
+            Err(error) => self.show_error(error),
         }
     }
 

@@ -3,7 +3,7 @@
 //! A *link* is a run encoded as text. All screens share one player, so the run of the main playground screen is
 //! *suspended* (saved) while another screen is open. The *workbench* is the editor for protocols written in JavaScript.
 
-use super::Actions;
+use super::{ActionError, Actions};
 use crate::address::{self, HistoryEntry};
 use crate::dom;
 use crate::route::{Destination, Dialog, Layout, Page, Pane, Route};
@@ -12,7 +12,7 @@ use crate::state::{Activity, LookaheadStatus, Notice, Overlay, Screen, Suspended
 use consensus_engine::internal::protocol_id;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Scenario, library, link};
+use consensus_engine::scenario::{RecordingError, Scenario, library, link};
 use consensus_engine::session::Session;
 use consensus_presentation::clients::{self, history_file::JudgedHistory};
 use consensus_presentation::compare::Kind;
@@ -25,7 +25,7 @@ use std::rc::Rc;
 
 impl Actions {
     /// Returns the route of the current screen. Fails if its run cannot be encoded as a link.
-    pub fn shown_route(&self) -> Result<Route, String> {
+    pub fn shown_route(&self) -> Result<Route, RecordingError> {
         let state = self.state();
         let mut route = Route { destination: state.screen.destination(), run: None, layout: state.layout };
         match (&state.screen, &state.bench) {
@@ -40,7 +40,7 @@ impl Actions {
                     route = Route { destination: route.destination, ..Route::of_link(solved) };
                 }
             }
-            _ if state.has_run() => route.run = Some(self.playback.query(Player::link)?),
+            _ if state.has_run() => route.run = Some(self.playback.query(Player::try_link)?),
             _ => {}
         }
         Ok(route)
@@ -52,9 +52,9 @@ impl Actions {
     }
 
     /// Returns the link to the run at this moment, with the user's perspective.
-    pub fn link(&self) -> Result<String, String> {
+    pub fn link(&self) -> Result<String, RecordingError> {
         let layout = Layout { perspective: self.state().layout.perspective, ..Layout::default() };
-        Ok(Route { run: Some(self.playback.query(Player::link)?), layout, ..Route::default() }.fragment())
+        Ok(Route { run: Some(self.playback.query(Player::try_link)?), layout, ..Route::default() }.fragment())
     }
 
     /// Saves the current screen and its progress in the current history entry.
@@ -129,7 +129,7 @@ impl Actions {
 
     /// Calls `open` to switch screens, and updates the history so that the back button returns to the current screen in
     /// its current state.
-    pub fn visit(&self, open: impl FnOnce() -> Result<(), String>) -> Result<(), String> {
+    pub fn visit(&self, open: impl FnOnce() -> Result<(), ActionError>) -> Result<(), ActionError> {
         let previous = self.route();
         self.save_to_history();
         self.suspend_run();
@@ -152,7 +152,7 @@ impl Actions {
     fn suspend_run(&self) {
         if matches!(self.state().screen, Screen::Run) {
             let recording = Some(Rc::new(self.playback.read(|session, _| session.recording())));
-            let link = self.playback.query(Player::link).ok();
+            let link = self.playback.query(Player::try_link).ok();
             let playing = self.playback.playing();
             self.update(|state| state.suspended = SuspendedRun { recording, link, playing, replaced: false });
         }
@@ -202,7 +202,7 @@ impl Actions {
         self.report_error(opened);
     }
 
-    fn open_route(&self, route: &Route) -> Result<(), String> {
+    fn open_route(&self, route: &Route) -> Result<(), ActionError> {
         match (&route.destination, &route.run) {
             (Destination::Run | Destination::Set(_), Some(link)) => {
                 if self.is_suspended(link) {
@@ -213,11 +213,12 @@ impl Actions {
             }
             (Destination::Run, None) => self.resume_suspended_run(),
             (Destination::Scenario(name), _) => {
-                self.start_in_playground(&library::find(name).ok_or_else(|| words::no_scenario(name))?.scenario()?)?;
+                let shipped = library::find(name).ok_or_else(|| ActionError::UnknownScenario { name: name.clone() })?;
+                self.start_in_playground(&shipped.try_scenario()?)?;
             }
             (Destination::Example(id), _) => self.open_example(id)?,
             (Destination::Protocol(id), _) => {
-                let protocol = registry::find(id).ok_or_else(|| words::no_protocol(id))?;
+                let protocol = registry::find(id).ok_or_else(|| ActionError::UnknownProtocol { id: id.clone() })?;
                 self.start_in_playground(&setup::first_run(&setup::opening(), protocol))?;
                 self.playback.change(Player::skip_beginning);
             }
@@ -227,7 +228,7 @@ impl Actions {
             (Destination::Workbench(key), None) => self.enter_workbench(Screen::Workbench(key.clone()), None),
             (Destination::Practice(kind, seed), _) => self.open_named_practice(kind, seed.as_deref())?,
             (Destination::Page(Page::Histories), _) => {
-                self.set_screen(Screen::History(Rc::new(JudgedHistory::of_file(clients::words::EXAMPLE)?), None));
+                self.set_screen(Screen::History(Rc::new(JudgedHistory::try_of_file(clients::words::EXAMPLE)?), None));
             }
             (Destination::Page(page), _) => self.set_screen(Screen::Page(page.clone())),
             (Destination::Lesson(..) | Destination::ReleasedStep(..) | Destination::Challenge(_), _)
@@ -238,13 +239,14 @@ impl Actions {
     }
 
     /// Opens the run or the tool that illustrates a glossary term.
-    fn open_example(&self, id: &str) -> Result<(), String> {
-        let entry = glossary::find(id).ok_or_else(|| words::no_example(id))?;
+    fn open_example(&self, id: &str) -> Result<(), ActionError> {
+        let unknown = || ActionError::UnknownExample { id: id.to_owned() };
+        let entry = glossary::find(id).ok_or_else(unknown)?;
         let example = entry.example();
         if example.tool == Some(Tool::Map) {
             return self.open_route(&Page::MAP.into());
         }
-        let mut scenario = example.scenario.and_then(library::find).ok_or_else(|| words::no_example(id))?.scenario()?;
+        let mut scenario = example.scenario.and_then(library::find).ok_or_else(unknown)?.try_scenario()?;
         if !example.note.is_empty() {
             scenario.title = words::example(entry.term);
             scenario.watch = example.note.to_owned();
@@ -288,15 +290,15 @@ impl Actions {
                         actions.pin_embedded_item();
                     }
                 }
-                Err(message) => actions.update(|state| state.screen = Screen::Loading(route, Some(message))),
+                Err(error) => actions.update(|state| state.screen = Screen::Loading(route, Some(error.to_string()))),
             }
             actions.save_to_history();
         });
     }
 
     /// Starts a run in the playground.
-    fn start_in_playground(&self, scenario: &Scenario) -> Result<(), String> {
-        self.playback.change(|player| player.start(scenario))?;
+    fn start_in_playground(&self, scenario: &Scenario) -> Result<(), ActionError> {
+        self.playback.change(|player| player.try_start(scenario))?;
         self.show_run_on(Screen::Run);
         if !address::embedded() {
             self.play();
@@ -311,7 +313,7 @@ impl Actions {
         // Reopening loses the run's branches, so do it only if the player has had another run since.
         if replaced {
             let restored = recording
-                .is_some_and(|suspended| self.playback.change(|player| player.open((*suspended).clone())).is_ok());
+                .is_some_and(|suspended| self.playback.change(|player| player.try_open((*suspended).clone())).is_ok());
             if !restored {
                 self.playback.change(crate::playback::open_first_run);
             }
@@ -322,7 +324,7 @@ impl Actions {
 
     /// Opens a link or a scenario file on `screen`. JavaScript in it waits for the user's consent. Links to practice
     /// sets and to positions (typed cluster states) open their own screens.
-    pub fn open_link(&self, text: &str, screen: Screen) -> Result<(), String> {
+    pub fn open_link(&self, text: &str, screen: Screen) -> Result<(), ActionError> {
         if !consensus_engine::scenario::json::resembles(text)
             && let Some(page) = Page::of_position_link(text)
         {
@@ -342,7 +344,7 @@ impl Actions {
     }
 
     /// Opens a link or a scenario file that carries no program, or one that the user has agreed to run.
-    pub fn open_trusted_link(&self, text: &str, screen: Screen) -> Result<(), String> {
+    pub fn open_trusted_link(&self, text: &str, screen: Screen) -> Result<(), ActionError> {
         let warning = self.open_recording(text)?;
         self.show_run_on(screen);
         self.set_notice(warning.map(|warning| Notice::Warning(warning.to_string())));
@@ -351,13 +353,15 @@ impl Actions {
     }
 
     /// Loads the run of a link or a scenario file into the player. Returns the link decoder's warning, if any.
-    fn open_recording(&self, text: &str) -> Result<Option<link::Notice>, String> {
+    fn open_recording(&self, text: &str) -> Result<Option<link::Notice>, ActionError> {
         if consensus_engine::scenario::json::resembles(text) {
-            let scenario = Scenario::from_json(text)?;
-            return self.playback.change(|player| player.start(&scenario)).map(|()| None);
+            let scenario = Scenario::try_from_json(text)?;
+            self.playback.change(|player| player.try_start(&scenario))?;
+            return Ok(None);
         }
-        let (recording, warning) = link::decode(text)?;
-        self.playback.change(|player| player.open(recording)).map(|()| warning)
+        let (recording, warning) = link::try_decode(text)?;
+        self.playback.change(|player| player.try_open(recording))?;
+        Ok(warning)
     }
 
     /// Shows the run that was just loaded into the player, staying on the current screen if that can show it.
@@ -415,7 +419,7 @@ impl Actions {
         }
         layout.pane = match requested.pane {
             Pane::Compare(kind) if !Kind::of(&state.scenario).contains(&kind) => {
-                self.show_error(words::NO_COMPARISON.to_owned());
+                self.show_error(words::NO_COMPARISON);
                 Pane::Stage
             }
             pane => pane,
@@ -456,4 +460,4 @@ impl Actions {
 }
 
 /// A closure that opens a screen whose files have been loaded. The caller drops it if the user has navigated away.
-pub(super) type OpenScreen = Box<dyn FnOnce() -> Result<(), String>>;
+pub(super) type OpenScreen = Box<dyn FnOnce() -> Result<(), ActionError>>;

@@ -1,6 +1,6 @@
 //! Actions for *positions*: cluster states that the user types, such as the logs from an exam question.
 
-use super::Actions;
+use super::{ActionError, Actions};
 use crate::address;
 use crate::route::{Page, Route};
 use consensus_engine::scenario::Scenario;
@@ -18,13 +18,13 @@ impl Actions {
         self.report_error(self.try_open_evidence(scenario_json, autoplay));
     }
 
-    fn try_open_evidence(&self, scenario_json: &str, autoplay: bool) -> Result<(), String> {
-        let scenario = Scenario::from_json(scenario_json)?;
+    fn try_open_evidence(&self, scenario_json: &str, autoplay: bool) -> Result<(), ActionError> {
+        let scenario = Scenario::try_from_json(scenario_json)?;
         if self.has_embedded_item() {
             // Load the run only to get its link.
-            self.playback.change(|player| player.start(&scenario))?;
+            self.playback.change(|player| player.try_start(&scenario))?;
             self.playback.pause();
-            let link = self.playback.query(Player::link)?;
+            let link = self.playback.query(Player::try_link)?;
             address::open_tab(&Route::of_link(&link));
             return Ok(());
         }

@@ -1,12 +1,12 @@
 //! Actions that open practice questions and the runs they ask about. A question is generated from a kind and a seed.
 
-use super::Actions;
+use super::{ActionError, Actions};
 use crate::dom;
 use crate::route::{Layout, Page, Pane, Route};
 use crate::state::{Drill, Screen};
 use consensus_engine::scenario::link;
 use consensus_presentation::details::Details;
-use consensus_presentation::practice::{Kind, Question, words};
+use consensus_presentation::practice::{Kind, Question};
 
 impl Actions {
     /// Opens the question for `seed`, or a random one. Remembers the lesson step it was opened from, to link back to
@@ -22,17 +22,18 @@ impl Actions {
     }
 
     /// Opens the question with the kind and seed from a URL. If either is invalid, shows the list of kinds and fails.
-    pub(super) fn open_named_practice(&self, id: &str, seed: Option<&str>) -> Result<(), String> {
+    pub(super) fn open_named_practice(&self, id: &str, seed: Option<&str>) -> Result<(), ActionError> {
         self.set_screen(Screen::Page(Page::Practice));
-        let kind = Kind::find(id).ok_or_else(|| words::unknown_kind(id))?;
-        let seed = seed.map(|seed| seed.parse().map_err(|_| words::bad_seed(seed))).transpose()?;
+        let kind = Kind::find(id).ok_or_else(|| ActionError::UnknownPracticeKind { id: id.to_owned() })?;
+        let parse_seed = |text: &str| text.parse().map_err(|_| ActionError::InvalidSeed { text: text.to_owned() });
+        let seed = seed.map(parse_seed).transpose()?;
         self.set_screen(Screen::Practice(Drill { kind, seed: seed.unwrap_or_else(dom::random_seed), lesson: None }));
         Ok(())
     }
 
     /// Opens a question's run just after the event that it asks about, in the view that explains the answer.
     pub fn watch_question(&self, question: &Question) {
-        let Some(Ok(link)) = question.run.as_ref().map(link::encode) else { return };
+        let Some(Ok(link)) = question.run.as_ref().map(link::try_encode) else { return };
         let layout = match question {
             Question { handled: true, .. } => Layout { details: Some(Details::Algorithm(None)), ..Layout::default() },
             Question { about_clients: true, .. } => Layout { pane: Pane::Clients, ..Layout::default() },

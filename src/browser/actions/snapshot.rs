@@ -3,7 +3,7 @@
 //! The browser's history stores the snapshot across a reload. For an embedded playground the host page stores it, so
 //! that it can remove the iframe and recreate it later.
 
-use super::Actions;
+use super::{ActionError, Actions};
 use crate::route::{Context, Destination, Page, Route};
 use crate::state::{Activity, LessonProgress, Screen};
 use consensus_engine::learning::Lesson;
@@ -20,7 +20,7 @@ use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 #[derive(Serialize, Deserialize)]
-struct Snapshot {
+struct Place {
     /// The URL of the screen, with its run and layout. Unlike a lesson's usual URL, it always includes the run.
     address: String,
     /// The lesson step that is open, or from which the current practice question was opened.
@@ -54,15 +54,15 @@ enum AnswerFields {
 
 impl Actions {
     /// Returns a snapshot of the user's place as JSON. Fails if the run cannot be encoded as a link.
-    pub fn snapshot(&self) -> Result<String, String> {
+    pub fn snapshot(&self) -> Result<String, ActionError> {
         let state = self.state();
         let mut route = self.shown_route()?;
         let lesson = state.lesson();
         if lesson.is_some() && state.has_run() {
-            route.run = Some(self.playback.query(Player::link)?);
+            route.run = Some(self.playback.query(Player::try_link)?);
         }
         let helped = state.activity().map(Activity::helped).unwrap_or_default();
-        let snapshot = Snapshot {
+        let snapshot = Place {
             address: route.print(&Context::default()),
             step: match &state.screen {
                 Screen::Practice(drill) => drill.lesson.as_ref().map(|(_, step)| *step),
@@ -76,12 +76,12 @@ impl Actions {
             beat: self.playback.query(Player::beat_bookmark),
             playing: self.playback.playing(),
         };
-        serde_json::to_string(&snapshot).map_err(|error| error.to_string())
+        serde_json::to_string(&snapshot).map_err(ActionError::Snapshot)
     }
 
     /// Restores a [snapshot](Actions::place) in an iframe, paused. The iframe must already show the same embedded item.
-    pub fn restore_snapshot(&self, text: &str) -> Result<(), String> {
-        let snapshot: Snapshot = serde_json::from_str(text).map_err(|error| error.to_string())?;
+    pub fn restore_snapshot(&self, text: &str) -> Result<(), ActionError> {
+        let snapshot: Place = serde_json::from_str(text).map_err(ActionError::Snapshot)?;
         let route = Route::parse(&snapshot.address).0;
         let state = self.state();
         if let (Some(progress), Some(step)) = (state.lesson(), snapshot.step) {
@@ -118,7 +118,7 @@ impl Actions {
     /// Applies a [snapshot](Actions::place) to the screen that was just opened from its URL. Ignores a snapshot that is
     /// malformed, or whose lesson step now has a different scenario.
     pub(super) fn restore_progress(&self, text: &str) {
-        let Ok(snapshot) = serde_json::from_str::<Snapshot>(text) else { return };
+        let Ok(snapshot) = serde_json::from_str::<Place>(text) else { return };
         let route = Route::parse(&snapshot.address).0;
         let state = self.state();
         if !state.has_run() || route.destination != state.screen.destination() {
@@ -142,7 +142,7 @@ impl Actions {
     }
 
     /// Restores the speed and the beat. In a lesson or a challenge, the speed is only a temporary override.
-    fn restore_playback(&self, snapshot: &Snapshot) {
+    fn restore_playback(&self, snapshot: &Place) {
         let select_speed =
             if self.state().activity().is_some() { Player::set_temporary_speed } else { Player::set_speed };
         self.playback.change(|player| {
@@ -156,7 +156,7 @@ impl Actions {
     }
 
     /// Opens a lesson step with the saved answer, feedback and hints.
-    fn restore_step(&self, lesson: &Rc<Lesson>, step: usize, snapshot: &Snapshot) -> Result<(), String> {
+    fn restore_step(&self, lesson: &Rc<Lesson>, step: usize, snapshot: &Place) -> Result<(), ActionError> {
         self.set_step(lesson.clone(), step.min(pages(lesson) - 1))?;
         let Some(opened) = self.state().lesson().cloned() else { return Ok(()) };
         let progress = LessonProgress {
@@ -167,7 +167,7 @@ impl Actions {
         };
         // The correct answer, which is shown after a wrong one, is not saved. Recompute it from the step's run.
         let was_wrong = matches!(snapshot.feedback, Some((false, _)));
-        if let Some(mut session) = lesson.open(progress.step)?
+        if let Some(mut session) = lesson.try_open(progress.step)?
             && let Some(question) = progress.question()
             && was_wrong
         {
@@ -178,9 +178,9 @@ impl Actions {
         Ok(())
     }
 
-    fn restore_run(&self, run: &str) -> Result<(), String> {
-        let (recording, _) = link::decode(run)?;
-        self.playback.change(|player| player.return_to(recording))?;
+    fn restore_run(&self, run: &str) -> Result<(), ActionError> {
+        let (recording, _) = link::try_decode(run)?;
+        self.playback.change(|player| player.try_return_to(recording))?;
         let scenario = Rc::new(self.playback.scenario());
         self.update(|state| state.scenario = scenario);
         Ok(())

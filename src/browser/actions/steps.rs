@@ -1,13 +1,13 @@
 //! Actions with which a lecturer adds, reorders and previews the *parts* of a draft: the steps of a lesson or the
 //! slides of a deck.
 
-use super::Actions;
+use super::{ActionError, Actions};
 use crate::drafts::{self, Key};
 use crate::state::Overlay;
 use crate::{courses, dom};
 use consensus_engine::learning::Lesson;
 use consensus_presentation::authoring::steps::questions::Offer;
-use consensus_presentation::authoring::steps::{lesson, slide, texts};
+use consensus_presentation::authoring::steps::{LessonStepError, lesson, slide, texts};
 use consensus_presentation::authoring::{Draft, Kind};
 use consensus_presentation::deck::Entry;
 use consensus_presentation::deck::internal::Place;
@@ -18,14 +18,18 @@ impl Actions {
     /// Opens a dialog with suggested questions about the current event, or shows why a lesson cannot use this run.
     pub fn ask_here(&self) {
         self.playback.pause();
-        let offer = match self.playback.read(Offer::at) {
+        let offer = match self.playback.read(Offer::try_at) {
             Ok(offer) => offer,
-            Err(message) => return self.show_error(message),
+            Err(error) => return self.show_error(error),
         };
         // A lesson file cannot act or stop between events with the same timestamp, so its run may differ slightly from
         // the lecturer's. Show the run and the event that students will see.
         if let Some(recording) = offer.realigned.clone() {
-            let open = || self.playback.change(|player| player.open(recording)).map(|()| self.show_run());
+            let open = || {
+                self.playback.change(|player| player.try_open(recording))?;
+                self.show_run();
+                Ok(())
+            };
             self.report_error(self.visit(open));
         }
         self.playback.change(|player| (0..offer.late_by).for_each(|_| player.step()));
@@ -36,7 +40,7 @@ impl Actions {
     /// Adds a slide that begins at the current moment.
     pub fn add_slide(&self) {
         self.playback.pause();
-        let slide = self.playback.read(slide::new);
+        let slide = self.playback.read(slide::try_new);
         self.report_error(slide.map(|slide| self.add_part(Kind::Slides, drafts::latest(Kind::Slides), slide)));
     }
 
@@ -56,25 +60,26 @@ impl Actions {
     }
 
     /// Reorders the steps or slides of a draft. `order` lists their indices; those not listed are removed.
-    pub fn arrange_parts(&self, key: Key, order: &[usize]) -> Result<(), String> {
+    pub fn arrange_parts(&self, key: Key, order: &[usize]) -> Result<(), LessonStepError> {
         let Some(Draft { kind, file, .. }) = drafts::read(key) else { return Ok(()) };
-        let file = if kind == Kind::Lesson { lesson::arranged(&file, order)? } else { slide::arranged(&file, order) };
+        let file =
+            if kind == Kind::Lesson { lesson::try_arranged(&file, order)? } else { slide::arranged(&file, order) };
         self.edit_draft(key, None, |draft| draft.file = file);
         Ok(())
     }
 
     /// Previews a step or a slide as students will see it. Fails if the draft is invalid.
-    pub async fn show_part(&self, key: Key, index: usize) -> Result<(), String> {
+    pub async fn show_part(&self, key: Key, index: usize) -> Result<(), ActionError> {
         let Some(draft) = drafts::read(key) else { return Ok(()) };
         let find_error = if draft.kind == Kind::Lesson { texts::lesson_mistake } else { texts::deck_mistake };
         if let Some(message) = find_error(&draft.file) {
-            return Err(message);
+            return Err(ActionError::DraftText { message });
         }
-        let text = draft.text()?;
+        let text = draft.try_text()?;
         // Make this the most recent draft: if several share a name, the link back to the editor picks that one.
         drafts::move_to_front(key);
         if draft.kind == Kind::Lesson {
-            let lesson = Rc::new(Lesson::from_json(&text)?);
+            let lesson = Rc::new(Lesson::try_from_json(&text)?);
             courses::store_file(&text);
             self.open_step(lesson, index);
             // Load the course, because a step may link to its challenges.

@@ -2,17 +2,20 @@
 
 use super::{Finding, Job, Question, Rounds, SearchProgress, Valence};
 use consensus_engine::checker::answer::answer;
-use consensus_engine::checker::cluster::{self, ClusterModel, Origin};
+use consensus_engine::checker::cluster::{self, ClusterModel, ModelError, Origin};
 use consensus_engine::checker::decision_rounds::DecisionRounds;
-use consensus_engine::checker::request::{self, CheckRequest};
+use consensus_engine::checker::lookahead::LookaheadError;
+use consensus_engine::checker::request::{self, CheckRequest, RequestError};
 use consensus_engine::checker::valence::{self, ReachableDecisions};
 use consensus_engine::checker::walks::Walks;
 use consensus_engine::checker::{self, lookahead};
+use consensus_engine::input::InputError;
 use consensus_engine::learning::claim::{Claim, ClaimVerdict};
 use consensus_engine::properties::linearizable::{History, Judge};
-use consensus_engine::scenario::{Recording, Scenario, Scheduler, link};
+use consensus_engine::protocol::SettingsError;
+use consensus_engine::scenario::{Recording, RecordingError, Scenario, ScenarioError, Scheduler, link};
 use consensus_engine::session::Session;
-use consensus_presentation::clients::history_file::{self, JudgedHistory};
+use consensus_presentation::clients::history_file::{self, HistoryFileError, JudgedHistory};
 use std::rc::Rc;
 
 /// A search that can be run incrementally.
@@ -31,8 +34,29 @@ pub trait Search {
     }
 }
 
+/// The reason why the search for a job could not start.
+#[derive(Debug, thiserror::Error)]
+pub enum JobError {
+    #[error(transparent)]
+    Input(#[from] InputError),
+    #[error(transparent)]
+    Scenario(#[from] ScenarioError),
+    #[error(transparent)]
+    Recording(#[from] RecordingError),
+    #[error(transparent)]
+    Settings(#[from] SettingsError),
+    #[error(transparent)]
+    Request(#[from] RequestError),
+    #[error(transparent)]
+    Model(#[from] ModelError),
+    #[error(transparent)]
+    Lookahead(#[from] LookaheadError),
+    #[error(transparent)]
+    History(#[from] HistoryFileError),
+}
+
 /// Creates the search that answers a job's question.
-pub fn for_job(job: &Job) -> Result<Box<dyn Search>, String> {
+pub fn for_job(job: &Job) -> Result<Box<dyn Search>, JobError> {
     let recording = || parse_recording(&job.source);
     Ok(match &job.question {
         Question::Check { request } => match request::walks(request)? {
@@ -44,19 +68,19 @@ pub fn for_job(job: &Job) -> Result<Box<dyn Search>, String> {
         Question::Rounds { seeds } => Box::new(RoundsSearch::new(&recording()?.scenario, *seeds)),
         Question::Claim(claim) => Box::new(ClaimSearch::new(recording()?, claim.clone())?),
         Question::History => {
-            Box::new(HistorySearch { judge: history_file::read(&job.source)?, judged: None, has_verdict: false })
+            Box::new(HistorySearch { judge: history_file::try_read(&job.source)?, judged: None, has_verdict: false })
         }
     })
 }
 
 /// Parses a scenario file or a link, which may be a whole URL or just its fragment. A link without a cursor (a current
 /// event) is examined at its start, as `consensus check` does.
-fn parse_recording(source: &str) -> Result<Recording, String> {
+fn parse_recording(source: &str) -> Result<Recording, JobError> {
     if link::in_file(source) {
-        let (recording, _) = link::carried(source)?;
+        let (recording, _) = link::decode_from_worker(source)?;
         return Ok(Recording { cursor: recording.cursor.or(Some(0)), ..recording });
     }
-    Ok(Recording { cursor: Some(0), ..Recording::new(Scenario::from_json(source)?) })
+    Ok(Recording { cursor: Some(0), ..Recording::new(Scenario::try_from_json(source)?) })
 }
 
 /// Returns the initial state of a search: the scenario's start if the nodes have only booted, or else the current
@@ -81,10 +105,10 @@ struct ViolationSearch {
 }
 
 impl ViolationSearch {
-    fn new(recording: Recording, request: &str) -> Result<ViolationSearch, String> {
-        let session = Session::open(recording)?;
-        let CheckRequest { question, order, bounds } = CheckRequest::from_json(request, session.scenario())?;
-        let search = checker::Search::new(ClusterModel::of(origin(&session), &question)?, order, bounds);
+    fn new(recording: Recording, request: &str) -> Result<ViolationSearch, JobError> {
+        let session = Session::try_open(recording)?;
+        let CheckRequest { question, order, bounds } = CheckRequest::try_from_json(request, session.scenario())?;
+        let search = checker::Search::new(ClusterModel::try_of(origin(&session), &question)?, order, bounds);
         Ok(ViolationSearch { session, question, search })
     }
 }
@@ -146,7 +170,7 @@ struct ClaimSearch {
 }
 
 impl ClaimSearch {
-    fn new(recording: Recording, claim: Claim) -> Result<ClaimSearch, String> {
+    fn new(recording: Recording, claim: Claim) -> Result<ClaimSearch, JobError> {
         let check =
             ViolationSearch::new(recording.clone(), claim.searches.first().map_or("", |search| &search.request))?;
         let verdict = ClaimVerdict { met: false, sentence: String::new() };
@@ -170,8 +194,8 @@ impl Search for ClaimSearch {
                 self.check = check;
                 true
             }
-            Err(message) => {
-                self.verdict = ClaimVerdict::failed(&message);
+            Err(error) => {
+                self.verdict = ClaimVerdict::failed(&error.to_string());
                 false
             }
         }
@@ -231,10 +255,10 @@ struct ValenceSearch {
 }
 
 impl ValenceSearch {
-    fn new(recording: Recording, request: &str) -> Result<ValenceSearch, String> {
-        let session = Session::open(recording)?;
-        let CheckRequest { question, bounds, .. } = CheckRequest::from_json(request, session.scenario())?;
-        let model = Rc::new(ClusterModel::of(origin(&session), &question)?);
+    fn new(recording: Recording, request: &str) -> Result<ValenceSearch, JobError> {
+        let session = Session::try_open(recording)?;
+        let CheckRequest { question, bounds, .. } = CheckRequest::try_from_json(request, session.scenario())?;
+        let model = Rc::new(ClusterModel::try_of(origin(&session), &question)?);
         let start = model.starts()[0].clone();
         let slot = valence::decision_index(&model, &start);
         let max_states = bounds.states.min(MAX_VALENCE_STATES);
@@ -261,10 +285,10 @@ impl Search for ValenceSearch {
 struct LookaheadSearch(lookahead::Lookahead);
 
 impl LookaheadSearch {
-    fn new(recording: Recording, request: &str) -> Result<LookaheadSearch, String> {
-        let session = Session::open(recording)?;
-        let CheckRequest { question, .. } = CheckRequest::from_json(request, session.scenario())?;
-        Ok(LookaheadSearch(lookahead::Lookahead::new(session.world(), &question)?))
+    fn new(recording: Recording, request: &str) -> Result<LookaheadSearch, JobError> {
+        let session = Session::try_open(recording)?;
+        let CheckRequest { question, .. } = CheckRequest::try_from_json(request, session.scenario())?;
+        Ok(LookaheadSearch(lookahead::Lookahead::try_new(session.world(), &question)?))
     }
 }
 

@@ -102,9 +102,9 @@ impl SearchState {
             Some(search) => search,
             slot => match search::for_job(&self.job) {
                 Ok(search) => slot.insert(search),
-                Err(message) => {
+                Err(error) => {
                     self.complete = true;
-                    return vec![Update { finding: Err(message), complete: true }];
+                    return vec![Update { finding: Err(error.to_string()), complete: true }];
                 }
             },
         };

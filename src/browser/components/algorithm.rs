@@ -313,9 +313,9 @@ impl Listing<'_> {
         let (actions, note) = (self.actions.clone(), self.note.clone());
         let onclick = move |_| {
             let protocol = actions.playback.read(|session, _| session.scenario().protocol.id);
-            match variant.and_then(|variant| library::bug(protocol, variant.id)).map(|bug| bug.scenario()) {
+            match variant.and_then(|variant| library::bug(protocol, variant.id)).map(|bug| bug.try_scenario()) {
                 Some(Ok(scenario)) => actions.start_or_report(scenario),
-                Some(Err(message)) => actions.show_error(message),
+                Some(Err(error)) => actions.show_error(error),
                 None => actions.restore_rule(),
             }
             // Starting a run closes this panel, so reopen it.

@@ -333,7 +333,7 @@ fn repairs(actions: &Actions) -> Vec<(String, Verb)> {
         let world = session.world();
         let crashed = NodeId::all(world.scenario().nodes.into()).filter(|node| !world.up().contains(*node));
         let restart = |node| (interventions::restart(NodeSet::of(node)), Verb::Restart { node, disk_lost: false });
-        let heal = (!world.network().whole()).then(|| (interventions::HEAL.to_owned(), Verb::Heal));
+        let heal = (!world.network().is_fully_connected()).then(|| (interventions::HEAL.to_owned(), Verb::Heal));
         crashed.map(restart).chain(heal).collect::<Vec<_>>()
     });
     repairs.retain(|(_, verb)| actions.playback.query(|player| player.allows(&Intervention::Step(verb.clone()))));

@@ -198,9 +198,9 @@ fn moves(context: &EditContext<'_>, file: &ChallengeFile, scenario: &Scenario) -
 
 /// Renders the steps of the lecturer's solution, and a menu for the event at which students take control of the run.
 fn solution(&EditContext { actions, key, draft }: &EditContext<'_>) -> Html {
-    let challenge = Challenge::from_json(&challenge::without_goal(draft).to_string());
+    let challenge = Challenge::try_from_json(&challenge::without_goal(draft).to_string());
     let Ok(Challenge { solution: Solution::Steps(steps), .. }) = challenge else { return html! {} };
-    let Ok((run, takeover)) = challenge::run_of(draft) else { return html! {} };
+    let Ok((run, takeover)) = challenge::try_run_of(draft) else { return html! {} };
     let option = |moment: challenge::Takeover| {
         html! {
             <option key={format!("{} {takeover}", moment.event)} value={moment.event.to_string()}
@@ -216,7 +216,9 @@ fn solution(&EditContext { actions, key, draft }: &EditContext<'_>) -> Html {
         move |event: Event| {
             let menu: HtmlSelectElement = event.target_unchecked_into();
             let mut outcome = Ok(());
-            actions.edit_draft(key, None, |draft| outcome = challenge::set_run(draft, &run, menu.value().parse().ok()));
+            actions.edit_draft(key, None, |draft| {
+                outcome = challenge::try_set_run(draft, &run, menu.value().parse().ok())
+            });
             if outcome.is_err() {
                 menu.set_value(&takeover.to_string());
             }
@@ -285,14 +287,14 @@ fn Outcome(EditorProps { number, draft }: &EditorProps) -> Html {
     let actions = use_actions();
     let update = use_force_update();
     let key = *number;
-    let review = use_mut_ref(|| Review::begin(draft));
+    let review = use_mut_ref(|| Review::try_begin(draft));
     let advance = {
         let review = review.clone();
         move || review.borrow_mut().as_mut().is_ok_and(Review::advance)
     };
     dom::use_slices(SLICE_MS, advance, move || update.force_update());
     let review = review.borrow();
-    let error = review.as_ref().err().cloned().or_else(|| challenge::text_error(draft));
+    let error = review.as_ref().err().map(ToString::to_string).or_else(|| challenge::text_error(draft));
     let preview = actions.on_with(draft.clone(), |actions, draft| actions.report_error(actions.try_challenge(&draft)));
     html! {
         <section class="outcome" aria-label={words::OUTCOME}>

@@ -1,7 +1,7 @@
 //! The Clients screen: a timeline of each client's operations, and whether that history is linearizable. The history
 //! comes from the current run, from a file that the user opens, or from a built-in example.
 
-use super::file::OpenFiles;
+use super::file::{Files, OpenFiles};
 use super::headline::notice_line;
 use super::history_check::{HistoryCheck, HistoryOptions};
 use crate::actions::use_actions;
@@ -104,15 +104,15 @@ pub fn Clients(ClientsProps { now, opened, file, notice, .. }: &ClientsProps) ->
     let open = {
         let (actions, file, start_check, is_stale) =
             (actions.clone(), file.clone(), start_check.clone(), is_stale.setter());
-        Callback::from(move |files: Result<Vec<(String, Vec<u8>)>, String>| {
+        Callback::from(move |files: Files| {
             is_stale.set(true);
             file.take();
-            match files.and_then(|mut files| history_file::text(files.remove(0).1)) {
+            match files.and_then(|mut files| Ok(history_file::try_text(files.remove(0).1)?)) {
                 Ok(text) => {
                     file.replace(Some(text.into()));
                     start_check.emit(());
                 }
-                Err(message) => actions.show_error(message),
+                Err(error) => actions.show_error(error),
             }
         })
     };
@@ -181,7 +181,8 @@ pub fn Clients(ClientsProps { now, opened, file, notice, .. }: &ClientsProps) ->
             if opened.is_none() {
                 <p class="curtain">
                     { words::curtain(view.nodes) }
-                    <button type="button" id="show-nodes" onclick={actions.on(|actions| actions.show_pane(Pane::Stage))}>
+                    <button type="button" id="show-nodes"
+                        onclick={actions.on(|actions| actions.show_pane(Pane::Stage))}>
                         { words::NODES }
                     </button>
                 </p>

@@ -5,9 +5,10 @@ use super::cost_chart::CostChart;
 use crate::actions::{Actions, use_actions};
 use crate::dom;
 use crate::route::Pane;
+use consensus_engine::comparison::ComparisonError;
 use consensus_presentation::compare::internal::{headline, missed_fault, missed_faults, row_order};
 use consensus_presentation::compare::words;
-use consensus_presentation::compare::{Bar, Comparing, Comparison, Fault, FaultChoice, Kind, Mark};
+use consensus_presentation::compare::{Bar, Comparing, Comparison, Fault, FaultChoice, FaultChoiceError, Kind, Mark};
 use consensus_presentation::internal::command;
 use yew::prelude::*;
 
@@ -85,6 +86,15 @@ fn back_button(actions: &Actions) -> Html {
     html! { <p class="foot"><button type="button" class="link" {onclick}>{ words::BACK }</button></p> }
 }
 
+/// The reason why the runs of a comparison could not be set up.
+#[derive(Debug, thiserror::Error)]
+enum SetupError {
+    #[error(transparent)]
+    Fault(#[from] FaultChoiceError),
+    #[error(transparent)]
+    Comparison(ComparisonError),
+}
+
 #[derive(PartialEq, Properties)]
 struct RunsProps {
     kind: Kind,
@@ -97,7 +107,7 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
     let actions = use_actions();
     let runner = use_mut_ref(|| {
         let recording = actions.playback.read(|session, _| session.recording());
-        Comparing::new(fault.applied_to(recording)?, kind)
+        Comparing::try_new(fault.try_applied_to(recording)?, kind).map_err(SetupError::Comparison)
     });
     let comparison = use_state(|| None::<Comparison>);
     let section = use_node_ref();
@@ -150,7 +160,7 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
         }
     };
     let left_out = runner.borrow().as_ref().map_or(Vec::new(), |runs| runs.left_out().to_vec());
-    let error = runner.borrow().as_ref().err().cloned();
+    let error = runner.borrow().as_ref().err().map(ToString::to_string);
     // The comparison can be shown once every run has a result for its first seed.
     let ready = comparison.as_ref().filter(|comparison| comparison.bars.iter().all(|bar| !bar.still.is_empty()));
     let headline = match &*runner.borrow() {

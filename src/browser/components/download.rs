@@ -15,7 +15,7 @@ pub fn Download() -> Html {
             status.set(words::SINGLE_FILE_LOADING.to_owned());
             yew::platform::spawn_local(async move {
                 let error = single_file::save().await.err();
-                status.set(error.unwrap_or_else(|| words::SINGLE_FILE_NOTE.to_owned()));
+                status.set(error.map_or_else(|| words::SINGLE_FILE_NOTE.to_owned(), |error| error.to_string()));
             });
         }
     };

@@ -4,13 +4,14 @@ use super::dialog::Dialog;
 use crate::actions::{Actions, use_actions};
 use crate::dom;
 use crate::download;
+use crate::files::JavaScriptError;
 use crate::state::Overlay;
 use consensus_engine::protocol::{MessageKind, NodeId};
 use consensus_engine::scenario::bounds;
 use consensus_engine::session::Session;
 use consensus_presentation::english::upper;
 use consensus_presentation::figure::internal::has_storyboard;
-use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request, Slides, WIDTH_MM, words};
+use consensus_presentation::figure::{Figure, FigureError, Kind, Moment, Options, Request, Slides, WIDTH_MM, words};
 use consensus_presentation::internal::{advice_beside_menu, axis, episodes};
 use consensus_presentation::player::Player;
 use yew::prelude::*;
@@ -133,6 +134,21 @@ struct Pictures {
     advice: String,
 }
 
+/// The reason why a figure could not be drawn or saved.
+#[derive(Debug, thiserror::Error)]
+enum ExportError {
+    /// A time, an event number or the width is not an integer.
+    #[error("{}", words::NOT_A_MOMENT)]
+    InvalidNumber,
+    /// The browser could not convert the figure to PNG.
+    #[error("{}", words::NO_PNG)]
+    Png,
+    #[error(transparent)]
+    Figure(#[from] FigureError),
+    #[error(transparent)]
+    Zip(#[from] JavaScriptError),
+}
+
 /// The state of the dialog's form.
 #[derive(Clone, PartialEq)]
 struct Choices {
@@ -184,14 +200,14 @@ impl Choices {
     }
 
     /// Returns the rendering options. Fails if the width is not a number.
-    fn options(&self, kinds: &[MessageKind]) -> Result<Options, String> {
+    fn options(&self, kinds: &[MessageKind]) -> Result<Options, ExportError> {
         let mut options = Options::default();
         options.slide = self.slide;
         if self.figure_type.has_width() {
             let width = self.width.trim();
             let has_custom_width = !width.is_empty() && !self.slide;
             options.width_mm =
-                if has_custom_width { Some(width.parse().map_err(|_| words::NOT_A_MOMENT)?) } else { None };
+                if has_custom_width { Some(width.parse().map_err(|_| ExportError::InvalidNumber)?) } else { None };
             options.storyboard = self.figure_type == FigureType::Storyboard;
             options.whole_point = true;
         }
@@ -230,12 +246,12 @@ impl Choices {
     }
 
     /// Returns what to draw. `viewer` is the node whose perspective the page shows. Fails if the range is not numeric.
-    fn request(&self, viewer: Option<NodeId>) -> Result<Request, String> {
+    fn request(&self, viewer: Option<NodeId>) -> Result<Request, ExportError> {
         let moment = |text: &str| match text.trim().parse::<u32>() {
             _ if text.trim().is_empty() => Ok(None),
             Ok(event) if self.counts_events => Ok(Some(Moment::Event(event))),
             Ok(ms) => Ok(Some(Moment::Time(u64::from(ms).min(bounds::AT_MS) * 1000))),
-            Err(_) => Err(words::NOT_A_MOMENT),
+            Err(_) => Err(ExportError::InvalidNumber),
         };
         let from = if self.figure_type.has_range() { moment(&self.from)? } else { None };
         let request = Request { from, to: moment(&self.to)?, ..Request::default() };
@@ -255,21 +271,21 @@ impl Choices {
     fn with_request<T>(
         &self,
         actions: &Actions,
-        build: impl FnOnce(&Session, u64, &Request, &Options) -> Result<T, String>,
-    ) -> Result<T, String> {
+        build: impl FnOnce(&Session, u64, &Request, &Options) -> Result<T, FigureError>,
+    ) -> Result<T, ExportError> {
         actions.playback.query(|player| {
             let options = self.options(player.session().scenario().protocol.message_kinds())?;
-            build(player.session(), player.shown(), &self.request(player.perspective())?, &options)
+            Ok(build(player.session(), player.shown(), &self.request(player.perspective())?, &options)?)
         })
     }
 
-    fn pictures(&self, actions: &Actions) -> Result<Pictures, String> {
+    fn pictures(&self, actions: &Actions) -> Result<Pictures, ExportError> {
         self.with_request(actions, |session, shown, request, options| {
             if self.figure_type == FigureType::EachBeat {
-                let slides = Slides::of(session, shown, request, options)?;
+                let slides = Slides::try_of(session, shown, request, options)?;
                 return Ok(Pictures { svgs: slides.svgs(), advice: slides.advice().join(" ") });
             }
-            let figure = Figure::with(session, shown, request, options)?;
+            let figure = Figure::try_with(session, shown, request, options)?;
             let is_diagram = self.figure_type == FigureType::Spacetime;
             let advice = if is_diagram { advice_beside_menu(&figure) } else { figure.advice().join(" ") };
             Ok(Pictures { svgs: vec![figure.svg()], advice })
@@ -277,14 +293,20 @@ impl Choices {
     }
 
     /// Downloads the figure in `format`. `preview` is the image element that shows the first of `svgs`.
-    async fn save(&self, actions: &Actions, format: Format, svgs: &[String], preview: &NodeRef) -> Result<(), String> {
+    async fn save(
+        &self,
+        actions: &Actions,
+        format: Format,
+        svgs: &[String],
+        preview: &NodeRef,
+    ) -> Result<(), ExportError> {
         let name = self.file_name(actions);
         match format {
             Format::Svg => download::save(&format!("{name}.svg"), &svgs[0]),
-            Format::Png => super::png::save(&format!("{name}.png"), preview).ok_or(words::NO_PNG)?,
+            Format::Png => super::png::save(&format!("{name}.png"), preview).ok_or(ExportError::Png)?,
             Format::Mermaid => {
                 let text = self.with_request(actions, |session, shown, request, options| {
-                    Figure::with(session, shown, request, options)?.mermaid()
+                    Figure::try_with(session, shown, request, options)?.try_mermaid()
                 })?;
                 download::save(&format!("{name}.mmd"), &text);
             }
@@ -304,7 +326,7 @@ pub struct FigureDialogProps {
 pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     let actions = use_actions();
     let choices = use_state(|| actions.playback.query(|player| Choices::of(request, player)));
-    let save_error = use_state(|| None::<String>);
+    let save_error = use_state(|| None::<ExportError>);
     let is_saving = use_state(|| false);
     let page = use_state(|| 0_usize);
     let preview = use_node_ref();
@@ -318,7 +340,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
         }
         let with_default_episode = Choices { episode: 0, ..(*choices).clone() };
         let names = with_default_episode.with_request(&actions, |session, shown, request, options| {
-            Ok(episodes(&Figure::with(session, shown, request, options)?))
+            Ok(episodes(&Figure::try_with(session, shown, request, options)?))
         });
         words::episodes(&names.unwrap_or_default())
     });
@@ -389,7 +411,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
         choices.episode = 0;
     });
     let (to_label, to_placeholder) = if has_range { (words::TO, words::AUTOMATIC) } else { (words::AT, words::NOW) };
-    let error = figure.as_ref().as_ref().err().or(save_error.as_ref());
+    let error = figure.as_ref().as_ref().err().or(save_error.as_ref()).map(ExportError::to_string);
     let episode_names = Vec::from_iter(episodes.iter().map(String::as_str));
     html! {
         <Dialog title={words::TITLE}>

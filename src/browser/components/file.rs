@@ -2,7 +2,7 @@
 
 use crate::actions::{Actions, use_actions};
 use crate::sections;
-use consensus_engine::input;
+use consensus_engine::input::{self, FileError};
 use consensus_engine::learning::class;
 use consensus_presentation::labels;
 use js_sys::Uint8Array;
@@ -36,9 +36,9 @@ pub struct OpenFileProps {
 pub fn OpenFile(OpenFileProps { label, accept, max_bytes, open }: &OpenFileProps) -> Html {
     let actions = use_actions();
     let open = open.clone();
-    let open = Callback::from(move |bytes: Vec<u8>| match input::text(&bytes) {
+    let open = Callback::from(move |bytes: Vec<u8>| match input::try_text(&bytes) {
         Ok(text) => open.emit(text.into_owned()),
-        Err(message) => actions.show_error(message),
+        Err(error) => actions.show_error(error),
     });
     html! { <OpenBytes label={*label} accept={*accept} max_bytes={*max_bytes} {open} /> }
 }
@@ -64,13 +64,23 @@ pub fn OpenBytes(OpenBytesProps { label, accept, max_bytes, open, class }: &Open
     let open = open.clone();
     let open = Callback::from(move |files: Files| match files {
         Ok(files) => files.into_iter().for_each(|(_, bytes)| open.emit(bytes)),
-        Err(message) => actions.show_error(message),
+        Err(error) => actions.show_error(error),
     });
     html! { <OpenFiles label={*label} accept={*accept} max_bytes={*max_bytes} class={*class} multiple=false {open} /> }
 }
 
-/// The name and contents of each selected file, or an error message.
-type Files = Result<Vec<(String, Vec<u8>)>, String>;
+/// The reason why the selected files could not be read.
+#[derive(Debug, thiserror::Error)]
+pub enum ReadError {
+    /// The browser failed to read a file.
+    #[error("{}", labels::NOT_READ)]
+    Unreadable,
+    #[error(transparent)]
+    File(#[from] FileError),
+}
+
+/// The name and contents of each selected file, or the reason why they could not be read.
+pub type Files = Result<Vec<(String, Vec<u8>)>, ReadError>;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct OpenFilesProps {
@@ -116,10 +126,10 @@ pub fn OpenFiles(OpenFilesProps { label, accept, max_bytes, class, multiple, ope
 }
 
 async fn read(files: &[File], size_limit: usize) -> Files {
-    input::check_size(files.iter().map(|file| file.size() as u64).sum(), size_limit)?;
+    input::try_check_size(files.iter().map(|file| file.size() as u64).sum(), size_limit)?;
     let mut contents = Vec::new();
     for file in files {
-        let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| labels::NOT_READ)?;
+        let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| ReadError::Unreadable)?;
         contents.push((file.name(), Uint8Array::new(&buffer).to_vec()));
     }
     Ok(contents)

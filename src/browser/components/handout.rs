@@ -6,8 +6,9 @@
 use super::file::OpenBytes;
 use super::link::Link;
 use super::share;
-use crate::actions::{Actions, use_actions};
+use crate::actions::{ActionError, Actions, use_actions};
 use crate::download::save;
+use crate::files::JavaScriptError;
 use crate::route::{Page, Route};
 use crate::state::{HandoutFormat, Material};
 use crate::{courses, dom, files, single_file};
@@ -17,7 +18,7 @@ use consensus_presentation::authoring::{self, Draft, Kind};
 use consensus_presentation::collection::Part;
 use consensus_presentation::homework::{Assignment, ClassList, Handout, Sheet, words};
 use consensus_presentation::marks;
-use consensus_presentation::outline::{self, StudentsCopy, course_of};
+use consensus_presentation::outline::{self, StudentsCopy, StudentsCopyError, try_course_of};
 use js_sys::Promise;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -72,7 +73,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
     let actions = use_actions();
     let update = use_force_update();
     let source = &material.source;
-    let shared_copy = use_mut_ref(|| StudentsCopy::begin(&material.file));
+    let shared_copy = use_mut_ref(|| StudentsCopy::try_begin(&material.file));
     let keep_hints = use_state(|| material.hints);
     let form = use_state(|| HandoutFormat::Page);
     let list = use_state(|| None::<ClassList>);
@@ -80,7 +81,8 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
     let copy = shared_copy.borrow();
     let copy = match &*copy {
         Ok(copy) => copy,
-        Err(message) => {
+        Err(error) => {
+            let message = error.to_string();
             return html! { <><h1>{ words::NO_HANDOUT }</h1><p class="lead" role="alert">{ message }</p></> };
         }
     };
@@ -107,7 +109,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
         })
     };
     let chosen = *form;
-    let text = copy.text(*keep_hints);
+    let text = copy.try_text(*keep_hints);
     let hand_out = {
         let (actions, material, text, status) = (actions.clone(), material.clone(), text.clone(), status.setter());
         let keep_hints = *keep_hints;
@@ -208,7 +210,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
 
 #[derive(PartialEq, Properties)]
 struct InstanceSearchProps {
-    copy: Rc<RefCell<Result<StudentsCopy, String>>>,
+    copy: Rc<RefCell<Result<StudentsCopy, StudentsCopyError>>>,
     /// Called after each time slice of the search.
     on_progress: Callback<()>,
 }
@@ -226,9 +228,7 @@ fn InstanceSearch(InstanceSearchProps { copy, on_progress }: &InstanceSearchProp
 fn class_list(actions: &Actions, list: Option<&ClassList>, set_class: Callback<ClassList>) -> Html {
     let open = {
         let (actions, set_class) = (actions.clone(), set_class.clone());
-        move |bytes: Vec<u8>| {
-            actions.report_error(ClassList::read(&bytes, None).map(|list| set_class.emit(list)).map_err(String::from))
-        }
+        move |bytes: Vec<u8>| actions.report_error(ClassList::read(&bytes, None).map(|list| set_class.emit(list)))
     };
     let column_menu = list.filter(|list| list.table().width() > 1).map(|list| {
         let option = |column: usize| {
@@ -262,22 +262,27 @@ fn class_list(actions: &Actions, list: Option<&ClassList>, set_class: Callback<C
 }
 
 /// Downloads the students' copy `text` in the given format, and returns the file name.
-async fn save_as(form: HandoutFormat, material: &Material, text: &str, keep_hints: bool) -> Result<String, String> {
+async fn save_as(
+    form: HandoutFormat,
+    material: &Material,
+    text: &str,
+    keep_hints: bool,
+) -> Result<String, ActionError> {
     let id = material.source.id();
-    let course_json = if id.is_some() { course_of(text)? } else { json::parse(text.as_bytes())? };
+    let course_json = if id.is_some() { try_course_of(text)? } else { json::try_parse(text.as_bytes())? };
     let course = Draft::new(Kind::Course, course_json);
     if matches!(form, HandoutFormat::Page | HandoutFormat::Folder) {
-        return single_file::save_course(&course, form == HandoutFormat::Folder).await;
+        return Ok(single_file::save_course(&course, form == HandoutFormat::Folder).await?);
     }
     // The other formats do not bundle the built-in items, so add a students' copy of each that the course refers to.
-    let mut handout = Handout::begin(&courses::source(text).await?)?;
+    let mut handout = Handout::try_begin(&courses::source(text).await?)?;
     while handout.advance() {}
     let text = handout.text(keep_hints);
     let course_file_name = course.file_name();
     let stem = id.unwrap_or(course_file_name.trim_end_matches(".json"));
     let name = format!("{stem}-{}", if form == HandoutFormat::Package { "scorm.zip" } else { "for-students.json" });
     if form == HandoutFormat::Package {
-        save_package(&name, &text).await.map_err(files::error_message)?;
+        save_package(&name, &text).await.map_err(JavaScriptError::new)?;
     } else {
         save(&name, &text);
     }

@@ -74,9 +74,10 @@ fn tabs(actions: &Actions, state: &State, current: &Feature) -> Html {
     let section_tabs = features().into_iter().filter(|feature| feature.is_tab && feature.section == current.section);
     let section_tabs = section_tabs
         .filter(|feature| is_teach_section || feature.title == current.title || is_offered(state, &feature.route));
-    let tab = |Feature { title, about, route, .. }: Feature| {
+    let tab = |Feature { title, description, route, .. }: Feature| {
         html! {
-            <Link key={title} class="tab" title={about} to={route} current={title == current.title}>{ title }</Link>
+            <Link key={title} class="tab" title={description} to={route}
+                current={title == current.title}>{ title }</Link>
         }
     };
     html! {

@@ -79,13 +79,13 @@ fn ask_for_id(id_prompt: Option<&str>, begin: Callback<Student>) -> Html {
         move |event: SubmitEvent| {
             event.prevent_default();
             let Some(field) = field.cast::<HtmlInputElement>() else { return };
-            match Student::new(&field.value()) {
+            match Student::try_new(&field.value()) {
                 Ok(student) => {
                     storage::write(ID_STORAGE_KEY, student.id());
                     begin.emit(student);
                 }
-                Err(message) => {
-                    field.set_custom_validity(&message);
+                Err(error) => {
+                    field.set_custom_validity(&error.to_string());
                     field.report_validity();
                 }
             }

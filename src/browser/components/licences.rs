@@ -1,6 +1,6 @@
 //! Shows the licence notices inline, because the single-file build and sandboxed frames cannot link to a separate file.
 
-use crate::courses;
+use crate::courses::{self, LoadError};
 use consensus_presentation::labels::dialog as words;
 use yew::prelude::*;
 
@@ -9,11 +9,11 @@ const FILE: &str = "licences.txt";
 /// Renders a button that fetches and shows the notices, or hides them again.
 #[component]
 pub fn Licences() -> Html {
-    let fetched = use_state(|| None::<Result<AttrValue, String>>);
+    let fetched = use_state(|| None::<Result<AttrValue, LoadError>>);
     let (notices, status) = match &*fetched {
-        Some(Ok(notices)) => (Some(notices), words::LICENCES_NOTE),
-        Some(Err(error)) => (None, error.as_str()),
-        None => (None, words::LICENCES_NOTE),
+        Some(Ok(notices)) => (Some(notices), words::LICENCES_NOTE.to_owned()),
+        Some(Err(error)) => (None, error.to_string()),
+        None => (None, words::LICENCES_NOTE.to_owned()),
     };
     let is_open = notices.is_some();
     let onclick = {

@@ -12,7 +12,7 @@ use crate::route::Page;
 use consensus_engine::learning::Grade;
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::class::{Mark, Role, Table};
-use consensus_engine::learning::grade::grade_claim;
+use consensus_engine::learning::grade::try_grade_claim;
 use consensus_presentation::homework::Assignment;
 use consensus_presentation::marks::{Class, Marking, columns, words};
 use std::rc::Rc;
@@ -162,7 +162,7 @@ fn RowMarking(RowMarkingProps { table, assignment, claim_grade, file }: &RowMark
         move || {
             let mut judge = || match (&claim_grade, &challenge) {
                 (Some(grade), _) => Ok(grade.clone()),
-                (None, Some(challenge)) => grade_claim(challenge, 1),
+                (None, Some(challenge)) => try_grade_claim(challenge, 1).map_err(|error| error.to_string()),
                 (None, None) => Err(words::NO_SHEET.to_owned()),
             };
             marking.borrow_mut().advance(&table, &mut judge)

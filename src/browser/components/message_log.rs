@@ -2,13 +2,14 @@
 //! and a space–time diagram with one row per event.
 
 use super::file::OpenFiles;
+use super::file::{Files, ReadError};
 use super::link::Link;
 use crate::dom;
 use crate::route::Destination;
 use consensus_engine::internal::audit::Kind;
 use consensus_presentation::geometry::px;
 use consensus_presentation::internal::message_log::{
-    self, Arrow, Diagram, HEAD, Naming, Opened, PAGE, Scope, Selection, words,
+    self, Arrow, Diagram, HEAD, Naming, OpenError, Opened, PAGE, Scope, Selection, words,
 };
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -20,42 +21,51 @@ thread_local! {
     static CACHED_LOG: RefCell<Option<Rc<Opened>>> = const { RefCell::new(None) };
 }
 
+/// The reason why a log could not be shown.
+#[derive(Debug, thiserror::Error)]
+enum LogError {
+    #[error(transparent)]
+    Read(#[from] ReadError),
+    #[error(transparent)]
+    Open(#[from] OpenError),
+}
+
 /// Renders the audit of the user's log, or of an example until the user opens one.
 #[component]
 pub fn MessageLog() -> Html {
     // `None` while the files are being read.
     let opened = use_state(|| match CACHED_LOG.with_borrow(Clone::clone) {
         Some(log) => Some(Ok(log)),
-        None => Some(Opened::example().map(Rc::new)),
+        None => Some(Opened::example().map(Rc::new).map_err(LogError::Open)),
     });
     let open = {
         let opened = opened.setter();
-        Callback::from(move |files: Result<Vec<(String, Vec<u8>)>, String>| {
+        Callback::from(move |files: Files| {
             let opened = opened.clone();
             CACHED_LOG.take();
             opened.set(None);
             yew::platform::spawn_local(async move {
                 dom::yield_to_event_loop().await;
-                let result = files.and_then(Opened::read).map(Rc::new);
-                CACHED_LOG.set(result.clone().ok());
+                let result = files.map_err(LogError::Read).and_then(|files| Ok(Rc::new(Opened::read(files)?)));
+                CACHED_LOG.set(result.as_ref().ok().cloned());
                 opened.set(Some(result));
             });
         })
     };
-    let log = opened.as_ref().and_then(|result| result.clone().ok());
+    let log = opened.as_ref().and_then(|result| result.as_ref().ok().cloned());
     // Unlike `open`, this skips the loading state, so that the form stays mounted and keeps the focus.
     let rename = {
         let (opened, log) = (opened.setter(), log.clone());
         Callback::from(move |names: Vec<Naming>| {
-            let result = log.as_ref().map(|log| log.renamed(names).map(Rc::new));
-            CACHED_LOG.set(result.clone().and_then(Result::ok));
+            let result = log.as_ref().map(|log| log.renamed(names).map(Rc::new).map_err(LogError::Open));
+            CACHED_LOG.set(result.as_ref().and_then(|result| result.as_ref().ok().cloned()));
             opened.set(result);
         })
     };
     let names = log.as_ref().map(|log| log.names.clone()).filter(|names| !names.is_empty());
     let (origin, (title, lead)) = match &*opened {
         Some(Ok(log)) => (words::origin(log, CACHED_LOG.with_borrow(Option::is_none)), words::verdict(&log.report)),
-        Some(Err(error)) => (String::new(), (words::NOT_OPENED.to_owned(), error.clone())),
+        Some(Err(error)) => (String::new(), (words::NOT_OPENED.to_owned(), error.to_string())),
         None => (String::new(), (words::READING.to_owned(), String::new())),
     };
     let finding = log.as_ref().and_then(|log| log.focus());
@@ -73,8 +83,8 @@ pub fn MessageLog() -> Html {
                 <ul class="log-notes">{ for notes.iter().map(list_item) }</ul>
             </div>
             <p class="aids">
-                <OpenFiles label={words::OPEN} accept="" max_bytes={message_log::MOST_BYTES} class="button" multiple=true
-                    {open} />
+                <OpenFiles label={words::OPEN} accept=""
+                    max_bytes={message_log::MOST_BYTES} class="button" multiple=true {open} />
                 if let Some(finding) = finding {
                     <Link class="link" to={Destination::Scenario(finding.scenario.to_owned())}>{ words::WHY }</Link>
                 }

@@ -33,7 +33,7 @@ pub fn screen(actions: &Actions, state: &State) -> Option<Html> {
         Screen::Loading(_, Some(error)) => html! {
             <section class="lessons">
                 <h1>{ words::NOT_OPENED }</h1>
-                <p class="lead" role="alert">{ error }</p>
+                <p class="lead" role="alert">{ error.to_string() }</p>
                 <p class="aids"><Link class="link" to={Route::default()}>{ words::TO_PLAYGROUND }</Link></p>
             </section>
         },
@@ -58,7 +58,7 @@ fn page(actions: &Actions, state: &State, page: &Page) -> Html {
     let with_course = |content: &dyn Fn(&Course) -> Html, footer: Html| {
         let content = match &state.course {
             None => html! { <h1>{ learning::words::LOADING }</h1> },
-            Some(Err(error)) => html! { <h1 role="alert">{ error }</h1> },
+            Some(Err(error)) => html! { <h1 role="alert">{ error.to_string() }</h1> },
             Some(Ok(course)) => content(course),
         };
         html! { <section class="lessons">{ content }{ footer }</section> }

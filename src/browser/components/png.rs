@@ -1,5 +1,6 @@
 //! Downloads an image as a PNG file, or a series of slides as a zip archive of PNG files.
 
+use crate::files::JavaScriptError;
 use crate::{download, files};
 use consensus_presentation::figure::png_scale;
 use gloo::utils::document;
@@ -29,10 +30,10 @@ extern "C" {
 
 /// Converts 16:9 SVG documents to numbered PNG files, and downloads them as `<name>.zip`. An error is a message for the
 /// user.
-pub async fn save_slides(name: &str, slides: Vec<String>) -> Result<(), String> {
+pub async fn save_slides(name: &str, slides: Vec<String>) -> Result<(), JavaScriptError> {
     let module: Archives =
-        JsFuture::from(files::load("download.js")).await.map_err(files::error_message)?.unchecked_into();
-    let zip = JsFuture::from(module.zip_slides(name, slides)).await.map_err(files::error_message)?;
+        JsFuture::from(files::load("download.js")).await.map_err(JavaScriptError::new)?.unchecked_into();
+    let zip = JsFuture::from(module.zip_slides(name, slides)).await.map_err(JavaScriptError::new)?;
     download::save_blob(&format!("{name}.zip"), zip.unchecked_ref());
     Ok(())
 }

@@ -137,7 +137,8 @@ fn Panel(PanelProps { title, links_to_map, children }: &PanelProps) -> Html {
             <div class="head">
                 <h2>{ *title }</h2>
                 if *links_to_map {
-                    <button type="button" class="link" id="map" onclick={actions.on(|actions| actions.navigate(Page::MAP))}>
+                    <button type="button" class="link" id="map"
+                        onclick={actions.on(|actions| actions.navigate(Page::MAP))}>
                         { map::words::OPEN }
                     </button>
                 }

@@ -35,8 +35,9 @@ pub fn Scenarios(ScenariosProps { filter }: &ScenariosProps) -> Html {
         if !shows_list {
             return Vec::new();
         }
-        let scenarios =
-            library::all().chain(library::BUGS).filter_map(|shipped| Some((shipped.stem, shipped.scenario().ok()?)));
+        let scenarios = library::all()
+            .chain(library::BUGS)
+            .filter_map(|shipped| Some((shipped.stem, shipped.try_scenario().ok()?)));
         scenarios.filter(|(stem, scenario)| filter.passes(scenario, || topics::of_scenario(stem, scenario))).collect()
     });
     html! {
@@ -108,7 +109,7 @@ fn FeaturedGroups() -> Html {
     let actions = use_actions();
     let entries = use_memo((), |()| {
         let load_entry = |(stem, ms): &(&'static str, u64)| {
-            Some(Entry { stem, scenario: library::find(stem)?.scenario().ok()?, time_us: ms * 1000 })
+            Some(Entry { stem, scenario: library::find(stem)?.try_scenario().ok()?, time_us: ms * 1000 })
         };
         GROUPS.iter().flat_map(|group| group.pictures).filter_map(load_entry).collect::<Vec<_>>()
     });

@@ -205,7 +205,7 @@ fn link_with_setting(protocol: &str, name: &str) -> Option<String> {
         _ => SettingValue::Flag(true),
     };
     setup::set(&mut scenario, setting.name, enabled);
-    link::encode(&Recording { cursor: Some(0), ..Recording::new(scenario) }).ok()
+    link::try_encode(&Recording { cursor: Some(0), ..Recording::new(scenario) }).ok()
 }
 
 fn route(target: &Target) -> Route {

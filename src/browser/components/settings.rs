@@ -18,17 +18,28 @@ pub struct SettingsProps {
     pub scenario: Rc<Scenario>,
 }
 
-/// Parses a field's text and stores the value in a scenario. The error is a message for the user.
-type FieldSetter = Rc<dyn Fn(&mut Scenario, &str) -> Result<(), &'static str>>;
+/// The text in a field is not a value of the expected kind.
+#[derive(Debug, thiserror::Error)]
+enum ParseError {
+    #[error("{}", words::NOT_A_NUMBER)]
+    Integer,
+    #[error("{}", words::NOT_A_SHARE)]
+    Percentage,
+    #[error("{}", words::NOT_A_RANGE)]
+    Range,
+}
 
-fn field_setter(set: impl Fn(&mut Scenario, &str) -> Result<(), &'static str> + 'static) -> FieldSetter {
+/// Parses a field's text and stores the value in a scenario. The error is a message for the user.
+type FieldSetter = Rc<dyn Fn(&mut Scenario, &str) -> Result<(), ParseError>>;
+
+fn field_setter(set: impl Fn(&mut Scenario, &str) -> Result<(), ParseError> + 'static) -> FieldSetter {
     Rc::new(set)
 }
 
 /// Returns a setter that parses a non-negative integer.
 fn integer_setter(set: impl Fn(&mut Scenario, u64) + 'static) -> FieldSetter {
     field_setter(move |scenario, text| {
-        set(scenario, text.trim().parse().map_err(|_| words::NOT_A_NUMBER)?);
+        set(scenario, text.trim().parse().map_err(|_| ParseError::Integer)?);
         Ok(())
     })
 }
@@ -49,7 +60,7 @@ fn percent_setter(set: impl Fn(&mut Scenario, u32) + 'static) -> FieldSetter {
     field_setter(move |scenario, text| {
         // Parse as JSON, to accept the same numbers as a scenario file.
         let percent = serde_json::from_str::<f64>(text).ok().filter(|percent| (0.0..=100.0).contains(percent));
-        set(scenario, (percent.ok_or(words::NOT_A_SHARE)? * PPM_PER_PERCENT).round() as u32);
+        set(scenario, (percent.ok_or(ParseError::Percentage)? * PPM_PER_PERCENT).round() as u32);
         Ok(())
     })
 }
@@ -65,8 +76,8 @@ pub fn Settings(SettingsProps { scenario }: &SettingsProps) -> Html {
         move |event: SubmitEvent| {
             event.prevent_default();
             let next = Scenario { title: String::new(), watch: String::new(), ..(*draft).clone() };
-            if let Err(message) = actions.start(next) {
-                error.set(Some(words::refusal(&message)));
+            if let Err(cause) = actions.start(next) {
+                error.set(Some(words::refusal(&cause.to_string())));
             }
         }
     };
@@ -79,7 +90,7 @@ pub fn Settings(SettingsProps { scenario }: &SettingsProps) -> Html {
                     draft.set(next);
                     error.set(None);
                 }
-                Err(message) => error.set(Some(format!("{label}: {message}"))),
+                Err(cause) => error.set(Some(format!("{label}: {cause}"))),
             }
         })
     };
@@ -285,7 +296,7 @@ impl Form<'_> {
             (SettingKind::Integer { default, .. }, configured) => {
                 let value = if let Some(SettingValue::Integer(value)) = configured { value } else { default };
                 let set = field_setter(move |next, text| {
-                    let value = text.trim().parse().map_err(|_| words::NOT_A_NUMBER)?;
+                    let value = text.trim().parse().map_err(|_| ParseError::Integer)?;
                     setup::set(next, name, SettingValue::Integer(value));
                     Ok(())
                 });
@@ -295,8 +306,8 @@ impl Form<'_> {
                 let (low, high) =
                     if let Some(SettingValue::Range(low, high)) = configured { (low, high) } else { default };
                 let set = field_setter(move |next, text| {
-                    let (low, high) = text.split_once(['–', '-']).ok_or(words::NOT_A_RANGE)?;
-                    let number = |text: &str| text.trim().parse().map_err(|_| words::NOT_A_RANGE);
+                    let (low, high) = text.split_once(['–', '-']).ok_or(ParseError::Range)?;
+                    let number = |text: &str| text.trim().parse().map_err(|_| ParseError::Range);
                     setup::set(next, name, SettingValue::Range(number(low)?, number(high)?));
                     Ok(())
                 });

@@ -73,7 +73,7 @@ pub fn Share(&ShareProps { playing }: &ShareProps) -> Html {
                         }
                     </>
                 },
-                Err(error) => html! { <p class="refused" role="alert">{ error }</p> },
+                Err(error) => html! { <p class="refused" role="alert">{ error.to_string() }</p> },
             } }
             if state.has_run() {
                 { super::figure::opener() }
@@ -88,7 +88,7 @@ pub fn hand_in(actions: &Actions) -> Html {
         <Dialog key="hand-in" title={learning_words::HAND_IN_TITLE}>
             { match actions.shown_route() {
                 Ok(route) => answer_field(learning_words::HAND_IN_NOTE, &route),
-                Err(error) => html! { <p class="refused" role="alert">{ error }</p> },
+                Err(error) => html! { <p class="refused" role="alert">{ error.to_string() }</p> },
             } }
         </Dialog>
     }
@@ -152,7 +152,9 @@ pub fn link_field(label: &'static str, route: &Route) -> Html {
 
 /// Does the same as [`link_field`] for a link that a student hands in.
 pub fn answer_field(label: &'static str, route: &Route) -> Html {
-    html! { <CopyField {label} text={address::shareable_url(route)} local_file_note={learning_words::HAND_IN_FROM_DISK} /> }
+    html! {
+        <CopyField {label} text={address::shareable_url(route)} local_file_note={learning_words::HAND_IN_FROM_DISK} />
+    }
 }
 
 #[derive(Clone, PartialEq, Properties)]

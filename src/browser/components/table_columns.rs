@@ -47,7 +47,7 @@ pub fn TableColumns(TableColumnsProps { table, guessed, choose }: &TableColumnsP
     };
     html! {
         if table.width() > 1 {
-            <details id="columns" open={Role::ALL.iter().any(|role| !guessed.doubt(*role).is_empty())}>
+            <details id="columns" open={Role::ALL.iter().any(|role| !guessed.ambiguous_columns(*role).is_empty())}>
                 <summary class="soft">{ table.roles_notice().map_or(words::ROLES.to_owned(), upper) }</summary>
                 <div class="columns-taken">{ for Role::ALL.iter().copied().map(role_menu) }</div>
             </details>

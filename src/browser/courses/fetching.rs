@@ -1,13 +1,13 @@
 //! Fetches text files from the site, including those that a *collection* (the JSON file of a course) refers to by name.
 //!
 //! A name can resolve to several locations, each a [`Place`]: beside the collection, or among the files *shipped* with
-//! the playground. Errors are messages for the user.
+//! the playground.
 
-use crate::files;
+use super::error::LoadError;
+use crate::files::{self, JavaScriptError};
 use consensus_engine::input;
 use consensus_engine::scenario::bounds;
 use consensus_presentation::collection::{self, Files, Find, Name, Place, Shipped};
-use consensus_presentation::homework::words::not_on_the_site;
 use js_sys::{Promise, Uint8Array};
 use serde_json::Value;
 use std::borrow::Cow;
@@ -32,13 +32,13 @@ pub enum Folder<'a> {
 /// The results of fetching the files that a collection refers to.
 pub struct Fetched {
     files: Files,
-    /// Each path that could not be fetched, with its error message.
-    failures: Vec<(String, String)>,
+    /// Each path that could not be fetched, with its error.
+    failures: Vec<(String, LoadError)>,
 }
 
 impl Fetched {
     /// Fetches all files of a collection concurrently. Each round tries the next location of those still missing.
-    pub async fn for_collection(collection: &Value, folder: Folder<'_>) -> Result<Fetched, String> {
+    pub async fn for_collection(collection: &Value, folder: Folder<'_>) -> Result<Fetched, LoadError> {
         let request = if matches!(folder, Folder::Copies) { files::bundled_copy } else { files::file };
         let (folder, shipped_first) = if let Folder::Own(path) = folder { (path, false) } else { ("lessons/", true) };
         let address =
@@ -53,14 +53,15 @@ impl Fetched {
                     Ok(response) if HTTP_CLIENT_ERRORS.contains(&response.status()) => {
                         // The file may be next to a local collection, where the page cannot read it.
                         if shipped_first {
-                            fetched.failures.push((location.path.clone(), not_on_the_site(&location.path)));
+                            let error = LoadError::NotOnSite { path: location.path.clone() };
+                            fetched.failures.push((location.path.clone(), error));
                         }
                         None
                     }
                     Ok(response) => Some(read_body(&address(&location), response).await?),
                     // Try the other locations: when offline, a file that does not exist also gives a network error.
                     Err(error) => {
-                        fetched.failures.push((location.path.clone(), files::error_message(error)));
+                        fetched.failures.push((location.path.clone(), JavaScriptError::new(error).into()));
                         None
                     }
                 };
@@ -72,7 +73,7 @@ impl Fetched {
 
     /// Calls `reader` with a lookup function for the fetched files. If it fails because a file could not be fetched,
     /// returns the fetch error instead of the reader's.
-    pub fn read<T>(&self, reader: impl FnOnce(Find<'_>) -> Result<T, String>) -> Result<T, String> {
+    pub fn read<T, E: Into<LoadError>>(&self, reader: impl FnOnce(Find<'_>) -> Result<T, E>) -> Result<T, LoadError> {
         // The path of the first failed lookup since the last successful one.
         let first_miss = RefCell::new(None::<String>);
         let find = |location: &Place| {
@@ -84,18 +85,18 @@ impl Fetched {
             }
             Ok(text)
         };
-        reader(&find).map_err(|message| {
+        reader(&find).map_err(|error| {
             let failure = self.failures.iter().find(|(path, _)| first_miss.borrow().as_ref() == Some(path));
-            failure.map_or(message, |(_, cause)| cause.clone())
+            failure.map_or(error.into(), |(_, cause)| cause.clone())
         })
     }
 }
 
 /// Replaces the file names in a collection with the files' contents, and returns the names of the shipped files.
-pub async fn gather(file: &mut Value, folder: Folder<'_>, shipped: Shipped) -> Result<Vec<String>, String> {
+pub async fn gather(file: &mut Value, folder: Folder<'_>, shipped: Shipped) -> Result<Vec<String>, LoadError> {
     let fetched = Fetched::for_collection(file, folder).await?;
     let names = collection::names(file);
-    fetched.read(|find| collection::gather(file, shipped, find))?;
+    fetched.read(|find| collection::try_gather(file, shipped, find))?;
     let is_shipped =
         |name: &Name| name.places().iter().any(|location| location.shipped && fetched.files.get(location).is_some());
     Ok(names.into_iter().filter(is_shipped).map(|name| name.name).collect())
@@ -107,26 +108,26 @@ pub fn escape(path: &str) -> String {
 }
 
 /// Loads the text of a file.
-pub async fn fetch(address: &str) -> Result<String, String> {
+pub async fn fetch(address: &str) -> Result<String, LoadError> {
     text(address, files::file(address)).await
 }
 
 /// Awaits `request` and returns the response body. `address` is used only in error messages.
-pub async fn text(address: &str, request: Promise) -> Result<String, String> {
-    let response = JsFuture::from(request).await.map_err(files::error_message)?;
+pub async fn text(address: &str, request: Promise) -> Result<String, LoadError> {
+    let response = JsFuture::from(request).await.map_err(JavaScriptError::new)?;
     read_body(address, response.unchecked_into()).await
 }
 
-async fn read_body(address: &str, response: Response) -> Result<String, String> {
-    let failed = || format!("{address} could not be loaded.");
+async fn read_body(address: &str, response: Response) -> Result<String, LoadError> {
+    let failed = || LoadError::BadResponse { address: address.to_owned() };
     if !response.ok() {
         return Err(failed());
     }
     let buffer = JsFuture::from(response.array_buffer().map_err(|_| failed())?).await.map_err(|_| failed())?;
     let bytes = Uint8Array::new(&buffer);
-    let text = input::check_size(bytes.length().into(), bounds::FILE_BYTES)
-        .and_then(|()| input::text(&bytes.to_vec()).map(Cow::into_owned));
-    text.map_err(|message| format!("{address}: {message}"))
+    let text = input::try_check_size(bytes.length().into(), bounds::FILE_BYTES)
+        .and_then(|()| input::try_text(&bytes.to_vec()).map(Cow::into_owned));
+    text.map_err(|error| LoadError::in_file(address, error))
 }
 
 /// Fetches a file and discards it, so that the browser caches it for offline use.

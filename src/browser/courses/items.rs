@@ -3,9 +3,10 @@
 //! The *shipped* course, which comes with the playground, is listed from copies bundled at build time. The site's owner
 //! may have edited the individual files since, so an item is fetched from its own file when it is opened.
 
+use super::error::LoadError;
 use super::fetching::{escape, fetch};
 use super::{Course, SHIPPED, is_custom, load_from, stored_file};
-use consensus_engine::learning::{Challenge, Document, Lesson};
+use consensus_engine::learning::{Challenge, Document, DocumentError, Lesson};
 use consensus_engine::scenario::json;
 use consensus_presentation::collection::Part;
 use std::cell::RefCell;
@@ -58,18 +59,18 @@ pub async fn find_shipped_lesson(id: &str) -> Option<Rc<Lesson>> {
     if is_custom() {
         return None;
     }
-    let collection = json::parse(fetch(SHIPPED).await.ok()?.as_bytes()).ok()?;
+    let collection = json::try_parse(fetch(SHIPPED).await.ok()?.as_bytes()).ok()?;
     if !Part::Lesson.items(&collection).into_iter().any(|item| item == id) {
         return None;
     }
-    let lesson = load_shipped_item("lessons", id, Lesson::from_json).await.ok()??;
+    let lesson = load_shipped_item("lessons", id, Lesson::try_from_json).await.ok()??;
     register(Part::Lesson, &lesson.id, &lesson.title);
     Some(lesson)
 }
 
 /// Looks for a lesson in the course, then in the file opened in this tab, then among the shipped lessons.
-pub async fn find_lesson(course: &Course, id: &str) -> Result<Option<Rc<Lesson>>, String> {
-    let load_file = || load_shipped_item("lessons", id, Lesson::from_json);
+pub async fn find_lesson(course: &Course, id: &str) -> Result<Option<Rc<Lesson>>, LoadError> {
+    let load_file = || load_shipped_item("lessons", id, Lesson::try_from_json);
     let listed = course.all_lessons().find(|lesson| lesson.id == id).cloned();
     Ok(match (listed, stored_file()) {
         (Some(listed), _) if is_bundled_copy(course, id) => {
@@ -84,11 +85,11 @@ pub async fn find_lesson(course: &Course, id: &str) -> Result<Option<Rc<Lesson>>
 }
 
 /// Looks for a challenge in the course, then in the file opened in this tab.
-pub async fn find_challenge(course: &Course, id: &str) -> Result<Option<Rc<Challenge>>, String> {
+pub async fn find_challenge(course: &Course, id: &str) -> Result<Option<Rc<Challenge>>, LoadError> {
     let listed = course.all_challenges().find(|challenge| challenge.id == id).cloned();
     Ok(match (listed, stored_file()) {
         (Some(listed), _) if is_bundled_copy(course, id) => {
-            let edited = load_shipped_item("challenges", id, Challenge::from_json).await?;
+            let edited = load_shipped_item("challenges", id, Challenge::try_from_json).await?;
             edited.inspect(|item| register(Part::Challenge, &item.id, &item.title)).or(Some(listed))
         }
         (None, Some(Document::Challenge(opened))) if opened.id == id => Some(Rc::new(*opened)),
@@ -100,9 +101,9 @@ pub async fn find_challenge(course: &Course, id: &str) -> Result<Option<Rc<Chall
 async fn load_shipped_item<T>(
     folder: &str,
     id: &str,
-    parse: fn(&str) -> Result<T, String>,
-) -> Result<Option<Rc<T>>, String> {
+    parse: fn(&str) -> Result<T, DocumentError>,
+) -> Result<Option<Rc<T>>, LoadError> {
     let address = format!("{folder}/{}.json", escape(id));
     let Ok(text) = fetch(&address).await else { return Ok(None) };
-    parse(&text).map(|item| Some(Rc::new(item))).map_err(|message| format!("{address}: {message}"))
+    parse(&text).map(|item| Some(Rc::new(item))).map_err(|error| LoadError::in_file(&address, error))
 }

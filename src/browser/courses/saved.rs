@@ -25,7 +25,7 @@ pub fn store_file(text: &str) {
 
 /// Returns the file last saved by [`store_file`].
 pub fn stored_file() -> Option<Document> {
-    Document::from_json(&storage::read_in_tab(OPENED_FILE_KEY)?).ok()
+    Document::try_from_json(&storage::read_in_tab(OPENED_FILE_KEY)?).ok()
 }
 
 /// A course from a local file or an editor preview, which the tab shows instead of the course in its URL.
@@ -79,7 +79,7 @@ pub fn store_sheet(sheet: &Sheet) {
 
 /// Returns the saved answers to a set, or an empty sheet if there are none or the URL names a different student.
 pub fn stored_sheet(set: &Rc<PracticeSet>) -> Sheet {
-    let saved = store::read(&sheet_key(set)).and_then(|text| Sheet::from_link(&link::best(&text)?)?.ok());
+    let saved = store::read(&sheet_key(set)).and_then(|text| Sheet::try_from_link(&link::best(&text)?)?.ok());
     let url_student = address::student();
     let mut sheet = Sheet::new(set.clone(), None);
     if let Some(saved) = saved

@@ -25,7 +25,7 @@ fn scope() -> Option<String> {
             window().atob(&base64).ok()?.chars().map(|byte| byte as u8).collect()
         }
     };
-    json::parse(&bytes).ok()?["title"].as_str().map(str::to_owned)
+    json::try_parse(&bytes).ok()?["title"].as_str().map(str::to_owned)
 }
 
 /// Recomputes the scope after the page has switched to another course.

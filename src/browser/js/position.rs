@@ -65,6 +65,6 @@ pub fn position(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] source: &JsValue,
 ) -> Result<JsValue, JsError> {
     let source = read_text(source, "position expects the text or the link of a position")?;
-    let report = Report::of(&source).map_err(|cause| js_error(cause.to_string()))?;
+    let report = Report::of(&source).map_err(js_error)?;
     to_js(&report.json().map_err(js_error)?)
 }

@@ -123,8 +123,8 @@ pub fn link_of_code(
 ) -> Result<String, JsError> {
     let exercise = optional_exercise(&field(&options, "exercise"))?;
     let like = field(&options, "like").as_string();
-    let recording = workbench::opening(&source_text(code)?, exercise.as_ref(), like.as_deref());
-    recording.and_then(|recording| link::encode(&recording)).map_err(js_error)
+    let recording = workbench::initial_recording(&source_text(code)?, exercise.as_ref(), like.as_deref());
+    link::try_encode(&recording.map_err(js_error)?).map_err(js_error)
 }
 
 /// Reads and checks the file of an exercise.
@@ -140,7 +140,7 @@ pub fn read_exercise(
 pub fn read_submission(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] file: &JsValue,
 ) -> Result<String, JsError> {
-    submission::code(read_text(file, "readSubmission expects the text or the bytes of a file")?.as_bytes())
+    submission::try_code(read_text(file, "readSubmission expects the text or the bytes of a file")?.as_bytes())
         .map_err(js_error)
 }
 
@@ -186,7 +186,7 @@ impl Trial {
         let exercise = optional_exercise(&field(&options, "exercise"))?;
         let first = field(&options, "first").as_string();
         let options = TrialOptions { exercise: exercise.as_ref(), scope, first: first.as_deref(), nodes: count };
-        workbench::Trial::new(&source_text(code)?, options).map(Trial).map_err(js_error)
+        workbench::Trial::try_new(&source_text(code)?, options).map(Trial).map_err(js_error)
     }
 
     /// Works for about `ms` milliseconds, and returns the verdict once there is one. The verdict does not depend on
@@ -250,7 +250,7 @@ fn source_text(code: &JsValue) -> Result<String, JsError> {
 }
 
 pub(super) fn parse_exercise(file: &JsValue) -> Result<Exercise, JsError> {
-    Exercise::from_json(read_text_or_json(file, "expected the file of an exercise, or the object in it")?)
+    Exercise::try_from_json(read_text_or_json(file, "expected the file of an exercise, or the object in it")?)
         .map_err(js_error)
 }
 

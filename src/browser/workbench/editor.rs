@@ -1,7 +1,7 @@
 //! Bindings to the code editor and to the sandboxed interpreter that runs user-written protocols. Both are JavaScript
 //! modules that are loaded on demand.
 
-use crate::files;
+use crate::files::{self, JavaScriptError};
 use crate::js::workbench::HostInterpreter;
 use js_sys::{Array, Promise};
 use wasm_bindgen::prelude::*;
@@ -47,17 +47,17 @@ extern "C" {
 }
 
 /// Loads both modules, installs the interpreter, and returns a new editor. An error is a message for the user.
-pub async fn load(on_edit: impl Fn(String) + 'static, on_run: impl Fn() + 'static) -> Result<Editor, String> {
+pub async fn load(on_edit: impl Fn(String) + 'static, on_run: impl Fn() + 'static) -> Result<Editor, JavaScriptError> {
     let requests =
         Array::of3(&files::load("editor.js"), &files::load("interpreter.js"), &files::file("interpreter.wasm"));
-    let loaded: Array = JsFuture::from(Promise::all(&requests)).await.map_err(files::error_message)?.unchecked_into();
+    let loaded: Array = JsFuture::from(Promise::all(&requests)).await.map_err(JavaScriptError::new)?.unchecked_into();
     let editor_module: Module = loaded.get(0).unchecked_into();
     let interpreter_module: Module = loaded.get(1).unchecked_into();
     let interpreter_wasm = loaded.get(2);
 
     let interpreter = interpreter_module.create_interpreter(&interpreter_wasm);
     let interpreter: HostInterpreter =
-        JsFuture::from(interpreter).await.map_err(files::error_message)?.unchecked_into();
+        JsFuture::from(interpreter).await.map_err(JavaScriptError::new)?.unchecked_into();
     consensus_workbench::install(Box::new(interpreter));
     let on_edit = Closure::<dyn Fn(String)>::new(on_edit).into_js_value();
     let on_run = Closure::<dyn Fn()>::new(on_run).into_js_value();

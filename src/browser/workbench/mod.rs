@@ -7,6 +7,7 @@
 pub mod catalogue;
 pub mod drafts;
 pub mod editor;
+mod error;
 pub mod model;
 pub mod summary;
 pub mod task;
@@ -21,6 +22,7 @@ use consensus_engine::scenario::{link, program};
 use consensus_presentation::workbench::words::not_loaded;
 use consensus_workbench::Scope;
 use drafts::Work;
+use error::TaskError;
 use model::{Document, Note, Workbench};
 use std::rc::Rc;
 use summary::{Offer, Summary};
@@ -59,7 +61,7 @@ impl Actions {
             if actions.state().visit == visit {
                 match loaded {
                     Ok((task, load_error)) => actions.open_task(task, shared_run, running_code, load_error),
-                    Err(cause) => actions.show_workbench_error(not_loaded(&cause)),
+                    Err(cause) => actions.show_workbench_error(not_loaded(&cause.to_string())),
                 }
             }
         });
@@ -78,7 +80,7 @@ impl Actions {
 
     /// Loads the editor and a task. If the task fails to load, returns the default task together with the error
     /// message.
-    async fn load_task(&self, key: &str) -> Result<(Rc<Task>, Option<String>), String> {
+    async fn load_task(&self, key: &str) -> Result<(Rc<Task>, Option<TaskError>), TaskError> {
         if self.state().workbench.is_none() {
             let edit_actions = self.clone();
             let run_actions = self.clone();
@@ -94,7 +96,7 @@ impl Actions {
         }
         match Task::load(key).await {
             Ok(task) => Ok((Rc::new(task), None)),
-            Err(message) => Ok((Rc::new(Task::load("").await?), Some(message))),
+            Err(error) => Ok((Rc::new(Task::load("").await?), Some(error))),
         }
     }
 
@@ -104,7 +106,7 @@ impl Actions {
         task: Rc<Task>,
         shared_run: Option<String>,
         running_code: Option<String>,
-        load_error: Option<String>,
+        load_error: Option<TaskError>,
     ) {
         let bench = self.bench();
         let is_already_open = task.key == bench.task.key && bench.permitted && !bench.summary.title.is_empty();
@@ -129,8 +131,8 @@ impl Actions {
             }
         }
         self.save_to_history();
-        if let Some(message) = load_error {
-            self.show_error(message);
+        if let Some(error) = load_error {
+            self.show_error(error);
         }
     }
 

@@ -4,16 +4,16 @@
 
 use super::catalogue::{CATALOGUE, CatalogueEntry};
 use super::drafts::Work;
-use super::words;
-use crate::courses;
-use consensus_workbench::Exercise;
+use super::error::TaskError;
+use crate::courses::{self, LoadError};
+use consensus_workbench::{Exercise, ExerciseError};
 
 /// The key prefix of an exercise that was opened from a local file.
 const LOCAL_FILE_PREFIX: &str = "file:";
 
 impl CatalogueEntry {
     /// Fetches the file of this built-in exercise or template.
-    pub async fn load(&self) -> Result<String, String> {
+    pub async fn load(&self) -> Result<String, LoadError> {
         courses::fetch(&format!("exercises/{}", self.file)).await
     }
 }
@@ -32,33 +32,34 @@ pub struct Task {
 
 impl Task {
     /// Loads the task with this key. The empty key gives the first template, without an exercise.
-    pub async fn load(key: &str) -> Result<Task, String> {
+    pub async fn load(key: &str) -> Result<Task, TaskError> {
         if key.is_empty() {
             return Ok(Task { starter: CATALOGUE.templates[0].load().await?, is_built_in: true, ..Task::default() });
         }
+        let unknown = || TaskError::UnknownExercise { key: key.to_owned() };
         let entry = CATALOGUE.exercises.iter().find(|entry| entry.id == key);
         let bytes = if let Some(entry) = entry {
             entry.load().await?.into_bytes()
         } else if key.starts_with(LOCAL_FILE_PREFIX) {
-            let stored = Work::of(key).file.ok_or_else(|| words::no_exercise(key))?;
+            let stored = Work::of(key).file.ok_or_else(unknown)?;
             // `store` wrote one character per byte.
             stored.chars().map(|character| character as u8).collect()
         } else if key.starts_with(courses::IN_COURSE) {
-            courses::exercise(key).await?.into_bytes()
+            courses::exercise(key).await?.ok_or_else(unknown)?.into_bytes()
         } else if key.contains(['.', '/']) {
             // The key is a URL.
-            courses::fetch(key).await.map_err(|_| words::not_loaded(key))?.into_bytes()
+            courses::fetch(key).await.map_err(|source| TaskError::Fetch { url: key.to_owned(), source })?.into_bytes()
         } else {
-            return Err(words::no_exercise(key));
+            return Err(unknown());
         };
-        let exercise = Exercise::from_json(bytes)?;
+        let exercise = Exercise::try_from_json(bytes)?;
         let starter = exercise.starter.clone();
         Ok(Task { key: key.to_owned(), exercise: Some(exercise), starter, is_built_in: entry.is_some() })
     }
 
     /// Saves an exercise file in the browser, so that it survives a reload, and returns its key.
-    pub fn store(bytes: &[u8]) -> Result<String, String> {
-        let key = format!("{LOCAL_FILE_PREFIX}{}", Exercise::from_json(bytes)?.id);
+    pub fn store(bytes: &[u8]) -> Result<String, ExerciseError> {
+        let key = format!("{LOCAL_FILE_PREFIX}{}", Exercise::try_from_json(bytes)?.id);
         Work::update(&key, |work| work.file = Some(bytes.iter().copied().map(char::from).collect()));
         Ok(key)
     }

@@ -168,7 +168,7 @@ impl Actions {
         if bench.tests.failure_reported || bench.summary.is_testing() {
             return;
         }
-        let Ok(link) = self.playback.query(Player::link) else { return };
+        let Ok(link) = self.playback.query(Player::try_link) else { return };
         if bench.shows(&code) {
             self.set_failing_run(Some(link.clone()));
         }
@@ -226,11 +226,16 @@ impl Actions {
         let bench = self.bench();
         let manual = self.playback.read(|session, _| session.world().network().manual());
         let reuse_scenario = bench.tests.reuse_scenario && self.running_code().is_some() && !manual;
-        let previous_run = if reuse_scenario { self.playback.query(Player::link).ok() } else { None };
-        let opening = consensus_workbench::opening(code, bench.task.exercise.as_ref(), previous_run.as_deref());
-        match opening.and_then(|recording| link::encode(&recording)) {
+        let previous_run = if reuse_scenario { self.playback.query(Player::try_link).ok() } else { None };
+        let show_error = |sentence| self.show_code_error(&ProgramFailure { sentence, line: None }, code);
+        let exercise = bench.task.exercise.as_ref();
+        let recording = match consensus_workbench::initial_recording(code, exercise, previous_run.as_deref()) {
+            Ok(recording) => recording,
+            Err(error) => return show_error(error.to_string()),
+        };
+        match link::try_encode(&recording) {
             Ok(link) => self.put_on_stage(&link),
-            Err(sentence) => return self.show_code_error(&ProgramFailure { sentence, line: None }, code),
+            Err(error) => return show_error(error.to_string()),
         }
         self.change_bench(|bench| {
             bench.tests.reuse_scenario = true;
@@ -269,10 +274,10 @@ impl Actions {
         let keep_cluster_size = self.running_code().is_some() && only_stage.is_none();
         let nodes = if keep_cluster_size { Some(self.state().scenario.nodes) } else { None };
         let options = TrialOptions { exercise: bench.task.exercise.as_ref(), scope, first: first.as_deref(), nodes };
-        let mut trial = match Trial::new(&code, options) {
+        let mut trial = match Trial::try_new(&code, options) {
             Ok(trial) => trial,
-            Err(sentence) => {
-                return self.announce_summary(Summary::new(words::NOT_TESTED, &words::capitalised(&sentence)));
+            Err(error) => {
+                return self.announce_summary(Summary::new(words::NOT_TESTED, &words::capitalised(&error.to_string())));
             }
         };
         spawn_local(async move {
@@ -368,8 +373,8 @@ impl Actions {
 /// Returns the number of steps in the verdict's failing run, if it has one.
 fn failing_run_length(verdict: &Verdict) -> Option<u32> {
     let failure = verdict.failure.as_ref()?;
-    let (recording, _) = link::decode(failure.link.as_ref()?).ok()?;
-    let session = Session::open(recording).ok()?;
+    let (recording, _) = link::try_decode(failure.link.as_ref()?).ok()?;
+    let session = Session::try_open(recording).ok()?;
     Some(steps::count(session.world()))
 }
 

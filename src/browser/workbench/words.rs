@@ -78,14 +78,6 @@ pub fn outline(code: &str) -> String {
     format!("{}: {preview}", count(code.trim_end().lines().count(), "line"))
 }
 
-pub fn not_loaded(name: &str) -> String {
-    format!("“{name}” could not be loaded. Check the address: the file must be on the same site as the playground.")
-}
-
-pub fn no_exercise(key: &str) -> String {
-    format!("This browser knows no exercise “{key}”. Choose one under Exercises, or open its file there.")
-}
-
 // Test buttons, progress and results.
 pub const RUN: &str = "Run";
 pub const RUN_KEY: &str = "Ctrl+Enter";

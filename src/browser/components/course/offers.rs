@@ -4,6 +4,7 @@
 use super::EditContext;
 use crate::actions::Actions;
 use crate::components::file::OpenFile;
+use crate::courses::LoadError;
 use crate::workbench::catalogue::{CATALOGUE, CatalogueEntry};
 use crate::{courses, dom, drafts};
 use consensus_engine::scenario::bounds;
@@ -37,7 +38,7 @@ pub(super) fn use_offers(actions: &Actions) -> Option<Rc<Vec<Offer>>> {
 }
 
 /// Fetches the built-in lessons, challenges and slide deck, and appends them to `offers`.
-async fn fetch_offers(offers: &mut Vec<Offer>) -> Result<(), String> {
+async fn fetch_offers(offers: &mut Vec<Offer>) -> Result<(), LoadError> {
     let shipped = courses::load_shipped().await?;
     offers.extend(
         shipped.all_lessons().map(|lesson| Offer::new(Part::Lesson, &lesson.id, &lesson.title, &lesson.summary)),
@@ -124,11 +125,11 @@ fn section(context: &EditContext, part: Part, filter: &str) -> Option<Html> {
 /// Adds the contents of a file to the course, or shows the error at the top of the page.
 fn add_file(context: &EditContext, text: &str) {
     let mut result = Ok(());
-    context.change(None, |outline| result = outline.add_file(text));
+    context.change(None, |outline| result = outline.try_add_file(text));
     context.actions.set_notice(None);
-    if let Err(message) = result {
+    if let Err(error) = result {
         dom::scroll_to_top();
-        context.actions.show_error(message);
+        context.actions.show_error(error);
     }
 }
 

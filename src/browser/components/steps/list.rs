@@ -89,8 +89,8 @@ impl Controls {
     /// Keeps only the parts at the indices in `order`, in that order, and focuses the button `focus_id`. Rows are keyed
     /// by index, so that button exists even before the next render.
     fn arrange(&self, order: Vec<usize>, success_message: String, focus_id: String) {
-        if let Err(message) = self.actions.arrange_parts(self.key, &order) {
-            return self.set_status(message);
+        if let Err(error) = self.actions.arrange_parts(self.key, &order) {
+            return self.set_status(error.to_string());
         }
         self.expanded_index.set(order.iter().position(|index| Some(*index) == *self.expanded_index));
         self.set_status(success_message);
@@ -132,7 +132,7 @@ impl Controls {
         let controls = self.clone();
         yew::platform::spawn_local(async move {
             if let Err(error) = controls.actions.show_part(controls.key, index).await {
-                controls.set_status(error);
+                controls.set_status(error.to_string());
             }
         });
     }
@@ -200,7 +200,8 @@ pub fn PartList(PartListProps { draft, kind, file, form, children }: &PartListPr
                 <button type="button" class="button" id="show-parts" onclick={preview}>
                     { part_kind.preview_label }
                 </button>
-                <button type="button" class="button second" id="add-part" onclick={actions.on(Actions::begin_authoring)}>
+                <button type="button" class="button second" id="add-part"
+                    onclick={actions.on(Actions::begin_authoring)}>
                     { part_kind.add_label }
                 </button>
             </p>

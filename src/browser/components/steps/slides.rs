@@ -11,7 +11,7 @@ use consensus_engine::learning::internal::PlainSlide;
 use consensus_presentation::authoring::Kind;
 use consensus_presentation::authoring::internal::{ADD_PLAIN_SLIDE, Extent, Fields, SlideFile, new_plain_slide};
 use consensus_presentation::authoring::steps::slide::{self, Outline, Point};
-use consensus_presentation::authoring::steps::{texts, words};
+use consensus_presentation::authoring::steps::{SlideError, texts, words};
 use serde_json::Value;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -48,13 +48,13 @@ pub fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) -> Html
     let key = *draft;
     let entry = slide::slides(file).get(*index).unwrap_or(&Value::Null);
     let link = SlideFile::read(entry).link;
-    let outline = use_memo(link.clone(), |_| Outline::of(entry).map(Rc::new));
+    let outline = use_memo(link.clone(), |_| Outline::try_of(entry).map(Rc::new));
     let edit_error = use_state(|| None);
     let replace = Callback::from({
         let actions = actions.clone();
         let json_pointer = format!("/scenarios/{index}");
         let edit_error = edit_error.clone();
-        move |changed: Result<Value, String>| {
+        move |changed: Result<Value, SlideError>| {
             let result = changed.map(|slide| actions.edit_draft(key, None, |draft| draft.set(&json_pointer, slide)));
             edit_error.set(result.err());
         }
@@ -65,10 +65,10 @@ pub fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) -> Html
     let content = match &*outline {
         _ if link.is_none() => {
             let entry = entry.clone();
-            let onclick = replace.reform(move |_| slide::with_caption(&entry));
+            let onclick = replace.reform(move |_| slide::try_with_caption(&entry));
             html! { <button type="button" class="tool" {onclick}>{ words::GIVE_CAPTION }</button> }
         }
-        Err(error) => html! { <p class="alarm">{ error }</p> },
+        Err(error) => html! { <p class="alarm">{ error.to_string() }</p> },
         Ok(outline) => html! {
             <>
                 { range_menus(outline, entry, &replace) }
@@ -82,14 +82,14 @@ pub fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) -> Html
             { fields(&actions, key, file, &texts::of_slide(file, *index)) }
             { content }
             if let Some(error) = &*edit_error {
-                <p class="alarm" role="alert">{ error }</p>
+                <p class="alarm" role="alert">{ error.to_string() }</p>
             }
         </div>
     }
 }
 
 /// A callback that receives the edited slide, or the reason why the edit failed.
-type ReplaceSlide = Callback<Result<Value, String>>;
+type ReplaceSlide = Callback<Result<Value, SlideError>>;
 
 /// Renders the form of a slide without a run.
 fn plain_form(actions: &Actions, key: Key, file: &Value, index: usize, replace: &ReplaceSlide) -> Html {
@@ -126,7 +126,7 @@ fn range_menus(outline: &Rc<Outline>, slide: &Value, replace: &ReplaceSlide) -> 
     let labels = |points: &[Point]| points.iter().map(|point| point.label.clone()).collect::<Vec<_>>();
     let begin = replace.reform({
         let (outline, slide) = (outline.clone(), slide.clone());
-        move |index: usize| slide::beginning_at(&slide, outline.beginnings[index].event)
+        move |index: usize| slide::try_beginning_at(&slide, outline.beginnings[index].event)
     });
     let end = replace.reform({
         let (outline, slide) = (outline.clone(), slide.clone());

@@ -4,7 +4,7 @@ use crate::actions::{Actions, use_actions};
 use crate::components::download::Download;
 use crate::components::link::{Link, card};
 use crate::components::printed_course;
-use crate::courses::{self, Course};
+use crate::courses::{self, Course, LoadError};
 use crate::route::{Destination, Page};
 use crate::sections::words;
 use consensus_engine::scenario::json;
@@ -31,7 +31,9 @@ pub fn Plans(PlansProps { page }: &PlansProps) -> Html {
         let page = page.clone();
         yew::platform::spawn_local(async move {
             let content = load_page(&actions, &page).await;
-            let error_page = |error| html! { <section class="lessons"><h1 role="alert">{ error }</h1></section> };
+            let error_page = |error: LoadError| {
+                html! { <section class="lessons"><h1 role="alert">{ error.to_string() }</h1></section> }
+            };
             setter.set(Some((page, content.unwrap_or_else(error_page))));
         });
     });
@@ -41,10 +43,10 @@ pub fn Plans(PlansProps { page }: &PlansProps) -> Html {
     }
 }
 
-async fn load_page(actions: &Actions, page: &Page) -> Result<Html, String> {
+async fn load_page(actions: &Actions, page: &Page) -> Result<Html, LoadError> {
     let (Page::Plan(name) | Page::Print(name)) = page else {
         let index = courses::fetch(&courses::plan("index")).await?;
-        return Ok(plan_list(&json::parse(index.as_bytes())?));
+        return Ok(plan_list(&json::try_parse(index.as_bytes())?));
     };
     // An empty name refers to the current course.
     let course = if name.is_empty() { courses::load().await } else { courses::load_from(&courses::plan(name)).await }?;

@@ -32,7 +32,8 @@ pub fn screen(actions: &Actions, state: &State, stage: Html, by_hand: bool) -> H
         let actions = actions.clone();
         let action = suggestion.what;
         html! {
-            <button type="button" class="link" onclick={move |_| actions.follow_suggestion(&action)}>{ suggestion.label }</button>
+            <button type="button" class="link"
+                onclick={move |_| actions.follow_suggestion(&action)}>{ suggestion.label }</button>
         }
     });
     // Tell the style sheet if the header already reports the run's error or violation.

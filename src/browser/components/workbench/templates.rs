@@ -9,15 +9,16 @@ use crate::workbench::model::Workbench;
 use crate::workbench::words;
 use consensus_engine::scenario::bounds;
 use consensus_workbench::submission;
+use std::fmt::Display;
 use yew::prelude::*;
 
 /// Closes the dialog and replaces the draft with `code`, or shows the error below the editor. With `auto_run`, the code
 /// may run without the user asking for it.
-fn load_code(actions: &Actions, code: Result<String, String>, auto_run: bool) {
+fn load_code(actions: &Actions, code: Result<String, impl Display>, auto_run: bool) {
     actions.close();
     match code {
         Ok(code) => actions.replace_draft(&code, auto_run),
-        Err(error) => actions.set_editor_note(Some(&error)),
+        Err(error) => actions.set_editor_note(Some(&error.to_string())),
     }
 }
 
@@ -29,8 +30,11 @@ fn card(title: &str, description: &str, onclick: Callback<MouseEvent>) -> Html {
 pub fn dialog(actions: &Actions, bench: &Workbench) -> Html {
     let task = &bench.task;
     let Work { earlier, pass, .. } = Work::of(&bench.task.key);
-    let load_on_click = |code, auto_run| {
-        actions.on_with((code, auto_run), |actions, (code, auto_run)| load_code(actions, Ok(code), auto_run))
+    let load_on_click = |code: String, auto_run| {
+        actions.on_with((code, auto_run), |actions, (code, auto_run)| {
+            actions.close();
+            actions.replace_draft(&code, auto_run);
+        })
     };
     let template_card = |template: &'static CatalogueEntry| {
         let actions = actions.clone();
@@ -51,13 +55,14 @@ pub fn dialog(actions: &Actions, bench: &Workbench) -> Html {
         passed.into_iter().chain(earlier.into_iter().map(|version| (words::version(version.at), version.code)));
     let versions: Vec<Html> =
         versions.map(|(title, code)| card(&title, &words::outline(&code), load_on_click(code, false))).collect();
-    let open = actions.handler(|actions, bytes: Vec<u8>| load_code(actions, submission::code(&bytes), false));
+    let open = actions.handler(|actions, bytes: Vec<u8>| load_code(actions, submission::try_code(&bytes), false));
     html! {
         <Dialog key="templates" title={words::START_FROM}>
             <div class="templates">
                 <div class="cards">
                     if task.exercise.is_some() {
-                        { card(words::STARTER.0, words::STARTER.1, load_on_click(task.starter.clone(), task.is_built_in)) }
+                        { card(words::STARTER.0, words::STARTER.1,
+                            load_on_click(task.starter.clone(), task.is_built_in)) }
                     }
                     { for CATALOGUE.templates.iter().map(template_card) }
                 </div>
@@ -66,7 +71,8 @@ pub fn dialog(actions: &Actions, bench: &Workbench) -> Html {
                     <div class="cards">{ for versions }</div>
                 }
                 <p>
-                    <OpenBytes label={words::OPEN_CODE} accept=".js,.mjs,.txt,.json" max_bytes={bounds::FILE_BYTES} {open} />
+                    <OpenBytes label={words::OPEN_CODE} accept=".js,.mjs,.txt,.json"
+                        max_bytes={bounds::FILE_BYTES} {open} />
                 </p>
             </div>
         </Dialog>
