@@ -1,4 +1,4 @@
-// The engine for the JavaScript of other pages: `import { Run } from "https://…/playground.js"`; see docs/embedding.md.
+// The engine for the JavaScript of other pages: `import { Run } from "https://…/playground.js"`; see docs/javascript.md.
 import { Run, audit, check, engine, grade, gradeClass, handout, linearize, list, namedFiles, position } from "./consensus-playground.js";
 import { startProgram } from "./scripts/loader/program.js";
 

@@ -1,4 +1,4 @@
-//! The JavaScript API of the simulator and the model checker; see `docs/embedding.md`.
+//! The JavaScript API of the simulator and the model checker; see `docs/javascript.md`.
 //!
 //! A *scenario* describes a cluster and its faults, and a *link* is a URL fragment that encodes a run of one. An
 //! invalid call throws an `Error` with a one-sentence message. Arguments are validated here, because JavaScript's

@@ -84,7 +84,7 @@ pub fn MessageLog() -> Html {
             </div>
             <p class="aids">
                 <OpenFiles label={words::OPEN} accept=""
-                    max_bytes={message_log::MOST_BYTES} class="button" multiple=true {open} />
+                    max_bytes={message_log::MAX_BYTES} class="button" multiple=true {open} />
                 if let Some(finding) = finding {
                     <Link class="link" to={Destination::Scenario(finding.scenario.to_owned())}>{ words::WHY }</Link>
                 }

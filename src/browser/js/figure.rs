@@ -1,4 +1,4 @@
-//! The JavaScript methods that export a run as SVG figures, Mermaid diagrams or slides; see `docs/embedding.md`.
+//! The JavaScript methods that export a run as SVG figures, Mermaid diagrams or slides; see `docs/figures.md`.
 //!
 //! The *rows* figure shows each node's state at one moment, the *space–time diagram* shows messages over an interval,
 //! and a *storyboard* shows a series of snapshots. A *beat* is one narrated step of a run.

@@ -29,7 +29,7 @@ pub const WIDTHS_MM: [u64; 8] = [170, 190, 215, 240, 270, 305, 350, 400];
 /// The maximum width of a drawing on a legible slide.
 pub const WIDTH: i32 = 16 * MAX_LEGIBLE_UNIT - 2 * MARGIN;
 /// The width of a drawing on a slide with the largest text.
-pub const LEAST_WIDTH: i32 = 16 * MIN_UNIT - 2 * MARGIN;
+pub const MIN_CONTENT_WIDTH: i32 = 16 * MIN_UNIT - 2 * MARGIN;
 
 /// A slide measures 16 by 9 *units*. This is the smallest unit, px.
 const MIN_UNIT: i32 = 40;

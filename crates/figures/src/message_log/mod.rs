@@ -21,7 +21,7 @@ use std::rc::Rc;
 /// The file name and contents of an example log, in which a node votes twice in one term.
 pub const EXAMPLE: (&str, &str) = ("raft-two-votes.log", include_str!("../../logs/raft-two-votes.log"));
 /// The maximum total size of the files that are opened together, in bytes.
-pub const MOST_BYTES: usize = 128 << 20;
+pub const MAX_BYTES: usize = 128 << 20;
 /// The maximum number of message types that the filter offers.
 const MAX_MESSAGE_TYPES: usize = 24;
 

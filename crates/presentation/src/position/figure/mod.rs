@@ -125,7 +125,7 @@ fn on_paper(title: &str, intro: &[String], draw: &dyn Fn(i32) -> frame::Sheet) -
 
 /// Composes a slide from the same parts as [`on_paper`]. Tries several drawing widths to keep the text large.
 fn on_slide(title: &str, intro: &[String], draw: &dyn Fn(i32) -> frame::Sheet) -> Sheet {
-    let widths = [slide::LEAST_WIDTH].into_iter().chain(slide::WIDTHS_MM.map(frame::width_of));
+    let widths = [slide::MIN_CONTENT_WIDTH].into_iter().chain(slide::WIDTHS_MM.map(frame::width_of));
     let drafts =
         widths.map(|width| (vec![Slide::whole(draw(width), title, intro, words::SMALL_TEXT_ADVICE)], Vec::new()));
     let (mut documents, advice) = slide::fit(drafts);
