@@ -1,6 +1,7 @@
-//! The logical clocks agree with reachability in the graph of events and messages, and the diagram shows them.
+//! Tests that Lamport and vector clocks agree with reachability in the graph of events and messages, and that the
+//! space–time diagram shows them.
 
-use super::diagram::{window, words};
+use super::diagram::{labels_of, window};
 use super::shipped;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
@@ -14,7 +15,7 @@ use consensus_presentation::spacetime::diagram::{STEP, SpacetimeDiagram, Window}
 use consensus_presentation::spacetime::shapes::{Drawing, Form, Ink};
 use std::collections::BTreeSet;
 
-/// Returns three random runs of each protocol. Each has further duplicates, and duplicates of those.
+/// Returns three random runs of each protocol, with extra duplicated messages and duplicates of duplicates.
 fn runs() -> impl Iterator<Item = Session> {
     let seeds = registry::ALL.iter().flat_map(|protocol| (0..3).map(move |seed| (*protocol, seed)));
     seeds.map(|(protocol, seed)| {
@@ -29,17 +30,17 @@ fn runs() -> impl Iterator<Item = Session> {
     })
 }
 
-fn counted(trace: &Trace) -> Vec<u32> {
+fn clocked_events(trace: &Trace) -> Vec<u32> {
     (0..trace.events.len() as u32).filter(|event| counts(&trace.events[*event as usize])).collect()
 }
 
-/// Returns for each event those that a search reaches from it. The edges come from the records of the messages, which the clocks
-/// do not read.
+/// Returns the events that are reachable from each event. The edges come from the message records, which the clocks do
+/// not use, so the check is independent.
 fn reachable(trace: &Trace) -> Vec<BTreeSet<u32>> {
-    let (events, node) = (counted(trace), |event: u32| trace.events[event as usize].node);
+    let (events, node) = (clocked_events(trace), |event: u32| trace.events[event as usize].node);
     let mut edges = vec![Vec::new(); trace.events.len()];
-    for (place, event) in events.iter().enumerate() {
-        edges[*event as usize].extend(events[place + 1..].iter().find(|later| node(**later) == node(*event)));
+    for (index, event) in events.iter().enumerate() {
+        edges[*event as usize].extend(events[index + 1..].iter().find(|later| node(**later) == node(*event)));
     }
     for message in trace.messages.iter().filter(|message| message.status == MessageStatus::Arrived) {
         let mut original = message;
@@ -51,10 +52,10 @@ fn reachable(trace: &Trace) -> Vec<BTreeSet<u32>> {
         edges[original.sent as usize].push(message.ended);
     }
     let search = |first: &Vec<u32>| {
-        let (mut found, mut open) = (BTreeSet::new(), first.clone());
-        while let Some(event) = open.pop() {
+        let (mut found, mut pending) = (BTreeSet::new(), first.clone());
+        while let Some(event) = pending.pop() {
             if found.insert(event) {
-                open.extend(&edges[event as usize]);
+                pending.extend(&edges[event as usize]);
             }
         }
         found
@@ -62,7 +63,7 @@ fn reachable(trace: &Trace) -> Vec<BTreeSet<u32>> {
     edges.iter().map(search).collect()
 }
 
-/// Returns the clocks of a run, read in pieces as the diagram does.
+/// Computes the clocks of a run incrementally, as the diagram does.
 fn clocks(session: &Session) -> Clocks {
     let mut clocks = Clocks::new(session.scenario().nodes.into());
     for end in [7, 100, 50, u32::MAX] {
@@ -77,7 +78,7 @@ fn vector_order_is_reachability() {
     for session in runs() {
         let (trace, nodes, title) =
             (session.head().trace(), session.scenario().nodes.into(), &session.scenario().title);
-        let (events, reachable, clocks) = (counted(trace), reachable(trace), clocks(&session));
+        let (events, reachable, clocks) = (clocked_events(trace), reachable(trace), clocks(&session));
         let all: Vec<_> = events.iter().map(|event| (*event, Causality::of(trace, nodes, *event).unwrap())).collect();
         for (a, first) in &all {
             assert!(nodes > 7 || clocks.vector(*a) == Some(first.vector()), "{title}: event {a}");
@@ -102,7 +103,7 @@ fn vector_order_is_reachability() {
 fn a_lamport_clock_is_one_more_than_the_largest_in_its_causal_past() {
     for session in runs() {
         let trace = session.head().trace();
-        let (events, reachable, clocks) = (counted(trace), reachable(trace), clocks(&session));
+        let (events, reachable, clocks) = (clocked_events(trace), reachable(trace), clocks(&session));
         for event in &events {
             let past = events.iter().filter(|earlier| reachable[**earlier as usize].contains(event));
             let largest = past.map(|earlier| clocks.lamport(*earlier).unwrap()).max().unwrap_or(0);
@@ -122,7 +123,7 @@ fn with_clocks(session: &Session, kind: ClockKind, selected: Option<u32>) -> Win
 fn the_bands_cover_the_past_and_the_future_and_each_label_is_at_its_event() {
     let session = shipped("raft-split-brain", 3400);
     let (trace, end, clocks) = (session.head().trace(), session.head().events(), clocks(&session));
-    let shown: Vec<u32> = counted(trace).into_iter().filter(|event| *event >= end - 19).collect();
+    let shown: Vec<u32> = clocked_events(trace).into_iter().filter(|event| *event >= end - 19).collect();
     let mut seen = Vec::new();
     for chosen in &shown {
         let window = with_clocks(&session, ClockKind::Lamport, Some(*chosen));
@@ -145,7 +146,7 @@ fn the_bands_cover_the_past_and_the_future_and_each_label_is_at_its_event() {
             assert!(near.any(|text| text.words == clock), "{chosen}, {event}");
             seen.push(band);
         }
-        assert!(["causal past", "causal future", "concurrent"].iter().all(|key| words(&drawing).contains(key)));
+        assert!(["causal past", "causal future", "concurrent"].iter().all(|key| labels_of(&drawing).contains(key)));
     }
     assert!([None, Some(Relation::Past), Some(Relation::Future)].iter().all(|band| seen.contains(band)));
 }
@@ -156,7 +157,7 @@ fn the_clocks_follow_a_growing_run_a_branch_and_another_run() {
     let mut check = |session: &Session| {
         let window = with_clocks(session, ClockKind::Vector, Some(4));
         let fresh = SpacetimeDiagram::default().lay_out(session, &window).0;
-        assert!(words(&fresh).iter().any(|word| word.starts_with('[')));
+        assert!(labels_of(&fresh).iter().any(|word| word.starts_with('[')));
         assert!(diagram.lay_out(session, &window).0 == fresh, "{}", session.scenario().title);
     };
     let mut session = shipped("raft-split-brain", 0);
@@ -179,7 +180,7 @@ fn of_25_nodes_only_the_chosen_event_has_a_vector() {
         "stop": {"events": 100}}"#;
     let mut session = Session::new(Scenario::from_json(scenario).unwrap()).unwrap();
     session.seek(24);
-    let vectors = |drawing: Drawing| words(&drawing).iter().filter(|word| word.starts_with('[')).count();
+    let vectors = |drawing: Drawing| labels_of(&drawing).iter().filter(|word| word.starts_with('[')).count();
     for (selected, expected) in [(None, 0), (Some(10), 1)] {
         let window = with_clocks(&session, ClockKind::Vector, selected);
         assert_eq!(vectors(SpacetimeDiagram::default().lay_out(&session, &window).0), expected);
@@ -202,8 +203,8 @@ fn the_vector_clocks_of_a_broadcast_count_its_broadcasts() {
     let mut window = window(&session, u64::from(events + 2) * STEP, true, 4000.0);
     (window.from, window.clocks) = (0, Some(ClockKind::Vector));
     let drawing = SpacetimeDiagram::default().lay_out(&session, &window).0;
-    let vectors: BTreeSet<&str> = words(&drawing).into_iter().filter(|word| word.starts_with('[')).collect();
+    let vectors: BTreeSet<&str> = labels_of(&drawing).into_iter().filter(|word| word.starts_with('[')).collect();
     assert_eq!(Vec::from_iter(vectors), ["[0,0,0]", "[1,0,0]", "[1,1,0]"]);
-    let last = *counted(session.world().trace()).last().unwrap();
+    let last = *clocked_events(session.world().trace()).last().unwrap();
     assert!(reading(&session, last).unwrap().contains("[n0:\u{a0}1, n1:\u{a0}1, n2:\u{a0}0]"));
 }

@@ -1,4 +1,5 @@
-//! The diagram: nothing in it covers anything else, and its legend explains its signs.
+//! Tests the layout of the page's space–time diagram: nothing overlaps, and the legend explains the symbols. A *beat*
+//! is one narrated step of a run.
 
 use super::shipped;
 use consensus_engine::protocol::NodeId;
@@ -27,12 +28,12 @@ pub fn window(session: &Session, width: u64, steps: bool, pixels: f64) -> Window
     window
 }
 
-pub fn words(drawing: &Drawing) -> Vec<&str> {
+pub fn labels_of(drawing: &Drawing) -> Vec<&str> {
     drawing.texts().map(|text| &*text.words).collect()
 }
 
 #[test]
-fn no_sign_or_text_covers_another_one() {
+fn symbols_and_labels_do_not_overlap() {
     let (mut signs, mut texts) = (0, 0);
     for seed in 0..60 {
         let protocol = registry::ALL[seed as usize % registry::ALL.len()];
@@ -52,14 +53,14 @@ fn no_sign_or_text_covers_another_one() {
             window.clocks = [None, Some(ClockKind::Lamport), Some(ClockKind::Vector)][turn % 3];
             let drawing = diagram.lay_out(&session, &window).0;
             let canvas = Area { left: -0.1, top: 0.0, right: window.size.0 + 0.1, bottom: window.size.1 };
-            let mut taken: Vec<(&str, Area)> = Vec::new();
+            let mut occupied: Vec<(&str, Area)> = Vec::new();
             let written = drawing.texts().map(|text| (&*text.words, text.area));
-            for (words, area) in drawing.marks.iter().map(|area| ("", *area)).chain(written) {
+            for (label, area) in drawing.marks.iter().map(|area| ("", *area)).chain(written) {
                 let inner = Area { top: area.top + 0.01, bottom: area.bottom - 0.01, ..area };
-                let covered = taken.iter().find(|(_, other)| other.overlaps(&inner));
-                assert!(covered.is_none(), "seed {seed}: {words:?} at {area:?} covers {covered:?}");
-                assert!(words.is_empty() || canvas.contains(&area), "seed {seed}: {words} is cut off");
-                taken.push((words, area));
+                let covered = occupied.iter().find(|(_, other)| other.overlaps(&inner));
+                assert!(covered.is_none(), "seed {seed}: {label:?} at {area:?} covers {covered:?}");
+                assert!(label.is_empty() || canvas.contains(&area), "seed {seed}: {label} is cut off");
+                occupied.push((label, area));
             }
             (signs, texts) = (signs + drawing.marks.len(), texts + drawing.texts().count());
         }
@@ -71,13 +72,13 @@ fn no_sign_or_text_covers_another_one() {
 fn an_election_has_labels_beats_and_a_legend() {
     let session = shipped("raft-split-brain", 3400);
     let drawing = SpacetimeDiagram::default().lay_out(&session, &window(&session, 300_000, false, 1000.0)).0;
-    let words = words(&drawing);
+    let labels = labels_of(&drawing);
     for expected in ["RequestVote", "becomes leader", "n1 ", "message", "reply", "heartbeat", "timeout", "stopped"] {
-        assert!(words.iter().any(|word| word.starts_with(expected)), "{expected}: {words:?}");
+        assert!(labels.iter().any(|word| word.starts_with(expected)), "{expected}: {labels:?}");
     }
-    assert!(!words.contains(&"crash"), "{words:?}");
-    let far = SpacetimeDiagram::default().lay_out(&session, &window(&session, 4_000_000, false, 1000.0)).0;
-    assert!(self::words(&far).contains(&"n4 leads") && !self::words(&far).contains(&"message"));
+    assert!(!labels.contains(&"crash"), "{labels:?}");
+    let zoomed_out = SpacetimeDiagram::default().lay_out(&session, &window(&session, 4_000_000, false, 1000.0)).0;
+    assert!(labels_of(&zoomed_out).contains(&"n4 leads") && !labels_of(&zoomed_out).contains(&"message"));
 }
 
 #[test]
@@ -125,7 +126,7 @@ fn a_quick_election_is_named_by_its_outcome() {
     for (name, ms) in [("raft-split-brain", 3480), ("vr-view-change", 2430)] {
         let session = shipped(name, ms);
         let drawing = SpacetimeDiagram::default().lay_out(&session, &window(&session, 2_400_000, false, 310.0)).0;
-        assert!(words(&drawing).contains(&"n1 leads"), "{name}: {:?}", words(&drawing));
+        assert!(labels_of(&drawing).contains(&"n1 leads"), "{name}: {:?}", labels_of(&drawing));
     }
 }
 
@@ -146,10 +147,10 @@ fn after_an_election(id: &str) -> Session {
     let mut player = Player::new(Session::new(scenario).unwrap(), options, || 0.0);
     player.run_to(setup::OPENING_US);
     let leaders = player.session().world().leaderships();
-    let (led, node) = (leaders.len(), leaders.iter().last().unwrap().node);
+    let (leaderships_before, node) = (leaders.len(), leaders.iter().last().unwrap().node);
     assert!(player.act(Action::Step(Verb::Crash { node })));
     let mut session = Session::open(player.session().recording()).unwrap();
-    while session.world().leaderships().len() == led {
+    while session.world().leaderships().len() == leaderships_before {
         assert!(session.next_at().is_some());
         session.step();
     }
@@ -165,7 +166,7 @@ fn lines(drawing: &Drawing) -> impl Iterator<Item = (Point, Point, Style)> {
 }
 
 #[test]
-fn repetitions_recede_and_colours_have_a_key() {
+fn repeated_messages_are_faint_and_colours_are_in_the_legend() {
     for id in ["zab", "vr"] {
         let session = after_an_election(id);
         let drawing = SpacetimeDiagram::default().lay_out(&session, &window(&session, 600_000, false, 780.0)).0;
@@ -174,11 +175,11 @@ fn repetitions_recede_and_colours_have_a_key() {
         assert!(faint.len() > plain.len() && !plain.is_empty(), "{id}: {} faint, {} plain", faint.len(), plain.len());
         let role = session.scenario().protocol.leader_word();
         assert!(
-            words(&drawing).iter().filter(|word| word.contains(role) && !word.starts_with("no ")).count() > 1,
+            labels_of(&drawing).iter().filter(|word| word.contains(role) && !word.starts_with("no ")).count() > 1,
             "{id}"
         );
         for key in ["election", "carries a command", "same kind again"] {
-            assert!(words(&drawing).contains(&key), "{id}: {key}");
+            assert!(labels_of(&drawing).contains(&key), "{id}: {key}");
         }
     }
 }
@@ -188,7 +189,11 @@ fn a_vote_of_zab_names_its_candidate() {
     let session = after_an_election("zab");
     let drawing = SpacetimeDiagram::default().lay_out(&session, &window(&session, 600_000, false, 6000.0)).0;
     let winner = session.world().leaderships().iter().last().unwrap().node;
-    assert!(words(&drawing).iter().any(|word| word.contains(&format!("(for {winner})"))), "{:?}", words(&drawing));
+    assert!(
+        labels_of(&drawing).iter().any(|word| word.contains(&format!("(for {winner})"))),
+        "{:?}",
+        labels_of(&drawing)
+    );
 }
 
 #[test]
@@ -196,18 +201,19 @@ fn while_a_beat_is_narrated_its_messages_stand_out() {
     let session = after_an_election("vr");
     let beats = consensus_presentation::beats::between(&session, 0..session.world().events());
     let beat = beats.into_iter().rfind(|beat| beat.name.ends_with(" leads")).unwrap();
-    let free = window(&session, 600_000, false, 780.0);
-    let mut told = free.clone();
-    told.beat = Some(beat.clone());
-    let [free, told] = [free, told].map(|window| SpacetimeDiagram::default().lay_out(&session, &window).0);
-    let arrows = |drawing: &Drawing, least: f64| {
+    let unnarrated = window(&session, 600_000, false, 780.0);
+    let mut narrated = unnarrated.clone();
+    narrated.beat = Some(beat.clone());
+    let [unnarrated, narrated] =
+        [unnarrated, narrated].map(|window| SpacetimeDiagram::default().lay_out(&session, &window).0);
+    let arrows = |drawing: &Drawing, min_width: f64| {
         let slanted =
             lines(drawing).filter(|(a, b, style)| b.x - a.x > 8.0 && (a.y - b.y).abs() > 20.0 && !style.faint);
-        slanted.filter(|(.., style)| style.stroke.unwrap().width > least).count()
+        slanted.filter(|(.., style)| style.stroke.unwrap().width > min_width).count()
     };
-    assert_eq!(arrows(&free, 2.0), 0);
-    assert!((1..=beat.messages.len()).contains(&arrows(&told, 2.0)), "{}", arrows(&told, 2.0));
-    assert!(arrows(&told, 0.0) <= arrows(&free, 0.0) && words(&told).contains(&"not narrated"));
+    assert_eq!(arrows(&unnarrated, 2.0), 0);
+    assert!((1..=beat.messages.len()).contains(&arrows(&narrated, 2.0)), "{}", arrows(&narrated, 2.0));
+    assert!(arrows(&narrated, 0.0) <= arrows(&unnarrated, 0.0) && labels_of(&narrated).contains(&"not narrated"));
 }
 
 #[test]
@@ -221,7 +227,7 @@ fn a_crashed_node_stays_down_beyond_the_present() {
 }
 
 #[test]
-fn words_keep_to_their_events_and_clear_of_the_present() {
+fn labels_stay_near_their_events_and_clear_of_the_current_time_line() {
     let mut elected = 0;
     for session in ["zab", "vr", "raft"].map(after_an_election) {
         for pixels in [324.0, 600.0, 780.0, 880.0, 1200.0] {
@@ -266,8 +272,11 @@ fn the_window_narrows_for_a_quick_election_and_keeps_its_outcome() {
         let width = diagram.fitting_width(&session, &window(&session, 600_000, false, 880.0));
         assert!(width < 600_000, "{id}");
         let drawing = diagram.lay_out(&session, &window(&session, width, false, 880.0)).0;
-        assert!(words(&drawing).iter().any(|word| word.ends_with(" leads")), "{id}: {:?}", words(&drawing));
+        assert!(labels_of(&drawing).iter().any(|word| word.ends_with(" leads")), "{id}: {:?}", labels_of(&drawing));
     }
-    let calm = shipped("raft-first-run", 3000);
-    assert_eq!(SpacetimeDiagram::default().fitting_width(&calm, &window(&calm, 600_000, false, 880.0)), 600_000);
+    let stable_run = shipped("raft-first-run", 3000);
+    assert_eq!(
+        SpacetimeDiagram::default().fitting_width(&stable_run, &window(&stable_run, 600_000, false, 880.0)),
+        600_000
+    );
 }

@@ -1,7 +1,8 @@
-//! The default diagram of a visitor's run shows the episode that a teacher would show.
+//! Tests which *episode*, such as an election or a broadcast, the diagram of a run shows by default, and choosing
+//! another one.
 
 use super::print::{draw, options};
-use super::{spacetime, texts, words};
+use super::{spacetime, svg_text, texts};
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_presentation::figure::{Figure, Moment, Options, Request};
@@ -25,13 +26,14 @@ fn crash(protocol: &str, nodes: u8, node: u8, at_ms: f64, until_ms: u64) -> Sess
     run(protocol, nodes, json!({}), json!({ "at_ms": at_ms, "do": "crash", "node": node }), until_ms)
 }
 
-/// Asserts that the default diagram has at most two strips, and says all that is `expected` and nothing that is `wrong`.
-fn assert_shows(session: &Session, expected: &[&str], wrong: &[&str]) {
+/// Asserts that the default diagram wraps into at most two strips, and contains every text in `expected` and none in
+/// `forbidden`.
+fn assert_shows(session: &Session, expected: &[&str], forbidden: &[&str]) {
     let svg = draw(session, &spacetime(), &Options::default()).0;
-    let visible_text = words(&svg);
+    let visible_text = svg_text(&svg);
     assert!(texts(&svg, "text").iter().filter(|label| *label == "n0").count() <= 2, "{visible_text}");
     expected.iter().for_each(|part| assert!(visible_text.contains(part), "{part}: {visible_text}"));
-    wrong.iter().for_each(|part| assert!(!visible_text.contains(part), "{part}: {visible_text}"));
+    forbidden.iter().for_each(|part| assert!(!visible_text.contains(part), "{part}: {visible_text}"));
 }
 
 #[test]
@@ -76,8 +78,8 @@ fn a_script_has_all_its_messages() {
     let mut session = Session::new(Scenario::from_json(file.to_string()).unwrap()).unwrap();
     session.run();
     let svg = draw(&session, &spacetime(), &Options::default()).0;
-    assert_eq!(texts(&svg, "text").iter().filter(|label| *label == "Accept").count(), 3, "{}", words(&svg));
-    assert!(!svg.contains("not drawn"), "{}", words(&svg));
+    assert_eq!(texts(&svg, "text").iter().filter(|label| *label == "Accept").count(), 3, "{}", svg_text(&svg));
+    assert!(!svg.contains("not drawn"), "{}", svg_text(&svg));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The thick line of a leader ends where that leader crashes.
+//! Tests that the thick line that marks a leader in the space–time diagram ends where that leader crashes.
 
 use super::diagram::window;
 use consensus_engine::protocols::registry;

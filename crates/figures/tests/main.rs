@@ -1,4 +1,5 @@
-//! Figures are well-formed, say what the run and the page say, and keep a user's text as text.
+//! Tests that exported figures are well-formed, agree with the run and the page, and escape user input. A figure shows
+//! either a space–time diagram or the *rows*: the nodes' states, as the page draws them on its *stage*.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "../../stage/tests/claims"]
@@ -58,8 +59,8 @@ fn texts(svg: &str, name: &str) -> Vec<String> {
     elements.map(|node| node.text().unwrap_or_default().to_owned()).collect()
 }
 
-/// Returns all visible words.
-fn words(svg: &str) -> String {
+/// Returns all visible text, joined by spaces.
+fn svg_text(svg: &str) -> String {
     texts(svg, "text").join(" ")
 }
 
@@ -89,7 +90,7 @@ fn every_shipped_scenario_has_plain_figures_from_its_first_event_on() {
             let last = session.world().events().saturating_sub(1);
             let rows = svg(&session, &Request::default());
             assert_plain(&rows);
-            assert_eq!(words(&rows).contains("Broken: "), broken);
+            assert_eq!(svg_text(&rows).contains("Broken: "), broken);
             for steps in [false, true] {
                 let from = event.checked_sub(20).map_or(Moment::Time(0), |first| Moment::Event(first.min(last)));
                 assert_plain(&svg(&session, &Request { steps: Some(steps), from: Some(from), ..spacetime() }));
@@ -119,25 +120,25 @@ fn the_rows_have_the_entries_of_the_stage() {
 }
 
 #[test]
-fn the_note_of_a_side_is_above_its_rows_as_on_the_stage() {
+fn the_note_for_each_side_of_a_partition_is_above_its_rows() {
     let svg = svg(&shipped("raft-split-brain", 4500), &Request::default());
     let document = Document::parse(&svg).unwrap();
-    let height = |words: &str| {
-        let text = document.descendants().find(|node| node.has_tag_name("text") && node.text() == Some(words));
-        text.expect(words).attribute("y").unwrap().parse::<i32>().unwrap()
+    let height = |label: &str| {
+        let text = document.descendants().find(|node| node.has_tag_name("text") && node.text() == Some(label));
+        text.expect(label).attribute("y").unwrap().parse::<i32>().unwrap()
     };
     let order = ["Two of five: no quorum", "Index", "n0", "n4", "no message passes", "Three of five: a quorum", "n1"];
     assert!(order.map(height).is_sorted(), "{:?}", order.map(height));
 }
 
 #[test]
-fn the_words_around_the_rows_fit_what_is_drawn() {
-    let too_few = words(&svg(&shipped("raft-no-quorum", 3000), &Request::default()));
+fn the_labels_around_the_rows_match_the_drawing() {
+    let too_few = svg_text(&svg(&shipped("raft-no-quorum", 3000), &Request::default()));
     assert!(too_few.contains("needed: no quorum") && too_few.contains("← Committed up to here"), "{too_few}");
-    let in_view_0 = words(&svg(&shipped("pbft-no-commit-round", 10), &Request::default()));
+    let in_view_0 = svg_text(&svg(&shipped("pbft-no-commit-round", 10), &Request::default()));
     assert!(in_view_0.contains("PREPARE for it") && !in_view_0.contains("written in view 0"), "{in_view_0}");
     assert!(in_view_0.contains("red has 1 of 3 PREPARE") && in_view_0.contains("has executed red"), "{in_view_0}");
-    let long = words(&svg(&shipped("raft-split-brain", 4500), &Request::default()));
+    let long = svg_text(&svg(&shipped("raft-split-brain", 4500), &Request::default()));
     assert!(long.contains("Entries before index") && !in_view_0.contains("Entries before"), "{long}");
 }
 
@@ -149,7 +150,7 @@ fn a_message_to_a_crashed_node_has_a_line() {
         assert!(session.step());
     }
     let svg = svg(&session, &Request { columns: Some(12), ..Request::default() });
-    assert!(words(&svg).contains("such as one to a crashed node"));
+    assert!(svg_text(&svg).contains("such as one to a crashed node"));
     let document = Document::parse(&svg).unwrap();
     let paths = document.descendants().filter(|node| node.has_tag_name("path"));
     let lines = paths.filter(|path| matches!(path.attribute("stroke-width"), Some("0.5" | "1.2")));
@@ -170,16 +171,16 @@ fn each_family_has_its_picture() {
         ("fifo-two-orders", 100, &["n0 delivered a before b, but n1 delivered b before a."]),
     ];
     for (name, ms, expected) in cases {
-        let words = words(&svg(&shipped(name, ms), &Request::default()));
-        assert!(expected.iter().all(|part| words.contains(part)), "{name}: {words}");
+        let visible_text = svg_text(&svg(&shipped(name, ms), &Request::default()));
+        assert!(expected.iter().all(|part| visible_text.contains(part)), "{name}: {visible_text}");
     }
 }
 
 #[test]
 fn a_node_s_view_hides_what_it_cannot_know() {
     let session = shipped("raft-split-brain", 4500);
-    let words = words(&svg(&session, &Request { perspective: Some(NodeId(4)), ..Request::default() }));
-    assert!(words.contains("as far as n4 knows") && !words.contains("term 2"), "{words}");
+    let visible_text = svg_text(&svg(&session, &Request { perspective: Some(NodeId(4)), ..Request::default() }));
+    assert!(visible_text.contains("as far as n4 knows") && !visible_text.contains("term 2"), "{visible_text}");
 }
 
 #[test]
@@ -216,14 +217,14 @@ fn a_proposal_without_a_value_is_not_a_rejection() {
 }
 
 #[test]
-fn a_range_names_its_faults_and_those_that_last() {
+fn a_range_names_new_and_ongoing_faults() {
     let session = shipped("raft-split-brain", 3400);
     let sides = "the network is partitioned into {n0, n4} and {n1, n2, n3}";
     let mut bare = consensus_presentation::figure::Options::default();
     bare.bare = true;
-    let faults = words(&Figure::with(&session, 0, &from(2950), &bare).unwrap().svg());
+    let faults = svg_text(&Figure::with(&session, 0, &from(2950), &bare).unwrap().svg());
     assert!(faults.to_lowercase().contains(&format!("1 {sides}")), "{faults}");
-    let later = words(&svg(&session, &from(3100)));
+    let later = svg_text(&svg(&session, &from(3100)));
     assert!(
         later.contains(&format!("At the beginning, {sides}")) && later.contains("becomes leader of term 2"),
         "{later}"
@@ -234,16 +235,16 @@ fn a_range_names_its_faults_and_those_that_last() {
 fn a_long_range_says_what_it_leaves_out() {
     let session = shipped("raft-split-brain", 12_000);
     let whole = Figure::of(&session, 0, &from(0)).unwrap();
-    assert!(words(&whole.svg()).contains("other routine messages are not drawn"));
+    assert!(svg_text(&whole.svg()).contains("other routine messages are not drawn"));
     assert!(whole.advice()[0].starts_with("Only "), "{:?}", whole.advice());
-    assert!(words(&svg(&session, &from(11_900))).contains("Heartbeats are not drawn"));
+    assert!(svg_text(&svg(&session, &from(11_900))).contains("Heartbeats are not drawn"));
     let long = shipped("raft-first-run", 100_000);
-    assert!(words(&svg(&long, &from(0))).contains("Messages are not drawn"));
+    assert!(svg_text(&svg(&long, &from(0))).contains("Messages are not drawn"));
     assert!(mermaid(&long, &from(0)).unwrap_err().contains("choose a shorter one"));
 }
 
 #[test]
-fn the_end_is_a_moment_of_its_own_and_the_cursor_stays() {
+fn the_requested_end_is_independent_of_the_cursor() {
     let (early, late) = (shipped("raft-split-brain", 1000), shipped("raft-split-brain", 4500));
     let at = |session: &Session| Request { to: Some(Moment::Event(session.world().events())), ..Request::default() };
     assert_eq!(svg(&late, &at(&early)), svg(&early, &Request::default()));
@@ -254,11 +255,11 @@ fn the_end_is_a_moment_of_its_own_and_the_cursor_stays() {
     assert_eq!(svg(&bare, &spacetime()), svg(&early, &spacetime()));
     let beyond = Request { to: Some(Moment::Time(99_000_000)), ..Request::default() };
     assert_eq!(svg(&early, &beyond), svg(&shipped("raft-split-brain", 99_000), &Request::default()));
-    assert!(Figure::of(&early, 0, &from(2000)).is_err_and(|sentence| sentence.contains("must begin before its end")));
+    assert!(Figure::of(&early, 0, &from(2000)).is_err_and(|error| error.contains("must begin before its end")));
 }
 
 #[test]
-fn markup_stays_text() {
+fn markup_is_escaped() {
     let (title, value) = ("</title><script>a & b</script> ]]> %%{init}%%; #1", "<b>\"x\"</b>;&amp;`$$");
     for protocol in ["paxos", "raft", "floodset", "fifo"] {
         let file = json!({
@@ -273,7 +274,7 @@ fn markup_stays_text() {
             let svg = svg(&session, &request);
             assert_plain(&svg);
             assert_eq!(texts(&svg, "title"), [title]);
-            assert!(words(&svg).contains(value), "{protocol}: {}", words(&svg));
+            assert!(svg_text(&svg).contains(value), "{protocol}: {}", svg_text(&svg));
         }
         let diagram = mermaid(&session, &from(0)).unwrap();
         assert!(diagram.contains("#60;b#62;#34;x#34;") && !diagram.contains(['<', '%', '`', '$', '&']), "{diagram}");

@@ -1,7 +1,8 @@
-//! The figures of a position are legible at the limits, mark what the answer says, and keep the answer out of a question.
+//! Tests the figures of a *position*, a cluster state typed as text. They must be legible at the maximum size, mark the
+//! cells that the answer names, and never reveal the answer in a question.
 
 use super::slides::{assert_fits, placed};
-use super::{assert_plain, words};
+use super::{assert_plain, svg_text};
 use consensus_position::internal::*;
 use consensus_presentation::geometry::Rect;
 use consensus_presentation::internal::position::figure::{Sheet, Shows, sheet};
@@ -45,7 +46,8 @@ fn answer_with(states: &[Position]) -> Answer {
     }
 }
 
-/// Returns the longest logs of the most nodes, with terms from `first` on. Each `step` moves the changes of term.
+/// Returns a position with the maximum number of nodes and the longest logs, whose terms start at `first`. `step`
+/// shifts the indices at which the term changes.
 fn largest(first: Term, step: usize, name: &str, command: Option<&str>) -> Position {
     let server = |row: usize| {
         let term = |index: usize| first + ((index + row + step) / 4) as Term;
@@ -160,11 +162,11 @@ fn a_question_shows_all_that_was_given() {
         for part in
             ["five nodes", "1. Can", "leader of term 4", "crashed", "unknown log", "empty log", "no entry", "no-ops"]
         {
-            assert!(words(&logs.svg()).contains(part) && logs.alt().contains(part), "{part}: {}", logs.alt());
+            assert!(svg_text(&logs.svg()).contains(part) && logs.alt().contains(part), "{part}: {}", logs.alt());
         }
         let acceptors = question(&read(ACCEPTORS));
         assert!(acceptors.alt().contains("n0: promised 5, accepted (3, red). n1, crashed: "), "{}", acceptors.alt());
-        let terms = words(&question(&largest(1, 0, "S", None)).svg());
+        let terms = svg_text(&question(&largest(1, 0, "S", None)).svg());
         assert!(terms.contains("S0 9 1 1 1 1 2") && terms.contains("highest current term of any node is 9"), "{terms}");
     }
 }
@@ -173,7 +175,7 @@ fn a_question_shows_all_that_was_given() {
 fn an_answer_has_its_marks_and_all_its_words() {
     let figure = sheet(&read(LOGS), &answer_with(&[]), Shows::Answer, false);
     for part in ["The verdict", "The argument", "can be elected:", "one click away", "The assumptions", "at fault"] {
-        assert!(words(&figure.svg()).contains(part) && figure.alt().contains(part), "{part}");
+        assert!(svg_text(&figure.svg()).contains(part) && figure.alt().contains(part), "{part}");
     }
     assert!(
         figure.alt().contains("1, 1, 2, 3 (can still be lost).") && figure.alt().contains("no entry (at fault), 2")
@@ -189,7 +191,7 @@ fn a_long_argument_fits_a_slide() {
     answer.findings = vec![finding(&"This is a step of the argument. ".repeat(5)); 3];
     for position in [LOGS, ACCEPTORS, DIAGRAM].map(read) {
         let slide = sheet(&position, &answer, Shows::Answer, true);
-        assert_eq!(words(&slide.svg()).matches("a step of the argument").count(), 15);
+        assert_eq!(svg_text(&slide.svg()).matches("a step of the argument").count(), 15);
         assert!(!slide.advice().concat().contains("smallest type"), "{position}");
     }
 }
@@ -199,7 +201,7 @@ fn a_slide_says_what_it_leaves_out() {
     let mut answer = answer_with(&[]);
     answer.details[0].findings = vec![finding("They are one click away."); 100];
     let slide = sheet(&read(LOGS), &answer, Shows::Storyboard, true);
-    assert!(words(&slide.svg()).contains("The assumptions") && !slide.alt().contains("one click away"));
+    assert!(svg_text(&slide.svg()).contains("The assumptions") && !slide.alt().contains("one click away"));
     let is_reported =
         matches!(slide.advice(), [details, run] if details.contains("“The details”") && run.contains("no run"));
     assert!(is_reported, "{:?}", slide.advice());
@@ -220,15 +222,15 @@ fn a_panel_marks_what_has_changed() {
 fn panels_have_numbers_if_the_rows_have_letters() {
     let states = [read("(a) 1\n(b) 1\n(c) 1")];
     let board = sheet(&states[0], &answer_with(&states), Shows::Storyboard, false);
-    assert!(words(&board.svg()).contains("1. n0 leads term 1"), "{}", board.alt());
+    assert!(svg_text(&board.svg()).contains("1. n0 leads term 1"), "{}", board.alt());
 }
 
 #[test]
-fn typed_text_stays_text() {
+fn user_input_is_escaped() {
     let states = [largest(1, 0, "<b>&\u{1}", Some("</text><script>"))];
     for shows in ALL {
         let svg = sheet(&states[0], &answer_with(&states), shows, false).svg();
         assert_plain(&svg);
-        assert!(words(&svg).contains("<b>& 0") && words(&svg).contains("</text><script>"));
+        assert!(svg_text(&svg).contains("<b>& 0") && svg_text(&svg).contains("</text><script>"));
     }
 }

@@ -1,6 +1,7 @@
-//! Space–time diagrams on paper: they show the point, can be read, and follow the author's choices.
+//! Tests that printed space–time diagrams are legible and respect the author's options. By default, a diagram shows its
+//! scenario's *point*: the range of events that the scenario is meant to demonstrate.
 
-use super::{assert_plain, from, shipped, spacetime, texts, words};
+use super::{assert_plain, from, shipped, spacetime, svg_text, texts};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::library;
 use consensus_engine::session::Session;
@@ -32,12 +33,13 @@ pub fn draw(session: &Session, request: &Request, options: &Options) -> (String,
     (figure.svg(), figure.advice().to_vec())
 }
 
-/// Returns the left, top, right and bottom of a text, with about the widths of Helvetica.
+/// Returns the left, top, right and bottom edges of a text, using approximate character widths of Helvetica.
 fn text_box(text: Node<'_, '_>) -> [f64; 4] {
     let number = |name: &str| text.attribute(name).unwrap().parse::<f64>().unwrap();
-    let moved = text.parent().unwrap().attribute("transform").unwrap_or("translate(0 0)");
-    let by: Vec<f64> = moved[10..moved.len() - 1].split(' ').map(|number| number.parse().unwrap()).collect();
-    let (x, y, size) = (number("x") + by[0], number("y") + by[1], number("font-size"));
+    let transform = text.parent().unwrap().attribute("transform").unwrap_or("translate(0 0)");
+    let offset: Vec<f64> =
+        transform[10..transform.len() - 1].split(' ').map(|number| number.parse().unwrap()).collect();
+    let (x, y, size) = (number("x") + offset[0], number("y") + offset[1], number("font-size"));
     let widths = text
         .text()
         .unwrap()
@@ -52,26 +54,26 @@ fn text_box(text: Node<'_, '_>) -> [f64; 4] {
     [left, y - 0.75 * size, left + width, y + 0.2 * size]
 }
 
-/// Asserts that the figure is `width_mm` wide, and that each text has at least 7 pt, is on the paper and covers no other.
-/// Returns its height, mm.
+/// Asserts that the figure is `width_mm` wide, and that each text is at least 7 pt, is within the page and overlaps no
+/// other. Returns the height in millimetres.
 fn assert_legible(svg: &str, width_mm: u64, case: &str) -> f64 {
     assert_plain(svg);
     let document = Document::parse(svg).unwrap();
     let root = document.root_element();
     assert_eq!(root.attribute("width"), Some(&*format!("{width_mm}mm")), "{case}");
     let view: Vec<f64> = root.attribute("viewBox").unwrap().split(' ').map(|number| number.parse().unwrap()).collect();
-    let mm = width_mm as f64 / view[2];
+    let mm_per_unit = width_mm as f64 / view[2];
     let mut boxes: Vec<(&str, [f64; 4])> = Vec::new();
     for text in root.descendants().filter(|node| node.has_tag_name("text")) {
-        let (words, a) = (text.text().unwrap(), text_box(text));
-        let points = text.attribute("font-size").unwrap().parse::<f64>().unwrap() * mm / 25.4 * 72.0;
-        assert!(points >= 7.0, "{case}: {words} has {points} pt");
-        assert!(a[0] >= 0.0 && a[1] >= 0.0 && a[2] <= view[2] && a[3] <= view[3], "{case}: {words} is cut off");
+        let (label, a) = (text.text().unwrap(), text_box(text));
+        let points = text.attribute("font-size").unwrap().parse::<f64>().unwrap() * mm_per_unit / 25.4 * 72.0;
+        assert!(points >= 7.0, "{case}: {label} has {points} pt");
+        assert!(a[0] >= 0.0 && a[1] >= 0.0 && a[2] <= view[2] && a[3] <= view[3], "{case}: {label} is cut off");
         let covered = boxes.iter().find(|(_, b)| a[0] < b[2] && b[0] < a[2] && a[1] < b[3] && b[1] < a[3]);
-        assert!(covered.is_none(), "{case}: {words} covers {covered:?}");
-        boxes.push((words, a));
+        assert!(covered.is_none(), "{case}: {label} covers {covered:?}");
+        boxes.push((label, a));
     }
-    view[3] * mm
+    view[3] * mm_per_unit
 }
 
 #[test]
@@ -81,10 +83,10 @@ fn the_default_of_every_shipped_scenario_shows_its_point_on_one_page() {
         let (svg, advice) = draw(&session, &spacetime(), &options(|options| options.whole_point = true));
         let height = assert_legible(&svg, 160, name);
         assert!(advice.is_empty() && height <= 250.0, "{name}: {height} mm, {advice:?}");
-        let (visible_text, labels) = (words(&svg), texts(&svg, "text"));
-        let told = beats::between(&session, beats::point(&session));
-        let last = told.last().unwrap_or_else(|| panic!("{name} has no point"));
-        // Its last round may end after the point.
+        let (visible_text, labels) = (svg_text(&svg), texts(&svg, "text"));
+        let point_beats = beats::between(&session, beats::point(&session));
+        let last = point_beats.last().unwrap_or_else(|| panic!("{name} has no point"));
+        // The diagram's last round may end after the scenario's point.
         let (_, range) = visible_text.split_once("(events ").unwrap();
         let end: u32 = range.split([' ', ')']).nth(2).unwrap().parse().unwrap();
         assert!((last.events.end - 1..last.events.end + 400).contains(&end), "{name}: {visible_text}");
@@ -105,7 +107,7 @@ fn the_default_of_every_shipped_scenario_shows_its_point_on_one_page() {
             );
         }
         let kinds = session.scenario().protocol.message_kinds();
-        let round = told
+        let round = point_beats
             .iter()
             .filter(|beat| !beat.folded)
             .flat_map(|beat| &beat.messages)
@@ -134,10 +136,10 @@ fn any_range_of_any_run_can_be_read() {
         rounds.rounds = true;
         assert_legible(&draw(&session, &Request { steps: None, ..request }, &rounds).0, width, &case);
         assert_legible(&svg, width, &case);
-        // An axis of time that was asked for may leave out labels and signs.
-        let lacking = advice.iter().find(|sentence| steps != Some(false) && sentence.contains("no room"));
+        // An explicitly requested time axis may omit labels and symbols.
+        let lacking = advice.iter().find(|message| steps != Some(false) && message.contains("no room"));
         incomplete.extend(lacking.map(|advice| format!("{case}: {advice}")));
-        assert!(!words(&svg).contains("Choose"), "{case}");
+        assert!(!svg_text(&svg).contains("Choose"), "{case}");
     }
     assert!(incomplete.is_empty(), "{incomplete:#?}");
 }
@@ -146,8 +148,8 @@ fn any_range_of_any_run_can_be_read() {
 fn a_finished_scenario_shows_its_point_and_a_moment_what_its_fault_has_caused() {
     let duel = draw(&finished("paxos-duel"), &spacetime(), &Options::default()).0;
     assert_eq!(duel, draw(&shipped("paxos-duel", 0), &spacetime(), &Options::default()).0);
-    assert!(["Prepare", "Promise", "Nack", "not to scale"].iter().all(|word| words(&duel).contains(word)), "{duel}");
-    let later = words(&draw(&shipped("raft-split-brain", 9000), &spacetime(), &Options::default()).0);
+    assert!(["Prepare", "Promise", "Nack", "not to scale"].iter().all(|word| svg_text(&duel).contains(word)), "{duel}");
+    let later = svg_text(&draw(&shipped("raft-split-brain", 9000), &spacetime(), &Options::default()).0);
     assert!(later.contains("becomes leader of term 2") && later.contains("Later, the network is healed"), "{later}");
 }
 
@@ -174,7 +176,7 @@ fn floodset_shows_which_broadcasts_are_cut_short() {
 #[test]
 fn heartbeats_and_kinds_of_message_can_be_chosen() {
     let session = shipped("raft-split-brain", 3450);
-    let visible_text = |options: Options| words(&draw(&session, &from(3200), &options).0);
+    let visible_text = |options: Options| svg_text(&draw(&session, &from(3200), &options).0);
     let usual = visible_text(Options::default());
     assert!(usual.contains("RequestVoteResponse") && usual.contains("Heartbeats are not drawn"), "{usual}");
     assert!(
@@ -218,7 +220,7 @@ fn advice_stays_out_of_the_figure() {
     assert!(
         advice
             .iter()
-            .any(|sentence| sentence.starts_with("There is no room for") && sentence.ends_with("the axis of steps.")),
+            .any(|message| message.starts_with("There is no room for") && message.ends_with("the axis of steps.")),
         "{advice:?}"
     );
     assert!(!svg.contains("no room") && !svg.contains("shorter"));
@@ -248,7 +250,7 @@ fn the_commit_line_does_not_cross_the_title_of_the_columns() {
 }
 
 #[test]
-fn what_changes_among_repetitions_changes_at_their_break() {
+fn a_change_within_omitted_repetitions_is_drawn_at_the_axis_break() {
     let svg = draw(&finished("paxos-duel"), &steps(), &Options::default()).0;
     let slash = lines(&svg, "1.2")[0];
     let bars = lines(&svg, "5.0");
@@ -275,7 +277,7 @@ fn the_title_of_an_opening_does_not_describe_another_moment() {
     let session = finished("raft-figure-8");
     let rows = |request: Request| {
         let (svg, advice) = draw(&session, &request, &Options::default());
-        (words(&svg), advice.concat())
+        (svg_text(&svg), advice.concat())
     };
     let at = |ms: u64| Request { to: Some(Moment::Time(ms * 1000)), ..Request::default() };
     let (title, advice) = rows(Request::default());
@@ -289,16 +291,16 @@ fn the_title_of_an_opening_does_not_describe_another_moment() {
 }
 
 #[test]
-fn the_default_of_a_scenario_with_a_byzantine_node_shows_the_lie_and_what_comes_of_it() {
+fn the_default_diagram_of_a_byzantine_scenario_shows_the_equivocation_and_its_outcome() {
     let mut seen = 0;
     for scenario in
         library::all().chain(library::BUGS).filter(|shipped| shipped.scenario().unwrap().setup().has_liars())
     {
         let outcome = if scenario.stem == "pbft-lying-primary" { "NEW-VIEW" } else { "Broken: " };
-        let usual = words(&draw(&finished(scenario.stem), &spacetime(), &Options::default()).0);
+        let usual = svg_text(&draw(&finished(scenario.stem), &spacetime(), &Options::default()).0);
         assert!(["copy 1", "copy 2", "Byzantine", outcome].iter().all(|part| usual.contains(part)), "{usual}");
         let svg = draw(&finished(scenario.stem), &steps(), &Options::default()).0;
-        let visible_text = words(&svg);
+        let visible_text = svg_text(&svg);
         for part in ["copy 1)", "copy 2)", " instead.", outcome] {
             assert!(visible_text.contains(part), "{}: {part}: {visible_text}", scenario.stem);
         }

@@ -1,8 +1,9 @@
-//! The axis of rounds: the textbook pictures have their papers' columns, and say what was decided and why.
+//! Tests space–time diagrams with one column per round of messages. The textbook scenarios must have the same columns
+//! as their papers, and show what was decided and why.
 
-use super::diagram::{window, words as written};
+use super::diagram::{labels_of, window};
 use super::print::{draw, finished, options};
-use super::{from, shipped, spacetime, texts, words};
+use super::{from, shipped, spacetime, svg_text, texts};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
 use consensus_engine::session::Session;
@@ -39,7 +40,7 @@ fn the_textbook_pictures_have_the_columns_of_their_papers_and_their_outcomes() {
         let kinds = session.scenario().protocol.message_kinds();
         let is_heading =
             |label: &&str| ["request", "reply"].contains(label) || kinds.iter().any(|kind| kind.name == *label);
-        // The names of the lines end a strip, and the legend follows the last one.
+        // Each strip of the diagram ends with the node names, and the legend follows the last strip.
         let strips = &labels[..labels.iter().rposition(|label| label == "n0").unwrap()];
         assert_eq!(Vec::from_iter(strips.iter().map(String::as_str).filter(is_heading)).join(" "), columns, "{name}");
         assert!(outcome.iter().all(|part| labels.iter().any(|label| label == part)), "{name}: {labels:?}");
@@ -59,11 +60,11 @@ fn rounds_can_be_asked_for_and_say_when_they_cannot_be_drawn() {
     assert!(!is_in_rounds(&draw(&session, &from(3300), &Options::default()).0));
     // The election has begun before the range.
     let (svg, advice) = draw(&session, &from(3330), &rounds);
-    assert!(is_in_rounds(&svg) && words(&svg).contains("PreVote ") && advice.is_empty(), "{advice:?}");
+    assert!(is_in_rounds(&svg) && svg_text(&svg).contains("PreVote ") && advice.is_empty(), "{advice:?}");
     let (_, advice) = draw(&session, &Request { to: Some(Moment::Event(1)), ..spacetime() }, &rounds);
-    assert!(advice.iter().any(|sentence| sentence.starts_with("The axis does not show rounds")), "{advice:?}");
+    assert!(advice.iter().any(|message| message.starts_with("The axis does not show rounds")), "{advice:?}");
     let both = Figure::with(&session, 0, &Request { steps: Some(true), ..from(0) }, &rounds);
-    assert!(both.is_err_and(|sentence| sentence.contains("one axis")));
+    assert!(both.is_err_and(|message| message.contains("one axis")));
 }
 
 #[test]
@@ -72,7 +73,7 @@ fn the_diagram_ends_with_the_present_and_goes_back_round_by_round() {
     let shown = |session: &Session, back: usize| {
         let mut window = window(session, 1, false, 400.0);
         (window.rounds, window.back) = (true, back);
-        written(&SpacetimeDiagram::default().lay_out(session, &window).0).join("|")
+        labels_of(&SpacetimeDiagram::default().lay_out(session, &window).0).join("|")
     };
     assert!(shown(&session, 0).contains("commits x = 5") && !shown(&session, 0).contains("PRE-PREPARE"));
     assert!(shown(&session, 99).starts_with("request|") && !shown(&session, 99).contains("commits"));
@@ -92,15 +93,15 @@ fn no_text_in_the_diagram_covers_another_one() {
             session.seek(random.within(1, 1200) as u32);
             let mut window = window(&session, 1, false, random.within(300, 1500) as f64);
             (window.rounds, window.back, window.perspective) = (true, turn % 3, (turn == 5).then_some(NodeId(0)));
-            let mut taken: Vec<(&str, Area)> = Vec::new();
+            let mut occupied: Vec<(&str, Area)> = Vec::new();
             let drawing = diagram.lay_out(&session, &window).0;
             for text in drawing.texts() {
                 let inner = Area { top: text.area.top + 0.01, bottom: text.area.bottom - 0.01, ..text.area };
-                let covered = taken.iter().find(|(_, other)| other.overlaps(&inner));
+                let covered = occupied.iter().find(|(_, other)| other.overlaps(&inner));
                 assert!(covered.is_none(), "seed {seed}: {text:?} covers {covered:?}");
-                taken.push((&text.words, text.area));
+                occupied.push((&text.words, text.area));
             }
-            texts += taken.len();
+            texts += occupied.len();
         }
     }
     assert!(texts > 3000, "{texts}");

@@ -1,6 +1,7 @@
-//! Slides have one size, legible type or advice about it, and nothing jumps from beat to beat.
+//! Tests exported slides: they have one size, their text is legible or comes with a warning, and the layout stays fixed
+//! from one *beat* (narrated step) to the next.
 
-use super::{assert_plain, from, shipped, spacetime, texts, words};
+use super::{assert_plain, from, shipped, spacetime, svg_text, texts};
 use crate::claims::visitor::{self, visit, visit_liar};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
@@ -14,7 +15,7 @@ use consensus_presentation::internal::drawing::{Form, Shape, Text};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// The parts of a slide, by their locations in its drawing.
+/// The indices of a slide's parts among the shapes of its drawing.
 const HEAD: usize = 1;
 const DRAWING: usize = 2;
 const KEY: usize = 3;
@@ -43,7 +44,8 @@ fn part(slide: &Document, index: usize) -> (Vec<Text>, Vec<Rect>) {
     placed(&slide.drawing.shapes[index..=index])
 }
 
-/// Asserts that a slide is 16:9, holds all its texts, and has type of 1/40 of its height unless `advice` says otherwise.
+/// Asserts that a slide is 16:9 and contains all its texts, and that `advice` has a warning exactly if a font is
+/// smaller than 1/40 of the slide's height.
 pub fn assert_fits(slide: &Document, advice: &[String], name: &str) {
     let (page, (texts, _)) =
         (Rect::new(0.0, 0.0, slide.width.into(), slide.height.into()), placed(&slide.drawing.shapes));
@@ -62,7 +64,7 @@ pub fn assert_fits(slide: &Document, advice: &[String], name: &str) {
     }
 }
 
-/// Asserts that the run has a slide for each beat, and that nothing jumps. Returns the number of slides.
+/// Asserts that the run has a slide for each beat, and that the layout stays fixed. Returns the number of slides.
 fn assert_steady(session: &Session, name: &str) -> usize {
     let beats = beats::between(session, 0..session.world().events());
     let request = Request { to: Some(Moment::Event(session.world().events())), ..Request::default() };
@@ -76,17 +78,17 @@ fn assert_steady(session: &Session, name: &str) -> usize {
     let (mut locations, mut columns) = (BTreeMap::new(), Vec::<(f64, f64)>::new());
     for (slide, beat) in documents.iter().zip(&beats) {
         let name = &format!("{name}, {}", beat.name);
-        let mut keeps =
+        let mut assert_unmoved =
             |what: String, at: Point| assert_eq!(*locations.entry(what.clone()).or_insert(at), at, "{name}: {what}");
         assert_fits(slide, slides.advice(), name);
-        keeps("the size".to_owned(), Point { x: slide.width.into(), y: slide.height.into() });
-        keeps("the title".to_owned(), part(slide, HEAD).0[0].anchor());
-        keeps("the caption".to_owned(), part(slide, CAPTION).0[0].anchor());
+        assert_unmoved("the size".to_owned(), Point { x: slide.width.into(), y: slide.height.into() });
+        assert_unmoved("the title".to_owned(), part(slide, HEAD).0[0].anchor());
+        assert_unmoved("the caption".to_owned(), part(slide, CAPTION).0[0].anchor());
         let head = Vec::from_iter(part(slide, HEAD).0.into_iter().map(|text| text.words)).join(" ");
         let sentence = beat.sentence_for_diagrams();
         assert!(head.contains(sentence.strip_prefix(&beat.title()).unwrap_or(&sentence).trim()), "{name}: {head}");
         for meaning in part(slide, KEY).0.iter().filter(|text| text.words.len() > 3) {
-            keeps(format!("the key for {}", meaning.words), meaning.anchor());
+            assert_unmoved(format!("the key for {}", meaning.words), meaning.anchor());
         }
         let (texts, boxes) = part(slide, DRAWING);
         // A cell can have the name of a node, too.
@@ -95,13 +97,13 @@ fn assert_steady(session: &Session, name: &str) -> usize {
         };
         let disc = |node: NodeId| texts.iter().find(|text| is_name_of(text, node)).expect(name);
         let discs: Vec<&Text> = NodeId::all(session.scenario().nodes.into()).map(disc).collect();
-        discs.iter().for_each(|disc| keeps(disc.words.clone(), disc.anchor()));
+        discs.iter().for_each(|disc| assert_unmoved(disc.words.clone(), disc.anchor()));
         let top = discs.iter().map(|disc| disc.area.y - 10.0).fold(f64::MAX, f64::min);
         let is_heading = |text: &&Text| text.area.x > discs[0].area.x && text.area.bottom() < top;
-        // Only the title of a group and the number of a column name one place.
+        // Only group titles and column numbers are unique, so only their locations can be compared.
         let is_name = |text: &&Text| text.bold || text.words.parse::<u64>().is_ok();
         for heading in texts.iter().filter(is_heading).filter(is_name).filter(|_| !scrolls) {
-            keeps(format!("the heading {}", heading.words), heading.anchor());
+            assert_unmoved(format!("the heading {}", heading.words), heading.anchor());
         }
         for cell in boxes.iter().filter(|cell| cell.x > discs[0].area.x) {
             let is_apart = |(left, right): &(f64, f64)| cell.right() <= *left || *right <= cell.x;
@@ -120,7 +122,7 @@ fn ended(name: &str) -> Session {
     session
 }
 
-/// Returns the run at the end of a visit.
+/// Returns the run after the last action of a simulated user.
 fn visited(play: impl FnOnce(&mut dyn FnMut(&visitor::Moment<'_>))) -> Session {
     let mut last = None;
     play(&mut |moment| last = Some(moment.session.recording()));
@@ -128,18 +130,18 @@ fn visited(play: impl FnOnce(&mut dyn FnMut(&visitor::Moment<'_>))) -> Session {
 }
 
 #[test]
-fn nothing_jumps_in_the_runs_of_visitors() {
-    // Each protocol has one visit, and the networks take turns.
+fn the_layout_is_stable_in_random_runs() {
+    // Simulate one user per protocol, cycling through the network models.
     let protocols = registry::ALL.len() as u64;
     let seeds = (0..protocols).map(|index| index + protocols * (index % 3));
     let honest = seeds.map(|seed| assert_steady(&visited(|examine| visit(seed, examine)), &format!("visitor {seed}")));
-    let lying =
+    let byzantine =
         (0..2).map(|seed| assert_steady(&visited(|examine| visit_liar(seed, examine)), &format!("liar {seed}")));
-    assert!(honest.chain(lying).sum::<usize>() > 100);
+    assert!(honest.chain(byzantine).sum::<usize>() > 100);
 }
 
 #[test]
-fn nothing_jumps_in_any_picture() {
+fn the_layout_is_stable_in_every_kind_of_picture() {
     for name in
         ["raft-figure-8", "paxos-own-value", "floodset-rounds", "ben-or-coin", "causal-reply", "pbft-view-change"]
     {
@@ -167,7 +169,7 @@ fn the_note_of_a_side_says_that_it_leaves_out_a_crashed_node() {
         { "at_ms": 500, "do": "partition", "groups": [[0]] },
         { "at_ms": 510, "do": "crash", "node": 1 },
     ]);
-    let last = words(each_beat(&scripted("raft", script, 520), &from(500)).svgs().last().unwrap());
+    let last = svg_text(each_beat(&scripted("raft", script, 520), &from(500)).svgs().last().unwrap());
     assert!(last.contains("n0: one of five") && last.contains("n4: three of them take part"), "{last}");
 }
 
@@ -175,20 +177,20 @@ fn the_note_of_a_side_says_that_it_leaves_out_a_crashed_node() {
 fn two_short_changes_at_once_are_named_in_the_heading() {
     let script = json!([{ "at_ms": 500, "do": "crash", "node": 1 }, { "at_ms": 500, "do": "pause", "node": 2 }]);
     let svgs = each_beat(&scripted("raft", script, 510), &from(499)).svgs();
-    let svg = svgs.iter().find(|svg| words(svg).contains("Two changes at once: n1")).unwrap();
-    assert!(texts(svg, "title")[0].starts_with("n1 crashes and n2"), "{}", words(svg));
+    let svg = svgs.iter().find(|svg| svg_text(svg).contains("Two changes at once: n1")).unwrap();
+    assert!(texts(svg, "title")[0].starts_with("n1 crashes and n2"), "{}", svg_text(svg));
 }
 
 #[test]
-fn sides_that_cannot_be_adjacent_get_letters_in_place_of_a_false_wall() {
-    // In no order are all three pairs at an end of the rows.
+fn partition_sides_that_cannot_be_adjacent_get_letters_instead_of_a_dividing_line() {
+    // No order of the rows puts all three pairs at the top or the bottom.
     let partition = |ms: u64, pair: [u8; 2]| json!({ "at_ms": ms, "do": "partition", "groups": [pair] });
     let session =
         scripted("raft", json!([partition(500, [0, 3]), partition(510, [0, 1]), partition(520, [1, 3])]), 530);
     assert_steady(&session, "three partitions");
     let svgs = each_beat(&session, &from(500)).svgs();
-    let divided = svgs.iter().filter(|svg| words(svg).contains("two of five, no quorum"));
-    // Only a wall and its sample in the key have these dashes.
+    let divided = svgs.iter().filter(|svg| svg_text(svg).contains("two of five, no quorum"));
+    // Only a partition line and its sample in the legend have these dashes.
     let has_wall = |svg: &String| svg.matches("stroke-dasharray=\"10 5\"").count() > 1;
     let mut forms: Vec<_> =
         divided.map(|svg| (has_wall(svg), texts(svg, "text").concat().contains("side B"))).collect();
@@ -229,7 +231,7 @@ fn the_figures_of_a_lecture_are_legible_on_a_slide() {
     let session = shipped("raft-split-brain", 4500);
     let rows = on_slide(&session, &Request::default());
     assert_fits(internal::document(&rows), &[], "the rows of a partition");
-    assert!(["old leader", "no quorum", "no message passes"].iter().all(|part| words(&rows.svg()).contains(part)));
+    assert!(["old leader", "no quorum", "no message passes"].iter().all(|part| svg_text(&rows.svg()).contains(part)));
 }
 
 #[test]
@@ -238,17 +240,18 @@ fn a_slide_says_what_it_cannot_hold() {
     let figure = on_slide(&session, &Request { to: Some(Moment::Time(3_400_000)), ..from(2950) });
     assert_fits(internal::document(&figure), figure.advice(), "a long interval");
     assert!(figure.advice().iter().any(|sentence| sentence.ends_with("or a slide for each beat.")));
-    assert!(words(&figure.svg()).contains("are not drawn"));
+    assert!(svg_text(&figure.svg()).contains("are not drawn"));
     let session = ended("pbft-normal-case");
     // Each further line of the title takes room from the notes.
     let cut = (1..8).find_map(|lines| {
         let figure =
             on_slide(&session, &Request { title: Some("A title of many words. ".repeat(3 * lines)), ..spacetime() });
-        let notes = figure.advice().iter().find_map(|it| it.strip_prefix("The slide has no room for these notes: "))?;
+        let notes =
+            figure.advice().iter().find_map(|advice| advice.strip_prefix("The slide has no room for these notes: "))?;
         Some((notes.to_owned(), figure.svg()))
     });
     let (notes, svg) = cut.expect("advice on notes");
-    assert!(!words(&svg).contains(&notes) && texts(&svg, "desc")[0].contains(&notes), "{notes}");
+    assert!(!svg_text(&svg).contains(&notes) && texts(&svg, "desc")[0].contains(&notes), "{notes}");
 }
 
 /// Returns the number of filled hexagons among `shapes`.

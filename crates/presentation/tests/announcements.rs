@@ -1,5 +1,5 @@
-//! Every step and every slide is played with its visible buttons, as the page does that. A screen reader hears each beat and each
-//! verdict once.
+//! Plays every lesson step and slide as the page does, and tests that a screen reader announces each *beat* (narrated
+//! step) and each verdict exactly once.
 
 use consensus_engine::learning::deck::Run;
 use consensus_engine::learning::internal::Slide;
@@ -14,7 +14,7 @@ use consensus_presentation::player::internal::Announcer;
 use consensus_presentation::setup;
 use consensus_presentation::view::ViewOptions;
 
-/// A run on the page, and all that a screen reader has heard of it.
+/// A simulated page, which records all screen reader announcements.
 struct Page {
     player: Player,
     announcer: Announcer,
@@ -78,7 +78,7 @@ fn steps() -> impl Iterator<Item = (String, LessonProgress)> {
     })
 }
 
-fn answer_rightly(mut progress: LessonProgress) -> Result<(), String> {
+fn answer_correctly(mut progress: LessonProgress) -> Result<(), String> {
     let (question, open) = (progress.question().unwrap().clone(), progress.lesson.clone());
     let open = || open.open(progress.step).unwrap().unwrap();
     let (mut page, mut ahead) = (Page::new(open(), Some(Activity::Lesson(progress.clone()))), open());
@@ -124,21 +124,21 @@ fn do_tasks(progress: LessonProgress) -> Result<(), String> {
 
 #[test]
 fn every_step_plays_to_its_verdict_and_announces_it_once() {
-    let (mut played, mut wrong) = (0, Vec::new());
+    let (mut played, mut failures) = (0, Vec::new());
     for (name, progress) in steps() {
         let outcome = match progress.exercise() {
-            Exercise::Question(_) => answer_rightly(progress),
+            Exercise::Question(_) => answer_correctly(progress),
             Exercise::Tasks { .. } => do_tasks(progress),
             Exercise::Read | Exercise::Challenges(_) => continue,
         };
-        wrong.extend(outcome.err().map(|why| format!("{name}: {why}")));
+        failures.extend(outcome.err().map(|error| format!("{name}: {error}")));
         played += 1;
     }
-    assert!(wrong.is_empty() && played > 100, "{played}: {wrong:#?}");
+    assert!(failures.is_empty() && played > 100, "{played}: {failures:#?}");
 }
 
 fn step(name: &str) -> LessonProgress {
-    steps().find(|(own, _)| own == name).unwrap().1
+    steps().find(|(step_name, _)| step_name == name).unwrap().1
 }
 
 #[test]

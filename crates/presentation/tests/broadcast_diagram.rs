@@ -1,4 +1,4 @@
-//! The drawing of a typed diagram of broadcasts.
+//! Tests the drawing of a broadcast diagram that a user has typed as send, receive and deliver events.
 
 #[path = "../../position/tests/broadcast/generated.rs"]
 mod generated;
@@ -15,11 +15,11 @@ fn texts(picture: &Picture) -> Vec<(&str, Rect)> {
         .collect()
 }
 
-/// Returns each event with the area of its sign.
+/// Returns each event with the bounding box of its symbol.
 fn events<'a>(diagram: &'a Diagram, picture: &'a Picture) -> impl Iterator<Item = (&'a Event, Rect)> {
     let rows = diagram.nodes.iter().zip(&picture.places);
-    rows.flat_map(|(node, places)| {
-        node.events.iter().zip(places).map(|(event, at)| (event, Rect::around(*at, 24.0, 24.0)))
+    rows.flat_map(|(node, points)| {
+        node.events.iter().zip(points).map(|(event, at)| (event, Rect::around(*at, 24.0, 24.0)))
     })
 }
 
@@ -41,15 +41,15 @@ fn random_diagrams_are_legible() {
         let boxes = Vec::from_iter(
             texts(&picture).into_iter().chain(events(&diagram, &picture).map(|(_, area)| ("a sign", area))),
         );
-        for (index, (words, area)) in boxes.iter().enumerate() {
+        for (index, (label, area)) in boxes.iter().enumerate() {
             assert!(
                 Rect::new(0.0, 0.0, picture.width, picture.height).contains(*area),
-                "seed {seed}: {words} is cut off"
+                "seed {seed}: {label} is cut off"
             );
             let other = boxes[..index].iter().find(|(_, other)| other.meets(*area));
-            assert!(other.is_none(), "seed {seed}: {words} covers {other:?}");
+            assert!(other.is_none(), "seed {seed}: {label} covers {other:?}");
         }
-        assert!(picture.places.iter().all(|row| row.is_sorted_by(|first, then| first.x < then.x)), "seed {seed}");
+        assert!(picture.places.iter().all(|row| row.is_sorted_by(|first, second| first.x < second.x)), "seed {seed}");
         if answer.possible == Some(false) {
             impossible += 1;
             continue;
@@ -65,23 +65,23 @@ fn random_diagrams_are_legible() {
 
 #[test]
 fn arrows_seldom_pass_through_other_events() {
-    let (mut arrows, mut through) = (0, 0);
+    let (mut arrows, mut collisions) = (0, 0);
     for diagram in (0..60).map(generated::possible) {
         let picture = draw(&diagram, None, false);
-        let places = picture.places.concat();
+        let points = picture.places.concat();
         for shape in &picture.drawing.shapes {
             let (Form::Line(from, to), Some(Ink::Command(_))) = (&shape.form, shape.style.stroke.map(|line| line.ink))
             else {
                 continue;
             };
-            let crossed = places.iter().filter(|at| (at.y - from.y) * (at.y - to.y) < 0.0);
-            let miss = |at: &Point| (from.x + (to.x - from.x) * (at.y - from.y) / (to.y - from.y) - at.x).abs();
+            let crossed = points.iter().filter(|at| (at.y - from.y) * (at.y - to.y) < 0.0);
+            let distance = |at: &Point| (from.x + (to.x - from.x) * (at.y - from.y) / (to.y - from.y) - at.x).abs();
             arrows += 1;
-            through += crossed.filter(|at| miss(at) < 7.0).count();
+            collisions += crossed.filter(|at| distance(at) < 7.0).count();
         }
     }
-    // Events that never move out of the way would give 8 in 100.
-    assert!(arrows > 200 && 100 * through <= 3 * arrows, "{through} of {arrows}");
+    // Without moving events out of the arrows' way, the rate would be 8%.
+    assert!(arrows > 200 && 100 * collisions <= 3 * arrows, "{collisions} of {arrows}");
 }
 
 #[test]
@@ -103,7 +103,7 @@ fn only_an_answer_adds_marks_and_only_the_option_adds_clocks() {
         assert!(rings(&question).is_empty() && !question.description.contains("marked"));
         assert!(answer.at_fault.iter().all(|cell| rings(&marked).contains(&marked.places[cell.row][cell.column])));
         assert_eq!(marked.description.matches("(marked)").count(), answer.at_fault.len());
-        let has_clocks = |picture: &Picture| texts(picture).iter().any(|(words, _)| words.starts_with('['));
+        let has_clocks = |picture: &Picture| texts(picture).iter().any(|(label, _)| label.starts_with('['));
         assert!(!has_clocks(&marked) && has_clocks(&draw(&diagram, None, true)));
     }
 }

@@ -1,4 +1,5 @@
-//! Challenges that a lecturer makes from a run.
+//! Tests the editor that turns a lecturer's run into a challenge. The *mark* is the event at which the student takes
+//! over. A challenge is *fair* if its solution meets the goal and doing nothing does not.
 
 use consensus_engine::learning::{Challenge, grade};
 use consensus_engine::protocol::{NodeId, NodeSet};
@@ -16,7 +17,7 @@ fn group(nodes: &[u8]) -> NodeSet {
     nodes.iter().copied().map(NodeId).collect()
 }
 
-/// The opening run, in which the lecturer divides the network so that no side has a quorum.
+/// Returns the page's initial run, partitioned so that no side has a quorum.
 fn without_a_quorum() -> Session {
     let mut session = Session::new(setup::opening()).unwrap();
     session.advance(setup::OPENING_US);
@@ -35,7 +36,7 @@ fn reviewed(draft: &Draft) -> Review {
     review
 }
 
-/// A lecturer who does a few things at random, on any protocol and network. Returns the run and the mark.
+/// Performs a few random actions on a random protocol and network. Returns the run and the mark.
 fn random_run(seed: u64) -> (Session, Option<u32>) {
     let mut random = Random::stream(seed, 42);
     let protocol = registry::ALL[random.below(registry::ALL.len() as u64) as usize];
@@ -45,19 +46,19 @@ fn random_run(seed: u64) -> (Session, Option<u32>) {
     if let Some(variant) = protocol.variants.get(random.below(40) as usize) {
         scenario.variant = variant.id;
     }
-    let by_hand = model == Model::Asynchronous && random.chance(400_000);
-    if by_hand {
+    let is_manual = model == Model::Asynchronous && random.chance(400_000);
+    if is_manual {
         (scenario.network.scheduler, scenario.network.links) = (Scheduler::Manual, Default::default());
     }
     let mut session = Session::new(scenario.checked().unwrap()).unwrap();
     session.rest();
-    let (moves, mut mark) = (random.within(1, if by_hand { 12 } else { 4 }), None);
+    let (moves, mut mark) = (random.within(1, if is_manual { 12 } else { 4 }), None);
     for _ in 0..moves {
         if random.chance(200_000) {
             mark = Some(session.world().events());
         }
         let pause = 1000 << random.below(11);
-        if by_hand {
+        if is_manual {
             session.rest()
         } else {
             session.advance(session.world().now() + random.below(pause))
@@ -65,7 +66,7 @@ fn random_run(seed: u64) -> (Session, Option<u32>) {
         let node = NodeId(random.below(nodes.into()) as u8);
         let next = NodeId((node.0 + 1) % nodes);
         let id = session.world().in_flight().map(|(_, message)| message.id).last().unwrap_or(0);
-        session.act(match random.below(if by_hand { 24 } else { 11 }) {
+        session.act(match random.below(if is_manual { 24 } else { 11 }) {
             0 | 1 => Action::Step(Verb::Crash { node }),
             2 => Action::Step(Verb::Restart { node, disk_lost: false }),
             3 => Action::Step(Verb::Pause { node }),
@@ -83,11 +84,11 @@ fn random_run(seed: u64) -> (Session, Option<u32>) {
     (session, mark)
 }
 
-/// Judges a draft from its saved file alone, with the engine's grader.
+/// Asserts that a draft is fair, using only its saved file and the engine's grader.
 fn assert_fair(draft: &Draft, name: &str) {
-    let text = draft.text().unwrap_or_else(|why| panic!("{name}: {why}"));
+    let text = draft.text().unwrap_or_else(|error| panic!("{name}: {error}"));
     let challenge = Challenge::from_json(&text).unwrap();
-    let solved = challenge.solved().unwrap_or_else(|why| panic!("{name}: {why}"));
+    let solved = challenge.solved().unwrap_or_else(|error| panic!("{name}: {error}"));
     assert_eq!(grade(&challenge, &solved).reasons, [], "{name}: {text}");
     let opens = u64::from(challenge.open().unwrap().world().events());
     assert!(
@@ -107,10 +108,10 @@ fn kind(goal: &Goal) -> String {
 fn made_from(seed: u64, session: &Session, mark: Option<u32>) -> Option<Goal> {
     let mut draft = match challenge::from_run(&session.recording(), mark, 0) {
         Ok(draft) => draft,
-        Err(why) => {
-            // A message to the node itself has no pattern.
-            let cannot = why.starts_with("A challenge cannot repeat");
-            assert!(cannot || [words::NO_MOVE, words::NOTHING_ACHIEVED].contains(&&*why), "{seed}: {why}");
+        Err(error) => {
+            // A script cannot match a message that a node sends to itself.
+            let is_unrepeatable = error.starts_with("A challenge cannot repeat");
+            assert!(is_unrepeatable || [words::NO_MOVE, words::NOTHING_ACHIEVED].contains(&&*error), "{seed}: {error}");
             return None;
         }
     };
@@ -134,8 +135,8 @@ fn a_thousand_random_runs_make_fair_challenges() {
     assert_fair_challenges(1000, 9, registry::ALL.len());
 }
 
-/// Makes `count` challenges, which must have at least so many `kinds` of goal and so many protocols.
-fn assert_fair_challenges(count: usize, kinds: usize, least_protocols: usize) {
+/// Checks `count` random challenges, which must cover `min_goal_kinds` kinds of goal and `min_protocols` protocols.
+fn assert_fair_challenges(count: usize, min_goal_kinds: usize, min_protocols: usize) {
     let made = |seed: u64| {
         let (session, mark) = random_run(seed);
         let goal = made_from(seed, &session, mark)?;
@@ -149,8 +150,11 @@ fn assert_fair_challenges(count: usize, kinds: usize, least_protocols: usize) {
     });
     let protocols: BTreeSet<_> = all.iter().map(|(protocol, ..)| protocol).collect();
     let goals: BTreeSet<_> = all.iter().map(|(_, goal, _)| goal).collect();
-    assert!(all.len() == count && protocols.len() >= least_protocols, "{} of {protocols:?}", all.len());
-    assert!(goals.len() >= kinds && all.iter().filter(|(.., by_hand)| *by_hand).count() > count / 100, "{goals:?}");
+    assert!(all.len() == count && protocols.len() >= min_protocols, "{} of {protocols:?}", all.len());
+    assert!(
+        goals.len() >= min_goal_kinds && all.iter().filter(|(.., is_manual)| *is_manual).count() > count / 100,
+        "{goals:?}"
+    );
 }
 
 #[test]
@@ -164,7 +168,7 @@ fn a_partition_becomes_no_leader_for_five_seconds() {
 }
 
 #[test]
-fn a_goal_that_waiting_meets_or_the_solution_misses_is_refused() {
+fn a_goal_that_waiting_meets_or_the_solution_misses_is_rejected() {
     let mut draft = no_leader();
     challenge::set_goal(&mut draft, &Goal::Leaders(1));
     assert_eq!(Review::begin(&draft).unwrap_err(), words::NOTHING_WINS);
@@ -185,7 +189,7 @@ fn random_play_tells_an_easy_goal_from_a_hard_one() {
 }
 
 #[test]
-fn proposed_texts_follow_the_goal_and_the_lecturers_own_stay() {
+fn generated_texts_follow_the_goal_and_edited_texts_are_kept() {
     let mut draft = no_leader();
     draft.set("/mission", "<b>Mine</b>".into());
     challenge::set_goal(&mut draft, &Goal::NoLeader(2500));
@@ -196,7 +200,7 @@ fn proposed_texts_follow_the_goal_and_the_lecturers_own_stay() {
 }
 
 #[test]
-fn what_comes_before_the_mark_sets_the_scene() {
+fn actions_before_the_mark_become_part_of_the_scenario() {
     let mut session = Session::new(setup::opening()).unwrap();
     session.advance(1_000_000);
     session.perform(Verb::Crash { node: NodeId(0) });
@@ -212,26 +216,26 @@ fn what_comes_before_the_mark_sets_the_scene() {
     let events = |session: &Session| -> Vec<_> {
         session.world().trace().events.iter().map(|event| (event.at, event.kind, event.node)).collect()
     };
-    let (own, solved) = (events(&session), events(&Session::open(challenge.solved().unwrap()).unwrap()));
-    assert_eq!(own.iter().zip(&solved).find(|(own, solved)| own != solved), None, "{}", draft.file);
-    assert!(solved.len() > own.len());
+    let (authored, solved) = (events(&session), events(&Session::open(challenge.solved().unwrap()).unwrap()));
+    assert_eq!(authored.iter().zip(&solved).find(|(authored, solved)| authored != solved), None, "{}", draft.file);
+    assert!(solved.len() > authored.len());
 }
 
 #[test]
 fn the_faults_of_a_shipped_scenario_become_the_solution() {
-    let (mut made, mut goals, mut lost) = (0, BTreeSet::new(), Vec::new());
+    let (mut made, mut goals, mut not_reproduced) = (0, BTreeSet::new(), Vec::new());
     for shipped in library::all().chain(library::BUGS) {
         let scenario: Scenario = shipped.scenario().unwrap();
         let Ok(draft) = challenge::from_run(&Session::new(scenario).unwrap().recording(), None, 0) else { continue };
         assert_fair(&draft, shipped.stem);
         goals.extend(challenge::proposals(&draft).iter().map(|proposal| kind(&proposal.goal)));
-        lost.extend(challenge::not_repeated(&draft).map(|_| shipped.stem));
+        not_reproduced.extend(challenge::not_repeated(&draft).map(|_| shipped.stem));
         made += 1;
     }
     assert!(made > library::all().count(), "only {made}");
     assert!(["Differ", "Stuck", "Violated"].iter().all(|goal| goals.contains(*goal)), "{goals:?}");
-    // The editor says of these that its solution does not repeat their violation.
-    assert_eq!(lost, ["multi-paxos-executes-twice", "raft-entries-before-term", "zab-epoch-before-history"]);
+    // For these scenarios, the editor warns that the solution does not reproduce the violation.
+    assert_eq!(not_reproduced, ["multi-paxos-executes-twice", "raft-entries-before-term", "zab-epoch-before-history"]);
 }
 
 #[test]
@@ -254,7 +258,7 @@ fn only_the_rules_of_a_challenge_change_its_marks() {
     assert!(challenge::marks_differ(&given, &draft));
 }
 
-/// The opening run with a crash of the leader, as a challenge with this goal.
+/// Returns a challenge with this goal, made by crashing the leader in the page's initial run.
 fn after_a_crash(goal: &Goal) -> Draft {
     let mut session = Session::new(setup::opening()).unwrap();
     session.advance(setup::OPENING_US);
@@ -265,7 +269,7 @@ fn after_a_crash(goal: &Goal) -> Draft {
 }
 
 #[test]
-fn a_student_wins_neither_by_going_back_nor_by_going_on_for_ever() {
+fn moves_before_the_start_or_after_the_deadline_do_not_win() {
     let challenge = Challenge::from_json(&after_a_crash(&Goal::Epoch(2)).text().unwrap()).unwrap();
     let reasons = |at_us: u64| {
         let mut session = Session::new(challenge.scenario.clone()).unwrap();
@@ -316,15 +320,15 @@ fn equal_moments_for_the_takeover_are_numbered() {
 fn marking_says_which_challenge_the_links_name() {
     use consensus_engine::learning::class::Table;
     use consensus_presentation::marks::Class;
-    let own = Challenge::from_json(&no_leader().text().unwrap()).unwrap();
-    let link = consensus_engine::scenario::link::encode(&own.solved().unwrap()).unwrap();
-    let table = Table::read(format!("Ada,https://a.org/?challenge={}{link}", own.id).as_bytes()).unwrap();
+    let authored = Challenge::from_json(&no_leader().text().unwrap()).unwrap();
+    let link = consensus_engine::scenario::link::encode(&authored.solved().unwrap()).unwrap();
+    let table = Table::read(format!("Ada,https://a.org/?challenge={}{link}", authored.id).as_bytes()).unwrap();
     let doubt = |offered: Option<Challenge>| Class::new(table.clone(), offered.into_iter().map(Into::into)).doubt(None);
     assert!(doubt(None).unwrap().contains("a challenge on Raft with 5 nodes, which this browser does not have"));
-    let stamped = consensus_engine::learning::internal::Stamp::of(&own).solution(&link);
-    let stamped = Table::read(format!("Ada,https://a.org/?challenge={}{stamped}", own.id).as_bytes()).unwrap();
-    let other = Class::new(stamped, [Challenge { id: "other".to_owned(), ..own.clone() }.into()].into_iter());
+    let stamped = consensus_engine::learning::internal::Stamp::of(&authored).solution(&link);
+    let stamped = Table::read(format!("Ada,https://a.org/?challenge={}{stamped}", authored.id).as_bytes()).unwrap();
+    let other = Class::new(stamped, [Challenge { id: "other".to_owned(), ..authored.clone() }.into()].into_iter());
     assert_eq!(other.first_choice(), None, "another challenge with the same scenario must not be taken");
-    assert!(other.doubt(None).unwrap().contains(&format!("“{}”, which this browser does not have", own.title)));
-    assert!(doubt(Some(own.with_seed(own.scenario.seed + 1))).unwrap().contains("another version"));
+    assert!(other.doubt(None).unwrap().contains(&format!("“{}”, which this browser does not have", authored.title)));
+    assert!(doubt(Some(authored.with_seed(authored.scenario.seed + 1))).unwrap().contains("another version"));
 }

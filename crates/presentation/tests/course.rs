@@ -1,4 +1,4 @@
-//! A course in its editor: its entries, the copy for students, and opening it again.
+//! Tests the course editor: editing entries, making the students' copy, and reopening a saved course.
 
 use consensus_presentation::authoring::{Draft, Kind};
 use consensus_presentation::collection::{Files, Part, Place};
@@ -20,7 +20,7 @@ fn lesson(name: &str) -> Offer {
     Offer::new(Part::Lesson, name, name, "")
 }
 
-fn following(key: u32, draft: &Draft) -> Entry {
+fn linked_entry(key: u32, draft: &Draft) -> Entry {
     Entry::of_draft(key, draft).unwrap()
 }
 
@@ -45,7 +45,7 @@ fn the_shipped_course_opens_for_editing_unchanged() {
 #[test]
 fn entries_move_through_their_groups_and_stay_in_their_kind() {
     let mut outline = Outline::default();
-    outline.add(following(1, &challenge("mine")));
+    outline.add(linked_entry(1, &challenge("mine")));
     ["paxos", "zab"].into_iter().for_each(|name| _ = outline.add(lesson(name).entry()));
     outline.add_group(Part::Lesson);
     assert_eq!(finished(&outline).unwrap().file["groups"], json!([{"title": "Lessons", "lessons": ["paxos", "zab"]}]));
@@ -67,7 +67,7 @@ fn entries_move_through_their_groups_and_stay_in_their_kind() {
 #[test]
 fn an_entry_follows_its_draft_and_outlives_it() {
     let mut outline = Outline::default();
-    outline.add(following(7, &challenge("first")));
+    outline.add(linked_entry(7, &challenge("first")));
     let edited = challenge("second");
     outline.refresh(&[(6, challenge("other")), (7, edited.clone())]);
     outline.refresh(&[]);
@@ -78,22 +78,22 @@ fn an_entry_follows_its_draft_and_outlives_it() {
 fn a_course_is_not_saved_with_a_missing_file_an_unfinished_draft_or_one_id_twice() {
     let mut unfinished = challenge("mine");
     unfinished.set("/goal", Value::Null);
-    for (entries, sentence) in [
+    for (entries, expected) in [
         (vec![], words::EMPTY),
         (vec![lesson("my-quorum").entry()], "“my-quorum”: The browser cannot read this file"),
-        (vec![following(1, &unfinished)], "It is not finished yet (goal: "),
-        (vec![following(1, &challenge("mine")), following(2, &challenge("mine"))], "the same id, “mine”"),
+        (vec![linked_entry(1, &unfinished)], "It is not finished yet (goal: "),
+        (vec![linked_entry(1, &challenge("mine")), linked_entry(2, &challenge("mine"))], "the same id, “mine”"),
         (vec![Entry::new(Part::Practice, outline::new_set(1))], words::NO_QUESTIONS),
     ] {
         let mut outline = Outline::default();
         entries.into_iter().for_each(|entry| _ = outline.add(entry));
-        let refusal = finished(&outline).unwrap_err();
-        assert!(refusal.contains(sentence), "{refusal}");
+        let error = finished(&outline).unwrap_err();
+        assert!(error.contains(expected), "{error}");
     }
 }
 
 #[test]
-fn a_file_takes_the_place_of_its_name_and_an_exercise_cannot_bring_a_solution() {
+fn an_added_file_replaces_its_name_and_an_exercise_cannot_include_a_solution() {
     let mut outline = Outline::default();
     outline.add(Entry::new(Part::Challenge, "mine".into()));
     outline.add_file(&challenge("mine").text().unwrap()).unwrap();
@@ -124,10 +124,10 @@ fn a_pass_never_needs_more_answers_than_the_set_has_questions() {
 }
 
 #[test]
-fn the_students_copy_has_no_solution_until_it_meets_its_draft_again() {
+fn the_students_copy_has_no_solution_until_it_is_reopened_with_its_draft() {
     let (own, mut outline) = (challenge("mine"), Outline::default());
     outline.add(Entry::new(Part::Challenge, "one-slow-node".into()));
-    outline.add(following(4, &own));
+    outline.add(linked_entry(4, &own));
     let mut course = outline::new_course();
     outline.write(&mut course);
     let text = students_copy(&course.file);
@@ -145,11 +145,11 @@ fn the_students_copy_has_no_solution_until_it_meets_its_draft_again() {
 }
 
 #[test]
-fn a_reader_that_cannot_wait_is_asked_for_one_place_after_another() {
+fn needed_files_are_requested_in_rounds() {
     let file = json!({"groups": [{"lessons": ["paxos"]}], "challenges": [{"challenges": ["mine"]}], "decks": ["talk"]});
-    let content = |place: &Place| match place.path.as_str() {
+    let content = |location: &Place| match location.path.as_str() {
         "paxos.json" => Some("<!doctype html>".to_owned()),
-        "lessons/paxos.json" => Some(shipped(&place.path).to_string()),
+        "lessons/paxos.json" => Some(shipped(&location.path).to_string()),
         "mine.json" => Some(challenge("mine").file.to_string()),
         "talk.json" => Some(json!({"version": 1, "title": "Talk", "scenarios": ["run.json"]}).to_string()),
         _ => None,
@@ -158,8 +158,8 @@ fn a_reader_that_cannot_wait_is_asked_for_one_place_after_another() {
     while let wanted = files.wanted(&file)
         && !wanted.is_empty()
     {
-        rounds.push(wanted.iter().map(|place| place.path.as_str()).collect::<Vec<_>>().join(" "));
-        wanted.into_iter().for_each(|place| files.insert(place.clone(), content(&place)));
+        rounds.push(wanted.iter().map(|location| location.path.as_str()).collect::<Vec<_>>().join(" "));
+        wanted.into_iter().for_each(|location| files.insert(location.clone(), content(&location)));
     }
     assert_eq!(rounds, ["mine.json paxos.json talk.json", "run.json lessons/paxos.json"]);
 }

@@ -1,4 +1,4 @@
-//! What a student sees of a goal that takes time.
+//! Tests the progress meters and messages for a challenge whose goal must hold for some duration.
 
 use consensus_engine::learning::{Challenge, grade};
 use consensus_engine::scenario::{Action, link};
@@ -52,7 +52,7 @@ impl Student {
         met
     }
 
-    fn reads(&self) -> Vec<String> {
+    fn meter_texts(&self) -> Vec<String> {
         meters(&self.challenge.goal, &self.player).into_iter().map(|meter| meter.text).collect()
     }
 
@@ -66,21 +66,21 @@ fn paused_for(ms: u64) -> Value {
 }
 
 #[test]
-fn the_longest_stretch_follows_seeking_and_undo() {
+fn the_longest_interval_follows_seeking_and_undo() {
     let mut student = Student::at(paused_for(5000));
     let longest = |rest: &str| [format!("Longest time in which n0 is paused: {rest}")];
-    assert_eq!(student.reads(), longest("0.0 of 5 s"));
+    assert_eq!(student.meter_texts(), longest("0.0 of 5 s"));
     student.act(1000, "pause", 0);
     student.act(4280, "resume", 0);
-    assert_eq!(student.reads(), longest("3.2 of 5 s"));
+    assert_eq!(student.meter_texts(), longest("3.2 of 5 s"));
     student.act(5000, "pause", 0);
     student.player.run_to(5_580_000);
-    assert_eq!(student.reads(), longest("3.2 of 5 s (now 0.5 s)"));
+    assert_eq!(student.meter_texts(), longest("3.2 of 5 s (now 0.5 s)"));
     student.player.seek_time(2_080_000);
-    assert_eq!(student.reads(), longest("1.0 of 5 s"));
+    assert_eq!(student.meter_texts(), longest("1.0 of 5 s"));
     student.player.end();
     student.player.undo();
-    assert_eq!(student.reads(), longest("3.2 of 5 s"));
+    assert_eq!(student.meter_texts(), longest("3.2 of 5 s"));
     assert!(!student.play_and_hand_in());
 }
 
@@ -107,7 +107,7 @@ fn a_deadline_ends_the_attempt_when_the_duration_no_longer_fits() {
     let mut goal = paused_for(2000);
     goal["to_ms"] = json!(4000);
     let (mut in_time, mut late) = (Student::at(goal.clone()), Student::at(goal));
-    assert_eq!(late.reads(), ["Longest time in which n0 is paused, until 4 s: 0.0 of 2 s"]);
+    assert_eq!(late.meter_texts(), ["Longest time in which n0 is paused, until 4 s: 0.0 of 2 s"]);
     in_time.act(1900, "pause", 0);
     in_time.player.run_to(3_000_000);
     assert_eq!(in_time.dead_end(), None);
@@ -120,9 +120,9 @@ fn a_deadline_ends_the_attempt_when_the_duration_no_longer_fits() {
 #[test]
 fn a_fixed_window_is_shown_before_it_begins_and_named_when_it_is_missed() {
     let mut student = Student::at(json!({"never": {"leader": "any"}, "from_ms": 2000, "to_ms": 7000}));
-    assert_eq!(student.reads(), ["Goal: no node leads at any time from 2 s to 7 s. That begins in 1.0 s."]);
+    assert_eq!(student.meter_texts(), ["Goal: no node leads at any time from 2 s to 7 s. That begins in 1.0 s."]);
     student.player.run_to(2_660_000);
-    assert_eq!(student.reads(), ["Goal: no node leads at any time from 2 s to 7 s. That ends in 4.3 s."]);
+    assert_eq!(student.meter_texts(), ["Goal: no node leads at any time from 2 s to 7 s. That ends in 4.3 s."]);
     let leader = student.player.session().world().leaderships()[0].node;
     let cause =
         format!("The goal requires that no node leads at any time from 2 s to 7 s. At 2 s, {leader} leads in term 1.");

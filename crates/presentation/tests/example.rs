@@ -1,4 +1,5 @@
-//! The example at the top of `src/lib.rs`. The crate has no doctests, because each would be linked as a program of its own.
+//! Runs the example at the top of `src/lib.rs`. The crate has no doctests, because each would be linked as a separate
+//! binary.
 
 #[test]
 fn the_example_runs() -> Result<(), Box<dyn std::error::Error>> {

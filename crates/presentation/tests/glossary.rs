@@ -1,4 +1,4 @@
-//! `docs/glossary.md` is generated from the entries, and the table of practice questions from their kinds.
+//! Checks two generated documents: `docs/glossary.md`, and the table of question kinds in `docs/file-formats.md`.
 
 use crate::generated;
 
@@ -6,7 +6,7 @@ use consensus_presentation::glossary::{Entry, internal::chapters};
 use consensus_presentation::practice::KINDS;
 
 const PAGE: &str = "../../docs/glossary.md";
-/// What follows the entries.
+/// The first heading after the generated entries.
 const TABLES: &str = "## What each paper calls it";
 
 fn line(entry: &Entry) -> String {

@@ -1,4 +1,4 @@
-//! The rules for imports that the boundaries between the crates do not enforce.
+//! Checks two rules that the compiler does not enforce: no protocol imports another, and imports have no cycles.
 
 use consensus_engine::registry;
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,16 +22,16 @@ fn read(folder: &Path, parent: &Module, sources: &mut BTreeMap<Module, String>) 
     }
 }
 
-/// Returns the paths with which `code` begins: `a::{b, c::d}` has two.
+/// Parses the paths at the start of `code`. For example, `a::{b, c::d}` gives two paths.
 fn paths(code: &str) -> Vec<Module> {
     let code = code.trim_start();
     if code.starts_with('{') {
         let (mut all, mut depth) = (Vec::new(), 0);
-        for (at, character) in code.char_indices() {
+        for (offset, character) in code.char_indices() {
             depth += i32::from(character == '{') - i32::from(character == '}');
             match (depth, character) {
                 (0, _) => break,
-                (1, '{' | ',') => all.extend(paths(&code[at + 1..])),
+                (1, '{' | ',') => all.extend(paths(&code[offset + 1..])),
                 _ => {}
             }
         }
@@ -43,29 +43,29 @@ fn paths(code: &str) -> Vec<Module> {
     tails.into_iter().map(|tail| [name.clone(), tail].concat()).collect()
 }
 
-/// Returns the modules that each module imports. Those that contain it do not count: it is a part of them.
+/// Returns the modules that each module imports, excluding its own ancestors.
 fn imports(folder: impl AsRef<Path>) -> BTreeMap<Module, BTreeSet<Module>> {
     let mut sources = BTreeMap::new();
     read(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &Vec::new(), &mut sources);
-    let of = |(module, code): (&Module, &String)| {
+    let imports_of = |(module, code): (&Module, &String)| {
         let is_inside_path = |character: char| character.is_alphanumeric() || "_:$".contains(character);
-        let starts = code.match_indices("::").map(|(at, _)| code[..at].trim_end_matches(is_inside_path).len());
-        // A path into another crate has no module. An item of the crate's root stands for itself.
+        let starts = code.match_indices("::").map(|(offset, _)| code[..offset].trim_end_matches(is_inside_path).len());
+        // A path into another crate resolves to `None`. An item in the crate root is treated as a module.
         let resolve = |path: Module| {
-            let up = path.iter().take_while(|name| *name == "super").count();
+            let super_count = path.iter().take_while(|name| *name == "super").count();
             let (base, rest) = match path[0].as_str() {
                 "crate" => (&module[..0], &path[1..]),
                 "self" => (&module[..], &path[1..]),
-                _ => (&module[..module.len().saturating_sub(up)], &path[up..]),
+                _ => (&module[..module.len().saturating_sub(super_count)], &path[super_count..]),
             };
-            let mut beginnings = (1..=rest.len()).rev().map(|length| [base, &rest[..length]].concat());
-            let found = beginnings.find(|beginning| sources.contains_key(beginning));
+            let mut prefixes = (1..=rest.len()).rev().map(|length| [base, &rest[..length]].concat());
+            let found = prefixes.find(|prefix| sources.contains_key(prefix));
             found.or_else(|| (path[0] == "crate").then(|| rest.to_vec()))
         };
-        let imported = starts.flat_map(|at| paths(&code[at..])).filter_map(resolve);
+        let imported = starts.flat_map(|offset| paths(&code[offset..])).filter_map(resolve);
         (module.clone(), imported.filter(|other| !module.starts_with(other)).collect())
     };
-    sources.iter().map(of).collect()
+    sources.iter().map(imports_of).collect()
 }
 
 #[test]

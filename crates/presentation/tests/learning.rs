@@ -1,4 +1,5 @@
-//! Lessons and challenges in progress: pages, hints, solutions and dead ends.
+//! Tests lessons and challenges in progress: pages, hints, solutions and *dead ends*, the states from which the goal
+//! can no longer be reached.
 
 use consensus_engine::evaluation::holds;
 use consensus_engine::learning::lesson::Exercise;
@@ -26,7 +27,7 @@ pub fn lessons() -> Vec<Rc<Lesson>> {
 }
 
 /// Returns every challenge and every step with tasks, each under the id of its file.
-fn courses() -> Vec<(String, Activity)> {
+fn activities() -> Vec<(String, Activity)> {
     let challenges = files("challenges").into_iter().map(|text| Rc::new(Challenge::from_json(&text).unwrap()));
     let mut all: Vec<_> = challenges.map(|challenge| (challenge.id.clone(), Activity::challenge(challenge))).collect();
     for lesson in lessons() {
@@ -37,36 +38,36 @@ fn courses() -> Vec<(String, Activity)> {
     all
 }
 
-fn course(id: &str) -> Activity {
-    courses().into_iter().find(|(own, _)| own == id).unwrap().1
+fn activity(id: &str) -> Activity {
+    activities().into_iter().find(|(activity_id, _)| activity_id == id).unwrap().1
 }
 
-fn opening(course: &Activity) -> Session {
-    match course {
+fn opening(activity: &Activity) -> Session {
+    match activity {
         Activity::Lesson(progress) => progress.lesson.open(progress.step).unwrap().unwrap(),
         Activity::Challenge(attempt) => attempt.challenge.open().unwrap(),
     }
 }
 
 /// Returns the dead end at the cursor. `held` remembers the tasks that were done.
-fn dead_end(course: &Activity, session: &Session, held: &mut Vec<bool>) -> Option<String> {
-    let awaited = course.awaited();
+fn dead_end(activity: &Activity, session: &Session, held: &mut Vec<bool>) -> Option<String> {
+    let awaited = activity.awaited();
     held.resize(awaited.len(), false);
     for (held, condition) in held.iter_mut().zip(&awaited) {
         *held = *held || holds(condition, session.world());
     }
-    course.dead_end(session.world(), held)
+    activity.dead_end(session.world(), held)
 }
 
-/// Returns the dead end after a learner's steps and `then_ms` more.
-fn after(id: &str, steps: Value, then_ms: u64) -> Option<String> {
-    let course = course(id);
-    let mut session = opening(&course);
+/// Plays a learner's `steps`, runs for another `then_ms`, and returns the explanation of the dead end, if any.
+fn dead_end_after(id: &str, steps: Value, then_ms: u64) -> Option<String> {
+    let activity = activity(id);
+    let mut session = opening(&activity);
     let mut script = session.scenario().to_value();
     script["script"] = steps;
     solution::play(&mut session, &Scenario::from_json(script.to_string()).unwrap().script).expect(id);
     session.advance(session.world().now() + then_ms * 1000);
-    dead_end(&course, &session, &mut Vec::new())
+    dead_end(&activity, &session, &mut Vec::new())
 }
 
 #[test]
@@ -102,7 +103,7 @@ fn a_dead_end_names_its_cause() {
         // Another election can still make n4 lead.
         ("electing-a-leader", json!([settle]), 0, ""),
     ] {
-        assert_eq!(after(id, steps, then_ms).unwrap_or_default(), cause, "{id}");
+        assert_eq!(dead_end_after(id, steps, then_ms).unwrap_or_default(), cause, "{id}");
     }
 }
 
@@ -114,13 +115,13 @@ fn a_further_move_does_not_hide_a_dead_end() {
         ("why-consensus", json!([settle, {"do": "crash", "node": 0}]), "A node decided before the crash."),
         ("confirmed-and-then-removed", json!([settle, heartbeat]), "a majority will keep it"),
     ] {
-        let said = after(id, steps, 0).unwrap_or_default();
-        assert!(said.contains(cause), "{id}: {said}");
+        let message = dead_end_after(id, steps, 0).unwrap_or_default();
+        assert!(message.contains(cause), "{id}: {message}");
     }
 }
 
 #[test]
-fn followers_that_have_removed_a_committed_entry_are_no_dead_end() {
+fn followers_that_have_removed_a_committed_entry_are_not_a_dead_end() {
     let both = |step: &dyn Fn(u8) -> Value| [step(1), step(2)];
     let entries = |to, skip| json!({"kind": "AppendEntries", "from": 0, "to": to, "skip": skip});
     let steps = [
@@ -133,31 +134,31 @@ fn followers_that_have_removed_a_committed_entry_are_no_dead_end() {
         both(&|to| json!({"do": "deliver", "match": entries(to, 1)})),
     ];
     let steps = steps.into_iter().flatten().chain([json!({"do": "settle"})]).collect();
-    assert_eq!(after("confirmed-and-then-removed", steps, 0), None);
+    assert_eq!(dead_end_after("confirmed-and-then-removed", steps, 0), None);
 }
 
 #[test]
-fn a_command_that_all_have_but_nobody_has_committed_is_no_dead_end() {
+fn a_command_that_all_have_but_nobody_has_committed_is_not_a_dead_end() {
     let deliver = |kind, from, to| json!({"do": "deliver", "match": {"kind": kind, "from": from, "to": to}});
     let (entries, answer) = (|to| deliver("AppendEntries", 0, to), |from| deliver("AppendEntriesResponse", from, 0));
-    let course = course("confirmed-and-then-removed");
-    let mut session = opening(&course);
+    let activity = activity("confirmed-and-then-removed");
+    let mut session = opening(&activity);
     let mut scenario = session.scenario().to_value();
     scenario["script"] = json!([entries(1), answer(1), entries(2), answer(2)]);
     let steps = Scenario::from_json(scenario.to_string()).unwrap().script;
     solution::play(&mut session, &steps).unwrap();
-    // Without a rest between them: no message is in flight while both answers to “two” wait for the disks.
+    // Deliver both at once, so that no message is in flight while both replies to “two” wait for disk writes.
     let with_two: Vec<u32> = session.world().oldest_first(|_| true).map(|(_, flight)| flight.id).collect();
     assert!(with_two.into_iter().all(|id| session.act(consensus_engine::scenario::Action::DeliverMessage { id })));
     assert_eq!(session.world().in_flight().count(), 0);
-    assert_eq!(dead_end(&course, &session, &mut Vec::new()), None);
+    assert_eq!(dead_end(&activity, &session, &mut Vec::new()), None);
 }
 
 #[test]
 fn every_solution_plays_to_its_goal_without_a_dead_end() {
     let mut played = 0;
-    for (id, course) in courses() {
-        let Some(mut session) = course.solution().unwrap() else { continue };
+    for (id, activity) in activities() {
+        let Some(mut session) = activity.solution().unwrap() else { continue };
         let (moves, mut held) = (moves(&session), Vec::new());
         assert_eq!(moves.len(), session.interventions().len(), "{id}");
         assert!(session.world().interventions().is_empty(), "{id} opens before its first step");
@@ -166,7 +167,7 @@ fn every_solution_plays_to_its_goal_without_a_dead_end() {
             // A learner's run has no later steps.
             let mut recording = session.recording();
             recording.interventions.truncate(session.world().interventions().len());
-            assert_eq!(dead_end(&course, &Session::open(recording).unwrap(), &mut held), None, "{id} at {event}");
+            assert_eq!(dead_end(&activity, &Session::open(recording).unwrap(), &mut held), None, "{id} at {event}");
         }
         assert!(held.iter().all(|held| *held), "{id}: {held:?}");
         played += 1;
@@ -177,7 +178,7 @@ fn every_solution_plays_to_its_goal_without_a_dead_end() {
 #[test]
 fn a_solution_is_a_list_of_instructions() {
     let texts =
-        |id| moves(&course(id).solution().unwrap().unwrap()).into_iter().map(|step| step.text).collect::<Vec<_>>();
+        |id| moves(&activity(id).solution().unwrap().unwrap()).into_iter().map(|step| step.text).collect::<Vec<_>>();
     assert_eq!(
         texts("electing-a-leader"),
         [
@@ -194,17 +195,17 @@ fn a_solution_is_a_list_of_instructions() {
 
 #[test]
 fn hints_come_one_by_one_and_then_the_solution_unless_it_is_withheld() {
-    let course = course("majority-is-not-enough");
-    let taken = |course: &Activity, hints| course.clone().with_help(Helped { hints, watching: false });
-    let offers: Vec<_> = (0..=4).filter_map(|hints| taken(&course, hints).offer()).collect();
+    let activity = activity("majority-is-not-enough");
+    let taken = |activity: &Activity, hints| activity.clone().with_help(Helped { hints, watching: false });
+    let offers: Vec<_> = (0..=4).filter_map(|hints| taken(&activity, hints).offer()).collect();
     assert_eq!(offers, [Offer::FirstHint, Offer::NextHint, Offer::NextHint, Offer::NextHint, Offer::Solution]);
-    assert_eq!(taken(&course, 2).hints().len(), 2);
+    assert_eq!(taken(&activity, 2).hints().len(), 2);
 
-    let mut homework = (**course.challenged().unwrap()).clone();
+    let mut homework = (**activity.challenged().unwrap()).clone();
     homework.help.withhold_solution = true;
     assert_eq!(taken(&Activity::challenge(Rc::new(homework)), 4).offer(), None);
 
-    let Activity::Challenge(watching) = course.with_help(Helped { hints: 4, watching: true }) else { unreachable!() };
+    let Activity::Challenge(watching) = activity.with_help(Helped { hints: 4, watching: true }) else { unreachable!() };
     assert!(!watching.open(), "the author's run is not judged");
 }
 
@@ -222,13 +223,13 @@ fn every_lesson_ends_with_what_to_remember() {
             (0..pages(&lesson)).filter(|page| Activity::lesson(lesson.clone(), *page).sums_up()).collect();
         assert_eq!(sums_up, [lesson.steps.len() - 1], "{}", lesson.id);
 
-        // Without a step that offers challenges, it has a page of its own.
+        // If no step offers challenges, the summary gets its own page.
         let mut shorter = (*lesson).clone();
         shorter.steps.retain(|step| !matches!(step.exercise, Exercise::Challenges(_)));
         let last = shorter.steps.len();
         assert_eq!(pages(&shorter), last + 1);
-        let course = Activity::lesson(Rc::new(shorter.clone()), last);
-        assert!(course.sums_up() && course.awaited().is_empty() && !course.asks() && course.offer().is_none());
+        let activity = Activity::lesson(Rc::new(shorter.clone()), last);
+        assert!(activity.sums_up() && activity.awaited().is_empty() && !activity.asks() && activity.offer().is_none());
 
         shorter.remember.clear();
         assert_eq!(pages(&shorter), last);
@@ -236,8 +237,8 @@ fn every_lesson_ends_with_what_to_remember() {
 }
 
 #[test]
-fn a_refused_vote_comes_with_its_reason() {
-    let mut session = opening(&course("winner-of-term-4"));
+fn a_rejected_vote_comes_with_its_reason() {
+    let mut session = opening(&activity("winner-of-term-4"));
     let mut script = session.scenario().to_value();
     script["script"] = json!([
         {"do": "fire", "node": 1, "timer": "Election"},
@@ -277,16 +278,19 @@ fn the_right_answers_of_every_question_are_named() {
             named.push(((lesson.id.clone(), number), right));
         }
     }
-    let of = |id: &str, step: usize| &named.iter().find(|(place, _)| *place == (id.to_owned(), step)).unwrap().1;
-    let choice = of("the-answer-came-first", 0);
+    let answer_of = |id: &str, step: usize| &named.iter().find(|(key, _)| *key == (id.to_owned(), step)).unwrap().1;
+    let choice = answer_of("the-answer-came-first", 0);
     assert_eq!(choice.sentence, "The right answer is: Holds it back.");
     assert_eq!([0, 1, 2].map(|number| choice.has_choice(number)), [false, true, false]);
-    assert_eq!((of("paxos", 1).nodes(), &*of("paxos", 1).sentence), (vec![NodeId(2)], "The right answer is: n2."));
-    let order = of("viewstamped-replication", 0);
+    assert_eq!(
+        (answer_of("paxos", 1).nodes(), &*answer_of("paxos", 1).sentence),
+        (vec![NodeId(2)], "The right answer is: n2.")
+    );
+    let order = answer_of("viewstamped-replication", 0);
     assert_eq!((order.nodes(), &*order.sentence), (vec![NodeId(2), NodeId(3)], "The right answer is: n2, then n3."));
     assert_eq!(
-        ["one", "two", "four"].map(|command| of("what-committed-means", 0).has_command(command)),
+        ["one", "two", "four"].map(|command| answer_of("what-committed-means", 0).has_command(command)),
         [false, true, false]
     );
-    assert_eq!(of("paxos", 5).sentence, "The right answer is: the moment at 0.074 s.");
+    assert_eq!(answer_of("paxos", 5).sentence, "The right answer is: the moment at 0.074 s.");
 }

@@ -1,4 +1,4 @@
-//! All integration tests of the presentation, as one program: each further program would be compiled and linked on its own.
+//! The crate's integration tests. They share one test binary to save compile and link time.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[macro_use]

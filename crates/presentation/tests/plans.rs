@@ -1,4 +1,4 @@
-//! The ready plans in `www/courses`: each is played as a lecturer would, and printed.
+//! Plays and prints each of the shipped lecture plans in `www/courses`.
 
 use consensus_engine::learning::Collection;
 use consensus_engine::learning::deck::Run;
@@ -86,11 +86,15 @@ fn each_slide_keeps_its_caption_and_reaches_exactly_its_stops() {
         for stop in &narration.stops {
             assert!(player.next_stop(), "{caption}: no stop at {}", stop.event);
             assert_eq!(player.session().world().events(), stop.event, "{caption}");
-            let own = player.view().headline;
-            let Headline { title, lead, .. } = under_title(caption, &own, &player);
+            let headline = player.view().headline;
+            let Headline { title, lead, .. } = under_title(caption, &headline, &player);
             assert_eq!(&title, caption);
             let after = lead.1.strip_prefix(&stop.text).expect(caption);
-            assert_eq!(after.trim(), if own.title.contains("is violated") { &own.title } else { "" }, "{caption}");
+            assert_eq!(
+                after.trim(),
+                if headline.title.contains("is violated") { &headline.title } else { "" },
+                "{caption}"
+            );
         }
         assert!(!player.next_stop(), "{caption}");
     }
@@ -126,17 +130,17 @@ fn a_printed_slide_ends_with_its_first_question() {
         let PrintedSlide { text, figure, answer, .. } = PrintedSlide::of(&slide, Request::default());
         ((text, answer), figure)
     };
-    let (words, at_beginning) = print("Why?", &["A.", "B.", "C."]);
-    assert_eq!(words, ("Given.".to_owned(), Some("A. B. C.".to_owned())));
-    let (words, at_question) = print("Look", &["Why?", "B.", "C."]);
-    assert_eq!(words, ("Given. Why?".to_owned(), Some("B. C.".to_owned())));
-    let (words, at_end) = print("Look", &["A.", "B.", "C."]);
-    assert_eq!(words, ("Given. A. B. C.".to_owned(), None));
+    let (printed, at_beginning) = print("Why?", &["A.", "B.", "C."]);
+    assert_eq!(printed, ("Given.".to_owned(), Some("A. B. C.".to_owned())));
+    let (printed, at_question) = print("Look", &["Why?", "B.", "C."]);
+    assert_eq!(printed, ("Given. Why?".to_owned(), Some("B. C.".to_owned())));
+    let (printed, at_end) = print("Look", &["A.", "B.", "C."]);
+    assert_eq!(printed, ("Given. A. B. C.".to_owned(), None));
     assert!(at_beginning == print("Look", &[]).1 && at_question == print("Look", &["A."]).1);
     assert!(at_beginning != at_question && at_question != at_end);
 }
 
-/// For each kind of homework question, words of the rule that it asks for.
+/// For each kind of homework question, phrases from the rule that it tests.
 const RULES: &[(&str, &[&str])] = &[
     ("paxos-accept", &["unless it has promised a higher ballot"]),
     ("paxos-value", &["reported value with the highest ballot"]),
@@ -165,8 +169,8 @@ fn the_handout_states_each_rule_that_the_homework_asks_for() {
         let stated: String = entries.filter(|slide| PlainSlide::resembles(slide)).map(Value::to_string).collect();
         for question in plan["practice"][0]["questions"].as_array().unwrap() {
             let kind = question.as_str().or(question["kind"].as_str()).unwrap();
-            let (_, rule) = RULES.iter().find(|(own, _)| *own == kind).expect(kind);
-            assert!(rule.iter().all(|words| stated.contains(words)), "{}: {kind}", entry["title"]);
+            let (_, rule) = RULES.iter().find(|(id, _)| *id == kind).expect(kind);
+            assert!(rule.iter().all(|phrase| stated.contains(phrase)), "{}: {kind}", entry["title"]);
         }
     }
 }

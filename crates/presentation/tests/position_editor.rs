@@ -1,4 +1,5 @@
-//! The board's edits, and how the editor keeps them in step with the text.
+//! Tests the editor for *positions* (cluster states typed as text): edits in its grid, and keeping the grid and the
+//! text in sync.
 
 use consensus_position::internal::{Effort, Kind, Position, answer};
 use consensus_presentation::internal::position::choices::choices;
@@ -16,10 +17,10 @@ fn press(editor: &mut Editor, keys: &[&str]) {
     keys.iter().for_each(|key| assert!(editor.press(key), "{key}"));
 }
 
-/// Presses the button with this label in the group with that one.
+/// Presses the button `label` in the button group `group`.
 fn choose(editor: &mut Editor, group: &str, label: &str) {
     let groups = choices(editor.current().unwrap(), editor.spot().unwrap());
-    let mut all = groups.iter().filter(|own| own.label == group).flat_map(|own| &own.choices);
+    let mut all = groups.iter().filter(|candidate| candidate.label == group).flat_map(|candidate| &candidate.choices);
     editor.edit(&all.find(|choice| choice.label == label).expect(label).edit);
 }
 
@@ -54,7 +55,9 @@ fn keys_type_and_correct_a_log() {
 #[test]
 fn rows_keep_their_names_and_their_leader() {
     let mut editor = opened("raft\nn0: 1\nn1: 1 2\nn2: 1", 1, None);
-    [("", "Leader"), ("Current term", "3"), ("", "Down")].iter().for_each(|(a, b)| choose(&mut editor, a, b));
+    [("", "Leader"), ("Current term", "3"), ("", "Down")]
+        .iter()
+        .for_each(|(group, label)| choose(&mut editor, group, label));
     press(&mut editor, &["ArrowUp"]);
     choose(&mut editor, "", "Remove the node");
     assert_shows(&editor, "raft\nn0: 1 2\nn1: 1\nleader n0 in term 3\ndown n0");
@@ -77,7 +80,7 @@ fn a_proposal_takes_the_value_of_its_ballot() {
 }
 
 #[test]
-fn an_edit_beyond_a_limit_is_refused_and_changes_nothing() {
+fn an_edit_beyond_a_limit_is_rejected_and_changes_nothing() {
     let cases = [
         ("raft\nn0: 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1", Edit::Append),
         ("raft\nn0: 1 1 2 3 4 5 6 7 8 9 10", Edit::Term(11)),
@@ -111,7 +114,7 @@ fn every_offered_edit_works_and_can_be_undone() {
 }
 
 #[test]
-fn a_text_with_a_mistake_stays_and_each_kind_keeps_its_own() {
+fn invalid_text_is_kept_and_each_kind_has_its_own_draft() {
     let mut editor = opened("raft\nn0: 1 2", 0, Some(0));
     let (last, wrong) = (editor.current().cloned(), "raft\nn0: 1 2 100");
     editor.type_text(wrong.to_owned());

@@ -1,4 +1,4 @@
-//! The run of a position in the player.
+//! Tests playback of the run that leads to a *position*, a cluster state typed as text.
 
 use consensus_engine::{Scenario, Session};
 use consensus_position::internal::{Effort, Position, answer};

@@ -19,11 +19,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 fn fact<'a>(row: &'a Row, name: &str) -> &'a str {
-    row.facts.iter().find(|(own, _)| *own == name).map_or("", |(_, value)| value)
+    row.facts.iter().find(|(key, _)| *key == name).map_or("", |(_, value)| value)
 }
 
 fn numbers(text: &str) -> Vec<usize> {
-    text.split(|letter: char| !letter.is_ascii_digit()).filter_map(|digits| digits.parse().ok()).collect()
+    text.split(|character: char| !character.is_ascii_digit()).filter_map(|digits| digits.parse().ok()).collect()
 }
 
 fn number(row: &Row, name: &str) -> usize {
@@ -38,26 +38,26 @@ fn log_end(row: &Row) -> (usize, usize) {
     (row.cells.last().map_or(0, epoch), row.cells.len())
 }
 
-fn one(text: &str) -> Vec<String> {
+fn single_choice(text: &str) -> Vec<String> {
     vec![text.to_owned()]
 }
 
 fn either(condition: bool, yes: &str, no: &str) -> Vec<String> {
-    one(if condition { yes } else { no })
+    single_choice(if condition { yes } else { no })
 }
 
 fn vote(voter: &Row, request: &Row) -> Vec<String> {
     let (term, current) = (number(request, "term"), number(voter, "currentTerm"));
-    let free =
+    let may_vote =
         term > current || term == current && ["none", fact(request, "candidate")].contains(&fact(voter, "votedFor"));
-    let recent = (number(request, "lastLogTerm"), number(request, "lastLogIndex")) >= log_end(voter);
-    either(free && recent, "It grants the vote", "It refuses")
+    let is_up_to_date = (number(request, "lastLogTerm"), number(request, "lastLogIndex")) >= log_end(voter);
+    either(may_vote && is_up_to_date, "It grants the vote", "It refuses")
 }
 
 fn append(follower: &Row, request: &Row) -> Vec<String> {
     let term_at = |column: usize| follower.cells.get(column).map(epoch);
     let matches = term_at(number(request, "prevLogIndex") - 1) == Some(number(request, "prevLogTerm"));
-    one(if number(request, "term") < number(follower, "currentTerm") || !matches {
+    single_choice(if number(request, "term") < number(follower, "currentTerm") || !matches {
         "It refuses"
     } else if request.cells.iter().any(|cell| term_at(cell.column).is_some_and(|term| term != epoch(cell))) {
         "It accepts, and removes entries"
@@ -74,7 +74,7 @@ fn commit(rows: &[Row]) -> Vec<String> {
             && rows.iter().filter(|row| row.cells.contains(cell)).count() >= 3
     };
     let counted = rows[0].cells.iter().filter(counts).map(|cell| cell.column + 1);
-    one(&counted.fold(number(&rows[0], "commitIndex"), usize::max).to_string())
+    single_choice(&counted.fold(number(&rows[0], "commitIndex"), usize::max).to_string())
 }
 
 fn electable(rows: &[Row]) -> Vec<String> {
@@ -83,11 +83,12 @@ fn electable(rows: &[Row]) -> Vec<String> {
     up().filter(wins).map(|row| row.name.clone()).collect()
 }
 
-/// The terms of a log's entries, and then zeros.
+/// The terms of a log's entries, padded with zeros.
 type Log = [u8; 5];
 
 fn logs(rows: &[Row]) -> Vec<Log> {
-    let log = |row: &Row| std::array::from_fn(|at| row.cells.get(at).map_or(0, |cell| cell.text.parse().unwrap()));
+    let log =
+        |row: &Row| std::array::from_fn(|index| row.cells.get(index).map_or(0, |cell| cell.text.parse().unwrap()));
     rows.iter().map(log).collect()
 }
 
@@ -102,8 +103,10 @@ fn can_win(candidate: &Log, all: &[Log]) -> bool {
 
 /// Returns each log that a follower can have after AppendEntries from a leader, including the one that it has.
 fn after_append(follower: Log, leader: Log) -> impl Iterator<Item = Log> {
-    let news = (1..=length(&leader)).filter(move |sent| follower[..*sent] != leader[..*sent]);
-    news.map(move |sent| std::array::from_fn(|at| if at < sent { leader[at] } else { 0 })).chain([follower])
+    let differing_lengths = (1..=length(&leader)).filter(move |sent| follower[..*sent] != leader[..*sent]);
+    differing_lengths
+        .map(move |sent| std::array::from_fn(|index| if index < sent { leader[index] } else { 0 }))
+        .chain([follower])
 }
 
 fn sorted(mut logs: Vec<Log>) -> Vec<Log> {
@@ -137,22 +140,23 @@ fn possible(question: &Question) -> Vec<String> {
     either(REACHABLE[latest].contains(&sorted(logs(&question.table.rows))), "They can occur", "They cannot")
 }
 
-/// Lets every later leader send any part of its log. A new entry reaches only nodes that have all of its leader's log, so it
-/// helps no candidate that lacks more.
+/// Finds the prefix of a log that no later leader can lose, by letting every possible leader send any prefix of its
+/// log. New entries can be ignored: they reach only nodes that have their leader's whole log, so they help no candidate
+/// that lacks more.
 fn safe(question: &Question) -> Vec<String> {
     let now = logs(&question.table.rows);
     let own = now[numbers(&question.ask)[0]];
     let (mut safe, mut seen, mut pending) = (length(&own), BTreeSet::new(), vec![now]);
     while let Some(all) = pending.pop() {
         for leader in all.iter().filter(|log| can_win(log, &all)) {
-            safe = (0..safe).take_while(|at| leader[*at] == own[*at]).count();
+            safe = (0..safe).take_while(|index| leader[*index] == own[*index]).count();
             for follower in 0..all.len() {
                 let with = |log: Log| sorted([&all[..follower], &[log], &all[follower + 1..]].concat());
                 pending.extend(after_append(all[follower], *leader).map(with).filter(|next| seen.insert(next.clone())));
             }
         }
     }
-    one(&match safe {
+    single_choice(&match safe {
         0 => "None".to_owned(),
         1 => "Only index 1".to_owned(),
         _ => format!("Up to index {safe}"),
@@ -167,7 +171,7 @@ fn value(proposer: &Row, promises: &[Row]) -> Vec<String> {
 fn chosen(rows: &[Row]) -> Vec<String> {
     let cells = || rows.iter().flat_map(|row| &row.cells);
     let chosen = cells().find(|cell| cells().filter(|other| other == cell).count() >= 3);
-    one(chosen.map_or("None yet", |cell| &cell.text))
+    single_choice(chosen.map_or("None yet", |cell| &cell.text))
 }
 
 fn slot(question: &Question) -> Vec<String> {
@@ -176,7 +180,7 @@ fn slot(question: &Question) -> Vec<String> {
     assert_eq!(question.table.rows.len(), 3);
     let cells = || question.table.rows.iter().flat_map(|row| &row.cells);
     match cells().filter(|cell| cell.column == column).max_by_key(|cell| epoch(cell)) {
-        Some(cell) => one(&cell.text),
+        Some(cell) => single_choice(&cell.text),
         None => either(cells().any(|cell| cell.column > column), "no-op", "Nothing yet"),
     }
 }
@@ -214,7 +218,7 @@ fn by_timestamps(node: &Row, messages: &[Row]) -> Vec<String> {
     let queue: BTreeMap<_, _> =
         broadcasts.map(|row| (stamp(&row.cells[0]), row.name.split(' ').next().unwrap())).collect();
     let safe: Vec<&str> = queue.range(..(lowest + 1, 0)).map(|(_, name)| *name).collect();
-    one(&match safe[..] {
+    single_choice(&match safe[..] {
         [] => "Nothing yet".to_owned(),
         [only] => format!("Only {only}"),
         _ => format!("First {}", safe.join(", then ")),
@@ -226,8 +230,8 @@ fn orders(rows: &[Row]) -> Vec<String> {
     let pairs = |first: &[&str], second: &str| {
         let mut pairs = BTreeSet::new();
         for row in rows {
-            for (at, later) in row.cells.iter().enumerate().filter(|(_, cell)| cell.note == second) {
-                let earlier = row.cells[..at].iter().filter(|cell| first.contains(&&*cell.note));
+            for (index, later) in row.cells.iter().enumerate().filter(|(_, cell)| cell.note == second) {
+                let earlier = row.cells[..index].iter().filter(|cell| first.contains(&&*cell.note));
                 pairs.extend(earlier.map(|cell| (cell.text.clone(), later.text.clone())));
             }
         }
@@ -246,20 +250,20 @@ fn orders(rows: &[Row]) -> Vec<String> {
     orders.iter().filter(|(_, pairs)| kept(pairs)).map(|(name, _)| name.to_string()).collect()
 }
 
-fn linearizable(left: &[&Cell], register: &str) -> bool {
-    let may_be_first = |cell: &Cell| left.iter().all(|other| other.column + other.span > cell.column);
-    let first = |at: usize| {
-        let (cell, mut rest) = (left[at], left.to_vec());
-        rest.remove(at);
+fn linearizable(remaining: &[&Cell], register: &str) -> bool {
+    let may_be_first = |cell: &Cell| remaining.iter().all(|other| other.column + other.span > cell.column);
+    let first = |index: usize| {
+        let (cell, mut rest) = (remaining[index], remaining.to_vec());
+        rest.remove(index);
         may_be_first(cell) && (cell.note == "write" || cell.text == register) && linearizable(&rest, &cell.text)
     };
-    left.is_empty() || (0..left.len()).any(first)
+    remaining.is_empty() || (0..remaining.len()).any(first)
 }
 
 fn quorum(question: &Question) -> Vec<String> {
     let up = |row: &Row| row.cells.iter().filter(|cell| cell.text == "up").count();
     let group = question.table.rows.iter().find(|row| 2 * up(row) > question.table.columns.len());
-    one(group.map_or("Neither", |row| &row.name))
+    single_choice(group.map_or("Neither", |row| &row.name))
 }
 
 fn models(question: &Question) -> Vec<String> {
@@ -294,9 +298,10 @@ fn flood(question: &Question, input: fn(&Row) -> Option<&str>) -> Vec<String> {
 fn ben_or(row: &Row) -> Vec<String> {
     let f = number(row, "f");
     assert_eq!(row.cells.len(), 5 - f);
-    let with =
-        |least| ["0", "1"].into_iter().find(|v| row.cells.iter().filter(|cell| cell.text == *v).count() >= least);
-    one(&match (&*row.name, with(f + 1), with(1)) {
+    let with = |min_count| {
+        ["0", "1"].into_iter().find(|v| row.cells.iter().filter(|cell| cell.text == *v).count() >= min_count)
+    };
+    single_choice(&match (&*row.name, with(f + 1), with(1)) {
         ("reports", ..) => format!("It proposes {}", with(3).unwrap_or("“?”")),
         (_, Some(value), _) => format!("It decides {value}"),
         (_, None, Some(value)) => format!("It takes {value} as its estimate, without deciding"),
@@ -308,7 +313,7 @@ fn batches(commands: &Row, proposals: &[Row]) -> Vec<String> {
     assert_eq!(proposals.len(), 2);
     let count = |batch: &Cell, text| proposals.iter().filter(|row| row.cells[batch.column].text == text).count();
     let accepted = commands.cells.iter().filter(|batch| count(batch, "in") == 2).map(|batch| &*batch.text);
-    one(&match commands.cells.iter().map(|batch| count(batch, "?")).max().unwrap() {
+    single_choice(&match commands.cells.iter().map(|batch| count(batch, "?")).max().unwrap() {
         0 => {
             let accepted: Vec<&str> = accepted.collect();
             let (last, others) = accepted.split_last().unwrap();
@@ -330,7 +335,7 @@ fn valence(rows: &[Row]) -> Vec<String> {
     either(possible.len() == 2, "Red and blue: bivalent", &format!("Only {}: univalent", possible.first().unwrap()))
 }
 
-fn two_rounds(question: &Question) -> Vec<String> {
+fn pbft_progress(question: &Question) -> Vec<String> {
     let ([me, n, f, ..], [prepares, commits, new]) = (&numbers(&question.given)[..], &question.table.rows[..]) else {
         panic!("no sizes, or no votes")
     };
@@ -338,15 +343,16 @@ fn two_rounds(question: &Question) -> Vec<String> {
         let arriving = new.cells.iter().filter(|_| new.name.split(' ').next() == row.name.split(' ').next());
         row.cells.iter().chain(arriving).map(|cell| cell.column).collect()
     };
-    // Two sets of this size share more replicas than can lie.
+    // Two quorums overlap in more replicas than can be Byzantine.
     let is_quorum = |voters: BTreeSet<usize>| 2 * voters.len() > n + f;
-    one(match (is_quorum(voters(prepares)), is_quorum(&voters(commits) | &BTreeSet::from([*me]))) {
+    single_choice(match (is_quorum(voters(prepares)), is_quorum(&voters(commits) | &BTreeSet::from([*me]))) {
         (false, _) => "It is not prepared yet",
         (true, false) => "It is prepared, but may not execute yet",
         (true, true) => "It executes red",
     })
 }
 
+/// Computes the correct choices for a question of the kind `id`, independently of the engine.
 fn solve(id: &str, question: &Question) -> Vec<String> {
     let rows = &question.table.rows[..];
     match id {
@@ -385,13 +391,13 @@ fn solve(id: &str, question: &Question) -> Vec<String> {
         "ben-or-log-round" => batches(&rows[0], &rows[1..]),
         "ben-or-step" => ben_or(&rows[0]),
         "flp-valence" => valence(rows),
-        "pbft-votes" => two_rounds(question),
+        "pbft-votes" => pbft_progress(question),
         _ => panic!("{id} has no independent check"),
     }
 }
 
-/// Checks the answers of `seeds` questions. Returns the share of them, in per cent, that the best constant answer gets
-/// right, be it the same text or the same place among the choices.
+/// Checks the answers of `seeds` questions. Returns the percentage that the best constant guess gets right, whether it
+/// always picks the same text or the same index among the choices.
 fn check(kind: &Kind, seeds: u64) -> u64 {
     let (mut answers, mut mistakes, mut tables) = (BTreeMap::<String, u64>::new(), 0, BTreeSet::new());
     for seed in 0..seeds {
@@ -503,8 +509,9 @@ fn pbft_has_every_answer_for_every_size_and_catches_every_wrong_quorum() {
 fn ben_or_has_digits_only_for_values_and_formulas_and_keeps_no_foreign_estimate() {
     for Question { why, .. } in questions("ben-or-step") {
         let words: Vec<&str> = why.split(' ').collect();
-        let mut digits = (0..words.len()).filter(|at| words[*at].starts_with(|letter: char| letter.is_ascii_digit()));
-        assert!(digits.all(|at| at > 0 && ["value", "+", "="].contains(&words[at - 1])), "{why}");
+        let mut digits =
+            (0..words.len()).filter(|index| words[*index].starts_with(|character: char| character.is_ascii_digit()));
+        assert!(digits.all(|index| index > 0 && ["value", "+", "="].contains(&words[index - 1])), "{why}");
         assert!(!why.contains("keep"), "{why}");
     }
 }
@@ -557,14 +564,20 @@ fn assert_draws(question: &Question, position: &Position) {
         Position::Paxos(acceptors) => {
             for (node, row) in acceptors.nodes.iter().filter_map(|node| Some((node, row(&node.name)?))) {
                 let accepted = node.state.as_ref().unwrap().accepted.as_ref();
-                assert_eq!(accepted.map(|own| &own.value), row.cells.last().map(|cell| &cell.text), "{position}");
+                assert_eq!(
+                    accepted.map(|proposal| &proposal.value),
+                    row.cells.last().map(|cell| &cell.text),
+                    "{position}"
+                );
             }
         }
         Position::Broadcast(diagram) if question.handled => {
             let events = &diagram.nodes[numbers(&question.ask)[0]].events;
             let arrives = events.iter().rposition(|event| matches!(event, Event::Receive(_))).unwrap();
             let delivered = |name: &String| events[arrives..].contains(&Event::Deliver(name.clone()));
-            assert!((0..).zip(&question.choices).all(|(at, name)| delivered(name) == question.answer.contains(&at)));
+            assert!(
+                (0..).zip(&question.choices).all(|(index, name)| delivered(name) == question.answer.contains(&index))
+            );
         }
         Position::Broadcast(_) => {
             let Facts::Broadcast { fifo, causal, total } = answer(position, Effort::Full).facts else { panic!() };
@@ -607,7 +620,7 @@ fn the_file_of_pinned_questions_is_up_to_date() {
             let cells = cells.iter().map(|cell| format!(" [{} {} {}]", cell.column, cell.text, cell.note));
             text += &format!("  {name}{}\n", facts.chain(cells).collect::<String>());
         }
-        // The words of these two are those of a position's answer, which has its own tests.
+        // These two kinds take their explanation from the position analysis, which has its own tests.
         if !["raft-possible", "raft-safe"].contains(&kind.id) {
             text += &format!("  {}\n", question.why);
         }

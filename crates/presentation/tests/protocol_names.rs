@@ -1,11 +1,11 @@
-//! Shared code asks a protocol's model or view, and never tests its name.
+//! Checks that shared code queries a protocol's model or view, and never branches on its name.
 
 use consensus_engine::registry;
 use std::path::{Path, PathBuf};
 
-/// These places may name a protocol without a folder of its own: they choose one for their content, name a kind of position,
-/// or hold a released table.
-const MAY_NAME: &[&str] = &[
+/// Paths outside the protocols' folders that may name a protocol. They choose one for their content, name a kind of
+/// position, or hold a released table.
+const ALLOWED_PATHS: &[&str] = &[
     "/released/",
     "crates/simulation/src/scenario/link_v1.rs",
     "crates/stage/src/glossary/",
@@ -40,9 +40,11 @@ fn shared_code_never_tests_the_name_of_a_protocol() {
         }
         let code = text.lines().take_while(|line| *line != "mod tests {").map(|line| line.split("//").next().unwrap());
         for line in code {
-            let names_one = registry::ALL.iter().any(|protocol| line.contains(&format!("\"{}\"", protocol.id)));
-            let tests = line.contains("protocol.id == \"") || line.contains("match ") && line.contains("protocol.id {");
-            if tests && !path.contains("/released/") || names_one && !MAY_NAME.iter().any(|place| path.contains(place))
+            let names_protocol = registry::ALL.iter().any(|protocol| line.contains(&format!("\"{}\"", protocol.id)));
+            let branches_on_id =
+                line.contains("protocol.id == \"") || line.contains("match ") && line.contains("protocol.id {");
+            if branches_on_id && !path.contains("/released/")
+                || names_protocol && !ALLOWED_PATHS.iter().any(|allowed| path.contains(allowed))
             {
                 found.push(format!("{path}: {}", line.trim()));
             }

@@ -1,5 +1,5 @@
-//! A new kind of practice question changes nothing that a released seed, set or record gives. `released_questions.txt` was
-//! recorded with the first 23 kinds. Never change it to make the test pass.
+//! Tests that adding a kind of practice question does not change the questions or scores of released seeds, sets and
+//! records. `released_questions.txt` was recorded with the first 23 kinds. Never change it to make the test pass.
 
 use consensus_engine::learning::practice::{KINDS, PracticeSet};
 use consensus_presentation::homework::{Sheet, Student};
@@ -8,7 +8,7 @@ use consensus_presentation::record::Record;
 use serde_json::json;
 use std::rc::Rc;
 
-/// The engine lists later kinds behind these.
+/// The number of recorded kinds. The engine lists newer kinds after them.
 const RELEASED: usize = 23;
 
 /// Returns the cells and the answer of a question, without its wording.
@@ -24,7 +24,7 @@ fn lines() -> Vec<String> {
     let sheet = Sheet::new(Rc::new(set), Student::new("ada@example.org").ok());
     lines.extend((0..RELEASED).map(|number| format!("set {number}: {}", outline(&sheet.question(number).unwrap()))));
 
-    // Each test follows the mistakes of those before it.
+    // Each test depends on the mistakes in the earlier ones.
     let mut record = Record::default();
     for seed in 0..12 {
         record.start_test(seed);

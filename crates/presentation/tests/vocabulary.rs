@@ -1,15 +1,16 @@
-//! A plain word may stand beside the field's word, but never in its place.
+//! Checks that user-facing text uses an informal word, such as "liar", only together with the technical term, such as
+//! "Byzantine", and that pseudocode variables are single words.
 
 use std::path::{Path, PathBuf};
 
-/// Plain words, and the field's words of which one must be in the same text.
+/// Groups of informal words, each with the technical terms of which one must appear in the same text.
 const TERMS: [(&str, &[&str]); 3] = [
     ("liar liars lie lies lying two-faced face faces", &["byzantine", "equivocat"]),
     ("fork forks forked", &["diverge"]),
     ("storm storms calm", &["gst", "stable"]),
 ];
 
-/// Released values of a report's fields and of a rule, and errors that begin with the name of a setting.
+/// Prefixes of exempt texts: released report values and rule texts, and errors that start with a setting's name.
 const ALLOWED: &[&str] = &[
     "lying nodes",
     "A node may crash, but it never lies.",
@@ -34,23 +35,26 @@ fn texts(source: &str) -> Vec<String> {
     code.split('"').skip(1).step_by(2).filter(|text| text.contains(' ')).map(str::to_owned).collect()
 }
 
-fn lacks_the_fields_word(text: &str) -> bool {
+fn lacks_technical_term(text: &str) -> bool {
     let text = text.to_lowercase();
     // Placeholders such as `{liar}` and names such as `first_liar` are not words.
-    let words: Vec<_> = text.split(|letter: char| !letter.is_alphanumeric() && !"-_{}".contains(letter)).collect();
-    TERMS.iter().any(|(plain, terms)| {
-        plain.split(' ').any(|word| words.contains(&word)) && !terms.iter().any(|term| text.contains(term))
+    let words: Vec<_> =
+        text.split(|character: char| !character.is_alphanumeric() && !"-_{}".contains(character)).collect();
+    TERMS.iter().any(|(informal, terms)| {
+        informal.split(' ').any(|word| words.contains(&word)) && !terms.iter().any(|term| text.contains(term))
     })
 }
 
 #[test]
-fn a_plain_word_stands_only_beside_the_fields_word() {
+fn informal_words_appear_only_with_the_technical_term() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let mut found = Vec::new();
     for file in crate::source_folders().iter().chain([&root.join("www")]).flat_map(|folder| files(folder)) {
-        if file.extension().is_some_and(|ending| ending == "rs" || ending == "json") && !file.ends_with("tests.rs") {
+        if file.extension().is_some_and(|extension| extension == "rs" || extension == "json")
+            && !file.ends_with("tests.rs")
+        {
             let mut texts = texts(&std::fs::read_to_string(&file).unwrap());
-            texts.retain(|text| lacks_the_fields_word(text) && !ALLOWED.iter().any(|start| text.starts_with(start)));
+            texts.retain(|text| lacks_technical_term(text) && !ALLOWED.iter().any(|start| text.starts_with(start)));
             found.extend(texts.iter().map(|text| format!("{}: {text}", file.strip_prefix(&root).unwrap().display())));
         }
     }

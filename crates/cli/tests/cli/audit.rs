@@ -1,4 +1,4 @@
-//! `consensus audit`.
+//! Tests `consensus audit`, which checks the log of another Raft implementation for violations.
 
 use super::*;
 
@@ -8,7 +8,7 @@ fn example() -> String {
     repository("crates/figures/logs/raft-two-votes.log")
 }
 
-/// Returns the manual's block of code in this language.
+/// Returns the manual's first code block in `language`.
 fn block(language: &str) -> &'static str {
     let (_, rest) = MANUAL.split_once(&format!("```{language}\n")).expect("a block");
     rest.split_once("```").expect("its end").0
@@ -27,7 +27,7 @@ fn the_json_report_has_the_line_the_evidence_and_the_scenario() {
     let finding = &report["finding"];
     assert_eq!((&finding["rule"], &finding["at"]["line"]), (&json!("One vote per term"), &json!(27)));
     assert_eq!(Vec::from_iter(finding["evidence"].as_array().unwrap().iter().map(|event| &event["line"])), [12, 24]);
-    good(&["scenario", finding["scenario"].as_str().unwrap()]);
+    run_ok(&["scenario", finding["scenario"].as_str().unwrap()]);
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn a_log_that_allows_too_few_checks_is_inconclusive() {
         let log = file(name, log);
         (outcome(&["audit", &log]).0, outcome(&["audit", "--require-complete", &log]).0)
     };
-    let trace = good(&["trace", "raft-replication"]);
+    let trace = run_ok(&["trace", "raft-replication"]);
     assert_eq!(codes("whole.log", &trace), (0, 0));
     assert_eq!(codes("partial.log", &trace.replace("lastLogTerm", "other")), (0, 5));
     assert_eq!(codes("ping.log", r#"{"kind":"send","from":"a","to":"b","type":"Ping"}"#), (2, 5));
@@ -57,7 +57,7 @@ fn a_suspicion_names_its_guess_and_does_not_exit_with_3() {
 }
 
 #[test]
-fn a_log_whose_commits_stop_gets_the_facts() {
+fn a_log_whose_commits_stop_gets_a_stall_report() {
     let damaged = repository("crates/audit/tests/logs/damaged-late-reply.jsonl");
     let report = outcome(&["audit", &damaged]).1;
     assert!(!report.contains("The commits stop.") && report.contains("Could not read 1 line"), "{report}");
@@ -80,8 +80,8 @@ fn unknown_names_are_listed_and_can_be_mapped() {
     assert!(code == 2 && report.contains("Unknown fields: NomineeTerm, ") && report.contains("--name"), "{report}");
     let (code, report, _) = outcome(&["audit", &log, "--name", "NomineeTerm=term", "--name", "elector_term=Term"]);
     assert!(code == 3 && report.contains("One vote per term"), "{report}");
-    assert!(bad(&["audit", &log, "--name", "NomineeTerm"]).contains("write NAME=MEANING"));
-    assert!(bad(&["audit", &log, "--name", "NomineeTerm=epoch"]).contains("a field can mean term, "));
+    assert!(run_err(&["audit", &log, "--name", "NomineeTerm"]).contains("write NAME=MEANING"));
+    assert!(run_err(&["audit", &log, "--name", "NomineeTerm=epoch"]).contains("a field can mean term, "));
 }
 
 #[test]
@@ -94,11 +94,11 @@ fn an_unknown_kind_is_listed_and_the_advice_works() {
 }
 
 #[test]
-fn a_file_that_is_no_log_or_too_large_is_refused() {
-    assert!(bad(&["audit", &file("prose.log", "hello")]).contains("prose.log has no message"));
-    assert!(bad(&["audit", &example(), "/nowhere"]).contains(&missing("/nowhere")));
+fn a_file_that_is_not_a_log_or_is_too_large_is_rejected() {
+    assert!(run_err(&["audit", &file("prose.log", "hello")]).contains("prose.log has no message"));
+    assert!(run_err(&["audit", &example(), "/nowhere"]).contains(&missing("/nowhere")));
     let huge = file("huge.log", "");
     std::fs::File::options().write(true).open(&huge).unwrap().set_len((1 << 30) + 1).unwrap();
-    assert!(bad(&["audit", &huge]).contains("at most 1073741824 are read"));
+    assert!(run_err(&["audit", &huge]).contains("at most 1073741824 are read"));
     std::fs::remove_file(huge).unwrap();
 }

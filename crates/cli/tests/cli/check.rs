@@ -1,31 +1,31 @@
-//! `consensus check`.
+//! Tests `consensus check`, the model checker: exhaustive search, random walks and their bounds.
 
 use super::*;
 use consensus_engine::properties::Status;
 use consensus_engine::protocol::SettingValue;
 
-/// `check --at`: what breaks later on goes on from the run as it is, and its link shows that.
+/// With `--at`, the counterexample and its link share the original run's events up to that event.
 #[test]
 fn check_begins_at_an_event() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/scenarios/bugs/paxos-own-value.json");
-    let output = headless(&["check", path, "--at", "8", "--timeouts", "0", "--json"]);
+    let output = execute(&["check", path, "--at", "8", "--timeouts", "0", "--json"]);
     assert_eq!(output.status.code(), Some(3), "{}", text(&output.stdout));
     let answer: Value = serde_json::from_slice(&output.stdout).expect("JSON");
-    let run = headless(&["run", answer["link"].as_str().expect("a link")]);
+    let run = execute(&["run", answer["link"].as_str().expect("a link")]);
     let report: Value = serde_json::from_slice(&run.stdout).expect("JSON");
     assert_eq!(run.status.code(), Some(3), "{report}");
-    let explained = good(&["explain", path, "--event", "7"]);
-    assert_eq!(good(&["explain", answer["link"].as_str().expect("a link"), "--event", "7"]), explained);
+    let explained = run_ok(&["explain", path, "--event", "7"]);
+    assert_eq!(run_ok(&["explain", answer["link"].as_str().expect("a link"), "--event", "7"]), explained);
     let file = file("own-value-from-8.json", answer["scenario"].to_string().as_bytes());
-    assert_eq!(headless(&["run", &file]).status.code(), Some(3), "the scenario file breaks, too");
+    assert_eq!(execute(&["run", &file]).status.code(), Some(3), "the scenario file breaks, too");
     let correct = concat!(env!("CARGO_MANIFEST_DIR"), "/../checker/tests/testdata/check/paxos.json");
-    assert!(good(&["check", correct, "--at", "4", "--timeouts", "0"]).contains("event 4 of the run"));
-    assert!(bad(&["check", correct, "--at", "4000"]).starts_with("--at: the run has "));
+    assert!(run_ok(&["check", correct, "--at", "4", "--timeouts", "0"]).contains("event 4 of the run"));
+    assert!(run_err(&["check", correct, "--at", "4000"]).starts_with("--at: the run has "));
 }
 
-/// Bounds under which a verdict would say less than it seems to are refused.
+/// Bounds are rejected if they would make the verdict look stronger than it is.
 #[test]
-fn check_refuses_bounds_that_cannot_be_meant() {
+fn check_rejects_invalid_or_misleading_bounds() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../checker/tests/testdata/check/paxos.json");
     for (arguments, message) in [
         (&["--crashes", "-1"][..], "--crashes: expected a number from 0 to 255, found \"-1\""),
@@ -40,20 +40,21 @@ fn check_refuses_bounds_that_cannot_be_meant() {
         (&["--threads", "0"], "--threads: expected a number from 1 to "),
         (&["--max-states", "99999999999999999999"], "--max-states: expected a number from 0 to "),
     ] {
-        let error = bad(&[&["check", path], arguments].concat());
+        let error = run_err(&[&["check", path], arguments].concat());
         assert!(error.starts_with(message), "{error}");
     }
-    let told = good(&["check", path, "--timeouts", "0", "--crashes", "1", "--crashes-at", "2", "--lost-disks", "0"]);
-    assert!(told.contains("crashes of n2: 1"), "{told}");
+    let output =
+        run_ok(&["check", path, "--timeouts", "0", "--crashes", "1", "--crashes-at", "2", "--lost-disks", "0"]);
+    assert!(output.contains("crashes of n2: 1"), "{output}");
 }
 
 #[test]
 fn a_counterexample_is_written_so_that_it_can_be_watched() {
-    let mut scenario = scenario("raft", partially(), json!([]), json!({ "nodes": 3 }));
+    let mut scenario = scenario("raft", partially_synchronous(), json!([]), json!({ "nodes": 3 }));
     scenario.variant = "volatile-term-and-vote";
     scenario.settings = ["pre_vote", "check_quorum"].map(|name| (name, SettingValue::Flag(false))).into();
     let (source, path) = (file("voter.json", scenario.to_json().as_bytes()), file("found.json", b""));
-    let output = headless(&["check", &source, "--crashes=1", "--out", &path]);
+    let output = execute(&["check", &source, "--crashes=1", "--out", &path]);
     assert_eq!(output.status.code(), Some(3), "{}", text(&output.stderr));
     let found = Scenario::from_json(std::fs::read(&path).unwrap()).unwrap();
     assert_eq!(found.opens_at_us, Some(0));
@@ -82,16 +83,16 @@ fn walks_print_a_counterexample_whose_link_and_file_violate_the_property() {
 fn walks_without_a_violation_are_inconclusive() {
     let path = repository("crates/checker/tests/testdata/check/paxos.json");
     let walks = ["check", &path, "--walks", "10", "--seed", "7", "--walk-steps", "50", "--walk-nodes", "7"];
-    let output = good(&walks);
+    let output = run_ok(&walks);
     assert!(output.starts_with("paxos, correct: no violation in 10 random walks of up to 50 steps on 7 nodes\n"));
     assert!(output.contains("from seed 7"), "{output}");
     assert_eq!(outcome(&[&walks[..], &["--require-complete"]].concat()).0, 5);
-    assert!(good(&["check", &path, "--max-states", "3"]).contains("use --walks"));
-    assert!(!good(&["check", &path, "--timeouts", "0"]).contains("--walks"));
+    assert!(run_ok(&["check", &path, "--max-states", "3"]).contains("use --walks"));
+    assert!(!run_ok(&["check", &path, "--timeouts", "0"]).contains("--walks"));
 }
 
 #[test]
-fn walks_refuse_options_that_they_would_ignore() {
+fn walks_reject_options_that_they_would_ignore() {
     for (arguments, part) in [
         (&["paxos-own-value", "--walks", "1", "--crashes", "1"][..], "--crashes"),
         (&["paxos-own-value", "--walks", "1", "--no-symmetry"], "--no-symmetry"),
@@ -101,7 +102,7 @@ fn walks_refuse_options_that_they_would_ignore() {
         (&["fifo-no-gap-check", "--walks", "1", "--lost-disks", "1"], "without --restarts"),
         (&["floodset-own-only", "--walks", "1"], "the synchronous model"),
     ] {
-        let error = bad(&[&["check"], arguments].concat());
+        let error = run_err(&[&["check"], arguments].concat());
         assert!(error.contains(part), "{error}");
     }
 }
@@ -117,8 +118,8 @@ fn a_search_that_reaches_a_bound_is_inconclusive() {
         assert_eq!((code, &serde_json::from_str::<Value>(&output).unwrap()["inconclusive"]), (5, &json!(true)));
     }
     assert_eq!(check(&["--require-complete"]).0, 0);
-    let on_the_way = ["--goal", "epoch@1=5", "--max-states", "2"];
-    assert_eq!((check(&on_the_way).0, check(&[&on_the_way[..], &["--require-complete"]].concat()).0), (2, 5));
+    let unreached_goal = ["--goal", "epoch@1=5", "--max-states", "2"];
+    assert_eq!((check(&unreached_goal).0, check(&[&unreached_goal[..], &["--require-complete"]].concat()).0), (2, 5));
     assert_eq!(outcome(&["check", "paxos-own-value", "--require-complete"]).0, 3);
 }
 
@@ -128,7 +129,7 @@ fn a_claim_is_judged_on_every_move_that_its_challenge_allows() {
     let mut json: Value = serde_json::from_str(&shipped).unwrap();
     json["impossible"] = json!({ "crashes": 1, "timeouts": 0, "states": 2000 });
     let path = file("claim-without-timeouts.json", json.to_string());
-    let grade: Value = serde_json::from_str(&good(&["grade", &path, "impossible"])).unwrap();
+    let grade: Value = serde_json::from_str(&run_ok(&["grade", &path, "impossible"])).unwrap();
     assert!(
         grade["searched"].as_str().unwrap().ends_with("It left out timeouts, which the challenge allows."),
         "{grade}"
@@ -137,7 +138,7 @@ fn a_claim_is_judged_on_every_move_that_its_challenge_allows() {
     assert!(code == 0 && errors.contains("the challenge allows timeouts, which the bounds"), "{code} {errors}");
 }
 
-/// A quorum of one goes from round to round by itself, and tosses a coin in each.
+/// With a quorum of one, a node advances through the rounds alone and tosses a coin in each.
 #[test]
 fn check_ends_although_a_node_never_stops_sending_to_itself() {
     let scenario = serde_json::json!({
@@ -149,11 +150,11 @@ fn check_ends_although_a_node_never_stops_sending_to_itself() {
 }
 
 #[test]
-fn check_refuses_a_property_that_is_not_watched_among_liars() {
+fn check_rejects_a_property_that_cannot_be_checked_with_byzantine_nodes() {
     let path = repository("www/scenarios/raft-lying-leader.json");
     let check = ["check", &path, "--property", "Total order", "--property", "Log Matching"];
     for bound in [["--max-states", "10"], ["--walks", "1"]] {
-        let error = bad(&[&check[..], &bound].concat());
+        let error = run_err(&[&check[..], &bound].concat());
         assert!(
             error.ends_with("Log Matching cannot be checked with Byzantine nodes, because it applies to all nodes"),
             "{error}"

@@ -1,17 +1,18 @@
-//! Where `consensus lesson`, `handout` and `grade` look for the names in a collection.
+//! Tests how `consensus lesson`, `handout` and `grade` resolve the names in a collection, the file that lists a
+//! course's lessons and homework.
 
 use super::*;
 use consensus_presentation::homework::Source;
 
 /// Returns a shipped file with another id and title.
-fn own(path: &str, id: &str, title: &str) -> Value {
+fn renamed_file(path: &str, id: &str, title: &str) -> Value {
     let mut json: Value = serde_json::from_slice(&std::fs::read(repository(&format!("www/{path}"))).unwrap()).unwrap();
     (json["id"], json["title"]) = (id.into(), title.into());
     json
 }
 
-fn own_challenge(id: &str, title: &str) -> Value {
-    own("challenges/unseat-a-leader.json", id, title)
+fn renamed_challenge(id: &str, title: &str) -> Value {
+    renamed_file("challenges/unseat-a-leader.json", id, title)
 }
 
 /// Writes a collection with `lists` and the `files` around it into a new folder, and returns its path.
@@ -44,20 +45,20 @@ fn a_course_is_one_folder_and_names_shipped_files() {
         "exercises": ["lab", "election"],
         "decks": ["tuesday", "consensus"],
     });
-    let with_solution = json!([{"title": "More", "challenges": [own_challenge("more", "More")]}]);
+    let with_solution = json!([{"title": "More", "challenges": [renamed_challenge("more", "More")]}]);
     let files = [
-        ("my-quorum.json", own("lessons/rounds.json", "my-quorum", "My quorum")),
-        ("mine.json", own_challenge("mine", "Mine")),
+        ("my-quorum.json", renamed_file("lessons/rounds.json", "my-quorum", "My quorum")),
+        ("mine.json", renamed_challenge("mine", "Mine")),
         ("quiz.json", set),
-        ("lab.json", own("exercises/broadcast.json", "lab", "Lab")),
+        ("lab.json", renamed_file("exercises/broadcast.json", "lab", "Lab")),
         (
             "tuesday.json",
             json!({"version": 1, "title": "Tuesday", "scenarios": ["run.json"], "challenges": with_solution}),
         ),
-        ("run.json", own_challenge("", "")["scenario"].clone()),
+        ("run.json", renamed_challenge("", "")["scenario"].clone()),
     ];
     let path = course("one-folder", lists, &files);
-    assert_eq!(good(&["lesson", &path]), format!("{path}: a collection without mistakes\n"));
+    assert_eq!(run_ok(&["lesson", &path]), format!("{path}: a collection without mistakes\n"));
 
     let json = handout(&path);
     assert_eq!(json["groups"][0]["lessons"][1]["id"], "slow-or-dead");
@@ -67,28 +68,28 @@ fn a_course_is_one_folder_and_names_shipped_files() {
     assert_eq!(titles(&json["decks"]), ["Tuesday", "From broadcast to Raft"]);
     assert_eq!(json["decks"][0]["scenarios"][0]["protocol"], "raft");
     assert_eq!(json["decks"][0].get("challenges"), None);
-    good(&["lesson", &file("one-folder-handout.json", json.to_string())]);
+    run_ok(&["lesson", &file("one-folder-handout.json", json.to_string())]);
 
     for id in ["mine", "one-slow-node", "quiz"] {
-        let link = good(&["grade", &path, "--challenge", id, "--solution", "--student", "ada"]);
-        assert!(good(&["grade", &path, link.trim(), "--challenge", id]).contains("\"met\": true"), "{id}");
+        let link = run_ok(&["grade", &path, "--challenge", id, "--solution", "--student", "ada"]);
+        assert!(run_ok(&["grade", &path, link.trim(), "--challenge", id]).contains("\"met\": true"), "{id}");
     }
 }
 
 #[test]
-fn the_own_folder_comes_first_and_a_file_of_another_kind_is_passed_over() {
+fn the_collections_folder_takes_precedence_and_files_of_other_kinds_are_skipped() {
     let lists = json!({
         "groups": [{"title": "Lessons", "lessons": ["paxos", "twin"]}],
         "challenges": [{"title": "Homework", "challenges": ["both", "twin", "one-slow-node"]}],
         "exercises": ["paxos"],
     });
     let files = [
-        ("paxos.json", own("lessons/rounds.json", "paxos", "Own Paxos")),
-        ("twin.json", own("lessons/rounds.json", "twin", "Twin lesson")),
-        ("both.json", own_challenge("both", "Beside")),
-        ("../challenges/both.json", own_challenge("both", "Above")),
-        ("../challenges/twin.json", own_challenge("twin", "Twin challenge")),
-        ("../challenges/one-slow-node.json", own_challenge("one-slow-node", "Own slow node")),
+        ("paxos.json", renamed_file("lessons/rounds.json", "paxos", "Own Paxos")),
+        ("twin.json", renamed_file("lessons/rounds.json", "twin", "Twin lesson")),
+        ("both.json", renamed_challenge("both", "Beside")),
+        ("../challenges/both.json", renamed_challenge("both", "Above")),
+        ("../challenges/twin.json", renamed_challenge("twin", "Twin challenge")),
+        ("../challenges/one-slow-node.json", renamed_challenge("one-slow-node", "Own slow node")),
     ];
     let json = handout(&course("own-first", lists, &files));
     assert_eq!(titles(&json["groups"][0]["lessons"]), ["Own Paxos", "Twin lesson"]);
@@ -97,9 +98,9 @@ fn the_own_folder_comes_first_and_a_file_of_another_kind_is_passed_over() {
 }
 
 #[test]
-fn a_damaged_or_missing_file_is_named_and_no_shipped_one_takes_its_place() {
+fn a_damaged_or_missing_file_is_reported_without_falling_back_to_a_shipped_one() {
     let lessons = |name: &str| json!({"groups": [{"title": "Lessons", "lessons": [name]}]});
-    let mut exercise = own("exercises/broadcast.json", "lab", "Lab");
+    let mut exercise = renamed_file("exercises/broadcast.json", "lab", "Lab");
     exercise["solution"] = "protocol({})".into();
     for (lists, message) in [
         (lessons("paxos"), "paxos.json: "),
@@ -110,19 +111,19 @@ fn a_damaged_or_missing_file_is_named_and_no_shipped_one_takes_its_place() {
     ] {
         let path = course("damaged", lists, &[("paxos.json", json!("{\"steps\": [")), ("lab.json", exercise.clone())]);
         for command in ["lesson", "handout"] {
-            let said = bad(&[command, &path]);
-            assert!(said.contains(message), "{command}: {said}");
+            let error = run_err(&[command, &path]);
+            assert!(error.contains(message), "{command}: {error}");
         }
     }
 }
 
 #[test]
-fn a_program_is_asked_only_for_the_named_files() {
+fn the_loader_is_called_only_for_the_named_files() {
     let text = json!({"version": 1, "title": "x", "challenges": [{"title": "x", "challenges": ["mine"]}]}).to_string();
     assert_eq!(Source::named_files(&text), ["../challenges/mine.json"]);
     let load = |path: &str| {
         assert_eq!(path, "../challenges/mine.json");
-        Ok(own_challenge("mine", "Mine").to_string())
+        Ok(renamed_challenge("mine", "Mine").to_string())
     };
     assert_eq!(Source::read(&text, &load).unwrap().assignments[0].title(), "Mine");
 }

@@ -1,10 +1,10 @@
-//! The columns that `consensus grade` takes for the ID, the name and the answer.
+//! Tests how `consensus grade` detects the ID, name and answer columns in a table of submissions.
 
 use super::*;
 use std::sync::LazyLock;
 
-/// Returns the path of a table in the shape of a platform's export, or of its challenge.
-fn case(name: &str) -> String {
+/// Returns the path of a fixture: a table in a learning platform's export format, or its challenge.
+fn fixture(name: &str) -> String {
     repository(&format!("crates/cli/tests/cli/classes/{name}"))
 }
 
@@ -20,19 +20,20 @@ fn summary(rows: &[Value]) -> String {
     rows.iter().map(row).collect::<Vec<_>>().join("; ")
 }
 
-/// Writes a table in which `RIGHT` and `WRONG` stand for links to the challenge, `OTHER` for one to another challenge, and
-/// `{ID}` for the personal link of that ID. Returns the arguments that mark it.
+/// Writes a table of submissions, and returns the arguments that grade it. `RIGHT` and `WRONG` are replaced by links to
+/// the challenge, `OTHER` by a link to another challenge, and `{ID}` by that student's personal solution.
 fn class(table: &str) -> [String; 3] {
     static LINKS: LazyLock<[String; 3]> = LazyLock::new(|| {
-        let wrong =
-            consensus_engine::learning::Challenge::from_json(&std::fs::read_to_string(case("challenge.json")).unwrap());
+        let wrong = consensus_engine::learning::Challenge::from_json(
+            &std::fs::read_to_string(fixture("challenge.json")).unwrap(),
+        );
         let wrong = consensus_engine::scenario::link::encode(&wrong.unwrap().open().unwrap().recording()).unwrap();
-        let solution = |path: String| good(&["grade", &path, "--solution"]).trim().to_owned();
-        [solution(case("challenge.json")), wrong, solution(challenge("one-slow-node"))]
+        let solution = |path: String| run_ok(&["grade", &path, "--solution"]).trim().to_owned();
+        [solution(fixture("challenge.json")), wrong, solution(challenge("one-slow-node"))]
     });
-    let path = case(if table.contains('{') { "challenge-personal.json" } else { "challenge.json" });
+    let path = fixture(if table.contains('{') { "challenge-personal.json" } else { "challenge.json" });
     let personal = |part: &str| match part.split_once('}') {
-        Some((id, rest)) => good(&["grade", &path, "--solution", "--student", id]).trim().to_owned() + rest,
+        Some((id, rest)) => run_ok(&["grade", &path, "--solution", "--student", id]).trim().to_owned() + rest,
         None => part.to_owned(),
     };
     let text = table.replace("RIGHT", &LINKS[0]).replace("WRONG", &LINKS[1]).replace("OTHER", &LINKS[2]);
@@ -41,16 +42,16 @@ fn class(table: &str) -> [String; 3] {
     [path.clone(), "--submissions".to_owned(), file(&format!("columns-{name}.csv"), text)]
 }
 
-fn marked(table: &str, options: &[&str]) -> Vec<Value> {
+fn graded_rows(table: &str, options: &[&str]) -> Vec<Value> {
     rows(&[&class(table).each_ref().map(String::as_str), options].concat()).0
 }
 
 fn statuses(table: &str, options: &[&str]) -> String {
-    marked(table, options).iter().map(|row| row["status"].as_str().unwrap()).collect::<Vec<_>>().join(" ")
+    graded_rows(table, options).iter().map(|row| row["status"].as_str().unwrap()).collect::<Vec<_>>().join(" ")
 }
 
-fn refusal(table: &str, options: &[&str]) -> String {
-    let message = bad(&[&["grade"][..], &class(table).each_ref().map(String::as_str), options].concat());
+fn rejection(table: &str, options: &[&str]) -> String {
+    let message = run_err(&[&["grade"][..], &class(table).each_ref().map(String::as_str), options].concat());
     message.split_once(".csv: ").unwrap().1.to_owned()
 }
 
@@ -88,7 +89,7 @@ fn exports_of_platforms_are_marked_for_the_right_students() {
             "“Email” for the ID",
         ),
     ] {
-        let (rows, notices) = rows(&[&case(challenge), "--submissions", &case(table)]);
+        let (rows, notices) = rows(&[&fixture(challenge), "--submissions", &fixture(table)]);
         assert_eq!(summary(&rows), expected, "{table}");
         assert!(notices.contains(columns), "{notices}");
         assert!(table != "second-attempt.csv" || rows.iter().all(|row| row["notes"] == json!([])), "{rows:?}");
@@ -98,13 +99,13 @@ fn exports_of_platforms_are_marked_for_the_right_students() {
 #[test]
 fn an_export_keeps_every_cell_in_its_column() {
     let exported = |table: &str| -> Vec<Vec<String>> {
-        let (_, csv, _) = outcome(&["grade", &case("challenge.json"), "--submissions", table, "--csv"]);
+        let (_, csv, _) = outcome(&["grade", &fixture("challenge.json"), "--submissions", table, "--csv"]);
         let cells = |line: &str| line.trim_matches(['\u{feff}', '"']).split("\",\"").map(str::to_owned).collect();
         csv.lines().map(cells).collect()
     };
-    let column = |rows: &[Vec<String>], place: usize| rows.iter().map(|row| row[place].clone()).collect::<Vec<_>>();
-    assert_eq!(column(&exported(&case("export-shifts.csv")), 2), ["Column 4", "late", "ill"]);
-    let comments = column(&exported(&case("export-drops-comments.csv")), 1);
+    let column = |rows: &[Vec<String>], index: usize| rows.iter().map(|row| row[index].clone()).collect::<Vec<_>>();
+    assert_eq!(column(&exported(&fixture("export-shifts.csv")), 2), ["Column 4", "late", "ill"]);
+    let comments = column(&exported(&fixture("export-drops-comments.csv")), 1);
     assert_eq!([&comments[0], &comments[1], &comments[3]], ["Comment", "late", "was ill"]);
     assert!(comments[2].starts_with("first try: https://course.example.org/playground/#v2."), "{}", comments[2]);
     let rows = exported(&class("Name,Link,Site\nAda,RIGHT,https://a.org\nBob,was ill,")[2]);
@@ -146,7 +147,7 @@ fn only_the_students_own_link_is_the_answer() {
     ] {
         assert_eq!(statuses(table, &[]), expected, "{table}");
     }
-    let rows = marked("Name,Link,Comment\nAda,RIGHT,\nBob,,see RIGHT", &[]);
+    let rows = graded_rows("Name,Link,Comment\nAda,RIGHT,\nBob,,see RIGHT", &[]);
     assert_eq!(
         (&rows[1]["status"], &rows[1]["notes"]),
         (&json!("missing"), &json!(["the link in “Comment” is not marked"]))
@@ -154,7 +155,7 @@ fn only_the_students_own_link_is_the_answer() {
 }
 
 #[test]
-fn a_link_in_the_feedback_is_no_answer() {
+fn a_link_in_the_feedback_is_not_an_answer() {
     for heading in [
         "Task 1,Feedback - Task 1",
         "Aufgabe 1,Feedback – Aufgabe 1",
@@ -166,13 +167,13 @@ fn a_link_in_the_feedback_is_no_answer() {
     }
     for heading in ["Paste your link,Feedback - Paste your link", "Online text,Feedback comments", "Task 1,Comments"] {
         let table = format!("Name,{heading}\nAda,see my PDF,Solution: RIGHT\nBob,no idea,");
-        assert!(refusal(&table, &[]).contains("--answer-column"), "{heading}");
+        assert!(rejection(&table, &[]).contains("--answer-column"), "{heading}");
         assert_eq!(statuses(&table, &["--answer-column", "2"]), "missing missing", "{heading}");
     }
 }
 
 #[test]
-fn a_heading_with_a_link_is_no_student() {
+fn a_heading_with_a_link_is_not_a_student() {
     for table in [
         "Name,Open WRONG and paste your link\nAda,RIGHT",
         "Timestamp,Who,Open WRONG and paste your link\n2026/10/05 6:12:05,Ada,RIGHT",
@@ -181,7 +182,7 @@ fn a_heading_with_a_link_is_no_student() {
         "Opiskelija,Avaa WRONG ja liitä linkki,Numero\nAda,RIGHT,4711",
         "Name,Email,WRONG\nAda,a@b.org,RIGHT\nName,Email,WRONG",
     ] {
-        let rows = marked(table, &[]);
+        let rows = graded_rows(table, &[]);
         assert!(rows.len() == 1 && rows[0]["met"] == true && summary(&rows).starts_with("Ada"), "{table}: {rows:?}");
     }
     assert_eq!(statuses("Ada,4711,here it is: RIGHT\nBob,4712,WRONG", &[]), "met not-met");
@@ -195,7 +196,7 @@ fn a_form_names_its_rows_after_the_students() {
         "#,Name,Name of your tutor,Link\n2,Ada,Tom,RIGHT\n1,Bob,Tom,",
         "Ada,RIGHT,late\nBob,,ill",
     ] {
-        assert_eq!(summary(&marked(table, &[])), "Ada: met; Bob: missing", "{table}");
+        assert_eq!(summary(&graded_rows(table, &[])), "Ada: met; Bob: missing", "{table}");
     }
 }
 
@@ -234,13 +235,13 @@ fn an_id_of_another_person_does_not_count() {
     ] {
         assert_eq!(statuses(table, &[]), expected, "{table}");
     }
-    let path = case("challenge-personal.json");
-    let link = good(&["grade", &path, "--solution", "--student", "m.ali"]);
+    let path = fixture("challenge-personal.json");
+    let link = run_ok(&["grade", &path, "--solution", "--student", "m.ali"]);
     assert_eq!(["M Ali", "ma.li"].map(|id| outcome(&["grade", &path, link.trim(), "--student", id]).0), [0, 3]);
 }
 
 #[test]
-fn another_id_of_the_own_row_counts_if_no_other_student_has_it() {
+fn another_id_in_the_same_row_counts_if_no_other_student_has_it() {
     let heading = "Name,ID number,Email address,Link\nAda,1001,ada@u.edu,{1001}\n";
     for (rows, expected) in [
         ("Bob,1002,bob@u.edu,{bob@u.edu}", "met met"),
@@ -258,18 +259,18 @@ fn another_id_of_the_own_row_counts_if_no_other_student_has_it() {
 fn a_moodle_class_with_two_kinds_of_id_needs_no_choice() {
     let table = "Identifier,Full name,ID number,Email address,Online text\nParticipant 4710,Ada,1001,ada@u.edu,{1001}\n\
         Participant 4711,Bob,1002,bob@u.edu,{bob@u.edu}\nParticipant 4712,Cat,1003,cat@u.edu,{1001}";
-    let rows = marked(table, &[]);
+    let rows = graded_rows(table, &[]);
     assert_eq!(summary(&rows), "Ada, 1001: met; Bob, 1002: met; Cat, 1003: not-met");
     assert_eq!(statuses(&table.replace("{1001}", "{4712}"), &["--id-column", "3"]), "other-id met other-id");
     assert!(rows[1]["notes"][0].as_str().unwrap().contains("another column"), "{}", rows[1]);
     let namesakes = "Identifier,Full name,Online text\nParticipant 1,Al,RIGHT\nParticipant 2,Al,";
-    assert_eq!(summary(&marked(namesakes, &[])), "Participant 1, Al: met; Participant 2, Al: missing");
+    assert_eq!(summary(&graded_rows(namesakes, &[])), "Participant 1, Al: met; Participant 2, Al: missing");
 }
 
 #[test]
-fn a_note_on_the_same_id_is_for_two_students() {
+fn a_shared_id_is_noted_only_for_different_students() {
     let notes = |second: &str| {
-        marked(&format!("Name,Login,Link\nMira Okafor,mo1,{{mo1}}\n{second},{{mo1}}"), &[])[0]["notes"].clone()
+        graded_rows(&format!("Name,Login,Link\nMira Okafor,mo1,{{mo1}}\n{second},{{mo1}}"), &[])[0]["notes"].clone()
     };
     assert_eq!(notes("mira o.,MO1"), json!([]));
     assert_eq!(notes("Jonas,mo1"), json!(["a link for the same ID was handed in by “Jonas, mo1”"]));
@@ -278,39 +279,39 @@ fn a_note_on_the_same_id_is_for_two_students() {
 #[test]
 fn the_lecturer_is_asked_where_two_columns_could_be_meant() {
     let links = "Name,Link A,Link B\nAda,RIGHT,WRONG\nBob,WRONG,RIGHT";
-    assert_eq!(refusal(links, &[]), "the answer could be in “Link A” or “Link B”; choose with --answer-column");
+    assert_eq!(rejection(links, &[]), "the answer could be in “Link A” or “Link B”; choose with --answer-column");
     assert_eq!(statuses(links, &["--answer-column", "link b"]), "not-met met");
     assert_eq!(statuses(links, &["--answer-column", "2", "--answer-column", "3"]), "met met");
-    assert!(refusal("Ada,RIGHT,RIGHT\nBob,WRONG,RIGHT\nEve,,RIGHT", &[]).contains("in column 2 or column 3"));
-    assert!(refusal("Name,Right answer\nAda,RIGHT", &[]).contains("seems to be your own solution"));
+    assert!(rejection("Ada,RIGHT,RIGHT\nBob,WRONG,RIGHT\nEve,,RIGHT", &[]).contains("in column 2 or column 3"));
+    assert!(rejection("Name,Right answer\nAda,RIGHT", &[]).contains("seems to be your own solution"));
 
-    assert!(refusal("Name,Run,Solution\nAda,RIGHT,RIGHT\nBob,WRONG,RIGHT", &[]).contains("“Run” or “Solution”"));
-    assert!(refusal("Name,Run,Link\nAda,RIGHT,RIGHT\nBob,WRONG,RIGHT", &[]).contains("“Run” or “Link”"));
+    assert!(rejection("Name,Run,Solution\nAda,RIGHT,RIGHT\nBob,WRONG,RIGHT", &[]).contains("“Run” or “Solution”"));
+    assert!(rejection("Name,Run,Link\nAda,RIGHT,RIGHT\nBob,WRONG,RIGHT", &[]).contains("“Run” or “Link”"));
 
-    assert!(refusal("Name,Partner,Link\nAda,4712,{4712}\nBob,4711,{4711}", &[]).contains("“Name” or “Partner”"));
+    assert!(rejection("Name,Partner,Link\nAda,4712,{4712}\nBob,4711,{4711}", &[]).contains("“Name” or “Partner”"));
     let ids = "Ada,4711,4712,{4711}\nBob,4712,4711,{4711}";
-    assert_eq!(refusal(ids, &[]), "the ID could be in column 2 or column 3; choose with --id-column");
+    assert_eq!(rejection(ids, &[]), "the ID could be in column 2 or column 3; choose with --id-column");
     for heading in ["Name,Numer albumu,ID kolegi z pary,Link", "Name,SCIPER,Second student ID,Link"] {
-        assert!(refusal(&format!("{heading}\n{ids}"), &[]).ends_with("choose with --id-column"), "{heading}");
+        assert!(rejection(&format!("{heading}\n{ids}"), &[]).ends_with("choose with --id-column"), "{heading}");
     }
     let unanswered = "Name,Yanıt 1,Doğru cevap 1\nAda,-,RIGHT\nBob,odev.pdf,RIGHT\nEve,-,RIGHT";
-    assert!(refusal(unanswered, &[]).contains("“Yanıt 1” or “Doğru cevap 1”"));
-    let rows = marked(ids, &["--id-column", "3", "--name-column", "1"]);
+    assert!(rejection(unanswered, &[]).contains("“Yanıt 1” or “Doğru cevap 1”"));
+    let rows = graded_rows(ids, &["--id-column", "3", "--name-column", "1"]);
     assert_eq!((summary(&rows).as_str(), &rows[1]["id"]), ("Ada: not-met; Bob: met", &json!("4711")));
 }
 
 #[test]
-fn a_column_that_the_table_lacks_is_refused() {
+fn a_column_that_the_table_lacks_is_rejected() {
     let table = "Name,Link A,Link B\nAda,RIGHT,";
     let lacking = "the table has no column “4”; it has “Name”, “Link A” and “Link B”";
-    assert_eq!(refusal(table, &["--id-column", "4"]), lacking);
-    assert!(refusal(table, &["--answer-column", "link"]).starts_with("“link” could be “Link A” or “Link B”"));
+    assert_eq!(rejection(table, &["--id-column", "4"]), lacking);
+    assert!(rejection(table, &["--answer-column", "link"]).starts_with("“link” could be “Link A” or “Link B”"));
 }
 
 #[test]
-fn small_ids_behind_the_name_tell_namesakes_apart() {
-    assert_eq!(summary(&marked("Name,ID,Link\nAl,17,RIGHT\nAl,42,WRONG", &[])), "Al, 17: met; Al, 42: not-met");
-    assert_eq!(summary(&marked("Name,ID,Link\nAl,1,RIGHT\nAl,2,WRONG", &[])), "Al, 1: met; Al, 2: not-met");
+fn small_ids_after_the_name_distinguish_students_with_the_same_name() {
+    assert_eq!(summary(&graded_rows("Name,ID,Link\nAl,17,RIGHT\nAl,42,WRONG", &[])), "Al, 17: met; Al, 42: not-met");
+    assert_eq!(summary(&graded_rows("Name,ID,Link\nAl,1,RIGHT\nAl,2,WRONG", &[])), "Al, 1: met; Al, 2: not-met");
 }
 
 #[test]
@@ -324,7 +325,7 @@ fn an_honest_link_is_not_taken_for_a_copy() {
 }
 
 #[test]
-fn the_number_of_a_participant_hides_no_column_of_ids() {
+fn participant_numbers_do_not_hide_the_id_column() {
     let rows = "\nParticipant 4710,Ada,1001,ada@u.edu,{1001}\nParticipant 4711,Bob,1002,bob@u.edu,{1002}\n\
         Participant 4712,Cat,1003,cat@u.edu,{cat@u.edu}";
     for heading in [

@@ -1,60 +1,67 @@
-//! `consensus export`.
+//! Tests `consensus export`, which draws a run as SVG, PNG, PDF or Mermaid. A figure shows either the nodes' states
+//! (the *rows*) or a space–time diagram. A *beat* is one narrated step of a run.
 
 use super::*;
 
 #[test]
 fn it_prints_the_rows_of_a_link_as_svg() {
-    let link = good(&["link", "raft-split-brain", "--at-ms", "4500"]);
-    let svg = good(&["export", link.trim()]);
+    let link = run_ok(&["link", "raft-split-brain", "--at-ms", "4500"]);
+    let svg = run_ok(&["export", link.trim()]);
     assert!(svg.starts_with("<svg ") && svg.contains("at 4.500 s") && svg.contains("old leader"), "{svg}");
-    assert_eq!(good(&["export", &split_brain(), "--at-ms", "4500"]), svg);
+    assert_eq!(run_ok(&["export", &split_brain(), "--at-ms", "4500"]), svg);
 }
 
 #[test]
-fn a_beginning_asks_for_the_space_time_diagram() {
-    let svg = good(&["export", "paxos-own-value", "--from-event", "3", "--to-event", "20", "--title", "Mine"]);
+fn a_start_event_selects_the_space_time_diagram() {
+    let svg = run_ok(&["export", "paxos-own-value", "--from-event", "3", "--to-event", "20", "--title", "Mine"]);
     assert!(svg.contains("(events 3 to 19)") && svg.contains("<title>Mine</title>"), "{svg}");
-    let diagram = good(&["export", "paxos-own-value", "--format", "mermaid", "--from-event", "0"]);
+    let diagram = run_ok(&["export", "paxos-own-value", "--format", "mermaid", "--from-event", "0"]);
     assert!(diagram.starts_with("sequenceDiagram\n") && diagram.contains("Agreement is violated"), "{diagram}");
 }
 
 #[test]
-fn choices_that_do_not_fit_are_refused() {
-    let refused = |options: &[&str]| bad(&[&["export", "paxos-own-value"], options].concat());
-    assert!(refused(&["--from-ms", "30", "--to-ms", "20"]).starts_with("the interval must begin before its end"));
-    assert!(refused(&["--figure", "rows", "--from-ms", "1"]).starts_with("the rows show one moment"));
-    assert!(refused(&["--figure", "rows", "--format", "mermaid"]).starts_with("Mermaid draws"));
-    assert!(refused(&["--to-ms", "1", "--to-event", "1"]).contains("--to-event"));
-    assert!(refused(&["--columns", "3"]).contains("from 4 to 60"));
+fn invalid_options_are_rejected() {
+    let rejection = |options: &[&str]| run_err(&[&["export", "paxos-own-value"], options].concat());
+    assert!(rejection(&["--from-ms", "30", "--to-ms", "20"]).starts_with("the interval must begin before its end"));
+    assert!(rejection(&["--figure", "rows", "--from-ms", "1"]).starts_with("the rows show one moment"));
+    assert!(rejection(&["--figure", "rows", "--format", "mermaid"]).starts_with("Mermaid draws"));
+    assert!(rejection(&["--to-ms", "1", "--to-event", "1"]).contains("--to-event"));
+    assert!(rejection(&["--columns", "3"]).contains("from 4 to 60"));
 }
 
 #[test]
 fn a_png_has_three_times_the_size_and_the_text() {
-    assert!(bad(&["export", "fifo-two-orders", "--output", "figure.eps"]).contains(".svg, .png, .pdf or .mmd"));
-    let alone = program(&["export", "fifo-two-orders", "--format", "png"]).env("PATH", "").output().unwrap();
-    assert_eq!(alone.status.success(), cfg!(feature = "png"));
-    assert_eq!(text(&alone.stderr).starts_with("a PNG needs the program rsvg-convert"), !cfg!(feature = "png"));
+    assert!(run_err(&["export", "fifo-two-orders", "--output", "figure.eps"]).contains(".svg, .png, .pdf or .mmd"));
+    let without_converter =
+        program(&["export", "fifo-two-orders", "--format", "png"]).env("PATH", "").output().unwrap();
+    assert_eq!(without_converter.status.success(), cfg!(feature = "png"));
+    assert_eq!(
+        text(&without_converter.stderr).starts_with("a PNG needs the program rsvg-convert"),
+        !cfg!(feature = "png")
+    );
     if !cfg!(feature = "png") && Command::new("rsvg-convert").arg("--version").output().is_err() {
         return;
     }
     let png = |title: &str| {
         let path = file("figure.PNG", "");
-        assert_eq!(good(&["export", "fifo-two-orders", "--title", title, "--output", &path]), "");
+        assert_eq!(run_ok(&["export", "fifo-two-orders", "--title", title, "--output", &path]), "");
         std::fs::read(path).unwrap()
     };
     let (one, other) = (png("One"), png("Other"));
     let width = u32::from_be_bytes(one[16..20].try_into().unwrap());
     assert!(one.starts_with(b"\x89PNG"));
-    assert!(good(&["export", "fifo-two-orders", "--title", "One"]).contains(&format!("viewBox=\"0 0 {} ", width / 3)));
+    assert!(
+        run_ok(&["export", "fifo-two-orders", "--title", "One"]).contains(&format!("viewBox=\"0 0 {} ", width / 3))
+    );
     assert_ne!(one, other);
 }
 
 #[test]
 fn a_diagram_has_a_width_and_a_choice_of_messages() {
-    let svg = good(&["export", "paxos-duel", "--width-mm", "120", "--messages", "Prepare,Nack"]);
+    let svg = run_ok(&["export", "paxos-duel", "--width-mm", "120", "--messages", "Prepare,Nack"]);
     assert!(svg.contains("width=\"120mm\"") && svg.contains("Only Prepare and Nack messages"), "{svg}");
-    assert!(bad(&["export", "paxos-duel", "--messages", "Vote"]).starts_with("Paxos has no message \"Vote\""));
-    assert!(bad(&["export", "paxos-duel", "--width-mm", "20"]).contains("from 80 to 400"));
+    assert!(run_err(&["export", "paxos-duel", "--messages", "Vote"]).starts_with("Paxos has no message \"Vote\""));
+    assert!(run_err(&["export", "paxos-duel", "--width-mm", "20"]).contains("from 80 to 400"));
 }
 
 #[test]
@@ -89,7 +96,7 @@ fn a_figure_ends_with_a_manual_script_unless_the_retries_are_asked_for() {
         let (_, figure, _) = outcome(&[&["export", &path], options].concat());
         assert!(figure.contains("RequestVote") && figure.contains("fig") && figure.contains(" to 0.0"), "{figure}");
     }
-    assert!(good(&["export", &path, "--at-ms", "5000"]).contains("at 5.000 s"));
+    assert!(run_ok(&["export", &path, "--at-ms", "5000"]).contains("at 5.000 s"));
     assert!(outcome(&["export", &path, "--from-ms", "5000"]).1.contains("from 5.000 s"));
 }
 
@@ -103,7 +110,7 @@ fn pages(pdf: &[u8]) -> Vec<String> {
 #[test]
 fn each_beat_is_a_page_or_a_numbered_file() {
     let svg = file("beat.svg", "");
-    let names = good(&["export", "paxos-two-phases", "--each-beat", "--output", &svg]);
+    let names = run_ok(&["export", "paxos-two-phases", "--each-beat", "--output", &svg]);
     let names: Vec<&str> = names.lines().collect();
     assert!(names.len() > 4 && names[0].ends_with("beat-01.svg"), "{names:?}");
     assert!(std::fs::read_to_string(names[0]).unwrap().contains(&format!(">1 / {}<", names.len())));
@@ -125,11 +132,11 @@ fn a_pdf_has_the_width_of_its_figure_and_names_the_characters_that_it_cannot_sho
 }
 
 #[test]
-fn choices_that_do_not_fit_a_slide_are_refused() {
-    let refused = |options: &[&str]| bad(&[&["export", "paxos-own-value"], options].concat());
-    assert!(refused(&["--each-beat"]).contains("expected --output"));
-    assert!(refused(&["--each-beat", "--format=pdf", "--bare"]).starts_with("the slides of the beats show the rows"));
-    assert!(refused(&["--each-beat", "--format=pdf", "--to-event=1"]).starts_with("the interval has no beat"));
-    assert!(refused(&["--slide", "--format=mermaid"]).starts_with("a slide is an SVG"));
-    assert!(refused(&["--slide", "--width-mm=100"]).starts_with("a slide has its own width"));
+fn invalid_slide_options_are_rejected() {
+    let rejection = |options: &[&str]| run_err(&[&["export", "paxos-own-value"], options].concat());
+    assert!(rejection(&["--each-beat"]).contains("expected --output"));
+    assert!(rejection(&["--each-beat", "--format=pdf", "--bare"]).starts_with("the slides of the beats show the rows"));
+    assert!(rejection(&["--each-beat", "--format=pdf", "--to-event=1"]).starts_with("the interval has no beat"));
+    assert!(rejection(&["--slide", "--format=mermaid"]).starts_with("a slide is an SVG"));
+    assert!(rejection(&["--slide", "--width-mm=100"]).starts_with("a slide has its own width"));
 }

@@ -1,20 +1,20 @@
-//! Files and links as people really save and send them. The engine's tests have the rules; these show that each command
-//! uses them.
+//! Tests that the commands accept the encodings and wrappers in which people save files and send links. The engine's
+//! tests cover the parsing rules themselves.
 
 use super::*;
 use consensus_engine::scenario::link;
 
-fn case(name: &str) -> String {
+fn fixture(name: &str) -> String {
     repository(&format!("crates/engine/tests/files/cases/{name}"))
 }
 
 fn grade_class(name: &str, options: &[&str]) -> (i32, String, String) {
-    outcome(&[&["grade", &challenge("unseat-a-leader"), "--submissions", &case(name)], options].concat())
+    outcome(&[&["grade", &challenge("unseat-a-leader"), "--submissions", &fixture(name)], options].concat())
 }
 
 /// Returns a link that solves "Unseat a leader".
-fn right_link() -> String {
-    link::best(&std::fs::read_to_string(case("bom.csv")).unwrap()).unwrap().run
+fn solution_link() -> String {
+    link::best(&std::fs::read_to_string(fixture("bom.csv")).unwrap()).unwrap().run
 }
 
 #[test]
@@ -26,14 +26,14 @@ fn a_class_is_read_in_any_encoding() {
 }
 
 #[test]
-fn a_file_that_is_no_class_is_an_error() {
+fn a_file_that_is_not_a_table_of_submissions_is_an_error() {
     for (name, cause) in [("empty.csv", "the file has no submissions"), ("class.xlsx", "save it as CSV")] {
-        assert!(bad(&["grade", &challenge("unseat-a-leader"), "--submissions", &case(name)]).contains(cause));
+        assert!(run_err(&["grade", &challenge("unseat-a-leader"), "--submissions", &fixture(name)]).contains(cause));
     }
 }
 
 #[test]
-fn notes_stand_in_the_row_and_notices_on_standard_error() {
+fn notes_appear_in_the_row_and_notices_on_standard_error() {
     assert!(grade_class("other-engine.csv", &[]).1.contains("(this link was made by engine "));
     assert!(grade_class("title-rows.csv", &[]).2.contains("line 2 is left out: “Homework 5”"));
 }
@@ -48,28 +48,29 @@ fn marks_are_printed_for_a_spreadsheet() {
 
 #[test]
 fn a_link_as_an_argument_may_be_wrapped() {
-    let run = right_link();
+    let run = solution_link();
     for argument in [format!("<{run}>."), format!("{run} thanks"), format!("https://a.org/{}", run.replace('#', "%23"))]
     {
-        good(&["grade", &challenge("unseat-a-leader"), &argument]);
+        run_ok(&["grade", &challenge("unseat-a-leader"), &argument]);
     }
 }
 
 #[test]
 fn a_claim_may_come_in_a_file() {
-    for claim in [format!("{}&impossible\r\n", right_link()), "Impossible\r\n".to_owned()] {
+    for claim in [format!("{}&impossible\r\n", solution_link()), "Impossible\r\n".to_owned()] {
         let (code, grade, _) = outcome(&["grade", &challenge("unseat-a-leader"), &file("claim.txt", claim)]);
         assert!(code == 3 && grade.contains("The challenge is possible."), "{grade}");
     }
 }
 
 #[test]
-fn json_is_read_as_editors_save_it_or_refused_with_the_cause() {
-    assert!(good(&["lesson", &case("challenge-bom.json")]).ends_with("a challenge without mistakes\n"));
-    assert!(good(&["run", &case("scenario-utf-16.json")]).contains("trace_hash"));
-    assert!(bad(&["run", &case("scenario-comment.json")]).contains("JSON allows no comments"));
+fn json_is_read_as_editors_save_it_or_rejected_with_the_cause() {
+    assert!(run_ok(&["lesson", &fixture("challenge-bom.json")]).ends_with("a challenge without mistakes\n"));
+    assert!(run_ok(&["run", &fixture("scenario-utf-16.json")]).contains("trace_hash"));
+    assert!(run_err(&["run", &fixture("scenario-comment.json")]).contains("JSON allows no comments"));
     assert!(
-        bad(&["lesson", &case("page-trailing-comma.json")]).contains("trailing comma before the bracket at line 3")
+        run_err(&["lesson", &fixture("page-trailing-comma.json")])
+            .contains("trailing comma before the bracket at line 3")
     );
-    assert_eq!(bad(&["lesson", "missing.json"]).matches("missing.json").count(), 1);
+    assert_eq!(run_err(&["lesson", "missing.json"]).matches("missing.json").count(), 1);
 }

@@ -1,16 +1,16 @@
-//! `consensus grade`.
+//! Tests `consensus grade`, which grades one answer to a challenge or a table of answers. An answer is a link to a run,
+//! or a *claim* that the challenge is impossible.
 
 use super::*;
 
-/// The link of the reference solution.
+/// Returns the link of the reference solution.
 fn solution(challenge: &str) -> String {
     let (code, link, _) = outcome(&["grade", challenge, "--solution"]);
     assert_eq!(code, 0);
     link.trim().to_owned()
 }
 
-/// Grades a class for one challenge. In its table, `LINK` stands for a solution. Tests run at the same time, so each needs a
-/// file name of its own.
+/// Grades `table`, after replacing `LINK` by a solution. Tests run in parallel, so each needs its own file `name`.
 fn grade_class(name: &str, table: &str, options: &[&str]) -> (i32, String, String) {
     let path = challenge("unseat-a-leader");
     let class = file(name, table.replace("LINK", &solution(&path)));
@@ -62,7 +62,7 @@ fn a_class_of_two_hundred_becomes_a_table() {
     assert_eq!(rows[202], "100 of 201 met");
 }
 
-/// The same class, as spreadsheets write it.
+/// Grades one class in three export formats.
 #[test]
 fn a_table_from_a_spreadsheet_is_read() {
     let path = challenge("unseat-a-leader");
@@ -86,7 +86,7 @@ fn a_table_from_a_spreadsheet_is_read() {
 }
 
 #[test]
-fn a_first_student_without_a_link_is_no_heading() {
+fn a_first_student_without_a_link_is_not_a_heading() {
     let (_, table, error) = grade_class("no-link.csv", "Ada;ada@example.org;\nGrace;grace@example.org;LINK\n", &[]);
     let rows: Vec<&str> = table.lines().skip(1).collect();
     assert_eq!(rows[0], "Ada    no               -  there is no link to a run", "{error}");
@@ -100,7 +100,7 @@ fn an_address_alone_is_a_name() {
 }
 
 #[test]
-fn an_address_without_a_run_is_no_heading() {
+fn an_address_without_a_run_is_not_a_heading() {
     let class = "Ada,https://example.org/?challenge=unseat\nGrace,LINK\n";
     let (_, table, error) = grade_class("no-run.csv", class, &[]);
     assert!(table.contains("Ada    unreadable              -  the address has no run in it"), "{table}{error}");
@@ -121,7 +121,7 @@ fn a_name_can_hold_a_number_sign() {
 }
 
 #[test]
-fn the_words_of_a_student_cannot_control_the_terminal() {
+fn student_input_cannot_control_the_terminal() {
     let (code, marks, notices) = grade_class("controls.csv", "# \u{202e}remark\nA\u{202e}da,LINK\n", &[]);
     assert_eq!(code, 0);
     assert!(marks.contains("A da  yes") && notices.contains("#  remark"), "{marks:?} {notices:?}");

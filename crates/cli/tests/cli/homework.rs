@@ -1,4 +1,5 @@
-//! `consensus handout`, and the marks of personal homework.
+//! Tests `consensus handout`, which makes the students' copy of a file, and the grading of personal homework, in which
+//! a student's ID selects an *instance*: the challenge with a particular seed.
 
 use super::*;
 use consensus_engine::learning::Challenge;
@@ -25,7 +26,7 @@ fn handout(path: &str) -> (Value, String) {
 }
 
 fn solution(path: &str, student: &str) -> String {
-    good(&["grade", path, "--solution", "--student", student]).trim().to_owned()
+    run_ok(&["grade", path, "--solution", "--student", student]).trim().to_owned()
 }
 
 fn marks(path: &str, name: &str, table: impl AsRef<[u8]>) -> Vec<Value> {
@@ -43,7 +44,7 @@ fn reason(mark: &Value) -> &str {
 }
 
 #[test]
-fn no_handout_of_a_shipped_challenge_gives_it_away() {
+fn no_handout_of_a_shipped_challenge_reveals_its_solution() {
     let (collection, _) = handout(&repository("www/lessons/collection.json"));
     let groups = collection["challenges"].as_array().unwrap();
     let all: Vec<&Value> = groups.iter().flat_map(|group| group["challenges"].as_array().unwrap()).collect();
@@ -52,15 +53,22 @@ fn no_handout_of_a_shipped_challenge_gives_it_away() {
         "$schema", "version", "id", "title", "mission", "scenario", "allow", "limits", "keep", "twin", "apart_ms",
         "goal", "handout",
     ];
-    for own in all {
-        let id = own["id"].as_str().unwrap();
-        assert!(own.as_object().unwrap().keys().all(|field| allowed.contains(&field.as_str())), "{own}");
-        assert_eq!((&own["scenario"]["title"], &own["scenario"]["watch"]), (&json!(""), &Value::Null), "{id}");
+    for student_copy in all {
+        let id = student_copy["id"].as_str().unwrap();
+        assert!(
+            student_copy.as_object().unwrap().keys().all(|field| allowed.contains(&field.as_str())),
+            "{student_copy}"
+        );
+        assert_eq!(
+            (&student_copy["scenario"]["title"], &student_copy["scenario"]["watch"]),
+            (&json!(""), &Value::Null),
+            "{id}"
+        );
         let full = Challenge::from_json(&json_of(&challenge(id)).to_string()).unwrap();
-        let own = Challenge::from_json(&own.to_string()).unwrap();
-        let run = own.open().unwrap().recording();
+        let student_copy = Challenge::from_json(&student_copy.to_string()).unwrap();
+        let run = student_copy.open().unwrap().recording();
         assert!(consensus_engine::learning::grade::belongs(&full, &run), "{id}");
-        assert!(own.solved().is_err() && own.help.withhold_solution, "{id}");
+        assert!(student_copy.solved().is_err() && student_copy.help.withhold_solution, "{id}");
     }
 }
 
@@ -70,32 +78,32 @@ fn a_handout_keeps_hints_on_request_and_judges_no_claim() {
     let (_, text, notices) = outcome(&["handout", &path, "--hints"]);
     assert!(text.contains("\"hint") && !text.contains("\"impossible\""), "{text}");
     assert!(notices.contains("is impossible, which only your own file knows"), "{notices}");
-    let own = file("claim-handout.json", &text);
-    assert_eq!(outcome(&["handout", &own]).1, text);
-    assert_eq!(statuses(&marks(&own, "claims.csv", "Ada,impossible\n")), ["inconclusive"]);
-    assert!(bad(&["grade", &own, "--solution"]).contains("students’ copy"));
-    assert_eq!(good(&["lesson", &own]), format!("{own}: a challenge without mistakes\n"));
+    let student_copy = file("claim-handout.json", &text);
+    assert_eq!(outcome(&["handout", &student_copy]).1, text);
+    assert_eq!(statuses(&marks(&student_copy, "claims.csv", "Ada,impossible\n")), ["inconclusive"]);
+    assert!(run_err(&["grade", &student_copy, "--solution"]).contains("students’ copy"));
+    assert_eq!(run_ok(&["lesson", &student_copy]), format!("{student_copy}: a challenge without mistakes\n"));
 }
 
 #[test]
 fn the_handout_of_a_collection_holds_its_slides_and_no_misplaced_challenge() {
-    let own = json_of(&challenge("unseat-a-leader"));
-    file("handout-slide.json", own["scenario"].to_string());
+    let shipped = json_of(&challenge("unseat-a-leader"));
+    file("handout-slide.json", shipped["scenario"].to_string());
     let deck = r#"{"version": 1, "title": "Week", "scenarios": ["handout-slide.json", "raft-split-brain"]}"#;
     let (json, _) = handout(&file("handout-deck.json", deck));
     assert_eq!(json["scenarios"][0]["protocol"], "raft");
     assert_eq!(json["scenarios"][1], "raft-split-brain");
 
-    file("misplaced.json", own.to_string());
+    file("misplaced.json", shipped.to_string());
     let collection = r#"{"version": 1, "title": "Week", "groups": [{"title": "Leaders", "lessons": ["misplaced"]}]}"#;
-    assert!(bad(&["handout", &file("misplacing.json", collection)]).contains("misplaced.json: "));
+    assert!(run_err(&["handout", &file("misplacing.json", collection)]).contains("misplaced.json: "));
 }
 
 #[test]
 fn a_wrong_solution_makes_no_handout() {
     let mut json = json_of(&challenge("unseat-a-leader"));
     json["solution"][0]["by_ms"] = 1.into();
-    assert!(bad(&["handout", &file("wrong.json", json.to_string())]).contains("the reference solution is not met"));
+    assert!(run_err(&["handout", &file("wrong.json", json.to_string())]).contains("the reference solution is not met"));
 }
 
 #[test]
@@ -104,8 +112,8 @@ fn each_instance_of_a_handout_is_solvable_and_fits_its_mission() {
     let (json, notices) = handout(&path);
     assert!(notices.contains("has 12 instances, and your solution meets each of them."), "{notices}");
     let full = Rc::new(Challenge::from_json(&json_of(&path).to_string()).unwrap());
-    let own = Rc::new(Challenge::from_json(&json.to_string()).unwrap());
-    let seeds = &own.personal.as_ref().unwrap().seeds;
+    let student_copy = Rc::new(Challenge::from_json(&json.to_string()).unwrap());
+    let seeds = &student_copy.personal.as_ref().unwrap().seeds;
     assert_eq!(seeds.iter().collect::<std::collections::BTreeSet<_>>().len(), 12);
     for seed in seeds {
         let challenge = full.with_seed(*seed);
@@ -113,7 +121,7 @@ fn each_instance_of_a_handout_is_solvable_and_fits_its_mission() {
         let leads = challenge.open().unwrap().world().leadership(consensus_engine::protocol::NodeId(1)).is_some();
         assert!(leads, "the mission says that n1 leads: {seed}");
     }
-    let (marker, page) = (Instances::of(&full).unwrap(), Instances::of(&own).unwrap());
+    let (marker, page) = (Instances::of(&full).unwrap(), Instances::of(&student_copy).unwrap());
     for id in ["ada", "grace", "alan", "4711"] {
         let student = Student::new(id).unwrap();
         assert_eq!(marker.seed_of(&student), page.seed_of(&student), "{id}");
@@ -135,7 +143,7 @@ fn a_challenge_whose_seed_does_not_matter_says_so_and_still_carries_the_id() {
 fn a_personal_link_counts_only_for_its_student() {
     let path = personal("class.json", "unseat-a-leader", 500);
     let [ada, jose, typo] = ["0012345", " JOSE\u{301} ", "77778"].map(|id| solution(&path, id));
-    let public = good(&["grade", &challenge("unseat-a-leader"), "--solution"]);
+    let public = run_ok(&["grade", &challenge("unseat-a-leader"), "--solution"]);
     let table = format!(
         "Name,Student ID,Comment,Link\nAda,12345,,{ada}\nBob,222,12345,{ada}\nJosé,333,,{jose}\nEve,77777,,{typo}\n\
          Kim,555,,{public}Tom,666,,{ada} {}\n",
@@ -188,15 +196,15 @@ fn a_link_with_another_id_written_into_it_has_the_wrong_seed() {
 }
 
 #[test]
-fn a_seed_on_which_waiting_wins_is_no_instance() {
+fn a_seed_on_which_waiting_wins_is_not_an_instance() {
     let mut json = json_of(&challenge("unseat-a-leader"));
     json["goal"] = json!({"any": [{"leader": 0}, {"leader": 2}]});
     json["personal"] = 2.into();
     let (full, bob) = (Challenge::from_json(&json.to_string()).unwrap(), Student::new("bob").unwrap());
     // The student has written other seeds into the handout, and has done nothing else.
-    let runs = (2..14).map(|seed| instance(&full, &bob, seed)).filter_map(|own| {
-        let run = own.open().unwrap().recording();
-        consensus_engine::learning::grade(&own, &run).met.then_some(run)
+    let runs = (2..14).map(|seed| instance(&full, &bob, seed)).filter_map(|student_copy| {
+        let run = student_copy.open().unwrap().recording();
+        consensus_engine::learning::grade(&student_copy, &run).met.then_some(run)
     });
     let rows: String = runs.map(|run| format!("bob,{}\n", link::encode(&run).unwrap())).collect();
     let marks = marks(&file("waiting.json", json.to_string()), "waiting.csv", rows);
@@ -215,9 +223,9 @@ fn marks_stay_when_the_solution_is_changed_after_the_handout() {
 }
 
 #[test]
-fn equal_runs_are_pointed_out_but_not_equal_claims() {
+fn equal_runs_are_flagged_but_not_equal_claims() {
     let path = challenge("unseat-a-leader");
-    let link = good(&["grade", &path, "--solution"]);
+    let link = run_ok(&["grade", &path, "--solution"]);
     let rows = marks(&path, "equal.csv", format!("Ada,{link}Grace,https://example.org/{link}Ada,{link}"));
     assert_eq!(statuses(&rows), ["met"; 3]);
     assert_eq!(rows[1]["notes"], json!(["the same moves as “Ada”, which independent work can also lead to"]));
@@ -232,9 +240,9 @@ fn equal_runs_are_pointed_out_but_not_equal_claims() {
 #[test]
 fn a_collection_marks_the_challenge_that_the_links_answer() {
     let collection = repository("www/lessons/collection.json");
-    let link = good(&["grade", &collection, "--challenge", "one-slow-node", "--solution"]);
+    let link = run_ok(&["grade", &collection, "--challenge", "one-slow-node", "--solution"]);
     assert_eq!(statuses(&marks(&collection, "of-collection.csv", format!("Ada,{link}"))), ["met"]);
-    assert!(bad(&["grade", &collection, "--solution"]).contains("name the challenge to mark"));
+    assert!(run_err(&["grade", &collection, "--solution"]).contains("name the challenge to mark"));
 }
 
 const SET: &str =
@@ -255,7 +263,7 @@ fn a_practice_set_is_scored_for_its_student() {
     assert_ne!(sheet(&solution(&path, "a1")).question(0), sheet(&solution(&path, "b2")).question(0));
     let easier = solution(&file("easier.json", SET.replace(": 3", ": 2")), "e5");
     let (blank, run) =
-        (good(&["handout", &path, "--link"]), good(&["grade", &challenge("one-slow-node"), "--solution"]));
+        (run_ok(&["handout", &path, "--link"]), run_ok(&["grade", &challenge("one-slow-node"), "--solution"]));
     let table = format!(
         "ID,Link\na1,{}\nb2,{} {}\nc3,{}\nd4,{}\ne5,{easier}\nf6,{blank}g7,{run}h8,{}\n",
         with_wrong("a1", 1),
@@ -273,7 +281,8 @@ fn a_practice_set_is_scored_for_its_student() {
     let points: Vec<&str> = csv.lines().map(|line| line.split(',').nth(1).unwrap().trim_matches('"')).collect();
     assert_eq!(points, ["Right answers", "2", "1", "3", "", "", "", "", ""]);
     assert!(
-        bad(&["grade", &file("none.json", SET.replace("fifo", "lifo")), "--solution"]).contains("questions[0].kind")
+        run_err(&["grade", &file("none.json", SET.replace("fifo", "lifo")), "--solution"])
+            .contains("questions[0].kind")
     );
 }
 
@@ -339,19 +348,21 @@ fn a_class_list_gives_each_student_a_different_instance() {
 }
 
 #[test]
-fn a_class_that_is_too_large_for_the_instances_is_told_so() {
+fn a_class_with_more_students_than_instances_gets_a_warning() {
     let path = personal("crowded.json", "unseat-a-leader", 2);
     let list = file("crowded.txt", (1000..1100).map(|id| format!("{id}\n")).collect::<String>());
     assert!(outcome(&["handout", &path, "--class", &list]).2.contains(" of 100 students get that of a classmate"));
-    assert!(bad(&["handout", &path, "--class", &file("empty-class.txt", "ID number\n")]).contains("no student IDs"));
+    assert!(
+        run_err(&["handout", &path, "--class", &file("empty-class.txt", "ID number\n")]).contains("no student IDs")
+    );
 }
 
 #[test]
-fn a_class_list_with_ids_that_a_spreadsheet_has_changed_is_refused() {
+fn a_class_list_with_ids_that_a_spreadsheet_has_changed_is_rejected() {
     let path = personal("spoilt.json", "unseat-a-leader", 2);
     for id in ["1.001E+03", "1,23457E+11", "1001.00", "#REF!"] {
         let list = file("spoilt.csv", format!("Name;ID number\nAda;1000\nBob;{id}\n"));
-        let message = bad(&["handout", &path, "--class", &list]);
+        let message = run_err(&["handout", &path, "--class", &list]);
         assert!(message.contains(&format!("line 3 has “{id}”")), "{message}");
     }
 }

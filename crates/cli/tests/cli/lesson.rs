@@ -1,4 +1,4 @@
-//! `consensus lesson`.
+//! Tests `consensus lesson`, which validates teaching files such as challenges and slide decks.
 
 use super::*;
 
@@ -22,7 +22,7 @@ fn each_file_with_a_mistake_is_named() {
 
 #[test]
 fn a_missing_file_is_named_once() {
-    assert_eq!(bad(&["lesson", "missing.json"]).matches("missing.json").count(), 1);
+    assert_eq!(run_err(&["lesson", "missing.json"]).matches("missing.json").count(), 1);
 }
 
 fn deck(name: &str, scenarios: Value) -> String {
@@ -31,16 +31,15 @@ fn deck(name: &str, scenarios: Value) -> String {
 
 #[test]
 fn a_deck_lists_names_files_links_and_scenarios() {
-    let link = good(&["link", &split_brain()]);
+    let link = run_ok(&["link", &split_brain()]);
     file("slide one.json", std::fs::read(split_brain()).expect("a file"));
-    let own =
-        json!({ "version": 1, "protocol": "paxos", "nodes": 3, "network": partially(), "stop": { "at_ms": 1000 } });
-    let path = deck("deck.json", json!(["raft-figure-8", "slide one.json", link.trim(), own]));
-    assert_eq!(good(&["lesson", &path]), format!("{path}: a collection without mistakes\n"));
-    good(&["lesson", &repository("www/decks/consensus.json")]);
+    let inline_scenario = json!({ "version": 1, "protocol": "paxos", "nodes": 3, "network": partially_synchronous(), "stop": { "at_ms": 1000 } });
+    let path = deck("deck.json", json!(["raft-figure-8", "slide one.json", link.trim(), inline_scenario]));
+    assert_eq!(run_ok(&["lesson", &path]), format!("{path}: a collection without mistakes\n"));
+    run_ok(&["lesson", &repository("www/decks/consensus.json")]);
     let document = std::fs::read_to_string(repository("docs/courses.md")).expect("a text");
     let example = document.split("```json").nth(1).and_then(|rest| rest.split("```").next()).expect("an example");
-    good(&["lesson", &file("example-deck.json", example)]);
+    run_ok(&["lesson", &file("example-deck.json", example)]);
 }
 
 #[test]
@@ -55,20 +54,20 @@ fn a_slide_with_a_mistake_is_named() {
         (json!({ "version": 1, "protocol": "rat" }), "protocol: "),
         (json!(7), "the name of a scenario"),
     ] {
-        let message = bad(&["lesson", &deck("bad-deck.json", json!(["paxos-duel", slide]))]);
+        let message = run_err(&["lesson", &deck("bad-deck.json", json!(["paxos-duel", slide]))]);
         assert!(message.contains(": scenarios[1]: ") && message.contains(cause), "{message}");
     }
-    assert!(bad(&["lesson", &deck("empty-deck.json", json!([]))]).ends_with("found none"));
+    assert!(run_err(&["lesson", &deck("empty-deck.json", json!([]))]).ends_with("found none"));
     let long = deck("long-deck.json", json!(vec!["paxos-duel"; 201]));
-    assert!(bad(&["lesson", &long]).ends_with("expected at most 200 scenarios, found 201"));
+    assert!(run_err(&["lesson", &long]).ends_with("expected at most 200 scenarios, found 201"));
 }
 
 #[test]
 fn a_slide_with_a_caption_stops_within_its_run() {
-    let link = good(&["link", &split_brain(), "--at-ms", "100"]);
+    let link = run_ok(&["link", &split_brain(), "--at-ms", "100"]);
     let slide = |stops: Value| json!({ "link": link.trim(), "caption": "Two leaders", "stops": stops });
     let stops = json!([{ "event": 400 }, { "event": 400, "beat": 2, "text": "Look at n0." }]);
-    good(&["lesson", &deck("captions.json", json!([slide(stops), slide(json!([]))]))]);
+    run_ok(&["lesson", &deck("captions.json", json!([slide(stops), slide(json!([]))]))]);
     for (slide, cause) in [
         (slide(json!([{ "event": 1 }])), "[0].stops: expected stops after the moment of the link"),
         (slide(json!([{ "event": 500 }, { "event": 500 }])), "[0].stops[1]: expected a stop after the previous one"),
@@ -78,7 +77,7 @@ fn a_slide_with_a_caption_stops_within_its_run() {
         (json!({ "link": "#v2.AAAA", "caption": "Two leaders", "stops": [] }), "[0].link: the link is damaged"),
         (json!({ "link": link.trim(), "title": "Two leaders" }), "[0].title: unknown field"),
     ] {
-        let message = bad(&["lesson", &deck("bad-captions.json", json!([slide]))]);
+        let message = run_err(&["lesson", &deck("bad-captions.json", json!([slide]))]);
         assert!(message.contains(cause), "{message}");
     }
 }

@@ -1,4 +1,4 @@
-//! `consensus linearize`.
+//! Tests `consensus linearize`, which checks whether a history of client operations is linearizable.
 
 use super::*;
 
@@ -14,15 +14,15 @@ fn linearize_judges_a_history() {
         lines.join("\n")
     };
     let verdict: Value =
-        serde_json::from_str(&good(&["linearize", &file("good.jsonl", history("\"a\"").as_bytes())])).unwrap();
+        serde_json::from_str(&run_ok(&["linearize", &file("good.jsonl", history("\"a\"").as_bytes())])).unwrap();
     assert_eq!(verdict, json!({ "linearizable": true, "operations": 2, "witness": [0, 1] }));
-    let output = headless(&["linearize", &file("stale.jsonl", history("null").as_bytes())]);
+    let output = execute(&["linearize", &file("stale.jsonl", history("null").as_bytes())]);
     assert_eq!(output.status.code(), Some(3));
     let verdict: Value = serde_json::from_slice(&output.stdout).unwrap();
     assert_eq!((&verdict["linearizable"], &verdict["operations"]), (&json!(false), &json!(2)));
     assert_eq!(verdict["witness"]["prefix"], 4);
     assert_eq!(
-        good(&["linearize", &file("empty.jsonl", b"")]).trim(),
+        run_ok(&["linearize", &file("empty.jsonl", b"")]).trim(),
         r#"{"linearizable":true,"operations":0,"witness":[]}"#
     );
 }
@@ -47,7 +47,7 @@ fn an_inconclusive_search_has_its_own_code_on_request() {
         assert!(exit == code && errors.contains("inconclusive"), "{exit} {errors}");
         assert_eq!(serde_json::from_str::<Value>(&output).unwrap()["linearizable"], Value::Null);
     }
-    good(&["linearize", &path, "--require-complete"]);
+    run_ok(&["linearize", &path, "--require-complete"]);
 }
 
 fn sample(name: &str) -> String {
@@ -59,13 +59,15 @@ fn registers_can_start_with_a_value() {
     let path = sample("starts-at-zero.txt");
     let (code, output, _) = outcome(&["linearize", &path]);
     assert!(code == 3 && output.contains("registers are assumed to start empty, and a first value of 0"), "{output}");
-    let verdict: Value = serde_json::from_str(&good(&["linearize", &path, "--initial", "0"])).unwrap();
+    let verdict: Value = serde_json::from_str(&run_ok(&["linearize", &path, "--initial", "0"])).unwrap();
     assert_eq!(
         (&verdict["witness"], &verdict["notes"]),
         (&json!([0, 1]), &json!(["every register is assumed to start with 0"]))
     );
     assert_eq!(["-1", "\"0\""].map(|value| outcome(&["linearize", &path, "--initial", value]).0), [3, 3]);
-    assert!(bad(&["linearize", &path, "--initial", "[0]"]).contains("the first value of the registers: a value is"));
+    assert!(
+        run_err(&["linearize", &path, "--initial", "[0]"]).contains("the first value of the registers: a value is")
+    );
 }
 
 #[test]
@@ -81,10 +83,13 @@ fn a_notice_says_which_order_of_the_entries_counts() {
 
 #[test]
 fn a_history_can_be_compressed() {
-    assert_eq!(good(&["linearize", &sample("keys.edn.gz")]), good(&["linearize", &sample("keys.edn")]));
-    let packed = std::fs::read(sample("keys.edn.gz")).unwrap();
-    assert!(good(&["linearize", &file("twice.gz", packed.repeat(2))]).contains(r#""operations":8"#));
-    assert!(bad(&["linearize", &file("cut.gz", &packed[..packed.len() - 9])]).ends_with("damaged or incomplete"));
-    let refusal = consensus_engine::input::unpacked(packed, 100).unwrap_err().to_string();
-    assert_eq!(refusal, "the file has more than 100 bytes once it is unpacked");
+    assert_eq!(run_ok(&["linearize", &sample("keys.edn.gz")]), run_ok(&["linearize", &sample("keys.edn")]));
+    let compressed = std::fs::read(sample("keys.edn.gz")).unwrap();
+    assert!(run_ok(&["linearize", &file("twice.gz", compressed.repeat(2))]).contains(r#""operations":8"#));
+    assert!(
+        run_err(&["linearize", &file("cut.gz", &compressed[..compressed.len() - 9])])
+            .ends_with("damaged or incomplete")
+    );
+    let error = consensus_engine::input::unpacked(compressed, 100).unwrap_err().to_string();
+    assert_eq!(error, "the file has more than 100 bytes once it is unpacked");
 }

@@ -1,4 +1,4 @@
-//! `consensus link`, and links in place of files.
+//! Tests `consensus link`, which encodes a run as a URL fragment, and passing a link instead of a file.
 
 use super::*;
 use consensus_engine::scenario::link;
@@ -12,23 +12,23 @@ fn a_link_runs_as_its_recording_does() {
     session.perform(Verb::Crash { node: NodeId(2) });
     session.seek(1200);
     let link = link::encode(&session.recording()).unwrap();
-    assert_eq!(good(&["run", &link]).trim_end(), session.report().json());
+    assert_eq!(run_ok(&["run", &link]).trim_end(), session.report().json());
     session.run();
     let link = link::encode(&session.recording()).unwrap();
-    assert_eq!(good(&["run", &format!("https://example.org/play/{link}")]).trim_end(), session.report().json());
+    assert_eq!(run_ok(&["run", &format!("https://example.org/play/{link}")]).trim_end(), session.report().json());
 
-    let whole = good(&["link", &split_brain(), "--at-ms", "86400000"]);
-    assert_eq!(good(&["run", whole.trim()]), good(&["run", &split_brain()]));
+    let whole = run_ok(&["link", &split_brain(), "--at-ms", "86400000"]);
+    assert_eq!(run_ok(&["run", whole.trim()]), run_ok(&["run", &split_brain()]));
     let in_a_file = file("link.txt", format!("https://example.org/play/{whole}\n").as_bytes());
-    assert_eq!(good(&["run", &in_a_file]), good(&["run", whole.trim()]));
+    assert_eq!(run_ok(&["run", &in_a_file]), run_ok(&["run", whole.trim()]));
     let mut damaged = whole.trim().to_owned();
     let last = damaged.pop().unwrap();
     damaged.push(if last == 'A' { 'B' } else { 'A' });
-    assert!(bad(&["run", &damaged]).contains("damaged"));
+    assert!(run_err(&["run", &damaged]).contains("damaged"));
 
     let mut other = Recording::new(scenario);
     other.engine += 1;
-    let output = headless(&["run", &link::encode(&other).unwrap()]);
+    let output = execute(&["run", &link::encode(&other).unwrap()]);
     assert_eq!(output.status.code(), Some(0));
     assert!(
         text(&output.stderr).contains("this link was made by engine"),
@@ -37,16 +37,16 @@ fn a_link_runs_as_its_recording_does() {
 }
 
 #[test]
-fn a_link_can_stand_at_a_time() {
-    let link = good(&["link", &split_brain(), "--at-ms", "1500"]);
+fn a_link_can_open_at_a_given_time() {
+    let link = run_ok(&["link", &split_brain(), "--at-ms", "1500"]);
     let session = Session::open(link::decode(&link).unwrap().0).unwrap();
     let last = events(&session).last().unwrap().at;
     let mut whole = Session::open(Recording::new(session.scenario().clone())).unwrap();
     whole.seek(session.world().events() + 1);
     assert!(last <= 1_500_000 && events(&whole).last().unwrap().at > 1_500_000);
     let (file, end) = (split_brain(), ["--at-ms", "86400000"]);
-    assert_eq!(good(&["link", link.trim(), end[0], end[1]]), good(&["link", &file, end[0], end[1]]));
+    assert_eq!(run_ok(&["link", link.trim(), end[0], end[1]]), run_ok(&["link", &file, end[0], end[1]]));
     let opens_at = (session.scenario().opens_at_us.unwrap() / 1000).to_string();
-    assert_eq!(good(&["link", &file]), good(&["link", &file, "--at-ms", &opens_at]), "as the file opens");
-    assert!(bad(&["link", &split_brain(), "--at-ms", "soon"]).starts_with("--at-ms: expected a number from 0 to"));
+    assert_eq!(run_ok(&["link", &file]), run_ok(&["link", &file, "--at-ms", &opens_at]), "as the file opens");
+    assert!(run_err(&["link", &split_brain(), "--at-ms", "soon"]).starts_with("--at-ms: expected a number from 0 to"));
 }

@@ -1,15 +1,16 @@
-//! `consensus list`.
+//! Tests `consensus list`, which prints the protocols or the shipped scenarios.
 
 use super::*;
 
 #[test]
 fn the_list_names_everything() {
-    let list: Value = serde_json::from_str(&good(&["list"])).unwrap();
+    let list: Value = serde_json::from_str(&run_ok(&["list"])).unwrap();
     let protocols = list["protocols"].as_array().unwrap();
     assert_eq!(protocols.len(), registry::ALL.len());
     for (info, entry) in registry::ALL.iter().zip(protocols) {
-        let strings =
-            |field: &str| entry[field].as_array().unwrap().iter().map(|s| s.as_str().unwrap()).collect::<Vec<_>>();
+        let strings = |field: &str| {
+            entry[field].as_array().unwrap().iter().map(|item| item.as_str().unwrap()).collect::<Vec<_>>()
+        };
         assert_eq!(entry["id"], info.id);
         assert_eq!(strings("properties"), info.promises);
         assert!(!strings("messages").is_empty() && !strings("timers").is_empty());
@@ -41,8 +42,8 @@ fn the_list_names_everything() {
 
 #[test]
 fn the_scenarios_are_listed_by_the_names_that_run_accepts() {
-    let list = good(&["list", "--scenarios"]);
+    let list = run_ok(&["list", "--scenarios"]);
     let names: Vec<&str> = list.lines().map(|line| line.split_once("  ").expect("a name and a title").0).collect();
     assert!(["raft-split-brain", "outages/github-2018", "paxos-own-value"].iter().all(|name| names.contains(name)));
-    assert!(good(&["link", "outages/github-2018"]).starts_with("#v"));
+    assert!(run_ok(&["link", "outages/github-2018"]).starts_with("#v"));
 }

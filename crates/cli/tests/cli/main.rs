@@ -1,4 +1,4 @@
-//! The program `consensus` as a process: what it prints, and how it ends.
+//! Runs the `consensus` binary and checks its output and exit codes. This file has the shared helpers.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod arguments;
@@ -34,20 +34,20 @@ use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::process::{Command, Output};
 
-/// Returns the program with these arguments, not yet started.
+/// Builds a `consensus` command with these arguments, without starting it.
 fn program(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_consensus"));
     command.args(arguments);
     command
 }
 
-fn headless(arguments: &[&str]) -> Output {
+fn execute(arguments: &[&str]) -> Output {
     program(arguments).output().expect("the program starts")
 }
 
 /// Returns the exit code, standard output and standard error.
 fn outcome(arguments: &[&str]) -> (i32, String, String) {
-    let output = headless(arguments);
+    let output = execute(arguments);
     (output.status.code().expect("an exit code"), text(&output.stdout).to_owned(), text(&output.stderr).to_owned())
 }
 
@@ -64,16 +64,17 @@ fn text(bytes: &[u8]) -> &str {
     std::str::from_utf8(bytes).unwrap()
 }
 
-/// A file of this test, named by what it holds.
+/// Writes `content` to a temporary file called `name`, and returns its path.
 fn file(name: &str, content: impl AsRef<[u8]>) -> String {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
     std::fs::write(&path, content).unwrap();
     path.to_str().unwrap().to_owned()
 }
 
-/// Bad input: exit 2, nothing on standard output, one line on standard error.
-fn bad(arguments: &[&str]) -> String {
-    let output = headless(arguments);
+/// Runs a command that must exit with 2, print nothing on standard output and print one line on standard error. Returns
+/// that line.
+fn run_err(arguments: &[&str]) -> String {
+    let output = execute(arguments);
     assert_eq!(output.status.code(), Some(2), "{arguments:?}");
     assert_eq!(text(&output.stdout), "", "{arguments:?}");
     let lines: Vec<&str> = text(&output.stderr).lines().collect();
@@ -81,8 +82,9 @@ fn bad(arguments: &[&str]) -> String {
     lines[0].to_owned()
 }
 
-fn good(arguments: &[&str]) -> String {
-    let output = headless(arguments);
+/// Runs a command that must succeed with nothing on standard error. Returns its standard output.
+fn run_ok(arguments: &[&str]) -> String {
+    let output = execute(arguments);
     assert_eq!((output.status.code(), text(&output.stderr)), (Some(0), ""), "{arguments:?}");
     text(&output.stdout).to_owned()
 }
@@ -91,23 +93,23 @@ fn split_brain() -> String {
     concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/scenarios/raft-split-brain.json").to_owned()
 }
 
-/// The partially synchronous model with GST at the start and perfect clocks.
-fn partially() -> Value {
+/// Returns a partially synchronous network with GST at the start and perfect clocks.
+fn partially_synchronous() -> Value {
     json!({ "model": "partially-synchronous", "min_ms": 5, "delta_ms": 10 })
 }
 
-/// The asynchronous model, by hand.
-fn by_hand() -> Value {
+/// Returns an asynchronous network with the manual scheduler.
+fn manual_network() -> Value {
     json!({ "model": "asynchronous", "scheduler": "manual" })
 }
 
-/// A scenario of three nodes and ten seconds, but for what `more` says.
-fn scenario(protocol: &str, network: Value, script: Value, more: Value) -> Scenario {
+/// Returns a scenario with three nodes that runs for ten seconds. The fields of `overrides` replace these defaults.
+fn scenario(protocol: &str, network: Value, script: Value, overrides: Value) -> Scenario {
     let mut file = json!({
         "version": 1, "protocol": protocol, "nodes": 3, "seed": 1, "network": network, "script": script,
         "stop": { "at_ms": 10_000 }
     });
-    for (name, value) in more.as_object().expect("an object") {
+    for (name, value) in overrides.as_object().expect("an object") {
         file[name] = value.clone();
     }
     let values = registry::find(protocol).expect("a protocol").values;
@@ -123,7 +125,7 @@ fn events(session: &Session) -> Vec<Event> {
     session.world().trace().events.iter().copied().collect()
 }
 
-/// Returns the beginning of the message about a file that does not exist, whose cause is in the system's words.
+/// Returns the start of the error message for a missing file, which depends on the operating system.
 fn missing(path: &str) -> String {
     format!("{path}: {}", if cfg!(windows) { "The system cannot find" } else { "No such file" })
 }

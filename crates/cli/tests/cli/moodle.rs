@@ -1,4 +1,4 @@
-//! `consensus grade` on tables in the shapes that Moodle exports: no mark is wrong without a word.
+//! Tests `consensus grade` on Moodle's export formats. A doubtful grade must never be given without a notice.
 
 use super::*;
 use consensus_engine::learning::Challenge;
@@ -13,7 +13,7 @@ fn homework() -> String {
 }
 
 fn link(student: &str) -> String {
-    good(&["grade", &homework(), "--solution", "--student", student]).trim().to_owned()
+    run_ok(&["grade", &homework(), "--solution", "--student", student]).trim().to_owned()
 }
 
 /// Returns a worksheet whose rows have these statuses, grades and answers. In an answer, `OWN` stands for the student's
@@ -29,7 +29,7 @@ fn worksheet(rows: &[(&str, &str, &str)]) -> String {
     HEADING.to_owned() + &(1..).zip(rows).map(row).collect::<String>()
 }
 
-/// Marks a table in a file of the running test. Returns the output and the notices.
+/// Writes `table` to a file named after the running test, and grades it. Returns the output and the notices.
 fn grade(task: &str, table: &str, options: &[&str]) -> (String, String) {
     let name = format!("{}.csv", std::thread::current().name().unwrap().replace(':', "-"));
     let (code, output, notices) = outcome(&[&["grade", task, "--submissions", &file(&name, table)], options].concat());
@@ -37,7 +37,7 @@ fn grade(task: &str, table: &str, options: &[&str]) -> (String, String) {
     (output, notices)
 }
 
-/// Returns the cells in a column of the table with points. No cell before that column may have a comma.
+/// Grades `table` with `--worksheet`, and returns the cells in `column`. No earlier cell may contain a comma.
 fn points_in(column: usize, task: &str, table: &str, options: &[&str]) -> Vec<String> {
     let (filled, _) = grade(task, table, &[&["--worksheet"], options].concat());
     filled.lines().skip(1).map(|line| line.split(',').nth(column).unwrap().to_owned()).collect()
@@ -50,11 +50,11 @@ fn points(table: &str, options: &[&str]) -> Vec<String> {
 /// Returns the status and the flags of each row.
 fn flags(task: &str, table: &str, options: &[&str]) -> Vec<String> {
     let rows: Vec<Value> = serde_json::from_str(&grade(task, table, &[&["--json"], options].concat()).0).unwrap();
-    let words = |row: &Value| {
+    let summarise = |row: &Value| {
         let all = [&row["status"]].into_iter().chain(row["flags"].as_array().into_iter().flatten());
         all.map(|word| word.as_str().unwrap()).collect::<Vec<_>>().join(" ")
     };
-    rows.iter().map(words).collect()
+    rows.iter().map(summarise).collect()
 }
 
 #[test]
@@ -94,23 +94,24 @@ fn a_deadline_applies_to_any_table_with_times_and_guesses_no_date() {
     assert!(marks.contains("“3/4/2027 9:00” is missing, unreadable or ambiguous"), "{marks}");
     let timeless = file("timeless.txt", format!("1001 {}", link("1001")));
     assert!(
-        bad(&["grade", &homework(), "--submissions", &timeless, "--deadline", "2027-03-10"])
+        run_err(&["grade", &homework(), "--submissions", &timeless, "--deadline", "2027-03-10"])
             .contains("no column with the times")
     );
     let timed = file("timed.csv", form(&["3/4/2027 9:00"]));
     assert!(
-        bad(&["grade", &homework(), "--submissions", &timed, "--deadline", "3/4/2027"]).contains("expected a deadline")
+        run_err(&["grade", &homework(), "--submissions", &timed, "--deadline", "3/4/2027"])
+            .contains("expected a deadline")
     );
 }
 
 #[test]
 fn a_resubmission_raises_a_grade_and_other_grades_stay_unless_replaced() {
-    let again = "Submitted for grading - Graded - resubmitted -  - ";
+    let resubmitted = "Submitted for grading - Graded - resubmitted -  - ";
     let table = worksheet(&[
-        (again, "0.00", "OWN"),
+        (resubmitted, "0.00", "OWN"),
         ("Submitted for grading - Graded -  - ", "5.00", "OWN"),
         ("Submitted for grading - 1 day late - Graded - resubmitted -  - ", "0.00", "OWN"),
-        (again, "20.00", &link("s1@example.org")),
+        (resubmitted, "20.00", &link("s1@example.org")),
         ("No submission - Graded -  - ", "12.00", ""),
     ]);
     assert_eq!(points(&table, &[]), ["20.00", "5.00", "0.00", "20.00", "12.00"]);
@@ -123,7 +124,7 @@ fn a_resubmission_raises_a_grade_and_other_grades_stay_unless_replaced() {
 }
 
 #[test]
-fn a_quiz_gets_points_and_the_words_of_a_hyperlink_are_left_open() {
+fn a_quiz_gets_points_and_hyperlink_text_without_a_url_is_left_ungraded() {
     let table = format!(
         "\u{feff}\"Last name\",\"First name\",\"Email address\",Status,Started,Completed,Grade/4.00,\"Response 1\"\n\
          A,Al,a@example.org,Finished,\"1 March 2027  9:00 AM\",\"1 March 2027  9:05 AM\",\"Not yet graded\",{}\n\
@@ -197,7 +198,7 @@ fn an_answer_that_reads_like_a_heading_does_not_cost_the_first_student_a_row() {
 }
 
 #[test]
-fn a_draft_that_holds_only_a_file_is_left_open() {
+fn a_draft_that_holds_only_a_file_is_left_ungraded() {
     let table = worksheet(&[(SUBMITTED, "", "OWN"), ("Draft (not submitted) -  - ", "", "")]);
     assert_eq!(points(&table, &[]), ["20.00", ""]);
 }
@@ -216,8 +217,8 @@ fn a_failed_practice_set_with_an_unknown_id_keeps_its_share() {
     let set = json!({"version": 1, "id": "w", "title": "W", "questions": [{"kind": "raft-vote", "count": 2}], "student_id": "number"});
     let path = file("unknown-id-set.json", set.to_string());
     let found =
-        consensus_engine::scenario::link::best(&good(&["grade", &path, "--solution", "--student", "7001"])).unwrap();
-    // Earlier releases refuse a set with a field that they do not know.
+        consensus_engine::scenario::link::best(&run_ok(&["grade", &path, "--solution", "--student", "7001"])).unwrap();
+    // Earlier releases reject a set with an unknown field.
     assert_eq!(consensus_engine::scenario::link::unpack(&found).unwrap()["practice"].get("student_id"), None);
     let mut sheet = consensus_presentation::homework::Sheet::from_link(&found).unwrap().unwrap();
     assert_eq!(sheet.set.student_id.as_deref(), Some("number"));
@@ -236,7 +237,7 @@ fn the_columns_of_a_worksheet_can_have_any_order() {
 }
 
 #[test]
-fn an_answer_to_an_earlier_goal_is_left_open() {
+fn an_answer_to_an_earlier_goal_is_left_ungraded() {
     let text = std::fs::read_to_string(homework()).unwrap();
     let stamp = |text: &str| Stamp::of(&Challenge::from_json(text).unwrap());
     let mut changed: Value = serde_json::from_str(&text).unwrap();
@@ -261,12 +262,12 @@ const WEDNESDAY: &str = "Wednesday, 16 December 2026, 9:05 AM";
 const ENGLISH: &str =
     "Status,Grade,Maximum grade,Grade can be changed,Last modified (submission),Last modified (grade)";
 
-/// Returns what becomes of the grade 2.00 of a right answer, and the notices. `heading` names the status, the grade, its
-/// maximum and the other three `cells`.
-fn regraded(heading: &str, [status, changeable, one, other]: [&str; 4]) -> (String, String) {
+/// Regrades a correct answer whose grade is 2.00, and returns the new grade and the notices. `heading` names the
+/// columns for the status, the grade, its maximum, whether it can be changed, and two timestamps.
+fn regraded(heading: &str, [status, changeable, first_time, second_time]: [&str; 4]) -> (String, String) {
     let link = link("a@example.org");
     let table = format!(
-        "Email address,{heading},Online text\na@example.org,{status},2.00,10.00,{changeable},\"{one}\",\"{other}\",{link}\n"
+        "Email address,{heading},Online text\na@example.org,{status},2.00,10.00,{changeable},\"{first_time}\",\"{second_time}\",{link}\n"
     );
     let (filled, notices) = grade(&homework(), &table, &["--worksheet"]);
     (filled.lines().nth(1).unwrap().split(',').nth(2).unwrap().to_owned(), notices)
@@ -294,7 +295,7 @@ fn the_times_prove_a_resubmission_in_any_language_and_order() {
     let russian = "Статус,Оценка,Максимальная оценка,Оценка может быть изменена,Последнее изменение (ответ),Последнее изменение (оценка)";
     let unknown = "Status,Grade,Maximum grade,Muutettavissa,Muutettu (yksi),Muutettu (toinen)";
     let (earlier, later) = ("Donnerstag, 31. Dezember 2026, 21:05", "Freitag, 1. Januar 2027, 09:05");
-    let again = "Submitted for grading - Graded - resubmitted";
+    let resubmitted = "Submitted for grading - Graded - resubmitted";
     for (heading, cells, expected) in [
         (ENGLISH, ["Submitted for grading - Released", "Yes", WEDNESDAY, TUESDAY], "10.00"),
         (german, ["Abgegeben - Bewertet", "Ja", earlier, later], "10.00"),
@@ -305,17 +306,17 @@ fn the_times_prove_a_resubmission_in_any_language_and_order() {
             "10.00",
         ),
         (unknown, ["Palautettu - Lukittu - Arvioitu", "Kyllä", WEDNESDAY, TUESDAY], "10.00"),
-        // Moodle's own words count, unless the times contradict them or the gradebook has locked the grade.
-        (ENGLISH, [again, "Yes", TUESDAY, TUESDAY], "10.00"),
-        (ENGLISH, [again, "Yes", TUESDAY, WEDNESDAY], "2.00"),
-        (ENGLISH, [again, "No", WEDNESDAY, TUESDAY], "2.00"),
+        // The status "resubmitted" counts, unless the times contradict it or the gradebook has locked the grade.
+        (ENGLISH, [resubmitted, "Yes", TUESDAY, TUESDAY], "10.00"),
+        (ENGLISH, [resubmitted, "Yes", TUESDAY, WEDNESDAY], "2.00"),
+        (ENGLISH, [resubmitted, "No", WEDNESDAY, TUESDAY], "2.00"),
     ] {
         assert_eq!(regraded(heading, cells).0, expected, "{cells:?}");
     }
 }
 
 #[test]
-fn another_attempt_at_a_quiz_erases_no_grade_and_replaces_none_without_a_word() {
+fn another_quiz_attempt_never_erases_a_grade_or_replaces_it_silently() {
     let table = format!(
         "Name,Email address,Status,Grade/4.00,Response 1\na,a@example.org,Finished,0.00,nothing\n\
          a,a@example.org,Finished,-,click here\nb,b@example.org,Finished,1.00,nothing\nb,b@example.org,Finished,-,{}\n",
@@ -404,7 +405,7 @@ fn unknown_words_for_locks_are_rejected_until_they_are_replaced() {
         "Qq,Gradd,Gradd uchaf,Newid,Testun\na@example.org,,10.00,Ydy,{first}\nb@example.org,,10.00,Nac ydy,{second}\n"
     );
     for (table, locked_row) in [(complete, 3), (without_times, 1)] {
-        let error = bad(&["grade", &homework(), "--submissions", &file("unknown-lock.csv", &table), "--worksheet"]);
+        let error = run_err(&["grade", &homework(), "--submissions", &file("unknown-lock.csv", &table), "--worksheet"]);
         assert!(error.contains("line 2 says in an unknown word"), "{error}");
         let replaced = table.replace(",Nac ydy,", ",No,").replace(",Ydy,", ",Yes,");
         let (filled, _) = grade(&homework(), &replaced, &["--worksheet", "--regrade"]);
@@ -429,9 +430,9 @@ fn names_under_unknown_headings_do_not_take_in_the_whole_row() {
 }
 
 #[test]
-fn a_scale_of_numbers_is_no_maximum() {
+fn a_scale_of_numbers_is_not_a_maximum() {
     let table = file("scale.csv", translated(LANGUAGES[3], false).replace(",10.00,", ",\"0\n100\","));
-    assert!(bad(&["grade", &homework(), "--submissions", &table, "--worksheet"]).contains("graded on a scale"));
+    assert!(run_err(&["grade", &homework(), "--submissions", &table, "--worksheet"]).contains("graded on a scale"));
 }
 
 #[test]
@@ -440,6 +441,6 @@ fn a_deadline_assumes_no_time_of_day_and_no_time_zone() {
     assert_eq!(flags(&homework(), &table, &["--deadline", "2027-03-10"]), ["met"]);
     assert_eq!(flags(&homework(), &table, &["--deadline", "2027-03-10 12:00"]), ["met late"]);
     let table = file("zone.csv", table);
-    let error = bad(&["grade", &homework(), "--submissions", &table, "--deadline", "2027-03-10 23:59 UTC-12"]);
+    let error = run_err(&["grade", &homework(), "--submissions", &table, "--deadline", "2027-03-10 23:59 UTC-12"]);
     assert!(error.contains("time zone “UTC-12”"), "{error}");
 }

@@ -1,4 +1,5 @@
-//! `consensus position`, and a position's link in place of a run.
+//! Tests `consensus position`, which analyses a *position* (a cluster state typed as text), and passing a position's
+//! link instead of a run.
 
 use super::*;
 
@@ -32,19 +33,19 @@ fn each_kind_has_its_fields_and_the_exit_code_of_its_verdict() {
 fn the_link_gives_the_same_answer_and_stands_for_the_run() {
     let (_, report) = report("position-link.txt", POSSIBLE);
     let link = format!("https://example.org/?view=full{}&ask", report["link"].as_str().unwrap());
-    assert_eq!(good(&["position", "--json", &link]).parse::<Value>().unwrap(), report);
-    assert_eq!(good(&["link", &link]).trim(), report["run"]);
-    assert_eq!(good(&["link", &file("position-in-a-file.txt", &link)]).trim(), report["run"]);
+    assert_eq!(run_ok(&["position", "--json", &link]).parse::<Value>().unwrap(), report);
+    assert_eq!(run_ok(&["link", &link]).trim(), report["run"]);
+    assert_eq!(run_ok(&["link", &file("position-in-a-file.txt", &link)]).trim(), report["run"]);
     let session =
         Session::open(consensus_engine::scenario::link::decode(report["run"].as_str().unwrap()).unwrap().0).unwrap();
     let reached = consensus_position::internal::Position::of_run(session.world()).unwrap().to_string();
     assert!(reached.starts_with("raft\nn0: 1 1 2\nn1: 1 1\nn2: 1\n"), "{reached}");
-    good(&["run", "--brief", report["remarks"][1]["run"].as_str().unwrap()]);
-    assert_eq!(bad(&["run", "#position=1/2/3"]), "this position cannot occur, so it has no run");
+    run_ok(&["run", "--brief", report["remarks"][1]["run"].as_str().unwrap()]);
+    assert_eq!(run_err(&["run", "#position=1/2/3"]), "this position cannot occur, so it has no run");
 }
 
 #[test]
-fn any_text_survives_its_address() {
+fn any_text_round_trips_through_its_link() {
     use consensus_presentation::internal::position::address::{fragment, text};
     let typed = "S1 (a+b): 1/x←3 & 50% #v2.\r\n\t\"?\"";
     let link = format!("https://example.org/{}", fragment(typed));
@@ -55,10 +56,10 @@ fn any_text_survives_its_address() {
 }
 
 #[test]
-fn the_text_marks_the_cells_and_a_mistake_names_its_place() {
+fn the_output_marks_the_cells_and_an_error_gives_its_location() {
     let (code, printed, _) = outcome(&["position", &file("position-falling.txt", "S1: 1 3 2\n3 nodes")]);
     assert!(code == 3 && printed.contains("[3] [2]") && printed.contains("[ ] at fault"), "{printed}");
-    let printed = good(&["position", &file("position-plain.txt", POSSIBLE)]);
+    let printed = run_ok(&["position", &file("position-plain.txt", POSSIBLE)]);
     assert!(printed.contains("(2)") && printed.contains("S1 leads term 2"), "{printed}");
     let utf16: Vec<u8> = "\u{feff}S1: 1\r\nS2: 1 x".encode_utf16().flat_map(u16::to_le_bytes).collect();
     let (code, printed, notices) = outcome(&["position", &file("position-torn.txt", utf16)]);
@@ -77,12 +78,12 @@ fn a_figure_of_the_answer_states_how_the_text_was_read() {
 #[test]
 fn a_figure_of_the_question_hides_the_answer() {
     let path = file("position-figure.txt", IMPOSSIBLE);
-    assert!(good(&["position", &path, "--figure", "answer"]).contains("at fault"));
-    assert!(!good(&["position", &path, "--figure", "question", "--slide"]).contains("at fault"));
+    assert!(run_ok(&["position", &path, "--figure", "answer"]).contains("at fault"));
+    assert!(!run_ok(&["position", &path, "--figure", "question", "--slide"]).contains("at fault"));
     let pdf = file("position-figure.pdf", "");
-    good(&["position", &path, "--output", &pdf]);
+    run_ok(&["position", &path, "--output", &pdf]);
     assert!(std::fs::read(pdf).unwrap().starts_with(b"%PDF"));
-    assert!(bad(&["position", &path, "--output", "figure.mmd"]).starts_with("--output: expected"));
+    assert!(run_err(&["position", &path, "--output", "figure.mmd"]).starts_with("--output: expected"));
 }
 
 #[test]
@@ -96,6 +97,6 @@ fn an_ambiguous_text_gets_its_readings_and_no_answer() {
 fn the_answer_states_how_the_text_was_read() {
     let text = "A: 1 1\nB: 1 (received only one)";
     let assumption = "“received only one” is ignored.";
-    assert!(good(&["position", &file("position-commands.txt", text)]).contains(assumption));
+    assert!(run_ok(&["position", &file("position-commands.txt", text)]).contains(assumption));
     assert!(report("position-commands.txt", text).1["assumptions"].as_str().unwrap().starts_with(assumption));
 }

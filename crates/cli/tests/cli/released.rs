@@ -1,13 +1,13 @@
-//! Command lines and files of earlier releases. See `tests/released/README.md`.
+//! Tests that command lines and files from earlier releases still work. See `tests/released/README.md`.
 
 use super::*;
 
 /// Returns whether `value` has the field at `path`, in which `*` stands for some element of an array.
-fn has(value: &Value, path: &[&str]) -> bool {
+fn has_field(value: &Value, path: &[&str]) -> bool {
     match path.split_first() {
         None => true,
-        Some((&"*", rest)) => value.as_array().is_some_and(|all| all.iter().any(|element| has(element, rest))),
-        Some((name, rest)) => value.get(name).is_some_and(|field| has(field, rest)),
+        Some((&"*", rest)) => value.as_array().is_some_and(|all| all.iter().any(|element| has_field(element, rest))),
+        Some((name, rest)) => value.get(name).is_some_and(|field| has_field(field, rest)),
     }
 }
 
@@ -21,9 +21,9 @@ fn released_program(arguments: &[&str]) -> Command {
 #[test]
 fn headless_prints_the_same_results_and_keeps_its_own_name() {
     let printed = |arguments: &[&str]| String::from_utf8(released_program(arguments).output().unwrap().stdout).unwrap();
-    assert_eq!(printed(&["run", "raft-split-brain"]), good(&["run", "raft-split-brain"]));
+    assert_eq!(printed(&["run", "raft-split-brain"]), run_ok(&["run", "raft-split-brain"]));
     for arguments in [&["--version"][..], &["completions", "bash"]] {
-        assert_eq!(printed(arguments), good(arguments).replace("consensus", "headless"));
+        assert_eq!(printed(arguments), run_ok(arguments).replace("consensus", "headless"));
     }
 }
 
@@ -48,7 +48,7 @@ fn check_command_lines(commit: &str, count: usize) {
         assert_eq!(json!(output.status.code()), released["exit"], "{arguments:?} {input}: {}", text(&output.stderr));
         let printed: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
         for path in strings("fields") {
-            assert!(has(&printed, &path.split('/').skip(1).collect::<Vec<_>>()), "{arguments:?} {input}: {path}");
+            assert!(has_field(&printed, &path.split('/').skip(1).collect::<Vec<_>>()), "{arguments:?} {input}: {path}");
         }
         for (name, value) in released["values"].as_object().into_iter().flatten() {
             assert_eq!(&printed[name], value, "{arguments:?} {input}: {name}");
@@ -69,7 +69,7 @@ fn homework_that_84d26dc_has_handed_out_gets_the_same_marks() {
         assert_eq!(rows.iter().map(|row| &row["status"]).collect::<Vec<_>>(), ["met", "met", "not-met"], "{task}");
     }
     for name in ["handout.json", "deck.json"] {
-        assert!(good(&["lesson", &path(name)]).contains("without mistakes"), "{name}");
+        assert!(run_ok(&["lesson", &path(name)]).contains("without mistakes"), "{name}");
     }
 }
 
@@ -77,9 +77,9 @@ fn homework_that_84d26dc_has_handed_out_gets_the_same_marks() {
 fn files_that_the_editors_of_9c5e5465_have_saved_play_without_mistakes() {
     let path = |name: &str| repository(&format!("tests/released/9c5e5465/{name}.json"));
     for name in ["challenge", "lesson", "deck", "course", "course-for-students"] {
-        assert!(good(&["lesson", &path(name)]).contains("without mistakes"), "{name}");
+        assert!(run_ok(&["lesson", &path(name)]).contains("without mistakes"), "{name}");
     }
-    let solution = good(&["grade", &path("challenge"), "--solution"]);
+    let solution = run_ok(&["grade", &path("challenge"), "--solution"]);
     for name in ["course", "course-for-students"] {
         let (code, _, notices) =
             outcome(&["grade", &path(name), solution.trim(), "--challenge", "raft-challenge-fffa"]);
@@ -87,25 +87,28 @@ fn files_that_the_editors_of_9c5e5465_have_saved_play_without_mistakes() {
     }
 }
 
-/// Returns whether `now` has all that `then` had. Objects may have gained fields.
-fn extends(now: &Value, then: &Value) -> bool {
-    match (now, then) {
-        (Value::Object(_), Value::Object(then)) => then.iter().all(|(name, then)| extends(&now[name], then)),
-        (Value::Array(now), Value::Array(then)) => {
-            now.len() == then.len() && now.iter().zip(then).all(|(now, then)| extends(now, then))
+/// Returns whether `current` equals `previous`, except that objects may have gained fields.
+fn extends(current: &Value, previous: &Value) -> bool {
+    match (current, previous) {
+        (Value::Object(_), Value::Object(previous)) => {
+            previous.iter().all(|(name, previous)| extends(&current[name], previous))
         }
-        _ => now == then,
+        (Value::Array(current), Value::Array(previous)) => {
+            current.len() == previous.len()
+                && current.iter().zip(previous).all(|(current, previous)| extends(current, previous))
+        }
+        _ => current == previous,
     }
 }
 
 #[test]
 fn a_trace_has_all_that_cbdc340a_has_printed() {
     let path = |name: &str| repository(&format!("tests/released/cbdc340a/{name}"));
-    let (now, then) =
-        (good(&["trace", &path("trace-run.json")]), std::fs::read_to_string(path("trace.jsonl")).unwrap());
-    assert_eq!(now.lines().count(), then.lines().count());
-    for (now, then) in now.lines().zip(then.lines()) {
-        assert!(extends(&now.parse().unwrap(), &then.parse().unwrap()), "{now}\n{then}");
+    let (current, previous) =
+        (run_ok(&["trace", &path("trace-run.json")]), std::fs::read_to_string(path("trace.jsonl")).unwrap());
+    assert_eq!(current.lines().count(), previous.lines().count());
+    for (current, previous) in current.lines().zip(previous.lines()) {
+        assert!(extends(&current.parse().unwrap(), &previous.parse().unwrap()), "{current}\n{previous}");
     }
 }
 
@@ -113,7 +116,7 @@ fn a_trace_has_all_that_cbdc340a_has_printed() {
 fn links_that_cbdc340a_has_stamped_count_for_the_same_version_of_their_task() {
     let path = |name: &str| repository(&format!("tests/released/cbdc340a/{name}"));
     for (task, class) in [("unseat-a-leader.json", "solved.csv"), ("two-leaders-in-one-term.json", "claimed.csv")] {
-        let rows: Value = good(&["grade", &path(task), "--submissions", &path(class), "--json"]).parse().unwrap();
+        let rows: Value = run_ok(&["grade", &path(task), "--submissions", &path(class), "--json"]).parse().unwrap();
         assert_eq!([&rows[0]["status"], &rows[0]["flags"]], [&json!("met"), &json!([])], "{task}");
     }
 }

@@ -1,11 +1,11 @@
-//! `consensus run`.
+//! Tests `consensus run`, which simulates a scenario and prints a JSON report.
 
 use super::*;
 
 #[test]
 fn a_brief_report_has_about_forty_lines() {
-    let whole: Value = serde_json::from_str(&good(&["run", &split_brain()])).unwrap();
-    let text = good(&["run", "--brief", &split_brain()]);
+    let whole: Value = serde_json::from_str(&run_ok(&["run", &split_brain()])).unwrap();
+    let text = run_ok(&["run", "--brief", &split_brain()]);
     let brief: Value = serde_json::from_str(&text).unwrap();
     assert!(text.lines().count() <= 40, "{text}");
     assert_eq!(brief["trace_hash"], whole["trace_hash"]);
@@ -13,20 +13,19 @@ fn a_brief_report_has_about_forty_lines() {
         assert_eq!((&brief["role"], &brief["committed"]), (&whole["role"], &whole["committed"]));
         assert_eq!(brief["applied"], whole["delivered"].as_array().unwrap().len());
     }
-    let mut crowd =
-        json!({ "version": 1, "protocol": "zab", "nodes": 25, "network": partially(), "stop": { "at_ms": 3000 } });
-    crowd["clients"] = json!({ "count": 3, "operations": 50 });
-    let text = good(&["run", "--brief", &file("crowd.json", crowd.to_string().as_bytes())]);
+    let mut large_cluster = json!({ "version": 1, "protocol": "zab", "nodes": 25, "network": partially_synchronous(), "stop": { "at_ms": 3000 } });
+    large_cluster["clients"] = json!({ "count": 3, "operations": 50 });
+    let text = run_ok(&["run", "--brief", &file("crowd.json", large_cluster.to_string().as_bytes())]);
     assert!(text.lines().count() <= 46, "{text}");
 }
 
-/// An expectation that is not met, and a run that is stopped early.
+/// Covers both a failed expectation and a run that is stopped early.
 #[test]
 fn a_run_can_stop_at_a_condition_or_a_step() {
     let script = json!([{ "at_ms": 3000, "do": "crash", "node": "leader" }, { "at_ms": 4000, "do": "expect", "that": { "crashes": 2 } }]);
-    let path = file("expect.json", scenario("raft", partially(), script, json!({})).to_json().as_bytes());
+    let path = file("expect.json", scenario("raft", partially_synchronous(), script, json!({})).to_json().as_bytes());
     let stopped = |arguments: &[&str]| {
-        let output = headless(&[&["run", &path], arguments].concat());
+        let output = execute(&[&["run", &path], arguments].concat());
         let report: Value = serde_json::from_slice(&output.stdout).unwrap();
         (output.status.code().unwrap(), report["ended"]["at_ms"].as_u64().unwrap(), text(&output.stderr).to_owned())
     };
@@ -35,9 +34,9 @@ fn a_run_can_stop_at_a_condition_or_a_step() {
     assert_eq!(stopped(&["--at", "0"]), (0, 3000, String::new()));
     assert_eq!(stopped(&["--until", r#"{"crashes": 3}"#]).0, 4);
     assert_eq!(stopped(&["--at", "2"]).0, 4);
-    let refused = bad(&["run", &path, "--until", r#"{"leader": 3}"#]);
+    let error = run_err(&["run", &path, "--until", r#"{"leader": 3}"#]);
     assert_eq!(
-        refused,
+        error,
         "--until: leader: expected a node from 0 to 2, \"leader\", \"follower\", \"any\" or \"every\", found 3"
     );
 }
@@ -46,15 +45,15 @@ fn a_run_can_stop_at_a_condition_or_a_step() {
 fn the_report_names_what_ran() {
     let more =
         json!({ "variant": "commit-older-term", "settings": { "pre_vote": false, "election_timeout_ms": [150, 300] } });
-    let scenario = scenario("raft", partially(), json!([]), more);
+    let scenario = scenario("raft", partially_synchronous(), json!([]), more);
     let path = file("named.json", scenario.to_json().as_bytes());
-    let report: Value = serde_json::from_slice(&headless(&["run", &path]).stdout).unwrap();
+    let report: Value = serde_json::from_slice(&execute(&["run", &path]).stdout).unwrap();
     assert_eq!((&report["protocol"], &report["variant"]), (&json!("raft"), &json!("commit-older-term")));
     assert_eq!(report["settings"], json!({ "pre_vote": false }), "only what differs from its default");
 }
 
 #[test]
-fn a_violated_promise_is_exit_3() {
+fn a_violated_property_exits_with_3() {
     let info = registry::find("paxos").unwrap();
     let (name, seed) = (1..)
         .find_map(|seed| {
@@ -67,7 +66,7 @@ fn a_violated_promise_is_exit_3() {
         .unwrap();
     let scenario = consensus_engine::swarm::generate(info, info.variants[0].id, seed);
     let path = file("violated.json", scenario.to_json().as_bytes());
-    let output = headless(&["run", &path]);
+    let output = execute(&["run", &path]);
     assert_eq!(output.status.code(), Some(3));
     let report: Value = serde_json::from_slice(&output.stdout).unwrap();
     let violated =
@@ -81,7 +80,7 @@ fn long_run() -> String {
 
 #[test]
 fn a_report_has_whole_lists() {
-    let printed = good(&["run", &long_run()]);
+    let printed = run_ok(&["run", &long_run()]);
     let report: Value = printed.parse().unwrap();
     assert_eq!(report["nodes"][0]["delivered"].as_array().unwrap().len(), 4385);
     assert_eq!(report["nodes"][0]["log"][0]["position"], 1);
@@ -89,29 +88,32 @@ fn a_report_has_whole_lists() {
     let mut session = Session::new(Scenario::from_json(std::fs::read(long_run()).unwrap()).unwrap()).unwrap();
     session.run();
     assert!(printed.trim_end() == session.report().json(), "the library gives the same report");
-    assert_eq!(good(&["run", &long_run(), "--brief"]).trim_end(), session.report().brief_json());
+    assert_eq!(run_ok(&["run", &long_run(), "--brief"]).trim_end(), session.report().brief_json());
 }
 
 #[test]
 fn a_shortened_report_names_the_lists_that_were_cut() {
-    let whole: Value = good(&["run", &long_run()]).parse().unwrap();
-    let short: Value = good(&["run", &long_run(), "--max-list", "10"]).parse().unwrap();
+    let whole: Value = run_ok(&["run", &long_run()]).parse().unwrap();
+    let short: Value = run_ok(&["run", &long_run(), "--max-list", "10"]).parse().unwrap();
     for list in ["delivered", "log"] {
         let all = whole["nodes"][1][list].as_array().unwrap();
         assert_eq!(short["nodes"][1][list], json!(all[all.len() - 10..]));
         assert_eq!(short["shortened"][format!("nodes[1].{list}")], all.len());
     }
     assert_eq!((&short["leaders"], short["shortened"].get("leaders")), (&whole["leaders"], None));
-    let empty: Value = good(&["run", &long_run(), "--max-list", "0"]).parse().unwrap();
+    let empty: Value = run_ok(&["run", &long_run(), "--max-list", "0"]).parse().unwrap();
     assert_eq!((&empty["leaders"], &empty["shortened"]["leaders"]), (&json!([]), &whole["totals"]["leaders"]));
-    assert_eq!(good(&["run", &split_brain(), "--max-list", "100000"]), good(&["run", &split_brain()]));
+    assert_eq!(run_ok(&["run", &split_brain(), "--max-list", "100000"]), run_ok(&["run", &split_brain()]));
 }
 
 #[test]
 fn a_shipped_scenario_runs_by_its_name() {
-    assert_eq!(good(&["run", "raft-split-brain"]), good(&["run", &split_brain()]));
-    assert_eq!(headless(&["run", "paxos-own-value"]).status.code(), Some(3));
-    assert_eq!(bad(&["run", "raft-split"]), "raft-split: no such file or scenario; see `consensus list --scenarios`");
+    assert_eq!(run_ok(&["run", "raft-split-brain"]), run_ok(&["run", &split_brain()]));
+    assert_eq!(execute(&["run", "paxos-own-value"]).status.code(), Some(3));
+    assert_eq!(
+        run_err(&["run", "raft-split"]),
+        "raft-split: no such file or scenario; see `consensus list --scenarios`"
+    );
     file("raft-first-run", "{");
     let output = program(&["run", "raft-first-run"]).current_dir(env!("CARGO_TARGET_TMPDIR")).output().unwrap();
     assert_eq!(output.status.code(), Some(2), "a file of that name takes precedence");
@@ -120,14 +122,14 @@ fn a_shipped_scenario_runs_by_its_name() {
 #[test]
 fn the_condition_of_until_counts_from_the_step_of_at() {
     let events = |more: &[&str]| {
-        let report = good(&[&["run", "raft-split-brain", "--brief"], more].concat());
+        let report = run_ok(&[&["run", "raft-split-brain", "--brief"], more].concat());
         serde_json::from_str::<serde_json::Value>(&report).unwrap()["events"].as_u64().unwrap()
     };
     let until = ["--until", r#"{"leader": "any"}"#];
     assert!(events(&until) < events(&["--at", "1"]));
     assert_eq!(events(&[&until[..], &["--at", "1"]].concat()), events(&["--at", "1"]));
 
-    let output = headless(&[&["run", "raft-split-brain", "--at", "99999"], &until[..]].concat());
+    let output = execute(&[&["run", "raft-split-brain", "--at", "99999"], &until[..]].concat());
     assert_eq!(output.status.code(), Some(4));
     assert!(text(&output.stderr).contains("--at: the run ended before step 99999"));
 }
@@ -148,10 +150,10 @@ fn a_violation_is_blamed_on_its_cause_and_not_on_the_first_fault() {
 #[test]
 fn a_variant_is_not_blamed_for_slow_disks() {
     let path = repository("crates/simulation/tests/testdata/verdicts/slow-disk-variant.json");
-    let brief: Value = good(&["run", &path, "--brief"]).parse().unwrap();
+    let brief: Value = run_ok(&["run", &path, "--brief"]).parse().unwrap();
     assert!(brief["violated"].is_null() && brief["broken"].is_string(), "{brief}");
 
-    // A variant that breaks liveness owes progress under these times.
+    // For a variant that breaks liveness, progress is required even with these timings.
     let other = std::fs::read_to_string(path).unwrap().replace("commit-older-term", "no-pre-vote");
     let (_, _, notice) = outcome(&["run", &file("slow-disk-no-pre-vote.json", other), "--brief"]);
     assert!(notice.contains("the correct protocol does no better") && !notice.contains("skips a rule"), "{notice}");

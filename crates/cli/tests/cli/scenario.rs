@@ -1,11 +1,11 @@
-//! `consensus scenario`.
+//! Tests `consensus scenario`, which converts a link to a scenario file that reproduces its run.
 
 use super::*;
 use consensus_engine::scenario::{Action, Stop, link};
 use consensus_engine::{NodeId, Verb};
 
-/// The events of a run without their times.
-fn order(mut session: Session) -> Vec<Event> {
+/// Runs `session` to its end, and returns its events with their times set to zero.
+fn untimed_events(mut session: Session) -> Vec<Event> {
     session.run();
     events(&session).into_iter().map(|event| Event { at: 0, ..event }).collect()
 }
@@ -13,7 +13,7 @@ fn order(mut session: Session) -> Vec<Event> {
 #[test]
 fn a_link_becomes_a_scenario_file() {
     let scenario = consensus_engine::scenario::library::shipped("raft-split-brain").unwrap().scenario().unwrap();
-    let written = |session: &Session| headless(&["scenario", &link::encode(&session.recording()).unwrap()]);
+    let written = |session: &Session| execute(&["scenario", &link::encode(&session.recording()).unwrap()]);
     let mut session = Session::new(scenario.clone()).unwrap();
     let output = written(&session);
     assert_eq!(Scenario::from_json(&output.stdout).unwrap(), scenario, "{}", text(&output.stderr));
@@ -25,17 +25,17 @@ fn a_link_becomes_a_scenario_file() {
     let output = written(&session);
     let read = Scenario::from_json(&output.stdout).unwrap_or_else(|_| panic!("{}", text(&output.stderr)));
     assert_eq!(read.script.len(), scenario.script.len() + 2);
-    assert_eq!(order(Session::new(read).unwrap()), order(session));
+    assert_eq!(untimed_events(Session::new(read).unwrap()), untimed_events(session));
 
     let mut session = Session::new(scenario).unwrap();
     session.seek(700);
     let id = session.world().in_flight().next().unwrap().1.id;
     assert!(session.act(Action::HoldMessage { id }));
-    let error = bad(&["scenario", &link::encode(&session.recording()).unwrap()]);
+    let error = run_err(&["scenario", &link::encode(&session.recording()).unwrap()]);
     assert_eq!(error, "the intervention after event 700: a script has no such step");
 }
 
-/// Proposals at any time, not only at whole milliseconds.
+/// The proposals occur at arbitrary times, not only at whole milliseconds.
 #[test]
 fn a_run_with_added_proposals_becomes_a_scenario_file() {
     let scenario = consensus_engine::scenario::library::shipped("raft-first-run").unwrap().scenario().unwrap();
@@ -46,15 +46,15 @@ fn a_run_with_added_proposals_becomes_a_scenario_file() {
         assert!(session.perform(Verb::Propose { node: NodeId((number % 5) as u8), value: format!("added {number}") }));
     }
     session.run();
-    let file = good(&["scenario", &link::encode(&session.recording()).unwrap()]);
-    assert_eq!(order(Session::new(Scenario::from_json(file).unwrap()).unwrap()), order(session));
+    let file = run_ok(&["scenario", &link::encode(&session.recording()).unwrap()]);
+    assert_eq!(untimed_events(Session::new(Scenario::from_json(file).unwrap()).unwrap()), untimed_events(session));
 }
 
-/// Single messages under the manual scheduler: what was done message by message can be written as a script.
+/// Under the manual scheduler, delivering and dropping individual messages can be written as a script.
 #[test]
 fn a_manual_run_becomes_a_scenario_file() {
     let stop = json!({ "stop": { "events": 500 } });
-    let mut session = Session::new(scenario("reliable", by_hand(), json!([]), stop)).unwrap();
+    let mut session = Session::new(scenario("reliable", manual_network(), json!([]), stop)).unwrap();
     session.run();
     assert!(session.perform(Verb::Propose { node: NodeId(0), value: "x".to_owned() }));
     for number in 0..12 {
@@ -65,16 +65,16 @@ fn a_manual_run_becomes_a_scenario_file() {
         let action = if number == 3 { Action::DropMessage { id } } else { Action::DeliverMessage { id } };
         assert!(session.act(action));
     }
-    let output = good(&["scenario", &link::encode(&session.recording()).unwrap()]);
+    let output = run_ok(&["scenario", &link::encode(&session.recording()).unwrap()]);
     let read = Scenario::from_json(output).unwrap();
     assert!(read.script.len() > 5);
-    assert_eq!(order(Session::new(read).unwrap()), order(session));
+    assert_eq!(untimed_events(Session::new(read).unwrap()), untimed_events(session));
 }
 
 #[test]
 fn a_file_from_a_link_opens_at_the_moment_of_the_link() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/scenarios/raft-first-run.json");
-    let link = good(&["link", path, "--at-ms", "1500"]);
-    let file: Value = good(&["scenario", link.trim()]).parse().unwrap();
+    let link = run_ok(&["link", path, "--at-ms", "1500"]);
+    let file: Value = run_ok(&["scenario", link.trim()]).parse().unwrap();
     assert_eq!(file["opens_at_ms"], 1500);
 }

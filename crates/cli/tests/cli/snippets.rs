@@ -1,4 +1,5 @@
-//! The code with which `docs/logging.md` logs messages. The programs that use it are in the folder `snippets`.
+//! Runs the logging snippets in `docs/logging.md` and audits their output. The programs that call the snippets are in
+//! the `snippets` folder.
 
 use super::*;
 use std::collections::BTreeSet;
@@ -7,7 +8,7 @@ use std::path::Path;
 const MANUAL: &str = include_str!("../../../../docs/logging.md");
 const GO_FILE: &str = include_str!("../../../../examples/mit-lab/audit.go");
 
-/// Returns the manual's block of code in this language.
+/// Returns the manual's first code block in `language`.
 fn block(language: &str) -> &'static str {
     let (_, rest) = MANUAL.split_once(&format!("```{language}\n")).expect("a block");
     rest.split_once("```").expect("its end").0
@@ -40,7 +41,7 @@ fn finding(name: &str, log: &str) -> Value {
 
 /// Runs `command` with each style of messages as its last argument. The program must log that node 1 receives three entries,
 /// and then commits one although the leader has not.
-fn each_style_shows_the_mistake(folder: &Path, command: &[&str], styles: &[&str]) {
+fn assert_bug_found_in_each_style(folder: &Path, command: &[&str], styles: &[&str]) {
     for style in styles {
         let log = output_of(folder, &[command, &[style]].concat());
         let finding = finding(&format!("{}-{style}", command[0]), &log);
@@ -58,7 +59,7 @@ fn each_style_shows_the_mistake(folder: &Path, command: &[&str], styles: &[&str]
 fn the_snippet_for_java() {
     let main = include_str!("snippets/Main.java").replace("// The snippet goes here.", block("java"));
     let folder = project("java", &[("Main.java", &main)]);
-    each_style_shows_the_mistake(&folder, &["java", "Main.java"], &["record", "class", "type_field"]);
+    assert_bug_found_in_each_style(&folder, &["java", "Main.java"], &["record", "class", "type_field"]);
 }
 
 #[test]
@@ -67,7 +68,7 @@ fn the_snippet_for_python() {
     let main = block("python").to_owned() + include_str!("snippets/messages.py");
     let styles = ["dataclass", "class", "dict", "dict_with_enum", "namedtuple", "slotted_dataclass"];
     let folder = project("python", &[("main.py", &main)]);
-    each_style_shows_the_mistake(&folder, &["python3", "main.py"], &styles);
+    assert_bug_found_in_each_style(&folder, &["python3", "main.py"], &styles);
     assert_eq!(output_of(&folder, &["python3", "main.py", "dict"]).matches(r#""life": 2"#).count(), 3);
 }
 
@@ -82,10 +83,10 @@ fn the_snippet_for_rust() {
     let main = block("rust,ignore").to_owned() + include_str!("snippets/messages.rs");
     let folder = project("rust", &[("Cargo.toml", manifest), ("main.rs", &main)]);
     let command = ["cargo", "run", "--quiet", "--offline", "--target-dir", "target", "--"];
-    each_style_shows_the_mistake(&folder, &command, &["struct", "enum", "tag"]);
+    assert_bug_found_in_each_style(&folder, &command, &["struct", "enum", "tag"]);
 }
 
-/// Returns each edit that the manual asks of a solution of the lab: the lines before it, and the lines after it.
+/// Returns each edit that the manual makes to a lab solution, as the old and the new text.
 fn edits() -> Vec<(String, String)> {
     let without = |part: &str, mark| -> String {
         part.lines().filter(|line| !line.starts_with(mark)).map(|line| format!("{}\n", &line[1..])).collect()

@@ -1,9 +1,9 @@
-//! `consensus storm`.
+//! Tests `consensus storm`, which runs one script of faults on several protocols and compares them in a table.
 
 use super::*;
 
 #[test]
-fn the_table_is_the_same_from_the_file_of_any_of_them() {
+fn the_table_does_not_depend_on_the_protocol_of_the_file() {
     let file = |stem: &str| format!("{}/../../www/scenarios/{stem}.json", env!("CARGO_MANIFEST_DIR"));
     let table = std::fs::read_to_string(repository("crates/engine/tests/testdata/storm.txt")).unwrap();
     for stem in ["storm-raft", "storm-vr"] {
@@ -24,7 +24,7 @@ fn the_table_is_the_same_from_the_file_of_any_of_them() {
 }
 
 #[test]
-fn one_liar_forks_every_log_but_pbft() {
+fn one_byzantine_node_breaks_safety_in_every_protocol_except_pbft() {
     for scenario in ["raft-lying-leader", "pbft-lying-primary"] {
         let (code, table, notices) = outcome(&["storm", scenario]);
         let safe: Vec<&str> = table.lines().filter(|row| row.ends_with("| none |")).collect();
@@ -37,7 +37,7 @@ fn one_liar_forks_every_log_but_pbft() {
             "{notices}"
         );
     }
-    let (code, _, refusal) = outcome(&["storm", "raft-lying-leader", "--protocols", "raft,ben-or-log"]);
-    assert!(code == 2 && refusal.contains("whose nodes can be Byzantine"), "{refusal}");
+    let (code, _, error) = outcome(&["storm", "raft-lying-leader", "--protocols", "raft,ben-or-log"]);
+    assert!(code == 2 && error.contains("whose nodes can be Byzantine"), "{error}");
     assert!(outcome(&["storm", "storm-raft", "--protocols", "raft,ben-or-log"]).1.contains("Randomised log"));
 }

@@ -1,4 +1,4 @@
-//! Standard input, and output that cannot be written.
+//! Tests reading from standard input, and failures to write to standard output.
 
 use super::*;
 use std::io::Write;
@@ -16,14 +16,14 @@ fn piped(arguments: &[&str], input: &str) -> (Option<i32>, String, String) {
 #[test]
 fn a_dash_is_standard_input() {
     let read = |path: &str| std::fs::read_to_string(path).unwrap();
-    assert_eq!(piped(&["run", "-"], &read(&split_brain())).1, good(&["run", &split_brain()]));
-    let link = good(&["link", &split_brain()]);
-    assert_eq!(piped(&["run", "-"], &link).1, good(&["run", link.trim()]));
-    let history = good(&["history", "raft-lease-ignores-drift"]);
+    assert_eq!(piped(&["run", "-"], &read(&split_brain())).1, run_ok(&["run", &split_brain()]));
+    let link = run_ok(&["link", &split_brain()]);
+    assert_eq!(piped(&["run", "-"], &link).1, run_ok(&["run", link.trim()]));
+    let history = run_ok(&["history", "raft-lease-ignores-drift"]);
     assert_eq!(piped(&["linearize", "-"], &history).0, Some(3));
     let path = challenge("unseat-a-leader");
     assert_eq!(piped(&["lesson", "-"], &read(&path)).1, "standard input: a challenge without mistakes\n");
-    let solution = good(&["grade", &path, "--solution"]);
+    let solution = run_ok(&["grade", &path, "--solution"]);
     assert_eq!(piped(&["grade", &path, "-"], &solution).0, Some(0));
     assert!(piped(&["grade", &path, "--submissions", "-"], &format!("Ada,{solution}")).1.contains("1 of 1 met"));
     assert_eq!(piped(&["grade", "-", "-"], &read(&path)).2, "only one argument can be -\n");
@@ -51,7 +51,7 @@ fn a_failed_write_is_an_error() {
 }
 
 #[test]
-fn a_closed_pipe_is_no_error_and_keeps_the_verdict() {
+fn a_closed_pipe_is_not_an_error_and_keeps_the_verdict() {
     for (name, code) in [("raft-split-brain", 0), ("paxos-own-value", 3)] {
         let (reader, writer) = std::io::pipe().unwrap();
         drop(reader);

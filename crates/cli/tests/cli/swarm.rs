@@ -1,17 +1,17 @@
-//! `consensus swarm`.
+//! Tests `consensus swarm`, which checks a protocol on many randomly generated scenarios.
 
 use super::*;
 
 #[test]
-fn a_swarm_is_the_same_twice() {
+fn a_swarm_is_deterministic() {
     let arguments = ["swarm", "--protocol", "raft", "--runs", "15", "--seed", "40"];
-    let first = good(&arguments);
-    assert_eq!(first, good(&arguments));
+    let first = run_ok(&arguments);
+    assert_eq!(first, run_ok(&arguments));
     assert!(first.starts_with("raft, correct: 15 runs, ") && first.trim_end().ends_with(" 0 failed"), "{first}");
 
     let variant = registry::find("fifo").unwrap().variants[0].id;
     let arguments = ["swarm", "--protocol", "fifo", "--variant", variant, "--runs", "40"];
-    let (first, second) = (headless(&arguments), headless(&arguments));
+    let (first, second) = (execute(&arguments), execute(&arguments));
     assert_eq!(first.status.code(), Some(3));
     assert_eq!(text(&first.stdout), text(&second.stdout));
     let scenario: String = text(&first.stdout).lines().skip(1).take_while(|line| !line.starts_with("seed")).collect();
@@ -22,10 +22,11 @@ fn a_swarm_is_the_same_twice() {
 fn plain_runs_only_the_scenario_of_each_seed() {
     use consensus_engine::swarm::{generate, generate_varied, judge};
     let raft = registry::find("raft").unwrap();
-    let [plain, varied] = [generate, generate_varied].map(|of| judge(&of(raft, "correct", 7)).unwrap().events);
+    let [plain, varied] =
+        [generate, generate_varied].map(|generator| judge(&generator(raft, "correct", 7)).unwrap().events);
     let arguments = ["swarm", "--protocol", "raft", "--runs", "1", "--seed", "7", "--plain"];
-    assert!(good(&arguments).contains(&format!(" {plain} events")));
-    assert!(good(&arguments[..7]).contains(&format!(" {} events", plain + varied)));
+    assert!(run_ok(&arguments).contains(&format!(" {plain} events")));
+    assert!(run_ok(&arguments[..7]).contains(&format!(" {} events", plain + varied)));
 }
 
 #[test]
@@ -48,7 +49,7 @@ fn the_example_of_the_manual_finds_the_flaw_of_its_variant() {
         panic!("{command}")
     };
     let info = registry::find(protocol).unwrap();
-    let variant = info.variants.iter().find(|own| own.id == variant).unwrap();
+    let variant = info.variants.iter().find(|candidate| candidate.id == variant).unwrap();
     let fails = |seed| {
         let scenario = consensus_engine::swarm::generate(info, variant.id, seed);
         let failure = consensus_engine::swarm::judge(&scenario).unwrap().failure;
@@ -58,7 +59,7 @@ fn the_example_of_the_manual_finds_the_flaw_of_its_variant() {
 }
 
 #[test]
-fn a_stall_that_the_correct_protocol_shares_is_no_failure_of_a_variant() {
+fn a_stall_that_the_correct_protocol_shares_is_not_a_failure_of_a_variant() {
     for variant in ["commit-older-term", "no-pre-vote"] {
         let file =
             std::fs::read_to_string(repository("crates/simulation/tests/testdata/verdicts/slow-disk-variant.json"))

@@ -1,4 +1,4 @@
-//! `consensus grade --worksheet`: points in Moodle's grading worksheet.
+//! Tests `consensus grade --worksheet`, which fills in the points in Moodle's grading worksheet.
 
 use super::*;
 
@@ -10,7 +10,7 @@ fn homework() -> String {
 }
 
 fn solution(path: &str, student: &str) -> String {
-    good(&["grade", path, "--solution", "--student", student]).trim().to_owned()
+    run_ok(&["grade", path, "--solution", "--student", student]).trim().to_owned()
 }
 
 /// Returns a worksheet whose rows have these grades and links. The students have the IDs 1001, 1002, ….
@@ -31,16 +31,16 @@ fn fill(path: &str, name: &str, table: &str, more: &[&str]) -> (i32, String, Str
 fn only_the_empty_grades_change_and_a_copy_earns_nothing() {
     let [own, graded, stranger] = ["1001", "1005", "9999"].map(|id| solution(&homework(), id));
     let links = [&own, &own, "", &own[..own.len() - 9], &graded, &stranger];
-    let with = |grades: [&str; 6]| worksheet(&grades.into_iter().zip(links).collect::<Vec<_>>());
-    let table = with(["", "", "", "", "4.50", ""]);
+    let with_grades = |grades: [&str; 6]| worksheet(&grades.into_iter().zip(links).collect::<Vec<_>>());
+    let table = with_grades(["", "", "", "", "4.50", ""]);
     let (code, filled, notices) = fill(&homework(), "worksheet.csv", &table, &[]);
-    assert_eq!((code, filled), (0, with(["10.00", "0.00", "0.00", "", "4.50", ""])), "{notices}");
-    let about = |words: &str| notices.lines().find(|line| line.contains(words)).unwrap();
-    assert!(about("stays empty").contains("1004") && about("stays empty").contains("1006"), "{notices}");
-    assert!(about("without a submission").contains("1003"), "{notices}");
-    assert!(about("had a grade").contains("1005"), "{notices}");
+    assert_eq!((code, filled), (0, with_grades(["10.00", "0.00", "0.00", "", "4.50", ""])), "{notices}");
+    let notice_with = |phrase: &str| notices.lines().find(|line| line.contains(phrase)).unwrap();
+    assert!(notice_with("stays empty").contains("1004") && notice_with("stays empty").contains("1006"), "{notices}");
+    assert!(notice_with("without a submission").contains("1003"), "{notices}");
+    assert!(notice_with("had a grade").contains("1005"), "{notices}");
     let filled = fill(&homework(), "worksheet.csv", &table, &["--points", "2,5"]).1;
-    assert_eq!(filled, with(["2.50", "0.00", "0.00", "", "4.50", ""]));
+    assert_eq!(filled, with_grades(["2.50", "0.00", "0.00", "", "4.50", ""]));
     assert!(
         outcome(&["grade", &homework(), "--submissions", &file("worksheet.csv", &table), "--csv"])
             .1
@@ -71,7 +71,7 @@ fn a_practice_set_earns_the_share_of_its_right_answers() {
 }
 
 #[test]
-fn equal_links_without_an_id_are_pointed_out() {
+fn equal_links_without_an_id_are_flagged() {
     let path = challenge("unseat-a-leader");
     let link = solution(&path, "any");
     let notices = fill(&path, "equal.csv", &worksheet(&[("", &link), ("", &link)]), &[]).2;
@@ -79,7 +79,7 @@ fn equal_links_without_an_id_are_pointed_out() {
 }
 
 #[test]
-fn a_table_that_cannot_take_points_is_refused() {
+fn a_table_that_cannot_take_points_is_rejected() {
     let link = solution(&homework(), "1001");
     let usual = worksheet(&[("", &link)]);
     for (table, more, message) in [
@@ -99,7 +99,7 @@ fn a_table_that_cannot_take_points_is_refused() {
 }
 
 #[test]
-fn links_to_other_homework_are_refused_or_pointed_out() {
+fn links_to_other_homework_are_rejected_or_flagged() {
     let link = solution(&homework(), "1001");
     let changed = |name: &str, field: &str, value: Value| {
         let mut challenge: Value = serde_json::from_slice(&std::fs::read(homework()).unwrap()).unwrap();

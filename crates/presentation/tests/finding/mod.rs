@@ -1,4 +1,4 @@
-//! Finding one's way in the shipped content: topics, the examples of the glossary, search, and the learner's record.
+//! Tests the features that help learners find content: topics, glossary examples, search and saved progress.
 
 mod record;
 mod search;

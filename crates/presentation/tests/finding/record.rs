@@ -1,4 +1,4 @@
-//! The learner's record and *Test me*.
+//! Tests `Record`, a learner's saved progress, and the *Test me* quiz that is built from it.
 
 use super::lessons;
 use consensus_engine::learning::{Challenge, Document, Lesson};
@@ -21,7 +21,7 @@ fn mistakes(record: &Record) -> Vec<&str> {
 }
 
 /// Returns a record with something in each of its parts.
-fn full() -> Record {
+fn full_record() -> Record {
     let mut record = Record::default();
     record.finish_lesson("rounds");
     record.solve_challenge("nobody-leads");
@@ -43,20 +43,20 @@ fn a_released_file_opens_whole_and_is_saved_as_it_was() {
 }
 
 #[test]
-fn a_saved_record_is_taken_for_progress() {
-    let read = Document::from_json(&full().to_json());
+fn a_saved_record_is_recognised_as_a_progress_file() {
+    let read = Document::from_json(&full_record().to_json());
     assert!(matches!(&read, Ok(Document::Progress(progress)) if progress.lessons == ["rounds"]), "{read:?}");
 }
 
 #[test]
 fn a_damaged_part_loses_nothing_else() {
-    let whole: Value = full().to_json().parse().unwrap();
-    assert_eq!(Record::from_json(&whole.to_string()), full());
+    let whole: Value = full_record().to_json().parse().unwrap();
+    assert_eq!(Record::from_json(&whole.to_string()), full_record());
     assert_eq!(whole.as_object().unwrap().len(), 7);
     for field in whole.as_object().unwrap().keys() {
         let mut damaged = whole.clone();
         damaged[field].as_array_mut().unwrap().splice(0..0, [json!(7), json!(["paxos", -1]), json!({}), json!([])]);
-        assert_eq!(Record::from_json(&damaged.to_string()), full(), "{field}");
+        assert_eq!(Record::from_json(&damaged.to_string()), full_record(), "{field}");
         damaged[field] = json!("lost");
         let read: Value = Record::from_json(&damaged.to_string()).to_json().parse().unwrap();
         assert!(
@@ -79,7 +79,7 @@ fn the_last_unfinished_lesson_is_continued() {
     }
     assert_eq!(
         offer(&record).unwrap(),
-        format!("Continue: {}, step 3 of 4", lessons.iter().find(|own| own.id == "zab").unwrap().title)
+        format!("Continue: {}, step 3 of 4", lessons.iter().find(|lesson| lesson.id == "zab").unwrap().title)
     );
     record.finish_lesson("zab");
     record.visit("zab", 0);
@@ -113,7 +113,7 @@ fn a_lesson_is_done_only_when_each_question_and_task_is_passed() {
 }
 
 #[test]
-fn a_link_to_the_last_page_passes_nothing_but_a_released_stop_keeps_its_steps() {
+fn skipping_to_the_last_page_passes_no_step_but_old_records_keep_their_progress() {
     let lesson = lesson("a");
     for (stored, open) in [("", &[0, 1, 2][..]), (r#"{"stops": [["a", 2]]}"#, &[2]), (r#"{"lessons": ["a"]}"#, &[])] {
         let mut record = Record::from_json(stored);
@@ -192,20 +192,23 @@ fn a_mistake_stays_until_its_kind_is_answered_right_later() {
 
 #[test]
 fn opening_a_file_twice_changes_nothing_and_revives_no_mistake() {
-    let (file, mut own) = (full(), Record::default());
-    own.visit("rounds", 1);
-    own.visit("zab", 1);
-    (100..149).for_each(|seed| _ = own.answer(kind("raft-vote"), seed, true));
-    assert_eq!(words::merged(own.merge(&file)), "Added 1 lesson, 1 challenge and 2 practice answers to your progress.");
-    assert_eq!((own.test(), mistakes(&own)), (file.test(), vec!["vr-log"]));
-    assert_eq!(own.resume(&lessons()).unwrap().0.id, "zab");
+    let (file, mut local) = (full_record(), Record::default());
+    local.visit("rounds", 1);
+    local.visit("zab", 1);
+    (100..149).for_each(|seed| _ = local.answer(kind("raft-vote"), seed, true));
+    assert_eq!(
+        words::merged(local.merge(&file)),
+        "Added 1 lesson, 1 challenge and 2 practice answers to your progress."
+    );
+    assert_eq!((local.test(), mistakes(&local)), (file.test(), vec!["vr-log"]));
+    assert_eq!(local.resume(&lessons()).unwrap().0.id, "zab");
     for _ in 0..2 {
-        let before = own.clone();
-        assert_eq!(words::merged(own.merge(&file)), "Your progress already has everything in this file.");
-        assert_eq!(own, before);
-        own.answer_test(1, true);
-        own.finish_lesson("paxos");
-        assert_eq!(mistakes(&own), [""; 0]);
+        let before = local.clone();
+        assert_eq!(words::merged(local.merge(&file)), "Your progress already has everything in this file.");
+        assert_eq!(local, before);
+        local.answer_test(1, true);
+        local.finish_lesson("paxos");
+        assert_eq!(mistakes(&local), [""; 0]);
     }
 }
 

@@ -1,10 +1,10 @@
-//! What people type, and what they expect first.
+//! Tests the site search: ranking, spelling variants and highlighted excerpts.
 
 use super::{challenges, lessons};
 use consensus_presentation::search::{Hit, Index, Kind, Marked, Target};
 use serde_json::{Value, json};
 
-/// Returns the shipped content, with a few places and with the sections of the files in `docs` as the manual.
+/// Builds an index of the shipped content, a few screens and the sections of the manual in `docs`.
 fn index() -> Index {
     let mut index = Index::new();
     lessons().iter().for_each(|lesson| index.add_lesson(lesson));
@@ -42,7 +42,7 @@ fn name(hit: &Hit) -> String {
     format!("{:?} {}", hit.kind, hit.title.text)
 }
 
-fn shown(marked: &Marked) -> String {
+fn with_brackets(marked: &Marked) -> String {
     marked
         .pieces()
         .iter()
@@ -108,7 +108,8 @@ fn the_first_hit_is_what_a_person_expects() {
         ("exam", "Place Test me"),
     ];
     let first = |query: &str| index.search(query).iter().take(3).map(name).collect::<Vec<_>>();
-    let wrong: Vec<_> = table.iter().filter(|(query, hit)| first(query).first().is_none_or(|own| own != hit)).collect();
+    let wrong: Vec<_> =
+        table.iter().filter(|(query, hit)| first(query).first().is_none_or(|actual| actual != hit)).collect();
     assert!(wrong.is_empty(), "{:#?}", wrong.iter().map(|(query, _)| (query, first(query))).collect::<Vec<_>>());
 }
 
@@ -168,7 +169,7 @@ fn a_complete_word_is_preferred_to_the_longer_words_that_begin_with_it() {
 #[test]
 fn a_formula_is_found_as_a_whole_however_it_is_spaced() {
     let index = index();
-    let marked = |query: &str| index.search(query).iter().map(|hit| shown(&hit.excerpt)).collect::<Vec<_>>();
+    let marked = |query: &str| index.search(query).iter().map(|hit| with_brackets(&hit.excerpt)).collect::<Vec<_>>();
     assert!(marked("R + W > N").iter().all(|excerpt| excerpt.contains("[R + W > N]")), "{:#?}", marked("R + W > N"));
     assert!(marked("3f+1")[0].contains("[3f + 1]"), "{:#?}", marked("3f+1"));
     assert_eq!(marked("3f+1"), marked("3f + 1"));
@@ -197,7 +198,7 @@ fn every_spelling_of_pre_vote_finds_the_term_its_run_its_setting_and_its_lines()
             hits.iter().filter(|hit| hit.kind != Kind::Lesson).take(3).map(|hit| &hit.target).collect();
         let setting = Target::Setting { protocol: Some("raft"), label: "Pre vote".to_owned() };
         assert_eq!(first, [&Target::Term("pre-vote"), &Target::Example("pre-vote"), &setting], "{query}");
-        assert_eq!(shown(&hits[0].title), "[Pre-vote]");
+        assert_eq!(with_brackets(&hits[0].title), "[Pre-vote]");
         let line = |hit: &Hit| matches!(hit.target, Target::Line { protocol: "raft", needs: Some("pre_vote"), .. });
         assert!(hits.iter().any(line), "{query}");
     }
@@ -207,7 +208,7 @@ fn every_spelling_of_pre_vote_finds_the_term_its_run_its_setting_and_its_lines()
 fn a_hit_leads_to_the_step_and_marks_the_words_in_its_excerpt() {
     let hits = index().search("overloaded");
     assert_eq!(hits[0].target, Target::Lesson { id: "slow-or-dead".to_owned(), page: 0 });
-    assert!(shown(&hits[0].excerpt).contains("it is only [overloaded], and"), "{:?}", hits[0]);
+    assert!(with_brackets(&hits[0].excerpt).contains("it is only [overloaded], and"), "{:?}", hits[0]);
     let hits = index().search("cut the power");
     assert_eq!(hits[0].target, Target::Lesson { id: "crash-and-recovery".to_owned(), page: 2 });
     assert_eq!(hits[0].context, "Step 3");
@@ -223,7 +224,7 @@ fn the_manual_can_come_later_and_its_damaged_sections_are_left_out() {
     index.add_manual(&json!([7, {"text": "gradebook"}, section]));
     let [hit] = &index.search("gradebooks")[..] else { panic!("not one hit") };
     assert_eq!((hit.kind, &*hit.title.text, &*hit.context), (Kind::Manual, "Moodle", "Marking"));
-    let excerpt = shown(&hit.excerpt);
+    let excerpt = with_brackets(&hit.excerpt);
     assert!(
         excerpt.starts_with("… ") && excerpt.ends_with(" …") && excerpt.contains("The [gradebook] has"),
         "{excerpt}"

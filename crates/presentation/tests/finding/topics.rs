@@ -1,4 +1,4 @@
-//! Topics, and the runs and lessons to which the glossary leads.
+//! Tests the topics of the shipped content, and the runs and lessons that glossary terms link to.
 
 use super::{challenges, lessons};
 use consensus_engine::learning::Challenge;
@@ -15,8 +15,9 @@ fn ids(topics: Vec<&Topic>) -> Vec<&str> {
 
 #[test]
 fn everything_has_a_topic_and_no_topic_is_empty() {
-    let of_scenario =
-        |it: &library::Shipped| (it.stem.to_owned(), topics::of_scenario(it.stem, &it.scenario().unwrap()));
+    let of_scenario = |shipped: &library::Shipped| {
+        (shipped.stem.to_owned(), topics::of_scenario(shipped.stem, &shipped.scenario().unwrap()))
+    };
     let scenarios: Vec<_> = library::all().chain(library::BUGS).map(of_scenario).collect();
     let challenges: Vec<_> =
         challenges().iter().map(|challenge| (challenge.id.clone(), topics::of_challenge(challenge))).collect();
@@ -37,13 +38,13 @@ fn everything_has_a_topic_and_no_topic_is_empty() {
 
 #[test]
 fn a_lecturers_challenge_has_the_topics_of_its_run() {
-    let own = |id: &str| {
+    let topics_of_copy = |id: &str| {
         let shipped = challenges().into_iter().find(|challenge| challenge.id == id).unwrap();
         ids(topics::of_challenge(&Challenge { id: "week-3".to_owned(), ..shipped }))
     };
-    assert_eq!(own("red-first-blue-chosen"), ["paxos"]);
-    assert_eq!(own("two-leaders-of-one-term"), ["elections", "recovery"]);
-    assert_eq!(own("nobody-leads"), [""; 0]);
+    assert_eq!(topics_of_copy("red-first-blue-chosen"), ["paxos"]);
+    assert_eq!(topics_of_copy("two-leaders-of-one-term"), ["elections", "recovery"]);
+    assert_eq!(topics_of_copy("nobody-leads"), [""; 0]);
 }
 
 #[test]
@@ -53,11 +54,11 @@ fn every_term_leads_to_a_run_and_to_a_page_that_exist() {
         let example = entry.example();
         let lesson = example.lesson.map(|(id, page)| (lessons.iter().find(|lesson| lesson.id == id).expect(id), page));
         assert!(lesson.is_none_or(|(lesson, page)| page < pages(lesson)), "{}", entry.id);
-        let of_the_tool = [glossary::Section::Runs, glossary::Section::Testing].contains(&entry.section);
-        assert!(lesson.is_some() || of_the_tool, "{}", entry.id);
+        let is_product_term = [glossary::Section::Runs, glossary::Section::Testing].contains(&entry.section);
+        assert!(lesson.is_some() || is_product_term, "{}", entry.id);
         match example.scenario {
             Some(name) => assert!(library::find(name).is_some(), "{name}"),
-            None => assert!(lesson.is_some_and(|(it, page)| it.open(page).unwrap().is_some()), "{}", entry.id),
+            None => assert!(lesson.is_some_and(|(lesson, page)| lesson.open(page).unwrap().is_some()), "{}", entry.id),
         }
     }
 }
@@ -72,7 +73,7 @@ fn a_term_that_opens_a_broken_variant_says_so() {
     assert_eq!(ENTRIES.iter().filter(is_silent).map(|entry| entry.id).collect::<Vec<_>>(), [""; 0]);
 }
 
-/// Returns the rules that nodes apply in the first second of a term's run, each after the name of its node.
+/// Returns the rules applied in the first second after a glossary term's example opens, as "node RULE".
 fn rules(term: &str) -> Vec<String> {
     let scenario =
         library::find(glossary::find(term).unwrap().example().scenario.unwrap()).unwrap().scenario().unwrap();
@@ -81,8 +82,12 @@ fn rules(term: &str) -> Vec<String> {
     let first = session.world().events();
     session.advance(session.world().now() + 1_000_000);
     let steps = (first..session.world().events()).filter_map(|event| session.explain(event));
-    let named = |it: consensus_engine::session::Explanation| {
-        it.reasons.iter().map(|reason| format!("{} {}", it.event.node, reason.rule.name)).collect::<Vec<_>>()
+    let named = |explanation: consensus_engine::session::Explanation| {
+        explanation
+            .reasons
+            .iter()
+            .map(|reason| format!("{} {}", explanation.event.node, reason.rule.name))
+            .collect::<Vec<_>>()
     };
     steps.flat_map(named).collect()
 }
@@ -91,7 +96,7 @@ fn rules(term: &str) -> Vec<String> {
 fn the_runs_of_pre_vote_and_check_quorum_show_them_at_work() {
     let pre_vote = rules("pre-vote");
     for rule in ["n0 ASK_PRE_VOTES", "n2 PRE_VOTE_HEARS_LEADER", "n0 PRE_VOTE_REFUSED"] {
-        assert!(pre_vote.iter().any(|own| own == rule), "{rule}");
+        assert!(pre_vote.iter().any(|applied| applied == rule), "{rule}");
     }
     assert!(rules("check-quorum").iter().any(|rule| rule == "n1 QUORUM_SILENT"));
 }

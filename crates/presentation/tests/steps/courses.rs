@@ -1,4 +1,4 @@
-//! Opening a course that is on the desk already.
+//! Tests opening a course file that is already among the lecturer's drafts (the *desk*).
 
 use consensus_presentation::authoring::{Draft, Kind};
 use consensus_presentation::collection::Part;
@@ -28,10 +28,10 @@ fn saved(course: &Draft) -> [String; 2] {
 #[test]
 fn both_copies_of_a_course_lead_to_one_draft_with_the_solutions() {
     let course = course(&challenge());
-    let [own, students] = saved(&course);
-    for (first, second) in [(&students, &own), (&own, &students)] {
-        let desk = [(5, outline::reopen(first, &[]).unwrap())];
-        let (key, draft) = outline::on_desk(&outline::reopen(second, &desk).unwrap(), &desk).unwrap();
+    let [lecturers, students] = saved(&course);
+    for (first, second) in [(&students, &lecturers), (&lecturers, &students)] {
+        let drafts = [(5, outline::reopen(first, &[]).unwrap())];
+        let (key, draft) = outline::on_desk(&outline::reopen(second, &drafts).unwrap(), &drafts).unwrap();
         assert_eq!((key, &draft.file), (5, &course.file));
     }
 }

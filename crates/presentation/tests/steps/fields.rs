@@ -1,4 +1,4 @@
-//! An editor changes only what it was asked to change in a file.
+//! Tests that editing one field of a file preserves all its other fields.
 
 use consensus_presentation::authoring::internal::{ChallengeFile, Fields, StepFile};
 use consensus_presentation::authoring::{Draft, Kind, challenge};
@@ -15,12 +15,12 @@ fn a_file_keeps_unknown_fields_and_the_order_of_all_fields() {
     let changed = r#"{"x":1,"limits":{"y":2,"interventions":5},"title":7,"goal":{"z":[]},"hints":["old","new"]}"#;
     assert_eq!(draft.file.to_string(), changed);
     challenge::limit_moves(&mut draft, None);
-    (0..2).for_each(|place| challenge::set_hint(&mut draft, place, String::new()));
+    (0..2).for_each(|index| challenge::set_hint(&mut draft, index, String::new()));
     assert_eq!(draft.file.to_string(), r#"{"x":1,"limits":{"y":2},"title":7,"goal":{"z":[]}}"#);
 }
 
 #[test]
-fn a_field_of_another_type_hides_no_other_field() {
+fn a_field_of_an_unexpected_type_does_not_hide_other_fields() {
     let step = StepFile::read(&json!({"answer": "node", "ask": "Who leads?"}));
     assert_eq!((step.ask.as_deref(), step.choices.len()), (Some("Who leads?"), 0));
 }

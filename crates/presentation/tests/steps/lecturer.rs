@@ -1,4 +1,4 @@
-//! A lecturer who chooses a run at random, changes it, and stops at some moment of it.
+//! Simulates a lecturer who picks a random run, acts on it at random, and pauses somewhere in it.
 
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
@@ -9,8 +9,9 @@ use consensus_presentation::player::Player;
 use consensus_presentation::setup;
 use consensus_presentation::view::ViewOptions;
 
-pub fn runs(usual: u64) -> std::ops::Range<u64> {
-    0..std::env::var("RUNS").map_or(usual, |runs| runs.parse().unwrap())
+/// Returns the seeds to test. The environment variable `RUNS` overrides their number.
+pub fn runs(default_count: u64) -> std::ops::Range<u64> {
+    0..std::env::var("RUNS").map_or(default_count, |runs| runs.parse().unwrap())
 }
 
 pub fn player(scenario: &Scenario) -> Player {
@@ -25,7 +26,8 @@ pub fn events(world: &World) -> Vec<Event> {
     world.trace().events.iter().map(|event| Event { at: 0, ..*event }).collect()
 }
 
-/// Consecutive seeds go through all protocols and networks. Of five rounds, one is by hand, and one takes shipped scenarios.
+/// Returns the scenario for `seed`. Consecutive seeds cycle through the protocols. Of every five cycles, three cover
+/// the network models, one uses the manual scheduler, and one picks shipped scenarios.
 fn scenario(seed: u64, random: &mut Random) -> Scenario {
     let (protocol, round) = (seed as usize % registry::ALL.len(), seed as usize / registry::ALL.len());
     let (protocol, nodes) = (registry::ALL[protocol], random.within(2, 5) as u8);
@@ -44,11 +46,12 @@ fn scenario(seed: u64, random: &mut Random) -> Scenario {
     }
 }
 
-fn whim(random: &mut Random, world: &World) -> Option<Action> {
+fn random_action(random: &mut Random, world: &World) -> Option<Action> {
     let nodes = world.scenario().nodes;
     let node = NodeId(random.below(nodes.into()) as u8);
     let leader = NodeId::all(nodes.into()).find(|node| world.leadership(*node).is_some()).unwrap_or(node);
-    let flights: Vec<_> = world.in_flight().filter(|(_, it)| it.from != it.to).map(|(_, it)| it.id).collect();
+    let flights: Vec<_> =
+        world.in_flight().filter(|(_, flight)| flight.from != flight.to).map(|(_, flight)| flight.id).collect();
     let id = flights.get(random.below(flights.len().max(1) as u64) as usize).copied();
     let propose = || {
         let value =
@@ -72,7 +75,7 @@ fn whim(random: &mut Random, world: &World) -> Option<Action> {
     }))
 }
 
-/// Returns the page at the moment at which the lecturer presses a button.
+/// Returns the player at the random moment from which the lecturer makes a lesson step or a slide.
 pub fn at_some_moment(seed: u64) -> Player {
     let mut random = Random::stream(seed, 7);
     let mut player = player(&scenario(seed, &mut random));
@@ -88,7 +91,7 @@ pub fn at_some_moment(seed: u64) -> Player {
         } else {
             (0..random.below(if brief { 12 } else { 80 })).for_each(|_| player.step());
         }
-        if let Some(action) = whim(&mut random, player.session().world()).filter(|_| random.below(5) > 0) {
+        if let Some(action) = random_action(&mut random, player.session().world()).filter(|_| random.below(5) > 0) {
             player.act(action);
         }
     }

@@ -1,4 +1,4 @@
-//! Editing a lesson's steps.
+//! Tests the lesson editor: moving and removing steps, editing their texts, and error messages.
 
 use crate::steps::lecturer::events;
 use consensus_engine::learning::Lesson;
@@ -25,17 +25,17 @@ fn read(file: &Value) -> Lesson {
     Lesson::from_json(&file.to_string()).unwrap()
 }
 
-/// Returns the events before a step, as the page finds them for a student who opens its address.
-fn opening(lesson: &Lesson, place: usize) -> Option<Vec<Event>> {
-    let solved = || (0..place).rev().find_map(|before| lesson.solved(before).ok());
-    let has_run = !matches!(lesson.steps[place].exercise, Exercise::Challenges(_));
-    has_run.then(|| events(lesson.open(place).unwrap().or_else(solved).unwrap().world()))
+/// Returns the events that have already happened when a student opens a step by its URL.
+fn opening(lesson: &Lesson, index: usize) -> Option<Vec<Event>> {
+    let solved = || (0..index).rev().find_map(|before| lesson.solved(before).ok());
+    let has_run = !matches!(lesson.steps[index].exercise, Exercise::Challenges(_));
+    has_run.then(|| events(lesson.open(index).unwrap().or_else(solved).unwrap().world()))
 }
 
 /// Returns a lesson whose steps continue one run: after a text, after questions, and after tasks.
 fn chain() -> Value {
     let mut file = shipped("electing-a-leader");
-    let [first, tasks] = [0, 2].map(|place| file["steps"][place].clone());
+    let [first, tasks] = [0, 2].map(|index| file["steps"][index].clone());
     let question = |until: Value| {
         let replies = json!({ "right": "Right.", "wrong": "Wrong." });
         json!({ "text": "Go on.", "ask": "Who leads?", "answer": "node", "until": until, "right": { "leader": "answer" }, "reveal": replies })
@@ -52,10 +52,10 @@ fn each_step_keeps_its_run_when_the_step_before_it_is_moved_or_removed() {
     let mut separated = 0;
     for file in all_shipped().into_iter().chain([chain()]) {
         let (before, steps) = (read(&file), lesson::steps(&file));
-        for place in (1..steps.len()).filter(|place| lesson::continues(&steps[*place])) {
+        for index in (1..steps.len()).filter(|index| lesson::continues(&steps[*index])) {
             let mut swapped: Vec<_> = (0..steps.len()).collect();
-            swapped.swap(place - 1, place);
-            for order in [swapped, (0..steps.len()).filter(|other| *other != place - 1).collect()] {
+            swapped.swap(index - 1, index);
+            for order in [swapped, (0..steps.len()).filter(|other| *other != index - 1).collect()] {
                 let after = read(&lesson::arranged(&file, &order).unwrap());
                 assert_eq!(after.check(), Ok(()), "{} {order:?}", before.id);
                 for (new, old) in order.iter().copied().enumerate() {
@@ -70,15 +70,15 @@ fn each_step_keeps_its_run_when_the_step_before_it_is_moved_or_removed() {
 }
 
 #[test]
-fn steps_that_stay_together_stay_as_they_are() {
+fn keeping_the_order_of_the_steps_changes_nothing() {
     for file in all_shipped() {
         let count = lesson::steps(&file).len();
         assert_eq!(lesson::arranged(&file, &(0..count).collect::<Vec<_>>()).as_ref(), Ok(&file));
     }
 }
 
-/// Returns the pointers of all texts that students read.
-fn sentences(value: &Value, pointer: String) -> Vec<String> {
+/// Returns the JSON pointers of all texts that students read.
+fn text_pointers(value: &Value, pointer: String) -> Vec<String> {
     const TEXTS: [&str; 6] = ["text", "ask", "reveal", "hints", "after", "dead_ends"];
     match value {
         Value::Object(fields) => {
@@ -86,10 +86,12 @@ fn sentences(value: &Value, pointer: String) -> Vec<String> {
             fields
                 .iter()
                 .filter(|(name, _)| is_prose(name))
-                .flat_map(|(name, it)| sentences(it, format!("{pointer}/{name}")))
+                .flat_map(|(name, child)| text_pointers(child, format!("{pointer}/{name}")))
                 .collect()
         }
-        Value::Array(items) => (0..).zip(items).flat_map(|(at, it)| sentences(it, format!("{pointer}/{at}"))).collect(),
+        Value::Array(items) => {
+            (0..).zip(items).flat_map(|(index, child)| text_pointers(child, format!("{pointer}/{index}"))).collect()
+        }
         Value::String(_) if pointer.split('/').any(|name| TEXTS.contains(&name)) => vec![pointer],
         _ => Vec::new(),
     }
@@ -99,8 +101,8 @@ fn sentences(value: &Value, pointer: String) -> Vec<String> {
 fn every_text_of_a_shipped_lesson_can_be_edited_up_to_the_limit_of_the_format() {
     let mut forms = std::collections::BTreeSet::new();
     for file in all_shipped() {
-        let fields: Vec<_> = (0..lesson::steps(&file).len()).flat_map(|place| texts::of_step(&file, place)).collect();
-        for pointer in sentences(&file["steps"], "/steps".to_owned()) {
+        let fields: Vec<_> = (0..lesson::steps(&file).len()).flat_map(|index| texts::of_step(&file, index)).collect();
+        for pointer in text_pointers(&file["steps"], "/steps".to_owned()) {
             assert!(fields.iter().any(|field| field.pointer == pointer), "{} {pointer}", file["id"]);
         }
         for field in fields.into_iter().chain(texts::of_lesson()).chain(texts::of_takeaway(0)) {
@@ -120,7 +122,7 @@ fn every_text_of_a_shipped_lesson_can_be_edited_up_to_the_limit_of_the_format() 
 
 #[test]
 fn a_mistake_names_its_step_in_plain_words() {
-    for (pointer, value, sentence) in [
+    for (pointer, value, expected) in [
         ("/steps/1/text", json!("word ".repeat(41)), "Step 2: “Text” has 41 words; shorten it to 40."),
         ("/steps/1/answer/2/reveal", json!(""), "Step 2: “Reply to choice 3” is empty."),
         (
@@ -134,7 +136,7 @@ fn a_mistake_names_its_step_in_plain_words() {
     ] {
         let mut file = shipped("electing-a-leader");
         *file.pointer_mut(pointer).unwrap() = value;
-        assert_eq!(texts::lesson_mistake(&file).as_deref(), Some(sentence));
+        assert_eq!(texts::lesson_mistake(&file).as_deref(), Some(expected));
     }
 }
 

@@ -1,4 +1,5 @@
-//! Lessons and slides that a lecturer makes from runs. `RUNS` sets the number of random runs, and `SHOW=1` prints the questions.
+//! Tests the editors in which a lecturer makes lessons and slides from runs. `RUNS` sets the number of random runs, and
+//! `SHOW=1` prints the questions.
 
 mod courses;
 mod fields;

@@ -1,4 +1,4 @@
-//! The questions that the page proposes.
+//! Tests the questions that the lesson editor suggests for a moment of a run.
 
 use crate::steps::lecturer::{at_some_moment, events, player, runs};
 use consensus_engine::evaluation;
@@ -19,23 +19,23 @@ fn proposals(page: &Player) -> Vec<Proposal> {
     Offer::at(page.session(), page.shown()).unwrap().questions
 }
 
-/// Returns a question without its numbers and names.
-fn form(ask: &str) -> String {
-    let words = ["next to become", "take over", "act as", "new commands", "which nodes have", "value is decided"];
+/// Returns the phrase that identifies a question's template, regardless of its numbers and names.
+fn template(ask: &str) -> String {
+    let phrases = ["next to become", "take over", "act as", "new commands", "which nodes have", "value is decided"];
     let more = ["the first to", "the next to", "these messages", "lists", "safety properties"];
-    words.into_iter().chain(more).find(|words| ask.contains(words)).unwrap_or_else(|| panic!("{ask}")).to_owned()
+    phrases.into_iter().chain(more).find(|phrase| ask.contains(phrase)).unwrap_or_else(|| panic!("{ask}")).to_owned()
 }
 
 #[test]
 fn lessons_from_random_moments_open_there_and_accept_the_proposed_answers() {
-    let (mut places, mut protocols) = (BTreeMap::<String, Vec<Answer>>::new(), BTreeSet::new());
-    let (mut refused, mut moved, mut late, mut without_question, mut by_hand) = (0, 0, 0, 0, 0);
+    let (mut answers_by_template, mut protocols) = (BTreeMap::<String, Vec<Answer>>::new(), BTreeSet::new());
+    let (mut rejected, mut moved, mut late, mut without_question, mut manual) = (0, 0, 0, 0, 0);
     for seed in runs(300) {
         let page = at_some_moment(seed);
         let (session, seen) = (page.session(), page.session().world());
         let Ok(Offer { questions: proposed, text_alone, late_by, realigned, .. }) = Offer::at(session, page.shown())
         else {
-            refused += 1;
+            rejected += 1;
             continue;
         };
         let mut file = lesson::new(text_alone, seed);
@@ -53,14 +53,14 @@ fn lessons_from_random_moments_open_there_and_accept_the_proposed_answers() {
         assert_eq!(events(opened.world()), events(original.world()), "seed {seed}");
         late += usize::from(late_by > 0);
         without_question += usize::from(proposed.is_empty());
-        by_hand += usize::from(seen.network().manual() && !proposed.is_empty());
+        manual += usize::from(seen.network().manual() && !proposed.is_empty());
 
-        for (place, proposal) in (1..).zip(&proposed) {
-            let (step, context) = (&lesson.steps[place], format!("seed {seed}: {}", proposal.ask));
+        for (index, proposal) in (1..).zip(&proposed) {
+            let (step, context) = (&lesson.steps[index], format!("seed {seed}: {}", proposal.ask));
             let Exercise::Question(question) = &step.exercise else { panic!("{context}") };
-            // A student's page waits for the moment in this way.
+            // Run until the question is judged, as a student's page does.
             let mut student = player(session.scenario());
-            student.take(lesson.open(place).unwrap().unwrap());
+            student.take(lesson.open(index).unwrap().unwrap());
             assert_eq!(student.session().world().events(), opened.world().events(), "{context}");
             student.watch(vec![question.until.clone()]);
             assert_eq!(student.view().held, [false], "{context}");
@@ -73,16 +73,16 @@ fn lessons_from_random_moments_open_there_and_accept_the_proposed_answers() {
             assert_eq!(events(judged), events(original.world()), "{context}");
 
             // Only a prediction that a state lasts may be true already.
-            let form = form(&proposal.ask);
+            let template = template(&proposal.ask);
             let right = match (&question.answers, &proposal.answer) {
                 (Answers::Node { right, .. }, Answer::Nodes(nodes)) => &right[nodes[0].index()],
-                (Answers::Choices(choices), Answer::Choice(place)) => &choices[*place].right,
+                (Answers::Choices(choices), Answer::Choice(index)) => &choices[*index].right,
                 _ => panic!("{context}"),
             };
             let lasts = ["No node", "No value", "None", "No safety", "Some nodes", "They agree"];
-            let may_last = form != "act as" && lasts.iter().any(|words| proposal.right.starts_with(words));
+            let may_last = template != "act as" && lasts.iter().any(|prefix| proposal.right.starts_with(prefix));
             assert!(may_last || !evaluation::holds(right, opened.world()), "{context}");
-            places.entry(form).or_default().push(proposal.answer.clone());
+            answers_by_template.entry(template).or_default().push(proposal.answer.clone());
             protocols.insert(seen.scenario().protocol.id);
             if std::env::var_os("SHOW").is_some() {
                 println!("{seed}\t{}\t{}\t{}\t{}", step.text, proposal.ask, proposal.right, proposal.reply);
@@ -91,19 +91,29 @@ fn lessons_from_random_moments_open_there_and_accept_the_proposed_answers() {
     }
     let all = runs(300).end as usize;
     println!(
-        "of {all}: {refused} refused, {moved} realigned, {late} late, {without_question} without a question, {by_hand} by hand"
+        "of {all}: {rejected} refused, {moved} realigned, {late} late, {without_question} without a question, {manual} by hand"
     );
     assert!(
-        refused * 25 <= all
+        rejected * 25 <= all
             && moved * 5 <= all
             && late * 7 <= all
             && without_question * 5 <= all
-            && by_hand * 10 >= all
+            && manual * 10 >= all
     );
-    assert_eq!((protocols.len(), places.len()), (registry::ALL.len(), 11), "{:?}", places.keys());
-    for (form, answers) in places {
-        let most = answers.iter().map(|answer| answers.iter().filter(|other| *other == answer).count()).max().unwrap();
-        assert!(most * 6 <= answers.len() * 5, "{form}: {most} of {} right answers are in one place", answers.len());
+    assert_eq!(
+        (protocols.len(), answers_by_template.len()),
+        (registry::ALL.len(), 11),
+        "{:?}",
+        answers_by_template.keys()
+    );
+    for (template, answers) in answers_by_template {
+        let max_count =
+            answers.iter().map(|answer| answers.iter().filter(|other| *other == answer).count()).max().unwrap();
+        assert!(
+            max_count * 6 <= answers.len() * 5,
+            "{template}: {max_count} of {} right answers are in one place",
+            answers.len()
+        );
     }
 }
 
@@ -157,7 +167,7 @@ fn asks(page: &Player) -> Vec<String> {
 }
 
 #[test]
-fn nothing_is_first_among_decisions_at_one_instant() {
+fn no_question_asks_for_the_first_of_simultaneous_decisions() {
     let mut scenario = library::find("floodset-one-round-less").unwrap().scenario().unwrap();
     let asked = asks(&player(&scenario));
     assert!(!asked.is_empty() && asked.iter().all(|ask| !ask.contains("decide")), "{asked:?}");
@@ -201,19 +211,19 @@ fn the_first_beats_of_paxos_and_the_broadcasts_offer_several_questions() {
 }
 
 #[test]
-fn a_run_that_no_scenario_can_hold_is_refused_with_its_cause() {
+fn a_run_that_no_scenario_can_hold_is_rejected_with_its_cause() {
     let mut page = opening_run();
     while page.session().world().in_flight().next().is_none() {
         page.step();
     }
     let id = page.session().world().in_flight().next().unwrap().1.id;
-    for (action, sentence) in [
+    for (action, expected) in [
         (Action::TakeOver { seed: 1 }, words::TAKEN_OVER),
         (Action::HoldMessage { id }, words::HELD),
         (Action::DeliverMessage { id }, words::DELIVERED_EARLY),
     ] {
         assert!(page.act(action));
-        assert_eq!(Offer::at(page.session(), page.shown()).err().as_deref(), Some(sentence));
+        assert_eq!(Offer::at(page.session(), page.shown()).err().as_deref(), Some(expected));
         page.undo();
     }
 }

@@ -1,4 +1,4 @@
-//! Slides with a caption.
+//! Tests the slide editor. A slide has a caption and usually a run, which stops at chosen *beats* (narrated steps).
 
 use crate::steps::lecturer::{at_some_moment, player, runs};
 use consensus_engine::learning::Deck;
@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 const CAPTION: &str = "<b>#v2.AAAA</b> & \"more\"";
 
 /// Opens a slide as the page does.
-fn projector(slide: &Value) -> Player {
+fn open_slide(slide: &Value) -> Player {
     let deck = slide::deck(slide.clone());
     assert_eq!(texts::deck_mistake(&deck), None);
     let Slide::Run(run) = Deck::from_json(&deck.to_string()).unwrap().unwrap().slides.remove(0) else { panic!() };
@@ -33,27 +33,28 @@ fn projector(slide: &Value) -> Player {
     player
 }
 
-/// Returns the present event with its beat, and those at which `click` stops.
+/// Calls `click` until it returns false. Returns the event count and the beat's name at the start and at each stop.
 fn walk(player: &mut Player, click: fn(&mut Player) -> bool) -> Vec<(u32, Option<String>)> {
-    let place = |player: &Player| (player.session().world().events(), player.beat().map(|beat| beat.name.clone()));
-    let first = place(player);
-    std::iter::once(first).chain(std::iter::from_fn(|| click(player).then(|| place(player)))).collect()
+    let current_stop =
+        |player: &Player| (player.session().world().events(), player.beat().map(|beat| beat.name.clone()));
+    let first = current_stop(player);
+    std::iter::once(first).chain(std::iter::from_fn(|| click(player).then(|| current_stop(player)))).collect()
 }
 
 #[test]
 fn slides_from_random_moments_begin_there_and_stop_at_the_chosen_beats() {
-    let (mut stops, mut passed, mut shared_events) = (0, 0, 0);
+    let (mut stops, mut skipped, mut shared_events) = (0, 0, 0);
     for seed in runs(180) {
         let (page, mut random) = (at_some_moment(seed), Random::stream(seed, 8));
         let mut slide = slide::new(page.session(), page.shown()).unwrap();
         slide["caption"] = json!(CAPTION);
-        let shown = projector(&slide);
+        let shown = open_slide(&slide);
         assert_eq!(shown.session().world().trace().hash(), page.session().world().trace().hash(), "seed {seed}");
         if seed % 3 == 0 {
             let beginnings = Outline::of(&slide).unwrap().beginnings;
             let event = beginnings[random.below(beginnings.len() as u64) as usize].event;
             slide = slide::beginning_at(&slide, event).unwrap();
-            assert_eq!(projector(&slide).session().world().events(), event, "seed {seed}");
+            assert_eq!(open_slide(&slide).session().world().events(), event, "seed {seed}");
         }
         let outline = Outline::of(&slide).unwrap();
         let length = outline.beats.len().min(random.below(10) as usize);
@@ -66,7 +67,7 @@ fn slides_from_random_moments_begin_there_and_stop_at_the_chosen_beats() {
             last["text"] = json!("My words. All of them.");
         }
 
-        let mut shown = projector(&slide);
+        let mut shown = open_slide(&slide);
         assert_eq!(shown.view().headline.title, CAPTION, "seed {seed}");
         let forward = walk(&mut shown, Player::next_stop);
         assert_eq!(forward.len(), chosen.len() + 1, "seed {seed}");
@@ -79,10 +80,10 @@ fn slides_from_random_moments_begin_there_and_stop_at_the_chosen_beats() {
         back.reverse();
         assert_eq!((back, &*shown.view().headline.title), (forward, CAPTION), "seed {seed}");
         stops += chosen.len();
-        passed += length - chosen.len();
+        skipped += length - chosen.len();
         shared_events += usize::from(slide["stops"].to_string().contains("beat"));
     }
-    assert!(stops > 200 && passed > 50 && shared_events > 5, "{stops} {passed} {shared_events}");
+    assert!(stops > 200 && skipped > 50 && shared_events > 5, "{stops} {skipped} {shared_events}");
 }
 
 fn election() -> Value {
@@ -115,7 +116,7 @@ fn a_clicker_finds_the_stops_from_between_them_and_after_a_change_is_undone() {
     let mut slide = election();
     let outline = Outline::of(&slide).unwrap();
     (1..5).for_each(|beat| slide = outline.toggled(&slide, beat));
-    let mut shown = projector(&slide);
+    let mut shown = open_slide(&slide);
     let all = walk(&mut shown, Player::next_stop);
     for (click, stop) in [(Player::next_stop as fn(&mut Player) -> bool, 2), (Player::previous_stop, 1)] {
         shown.seek(all[1].0 + 2);
@@ -132,13 +133,13 @@ fn a_clicker_finds_the_stops_from_between_them_and_after_a_change_is_undone() {
 }
 
 #[test]
-fn another_beginning_keeps_the_end_the_passed_beats_and_the_words() {
+fn changing_the_start_keeps_the_end_the_skipped_beats_and_the_texts() {
     let mut slide = election();
     let outline = Outline::of(&slide).unwrap();
     slide = outline.toggled(&slide, 2);
     slide["stops"][2]["text"] = json!("Mine.");
-    let place = outline.beginnings.iter().position(|point| point.event == outline.beginning).unwrap();
-    let earlier = slide::beginning_at(&slide, outline.beginnings[place - 1].event).unwrap();
+    let index = outline.beginnings.iter().position(|point| point.event == outline.beginning).unwrap();
+    let earlier = slide::beginning_at(&slide, outline.beginnings[index - 1].event).unwrap();
     let [old, new] = [&slide, &earlier].map(|slide| slide["stops"].as_array().unwrap());
     assert!(new.len() > old.len() && new.ends_with(old), "{old:?} {new:?}");
 }
@@ -148,10 +149,10 @@ fn a_shipped_slide_gets_a_caption_and_keeps_its_stops() {
     for name in ["paxos-one-value", "raft-split-brain", "raft-figure-8"] {
         let (plain, captioned) = (json!(name), slide::with_caption(&json!(name)).unwrap());
         assert_eq!(
-            walk(&mut projector(&captioned), Player::next_stop),
-            walk(&mut projector(&plain), Player::next_stop)
+            walk(&mut open_slide(&captioned), Player::next_stop),
+            walk(&mut open_slide(&plain), Player::next_stop)
         );
-        assert_eq!(captioned["caption"], projector(&plain).view().headline.title);
+        assert_eq!(captioned["caption"], open_slide(&plain).view().headline.title);
     }
 }
 
@@ -182,14 +183,14 @@ fn slides_of_one_run_are_told_apart_by_their_moments() {
 }
 
 #[test]
-fn the_name_of_a_beat_stands_below_the_title_unless_the_author_has_words_for_it() {
+fn the_name_of_a_beat_appears_below_the_title_unless_the_stop_has_a_text() {
     let mut slide = election();
     slide["stops"][1]["text"] = json!("Mine.");
-    let mut shown = projector(&slide);
+    let mut shown = open_slide(&slide);
     let mut next = || {
         assert!(shown.next_stop());
-        let own = shown.view().headline;
-        (own.title.clone(), under_title("Title", &own, &shown))
+        let headline = shown.view().headline;
+        (headline.title.clone(), under_title("Title", &headline, &shown))
     };
     let (name, first) = next();
     assert_eq!((first.title.as_str(), first.lead.0), ("Title", name));
@@ -197,7 +198,7 @@ fn the_name_of_a_beat_stands_below_the_title_unless_the_author_has_words_for_it(
 }
 
 #[test]
-fn a_violation_is_named_after_the_words_of_the_author() {
+fn a_violation_is_appended_to_the_authors_text() {
     let scenario = library::find("paxos-decide-on-one").unwrap().scenario().unwrap();
     let page = player(&scenario);
     let slide = slide::new(page.session(), page.shown()).unwrap();
@@ -205,12 +206,12 @@ fn a_violation_is_named_after_the_words_of_the_author() {
     for stop in slide["stops"].as_array_mut().unwrap() {
         stop["text"] = json!("No.");
     }
-    let mut shown = projector(&slide);
+    let mut shown = open_slide(&slide);
     while !shown.view().headline.title.ends_with("is violated.") {
         assert!(shown.next_stop());
     }
-    let (stress, text) = under_title("Title", &shown.view().headline, &shown).lead;
-    assert!(stress.is_empty() && text.starts_with("No. ") && text.ends_with("is violated."), "{stress} {text}");
+    let (emphasis, text) = under_title("Title", &shown.view().headline, &shown).lead;
+    assert!(emphasis.is_empty() && text.starts_with("No. ") && text.ends_with("is violated."), "{emphasis} {text}");
 }
 
 #[test]
@@ -235,14 +236,14 @@ fn a_program_gets_the_runs_of_a_deck_and_a_mistake_in_a_table_is_named() {
     let read = |slides: Value| Deck::from_json(&json!({"version": 1, "title": "A", "scenarios": slides}).to_string());
     assert_eq!(read(json!([{"caption": "A"}, "paxos-duel"])), read(json!(["paxos-duel"])));
     assert_eq!(read(json!([{"caption": "A"}])), Ok(None));
-    for (field, value, sentence) in [
+    for (field, value, expected) in [
         ("table", json!([["a", "b"], ["c", "d", "e"]]), "table[1]: expected 2 cells, as in the first row, found 3"),
         ("table", json!([["a", "b"]]), "table: expected an array of 2 to 8 rows, found 1"),
         ("table", json!([["a", "b"], ["c", 4]]), "table[1][1]: expected a string of up to 120 characters"),
         ("definitions", json!([{"term": "A"}]), "definitions[0].text: missing"),
         ("tabel", json!([]), "tabel: unknown field"),
     ] {
-        let refusal = read(json!([{"caption": "A", field: value}])).unwrap_err();
-        assert!(refusal.starts_with(&format!("scenarios[0].{sentence}")), "{refusal}");
+        let error = read(json!([{"caption": "A", field: value}])).unwrap_err();
+        assert!(error.starts_with(&format!("scenarios[0].{expected}")), "{error}");
     }
 }

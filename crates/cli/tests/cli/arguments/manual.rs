@@ -3,7 +3,7 @@
 #[path = "../../../../../tests/support/generated.rs"]
 mod generated;
 
-use crate::{good, repository};
+use crate::{repository, run_ok};
 
 const PAGE: &str = "docs/command-line.md";
 const START: &str = "<!-- help -->";
@@ -43,12 +43,12 @@ fn markdown(paragraph: &str) -> String {
 fn the_reference_of_the_commands_is_up_to_date() {
     let page = std::fs::read_to_string(repository(PAGE)).expect("the page");
     let (introduction, _) = page.split_once(START).expect("the start of the generated text");
-    let help = good(&["--help"]);
+    let help = run_ok(&["--help"]);
     let list = help.split("\n\n").find_map(|paragraph| paragraph.strip_prefix("Commands:\n")).expect("the commands");
     let mut text = format!("{introduction}{START}\n\n");
     for (command, _) in entries(list).into_iter().filter(|(command, _)| *command != "help") {
         text += &format!("## {command}\n\n");
-        text.extend(good(&[command, "--help"]).trim_end().split("\n\n").map(markdown));
+        text.extend(run_ok(&[command, "--help"]).trim_end().split("\n\n").map(markdown));
     }
     generated::compare_or_update(repository(PAGE), &(text + "<!-- end -->\n"));
 }
