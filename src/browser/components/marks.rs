@@ -36,6 +36,8 @@ pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
         html! { <option value={index.to_string()} selected={*assignment_index == Some(index)}>{ title }</option> }
     };
     let assignment = assignment_index.map(|index| class.assignment(index));
+
+    // The columns that the lecturer has chosen for a role (ID, name or answer). They override the guessed ones.
     let column_choices = use_state(Vec::<(Role, Vec<usize>)>::new);
     let guessed = use_memo((class.clone(), *assignment_index), |_| assign_columns(class, assignment.as_ref(), &[]));
     let table = use_memo((guessed.clone(), (*column_choices).clone()), |(guessed, column_choices)| {
@@ -47,13 +49,19 @@ pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
     });
     let choose = {
         let column_choices = column_choices.clone();
-        Callback::from(move |choice: (Role, Vec<usize>)| {
-            let others = column_choices.iter().filter(|(role, _)| *role != choice.0).cloned();
-            column_choices.set(others.chain([choice.clone()]).collect());
+        Callback::from(move |(role, columns): (Role, Vec<usize>)| {
+            let mut choices = (*column_choices).clone();
+            choices.retain(|(other_role, _)| *other_role != role);
+            choices.push((role, columns));
+            column_choices.set(choices);
         })
     };
-    let question = assignment_index.and_then(|_| columns::question(&table));
+
+    // If it is unclear which column to use, marking waits until the lecturer has chosen one.
+    let question = if assignment.is_some() { columns::question(&table) } else { None };
+    // `TableColumns` already shows the notice about the columns' roles.
     let notices = table.notices.iter().filter(|notice| Some(notice.as_str()) != table.roles_notice());
+
     // A handout is the students' copy of a challenge, which does not say whether it can be solved.
     let is_handout = assignment.as_ref().and_then(Assignment::challenge).is_some_and(|challenge| challenge.handout);
     let mut warning = class.doubt(*assignment_index);

@@ -11,14 +11,17 @@ use yew::prelude::*;
 
 /// Renders the list of messages or, if `is_single`, the details of the one message that the user selected.
 pub fn list(actions: &Actions, messages: &Messages, lookahead: &LatestReport, is_single: bool) -> Html {
+    // With manual delivery, the messages are grouped into one inbox per receiver.
+    let manual = messages.inboxes;
     if is_single && let [line] = &messages.lines[..] {
-        return message_details(actions, line, messages.inboxes, lookahead);
+        return message_details(actions, line, manual, lookahead);
     }
     let mut previous_receiver = None;
     let list_item = |line: &MessageLine| {
-        let starts_inbox = messages.inboxes && previous_receiver != Some(line.to);
+        let starts_inbox = manual && previous_receiver != Some(line.to);
         previous_receiver = Some(line.to);
-        let available = message_actions(actions, line, messages.inboxes);
+        let available = message_actions(actions, line, manual);
+        let buttons = available.into_iter().map(|action| action_button(actions, line, action, ButtonKind::InList));
         html! {
             <>
                 if starts_inbox {
@@ -36,7 +39,7 @@ pub fn list(actions: &Actions, messages: &Messages, lookahead: &LatestReport, is
                     <p class="fields">{ line.summary() }</p>
                     { effect_of_delivery(lookahead, line.id) }
                     <p class="action-list">
-                        { for available.into_iter().map(|action| action_button(actions, line, action, None)) }
+                        { for buttons }
                     </p>
                 </li>
             </>
@@ -67,24 +70,6 @@ fn obstacle(actions: &Actions, line: &MessageLine) -> Option<Obstacle> {
 fn message_details(actions: &Actions, line: &MessageLine, manual: bool, lookahead: &LatestReport) -> Html {
     let mut offered = message_actions(actions, line, manual).into_iter();
     let first = offered.next();
-    let field = |field: &Field| {
-        let command = |(name, colour): &(String, Option<u8>)| {
-            html! { <span class={classes!("cell", "confirmed", colour_class(*colour))}>{ name }</span> }
-        };
-        html! {
-            <div>
-                <dt>{ field.label }</dt>
-                <dd>
-                    if field.commands.is_empty() || field.commands.len() > MAX_COMMAND_CELLS {
-                        { &field.value }
-                    } else {
-                        { for field.commands.iter().map(command) }
-                    }
-                </dd>
-                <dd class="paper">{ &field.paper }</dd>
-            </div>
-        }
-    };
     // Fields without a label, which only have their name from the protocol's paper, come last.
     let (labelled, unlabelled): (Vec<&Field>, Vec<&Field>) =
         line.fields.iter().partition(|field| !field.label.is_empty());
@@ -97,27 +82,47 @@ fn message_details(actions: &Actions, line: &MessageLine, manual: bool, lookahea
             }
             { effect_of_delivery(lookahead, line.id) }
             <p class="try">
-                { for first.map(|action| action_button(actions, line, action, Some("button"))) }
-                { for offered.map(|action| action_button(actions, line, action, Some("tool"))) }
+                { for first.map(|action| action_button(actions, line, action, ButtonKind::Primary)) }
+                { for offered.map(|action| action_button(actions, line, action, ButtonKind::Secondary)) }
             </p>
-            <dl class="box message-fields">{ for labelled.into_iter().chain(unlabelled).map(field) }</dl>
+            <dl class="box message-fields">{ for labelled.into_iter().chain(unlabelled).map(field_row) }</dl>
             <p class="soft">{ message_words::paper(line.kind) }</p>
         </div>
     }
 }
 
-/// Renders the action buttons of a message in an open inbox. With `by_hand`, clicking the message itself delivers it,
-/// so there is no button for delivery.
-pub fn other_actions(actions: &Actions, line: &MessageLine, by_hand: bool) -> Html {
+/// Renders a field's label, its value, and its name in the protocol's paper.
+fn field_row(field: &Field) -> Html {
+    let command = |(name, colour): &(String, Option<u8>)| {
+        html! { <span class={classes!("cell", "confirmed", colour_class(*colour))}>{ name }</span> }
+    };
+    html! {
+        <div>
+            <dt>{ field.label }</dt>
+            <dd>
+                if field.commands.is_empty() || field.commands.len() > MAX_COMMAND_CELLS {
+                    { &field.value }
+                } else {
+                    { for field.commands.iter().map(command) }
+                }
+            </dd>
+            <dd class="paper">{ &field.paper }</dd>
+        </div>
+    }
+}
+
+/// Renders the action buttons of a message in an open inbox. If a click on the message itself delivers it,
+/// there is no button for delivery.
+pub fn other_actions(actions: &Actions, line: &MessageLine, click_delivers: bool) -> Html {
     let manual = actions.playback.read(|session, _| session.world().network().manual());
     let needs_button = |(_, action): &(&str, Action)| match action {
-        Action::DeliverMessage { .. } => !by_hand,
+        Action::DeliverMessage { .. } => !click_delivers,
         Action::DropMessage { .. } => true,
-        // Without `by_hand`, a click opens the details panel, which offers the remaining actions.
-        _ => by_hand,
+        // Without `click_delivers`, a click opens the details panel, which offers the remaining actions.
+        _ => click_delivers,
     };
     let others = message_actions(actions, line, manual).into_iter().filter(needs_button);
-    others.map(|action| action_button(actions, line, action, None)).collect()
+    others.map(|action| action_button(actions, line, action, ButtonKind::InList)).collect()
 }
 
 /// The largest number of commands that are drawn as cells.
@@ -140,11 +145,21 @@ fn message_actions(actions: &Actions, line: &MessageLine, manual: bool) -> Vec<(
     all.into_iter().filter(|(_, action)| actions.playback.query(|player| player.refuses(action)).is_none()).collect()
 }
 
+#[derive(Clone, Copy, PartialEq)]
+enum ButtonKind {
+    /// A button in a list of messages.
+    InList,
+    /// The first button in the panel of a single message.
+    Primary,
+    /// Any other button in that panel.
+    Secondary,
+}
+
 fn action_button(
     actions: &Actions,
     line: &MessageLine,
     (label, action): (&'static str, Action),
-    class: Option<&'static str>,
+    kind: ButtonKind,
 ) -> Html {
     // In-order links discard duplicates, as TCP does.
     let in_order = actions.playback.read(|session, _| session.world().network().in_order());
@@ -153,8 +168,13 @@ fn action_button(
     }
     let actions = actions.clone();
     let name = words::message(line.kind, line.from, line.to);
-    // Only the single-message panel passes a class. The list stays open, because it has other messages to show.
-    let closes_panel = class.is_some() && matches!(action, Action::DeliverMessage { .. });
+    let class = match kind {
+        ButtonKind::InList => None,
+        ButtonKind::Primary => Some("button"),
+        ButtonKind::Secondary => Some("tool"),
+    };
+    // A list stays open after a delivery, because it has other messages to show.
+    let closes_panel = kind != ButtonKind::InList && matches!(action, Action::DeliverMessage { .. });
     let onclick = move |_| {
         actions.intervene(action.clone());
         if closes_panel {

@@ -27,9 +27,33 @@ fn edit_state(actions: &Actions) {
     }
 }
 
-/// Renders the dialog. Items with the class `phone` appear only on narrow screens.
+/// Renders the dialog.
 pub fn more(actions: &Actions, state: &State) -> Html {
     let problem = state.scenario.protocol.problem;
+    let on_lookahead = actions.handler(|actions, event: Event| {
+        let is_enabled = dom::checked(&event);
+        actions.update(|state| state.lookahead = is_enabled.then_some(LookaheadStatus::Waiting));
+    });
+    html! {
+        <Dialog key="more" title={words::MORE}>
+            { feature_list(actions, state) }
+            <h3>{ words::UNTIL }</h3>
+            { goal_list(actions, problem) }
+            if problem != Problem::Broadcast {
+                <label class="check">
+                    <input type="checkbox" id="ahead" checked={state.lookahead.is_some()} onchange={on_lookahead} />
+                    { words::LOOKAHEAD }
+                </label>
+            }
+            { theme_menu(actions, state) }
+            <p class="row"><span>{ words::LANGUAGE }</span><span class="soft">{ words::TRANSLATION }</span></p>
+            <Licences />
+        </Dialog>
+    }
+}
+
+/// Renders the buttons that open panels and tools. Items with the class `phone` appear only on narrow screens.
+fn feature_list(actions: &Actions, state: &State) -> Html {
     let overlay_item = |id: &'static str, name: &'static str, overlay: Overlay| {
         html! {
             <li><button type="button" {id} onclick={actions.on_with(overlay, Actions::open)}>{ name }</button></li>
@@ -55,6 +79,57 @@ pub fn more(actions: &Actions, state: &State) -> Html {
             </li>
         }
     };
+
+    html! {
+        <ul class="action-list">
+            if let Some(undo) = super::changes::undo_without_run_line(actions, state, "") {
+                <li class="phone">{ undo }</li>
+            }
+            <li class="phone">
+                <button type="button" onclick={show_diagram}>{ timeline::words::DIAGRAM }</button>
+            </li>
+            { panel_item(timeline::words::PROPERTIES, Details::Properties) }
+            { panel_item(timeline::words::EVENTS, Details::Events) }
+            <li><button type="button" id="clients" onclick={show_clients}>{ timeline::words::CLIENTS }</button></li>
+            { overlay_item("check", timeline::words::CHECK, Overlay::Check) }
+            { for Kind::of(&state.scenario).first().map(compare_item) }
+            // The position editor's analysis would give away the solution of a lesson or challenge.
+            if state.activity().is_none() && Position::suits(state.scenario.protocol.id) {
+                <li>
+                    <button type="button" id="edit-state" onclick={actions.on(edit_state)}>
+                        { crate::sections::words::EDIT_STATE }
+                    </button>
+                </li>
+            }
+            { overlay_item("all-settings", setup::words::MORE, Overlay::Settings) }
+            { overlay_item("partition", details::words::PARTITION, Overlay::Partition) }
+            if let Some(verb) = network_step && state.activity().is_none() {
+                <li>{ super::network::step_button(actions, &verb, None, "") }</li>
+            }
+            <li>
+                <button type="button" id="messages" onclick={show_messages}>{ details::words::MESSAGES }</button>
+            </li>
+            if state.view.clock.branches.len() > 1 {
+                { overlay_item("branches", timeline::words::TREE, Overlay::Branches) }
+            }
+            if matches!(state.screen, Screen::Run) {
+                <li>
+                    <button type="button" id="making" onclick={start_authoring}>
+                        { crate::sections::words::MAKE }
+                    </button>
+                </li>
+            }
+            { overlay_item("keys", words::KEYS, Overlay::Keys) }
+            if let Some(button) = super::byzantine::explained_button(actions, "lie")
+                && matches!(state.screen, Screen::Run) {
+                <li>{ button }</li>
+            }
+        </ul>
+    }
+}
+
+/// Renders the buttons that run the simulation until it reaches a goal.
+fn goal_list(actions: &Actions, problem: Problem) -> Html {
     let goal_item = |goal: Goal| {
         let onclick = actions.on_with(goal, |actions, goal| {
             actions.close();
@@ -65,81 +140,30 @@ pub fn more(actions: &Actions, state: &State) -> Html {
     // Single-value consensus decides once, so it can never reach a goal of several deliveries.
     let is_offered =
         |goal: &Goal| problem != Problem::Consensus || !matches!(goal, Goal::Delivered(count) if *count > 1);
+
+    html! {
+        <ul class="action-list">{ for GOALS.into_iter().filter(is_offered).map(goal_item) }</ul>
+    }
+}
+
+/// Renders the menu of colour themes.
+fn theme_menu(actions: &Actions, state: &State) -> Html {
     let on_theme = actions.handler(|actions, event: Event| {
         let index: Option<usize> = dom::value(&event).parse().ok();
         if let Some(theme) = index.and_then(|index| THEMES.get(index)) {
             actions.update(|state| state.theme = *theme);
         }
     });
-    let on_lookahead = actions.handler(|actions, event: Event| {
-        let is_enabled = dom::checked(&event);
-        actions.update(|state| state.lookahead = is_enabled.then_some(LookaheadStatus::Waiting));
-    });
     let theme_option = |(index, name): (usize, &'static str)| {
         html! { <option value={index.to_string()} selected={THEMES[index] == state.theme}>{ name }</option> }
     };
+
     html! {
-        <Dialog key="more" title={words::MORE}>
-            <ul class="action-list">
-                if let Some(undo) = super::changes::undo_without_run_line(actions, state, "") {
-                    <li class="phone">{ undo }</li>
-                }
-                <li class="phone">
-                    <button type="button" onclick={show_diagram}>{ timeline::words::DIAGRAM }</button>
-                </li>
-                { panel_item(timeline::words::PROPERTIES, Details::Properties) }
-                { panel_item(timeline::words::EVENTS, Details::Events) }
-                <li><button type="button" id="clients" onclick={show_clients}>{ timeline::words::CLIENTS }</button></li>
-                { overlay_item("check", timeline::words::CHECK, Overlay::Check) }
-                { for Kind::of(&state.scenario).first().map(compare_item) }
-                // The position editor's analysis would give away the solution of a lesson or challenge.
-                if state.activity().is_none() && Position::suits(state.scenario.protocol.id) {
-                    <li>
-                        <button type="button" id="edit-state" onclick={actions.on(edit_state)}>
-                            { crate::sections::words::EDIT_STATE }
-                        </button>
-                    </li>
-                }
-                { overlay_item("all-settings", setup::words::MORE, Overlay::Settings) }
-                { overlay_item("partition", details::words::PARTITION, Overlay::Partition) }
-                if let Some(verb) = network_step && state.activity().is_none() {
-                    <li>{ super::network::step_button(actions, &verb, None, "") }</li>
-                }
-                <li>
-                    <button type="button" id="messages" onclick={show_messages}>{ details::words::MESSAGES }</button>
-                </li>
-                if state.view.clock.branches.len() > 1 {
-                    { overlay_item("branches", timeline::words::TREE, Overlay::Branches) }
-                }
-                if matches!(state.screen, Screen::Run) {
-                    <li>
-                        <button type="button" id="making" onclick={start_authoring}>
-                            { crate::sections::words::MAKE }
-                        </button>
-                    </li>
-                }
-                { overlay_item("keys", words::KEYS, Overlay::Keys) }
-                if let Some(button) = super::byzantine::explained_button(actions, "lie")
-                    && matches!(state.screen, Screen::Run) {
-                    <li>{ button }</li>
-                }
-            </ul>
-            <h3>{ words::UNTIL }</h3>
-            <ul class="action-list">{ for GOALS.into_iter().filter(is_offered).map(goal_item) }</ul>
-            if problem != Problem::Broadcast {
-                <label class="check">
-                    <input type="checkbox" id="ahead" checked={state.lookahead.is_some()} onchange={on_lookahead} />
-                    { words::LOOKAHEAD }
-                </label>
-            }
-            <label class="row">
-                <span>{ words::THEME }</span>
-                <select id="theme" onchange={on_theme}>
-                    { for words::THEMES.into_iter().enumerate().map(theme_option) }
-                </select>
-            </label>
-            <p class="row"><span>{ words::LANGUAGE }</span><span class="soft">{ words::TRANSLATION }</span></p>
-            <Licences />
-        </Dialog>
+        <label class="row">
+            <span>{ words::THEME }</span>
+            <select id="theme" onchange={on_theme}>
+                { for words::THEMES.into_iter().enumerate().map(theme_option) }
+            </select>
+        </label>
     }
 }

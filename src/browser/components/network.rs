@@ -100,17 +100,21 @@ fn delay_chart(status: &NetworkStatus) -> Html {
         Bound::None | Bound::Adversary => None,
     };
     let y = |us| height * (1.0 - height_fraction(us, limit.unwrap_or(TYPICAL_DELAY_US)));
-    let bars = |late: bool| {
-        let delays = status.delays.iter().enumerate().filter(|(_, delay)| delay.late == late);
-        let x = |index| (index as f64 + 0.5) * width / RECENT as f64;
-        delays.map(|(index, delay)| format!("M{:.1} {height}V{:.1}", x(index), y(delay.us))).collect::<String>()
-    };
+
+    let mut on_time_bars = String::new();
+    let mut late_bars = String::new();
+    for (index, delay) in status.delays.iter().enumerate() {
+        let centre_x = (index as f64 + 0.5) * width / RECENT as f64;
+        let bars = if delay.late { &mut late_bars } else { &mut on_time_bars };
+        *bars += &format!("M{centre_x:.1} {height}V{:.1}", y(delay.us));
+    }
+
     let suspended = matches!(status.bound, Bound::Suspended(_)).then_some("suspended");
     html! {
         <svg class="gauge" width={px(width)} height={px(height)} viewBox={format!("0 0 {width} {height}")}
             preserveAspectRatio="none" role="img" aria-label={words::delays(status)}>
-            <path class="on-time" d={bars(false)} />
-            <path class="too-late" d={bars(true)} />
+            <path class="on-time" d={on_time_bars} />
+            <path class="too-late" d={late_bars} />
             if let Some(limit) = limit {
                 <path class={classes!("limit", suspended)} d={format!("M0 {:.1}H{width}", y(limit))} />
             }
@@ -124,7 +128,8 @@ fn clock_faces(clocks: &[NodeClock]) -> Html {
     let centre = CLOCK_SPACING / 2.0;
     let face = |(index, clock): (usize, &NodeClock)| {
         let x = centre + index as f64 * CLOCK_SPACING;
-        let angle = (clock.shows_us % 1_000_000) as f64 / 1e6 * TAU;
+        let fraction_of_second = (clock.shows_us % 1_000_000) as f64 / 1e6;
+        let angle = fraction_of_second * TAU;
         let (dx, dy) = (CLOCK_HAND_LENGTH * angle.sin(), -CLOCK_HAND_LENGTH * angle.cos());
         let hand = format!("M{x} {centre}l{dx:.1} {dy:.1}");
         html! { <><circle cx={px(x)} cy={px(centre)} r="7.5" /><path d={hand} /></> }
@@ -142,6 +147,11 @@ fn clock_faces(clocks: &[NodeClock]) -> Html {
 /// The size of the scatter plot that illustrates a network model.
 const PLOT_WIDTH: f64 = 330.0;
 const PLOT_HEIGHT: f64 = 112.0;
+/// How far the label of the delay bound is from the left end of the bound's line, and how far above the line.
+const LABEL_INDENT: f64 = 4.0;
+const LABEL_GAP: f64 = 6.0;
+/// The y coordinate above which the label appears if the model has no bound.
+const NO_LIMIT_Y: f64 = 16.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ModelPictureProps {
@@ -159,7 +169,7 @@ pub fn ModelPicture(&ModelPictureProps { model }: &ModelPictureProps) -> Html {
     let gst_us = if model == Model::PartiallySynchronous { ON_TIME_FROM_US } else { 0 };
     let gst_x = x(gst_us);
     let label = limit.map_or_else(|| setup::words::NO_LIMIT.to_owned(), |limit| setup::words::limit(limit, gst_us > 0));
-    let limit_y = limit.map_or(16.0, y);
+    let limit_y = limit.map_or(NO_LIMIT_Y, y);
     html! {
         <svg class="delays" viewBox={format!("0 0 {PLOT_WIDTH} {PLOT_HEIGHT}")} aria-hidden="true">
             <path class="ground" d={format!("M0 {PLOT_HEIGHT}H{PLOT_WIDTH}")} />
@@ -170,7 +180,7 @@ pub fn ModelPicture(&ModelPictureProps { model }: &ModelPictureProps) -> Html {
             if gst_us > 0 {
                 <path class="from" d={format!("M{gst_x} 4V{PLOT_HEIGHT}")} />
             }
-            <text x={px(gst_x + 4.0)} y={px(limit_y - 6.0)}>{ label }</text>
+            <text x={px(gst_x + LABEL_INDENT)} y={px(limit_y - LABEL_GAP)}>{ label }</text>
         </svg>
     }
 }

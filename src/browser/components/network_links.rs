@@ -23,10 +23,12 @@ pub fn links(actions: &Actions, cluster: &Cluster, node: NodeId) -> Html {
         let name = format!("{from} → {to}");
         let (is_cut, is_slow) = actions.playback.read(|session, _| {
             let network = session.world().network();
-            (network.blocked(from, to), network.slow_links().iter().any(|link| (link.0, link.1) == (from, to)))
+            let is_slow = network.slow_links().iter().any(|&(sender, receiver, _)| sender == from && receiver == to);
+            (network.blocked(from, to), is_slow)
         });
         let (label, verb) =
             if is_cut { (words::JOIN, Verb::Join { from, to }) } else { (words::CUT, Verb::Cut { from, to }) };
+        // The button toggles: an added delay of zero restores the normal speed.
         let by_us = if is_slow { 0 } else { SLOW_US };
         html! {
             <li class="row">

@@ -55,24 +55,16 @@ pub fn screen(actions: &Actions, state: &State) -> Option<Html> {
 
 fn page(actions: &Actions, state: &State, page: &Page) -> Html {
     let loaded_course = state.course.clone().and_then(Result::ok);
-    let with_course = |content: &dyn Fn(&Course) -> Html, footer: Html| {
-        let content = match &state.course {
-            None => html! { <h1>{ learning::words::LOADING }</h1> },
-            Some(Err(error)) => html! { <h1 role="alert">{ error.to_string() }</h1> },
-            Some(Ok(course)) => content(course),
-        };
-        html! { <section class="lessons">{ content }{ footer }</section> }
-    };
     match page {
         Page::Lessons if courses::is_custom() => html! {
             <>
                 { front_page::exit_banner(actions) }
-                { with_course(&|course| front_page::page(actions, course), lessons::files(actions)) }
+                { course_page(state, |course| front_page::page(actions, course), lessons::files(actions)) }
             </>
         },
-        Page::Lessons => with_course(&|course| lessons::lessons(actions, course), lessons::files(actions)),
-        Page::Challenges(filter) => with_course(&|course| lessons::challenges(actions, course, filter), html! {}),
-        Page::Remember => with_course(&takeaways::page, html! {}),
+        Page::Lessons => course_page(state, |course| lessons::lessons(actions, course), lessons::files(actions)),
+        Page::Challenges(filter) => course_page(state, |course| lessons::challenges(actions, course, filter), html! {}),
+        Page::Remember => course_page(state, takeaways::page, html! {}),
         Page::Practice => practice::kinds(actions),
         Page::Test => html! { <quiz::TestMe course={loaded_course} /> },
         Page::Glossary(term) => html! { <glossary_page::AllTerms term={term.clone()} course={loaded_course} /> },
@@ -91,6 +83,16 @@ fn page(actions: &Actions, state: &State, page: &Page) -> Html {
     }
 }
 
+/// Renders a page that needs the course. Until the course is available, shows a loading message or the error.
+fn course_page(state: &State, render: impl FnOnce(&Course) -> Html, footer: Html) -> Html {
+    let content = match &state.course {
+        None => html! { <h1>{ learning::words::LOADING }</h1> },
+        Some(Err(error)) => html! { <h1 role="alert">{ error.to_string() }</h1> },
+        Some(Ok(course)) => render(course),
+    };
+    html! { <section class="lessons">{ content }{ footer }</section> }
+}
+
 /// Loads the course (its lessons and challenges) when the screen needs it. Closes the preview of a draft course when
 /// the user returns to a *Teach* page.
 #[hook]
@@ -105,6 +107,7 @@ pub fn use_course(actions: &Actions, state: &State) {
     // If a lecturer's course is open, every page shows its title in the header.
     let shows_course_title = courses::is_custom() && !crate::address::embedded();
     let needed = page_uses_course || offers_challenges || shows_course_title;
+
     let is_previewing_draft = courses::stored_course().is_some_and(|course| course.draft.is_some());
     let is_teach_page = matches!(&state.screen, Screen::Page(_)) && Section::of(state) == Some(Section::Teach);
     let actions = actions.clone();

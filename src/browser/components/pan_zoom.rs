@@ -49,13 +49,32 @@ struct DragStart {
     width: f64,
 }
 
+/// A finger or mouse button that is down.
+struct Pointer {
+    id: i32,
+    x: f64,
+}
+
+/// Where an input event occurred on the canvas, in pixels.
+struct Location {
+    x: f64,
+    y: f64,
+    /// The width of the canvas without its left margin.
+    plot_width: f64,
+}
+
+/// Returns the horizontal distance between the pointers if exactly two are down.
+fn pinch_distance(pointers: &[Pointer]) -> Option<f64> {
+    let [first, second] = pointers else { return None };
+    Some((first.x - second.x).abs().max(MIN_PINCH_DISTANCE))
+}
+
 /// Tracks the gesture in progress and applies it to the viewport.
 pub struct PanZoom {
     pub viewport: Rc<Viewport>,
     playback: Playback,
     canvas: RefCell<Option<Element>>,
-    /// The pointers that are down: id and x.
-    pointers: RefCell<Vec<(i32, f64)>>,
+    pointers: RefCell<Vec<Pointer>>,
     mode: Cell<Option<DragMode>>,
     start: Cell<DragStart>,
     /// Whether the pointer has moved too far for a click.
@@ -87,7 +106,7 @@ impl PanZoom {
 
     /// Returns how far the run has been simulated, in microseconds.
     pub fn simulated_until(&self) -> u64 {
-        self.playback.read(|session, shown| session.head().now().max(shown))
+        self.playback.read(|session, playhead_us| session.head().now().max(playhead_us))
     }
 
     /// Paints the diagram again.
@@ -143,13 +162,14 @@ impl PanZoom {
         let before = self.width();
         let after = (before * factor).clamp(MIN_WIDTH, MAX_WIDTH);
         self.viewport.width.set(after as u64);
-        let from = match self.viewport.fixed.get() {
-            // Zooming around any other point stops following the playhead.
-            None if fraction != PLAYHEAD_FRACTION => Some(self.viewport.from.get()),
-            fixed => fixed,
-        };
-        if let Some(from) = from {
-            self.viewport.fixed.set(Some((from as f64 + fraction * (before - after)).max(0.0) as u64));
+
+        let mut pinned_left_edge = self.viewport.fixed.get();
+        if pinned_left_edge.is_none() && fraction != PLAYHEAD_FRACTION {
+            // Zooming around a point other than the playhead stops following it.
+            pinned_left_edge = Some(self.viewport.from.get());
+        }
+        if let Some(left_edge) = pinned_left_edge {
+            self.pan_to(left_edge as f64 + fraction * (before - after));
         }
         self.playback.repaint();
     }
@@ -182,55 +202,64 @@ impl PanZoom {
         self.viewport.width.get() as f64
     }
 
-    /// Returns the pointer's position on the canvas, and the width of the diagram in pixels.
-    fn position(&self, event: &MouseEvent) -> (f64, f64, f64) {
-        let Some(canvas) = &*self.canvas.borrow() else { return (0.0, 0.0, 1.0) };
+    fn locate(&self, event: &MouseEvent) -> Location {
+        let Some(canvas) = &*self.canvas.borrow() else { return Location { x: 0.0, y: 0.0, plot_width: 1.0 } };
         let bounds = canvas.get_bounding_client_rect();
         let (x, y) = (f64::from(event.client_x()) - bounds.x(), f64::from(event.client_y()) - bounds.y());
-        (x, y, (bounds.width() - LEFT).max(1.0))
+        Location { x, y, plot_width: (bounds.width() - LEFT).max(1.0) }
     }
 
-    fn on_pointer_down(&self, event: &PointerEvent) {
-        let (x, y, plot_width) = self.position(event);
-        if let Some(canvas) = &*self.canvas.borrow() {
-            let _ = canvas.set_pointer_capture(event.pointer_id());
-        }
-        self.pointers.borrow_mut().push((event.pointer_id(), x));
-        if self.pointers.borrow().len() == 1 {
-            let (events, shown) = self.playback.read(|session, shown| (session.world().events(), shown));
-            let playhead = if self.viewport.has_event_axis() { u64::from(events) * STEP } else { shown };
-            let playhead_x = LEFT + (playhead as f64 - self.viewport.from.get() as f64) / self.width() * plot_width;
-            let scrub = !self.viewport.has_round_axis() && ((x - playhead_x).abs() < SCRUB_DISTANCE || y < TOP);
-            self.mode.set(Some(if scrub { DragMode::Scrub } else { DragMode::Pan }));
-            self.moved.set(false);
-        }
+    fn playhead_x(&self, plot_width: f64) -> f64 {
+        let (events, time_us) = self.playback.read(|session, time_us| (session.world().events(), time_us));
+        let playhead = if self.viewport.has_event_axis() { u64::from(events) * STEP } else { time_us };
+        LEFT + (playhead as f64 - self.viewport.from.get() as f64) / self.width() * plot_width
+    }
+
+    fn start_drag(&self, x: f64) {
         self.start.set(DragStart { x, from: self.viewport.from.get() as f64, width: self.width() });
     }
 
+    fn on_pointer_down(&self, event: &PointerEvent) {
+        let Location { x, y, plot_width } = self.locate(event);
+        if let Some(canvas) = &*self.canvas.borrow() {
+            let _ = canvas.set_pointer_capture(event.pointer_id());
+        }
+        self.pointers.borrow_mut().push(Pointer { id: event.pointer_id(), x });
+        if self.pointers.borrow().len() == 1 {
+            let is_on_playhead = (x - self.playhead_x(plot_width)).abs() < SCRUB_DISTANCE;
+            let is_in_top_margin = y < TOP;
+            let scrub = !self.viewport.has_round_axis() && (is_on_playhead || is_in_top_margin);
+            self.mode.set(Some(if scrub { DragMode::Scrub } else { DragMode::Pan }));
+            self.moved.set(false);
+        }
+        self.start_drag(x);
+    }
+
     fn on_pointer_move(&self, event: &PointerEvent) {
-        let (x, y, plot_width) = self.position(event);
+        let Location { x, y, plot_width } = self.locate(event);
         self.viewport.pointer.set(Some((x, y)));
         let mut pointers = self.pointers.borrow_mut();
-        let distance = |pointers: &[(i32, f64)]| match pointers {
-            [(_, one), (_, other)] => Some((one - other).abs().max(MIN_PINCH_DISTANCE)),
-            _ => None,
-        };
-        let before = distance(&pointers);
-        let pointer = pointers.iter_mut().find(|(id, _)| *id == event.pointer_id());
-        let previous_x = pointer.map_or(x, |(_, stored_x)| std::mem::replace(stored_x, x));
-        if let (Some(before), Some(after)) = (before, distance(&pointers)) {
+        let distance_before = pinch_distance(&pointers);
+        let mut previous_x = x;
+        if let Some(pointer) = pointers.iter_mut().find(|pointer| pointer.id == event.pointer_id()) {
+            previous_x = pointer.x;
+            pointer.x = x;
+        }
+
+        if let (Some(before), Some(after)) = (distance_before, pinch_distance(&pointers)) {
             self.moved.set(true);
-            let middle = (pointers[0].1 + pointers[1].1) / 2.0;
+            let middle = (pointers[0].x + pointers[1].x) / 2.0;
             return self.zoom((middle - LEFT) / plot_width, before / after);
         }
-        let DragStart { x: start, from, width } = self.start.get();
-        if pointers.len() == 1 && (x - start).abs() > CLICK_DISTANCE {
+
+        let DragStart { x: start_x, from, width } = self.start.get();
+        if pointers.len() == 1 && (x - start_x).abs() > CLICK_DISTANCE {
             self.moved.set(true);
         }
         match self.mode.get() {
             Some(DragMode::Scrub) if self.moved.get() => self.seek(x, plot_width),
             Some(DragMode::Pan) if self.viewport.has_round_axis() => self.scroll_rounds(x - previous_x),
-            Some(DragMode::Pan) if self.moved.get() => self.pan_to(from - (x - start) / plot_width * width),
+            Some(DragMode::Pan) if self.moved.get() => self.pan_to(from - (x - start_x) / plot_width * width),
             _ => {}
         }
         self.playback.repaint();
@@ -238,10 +267,10 @@ impl PanZoom {
 
     /// Ends a gesture; returns whether it was a click.
     fn on_pointer_up(&self, event: &PointerEvent) -> bool {
-        self.pointers.borrow_mut().retain(|(id, _)| *id != event.pointer_id());
-        if let Some((_, x)) = self.pointers.borrow().first() {
+        self.pointers.borrow_mut().retain(|pointer| pointer.id != event.pointer_id());
+        if let Some(remaining) = self.pointers.borrow().first() {
             // The remaining finger pans from where it is now.
-            self.start.set(DragStart { x: *x, from: self.viewport.from.get() as f64, width: self.width() });
+            self.start_drag(remaining.x);
             return false;
         }
         self.mode.take().is_some() && !self.moved.get()
@@ -253,7 +282,7 @@ impl PanZoom {
             return;
         }
         event.prevent_default();
-        let (x, _, plot_width) = self.position(event);
+        let Location { x, plot_width, .. } = self.locate(event);
         if self.viewport.has_round_axis() {
             self.scroll_rounds(-event.delta_x() - event.delta_y());
         } else if is_sideways {
@@ -275,6 +304,17 @@ impl PanZoom {
         event.prevent_default();
     }
 
+    fn on_click(&self, event: &MouseEvent, select: &Callback<Option<u32>>) {
+        let Location { x, plot_width, .. } = self.locate(event);
+        match self.viewport.hover.get() {
+            Some(event_number) => select.emit(Some(event_number)),
+            None if self.viewport.is_zoomed_out() => self.zoom_to_detail(x, plot_width),
+            None if self.viewport.has_round_axis() => select.emit(None),
+            None if x > LEFT => self.seek(x, plot_width),
+            None => {}
+        }
+    }
+
     fn on_event(&self, event: &web_sys::Event, select: &Callback<Option<u32>>) {
         match event.type_().as_str() {
             "wheel" => self.on_wheel(event.unchecked_ref()),
@@ -287,16 +327,8 @@ impl PanZoom {
             }
             name => {
                 let is_click = self.on_pointer_up(event.unchecked_ref());
-                if !is_click || name == "pointercancel" {
-                    return;
-                }
-                let (x, _, plot_width) = self.position(event.unchecked_ref());
-                match self.viewport.hover.get() {
-                    Some(event_number) => select.emit(Some(event_number)),
-                    None if self.viewport.is_zoomed_out() => self.zoom_to_detail(x, plot_width),
-                    None if self.viewport.has_round_axis() => select.emit(None),
-                    None if x > LEFT => self.seek(x, plot_width),
-                    None => {}
+                if is_click && name != "pointercancel" {
+                    self.on_click(event.unchecked_ref(), select);
                 }
             }
         }

@@ -1,5 +1,9 @@
 //! The practice screens: the list of question kinds, and a multiple-choice question that is generated from a seed.
 
+mod facts;
+
+pub use facts::table;
+
 use super::glossary::Explained;
 use super::link::Link;
 use crate::actions::{Actions, use_actions};
@@ -10,7 +14,7 @@ use crate::{address, dom, learner};
 use consensus_engine::session::Explanation;
 use consensus_presentation::learning::words::{RIGHT_ANSWER, YOUR_ANSWER, internal::MISSED};
 use consensus_presentation::practice::internal::{Posed, pose};
-use consensus_presentation::practice::{Cell, Kind, Question, Row, Table, words};
+use consensus_presentation::practice::{Kind, Question, words};
 use consensus_presentation::record;
 use consensus_presentation::topics::{TOPICS, Topic};
 use std::rc::Rc;
@@ -86,6 +90,13 @@ struct PracticeProps {
     children: Html,
 }
 
+#[derive(PartialEq)]
+struct LastAnswer {
+    seed: u64,
+    /// Whether the answer counted towards the score. A repeated answer to the same question does not.
+    was_counted: bool,
+}
+
 /// Renders the question for `seed` and records the answer. The next question uses the next seed.
 #[component]
 fn Practice(PracticeProps { kind, seed, children }: &PracticeProps) -> Html {
@@ -93,13 +104,12 @@ fn Practice(PracticeProps { kind, seed, children }: &PracticeProps) -> Html {
     let kind = *kind;
     let seed = *seed;
     let posed = use_memo(seed, |seed| pose(kind, *seed).map(Rc::new));
-    // The seed of the last answered question, and whether the answer counted towards the score. Repeats do not.
     let last_answer = use_state(|| None);
     let score = learner::record().score(kind);
-    let is_repeat = *last_answer == Some((seed, false));
+    let is_repeat = *last_answer == Some(LastAnswer { seed, was_counted: false });
     let on_answer = Callback::from(move |is_correct| {
         let was_counted = learner::update(|record| record.answer(kind, seed, is_correct));
-        last_answer.set(Some((seed, was_counted)));
+        last_answer.set(Some(LastAnswer { seed, was_counted }));
     });
     let on_next = Callback::from(move |()| actions.open_practice(kind, Some(seed.wrapping_add(1))));
     let href = address::shareable_url(&Destination::Practice(kind.id.to_owned(), Some(seed.to_string())).into());
@@ -145,6 +155,7 @@ pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProp
     let answered = use_state(|| false);
     let heading = use_node_ref();
     let outcome = use_node_ref();
+
     let announcement = answered.then(|| format!("{} {}", words::verdict(question, &chosen), question.why));
     use_effect_with(announcement, {
         let actions = actions.clone();
@@ -156,6 +167,7 @@ pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProp
             dom::focus(target.cast());
         }
     });
+
     let submit = {
         let (posed, answered, on_answer) = (posed.clone(), answered.setter(), on_answer.clone());
         Callback::from(move |chosen: Vec<usize>| {
@@ -163,12 +175,11 @@ pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProp
             on_answer.emit(chosen == posed.question.answer);
         })
     };
+
     let choice = |(index, text): (usize, &String)| {
         let selected = chosen.contains(&index);
         let show_as_correct = *answered && question.answer.contains(&index);
-        // The selection that results from clicking this choice.
-        let toggled: Vec<usize> =
-            (0..question.choices.len()).filter(|choice| chosen.contains(choice) != (*choice == index)).collect();
+        let toggled = toggle_choice(&chosen, index);
         let chosen = chosen.setter();
         let submit = submit.clone();
         let is_multi_select = question.several;
@@ -196,6 +207,7 @@ pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProp
             </li>
         }
     };
+
     let watch = actions.on_with(posed.clone(), |actions, posed| actions.watch_question(&posed.question));
     let check = actions.on_with((submit.clone(), (*chosen).clone()), |_, (submit, chosen)| submit.emit(chosen));
     html! {
@@ -237,6 +249,16 @@ pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProp
     }
 }
 
+/// Returns the sorted list `chosen` with `index` added, or removed if it was present.
+fn toggle_choice(chosen: &[usize], index: usize) -> Vec<usize> {
+    let mut toggled = chosen.to_vec();
+    match toggled.binary_search(&index) {
+        Ok(offset) => _ = toggled.remove(offset),
+        Err(offset) => toggled.insert(offset, index),
+    }
+    toggled
+}
+
 fn verdict(question: &Question, chosen: &[usize]) -> Html {
     html! {
         <>
@@ -262,69 +284,5 @@ fn applied_rules(explanation: &Explanation) -> Html {
                 </ol>
             </section>
         }
-    }
-}
-
-/// Renders the table of facts that a question is about.
-pub fn table(Table { counts, columns, rows }: &Table) -> Html {
-    let row = |row: &Row| {
-        let mut cells = Vec::new();
-        let mut next_column = 0;
-        for cell in &row.cells {
-            cells.extend((next_column..cell.column).map(|_| html! { <td></td> }));
-            cells.push(table_cell(cell));
-            next_column = cell.column + cell.span;
-        }
-        cells.extend((next_column..columns.len()).map(|_| html! { <td></td> }));
-        html! {
-            <tr>
-                <th scope="row">
-                    <b>{ &row.name }</b>
-                    for (name, value) in &row.facts {
-                        <span>{ *name }{ " " }<b>{ value }</b></span>
-                    }
-                </th>
-                { for cells }
-            </tr>
-        }
-    };
-    let is_timeline = columns.iter().all(String::is_empty);
-    html! {
-        <table class={classes!("given", is_timeline.then_some("timed"))}>
-            <thead>
-                <tr>
-                    if is_timeline {
-                        <td></td>
-                        <th scope="col" colspan={columns.len().to_string()}>{ *counts }</th>
-                    } else {
-                        <td>{ *counts }</td>
-                        for column in columns {
-                            <th scope="col">{ column }</th>
-                        }
-                    }
-                </tr>
-            </thead>
-            <tbody>{ for rows.iter().map(row) }</tbody>
-        </table>
-    }
-}
-
-/// The number of colours for cells.
-const COLOURS: u64 = 5;
-
-fn table_cell(Cell { column, span, text, note, colour }: &Cell) -> Html {
-    let colour = format!("own-{}", colour.map_or(COLOURS, |colour| colour % COLOURS));
-    html! {
-        <td colspan={span.to_string()}>
-            <div class={colour}>
-                <b>{ text }</b>
-                if !note.is_empty() {
-                    <small>{ note }</small>
-                }
-                if *span > 1 {
-                    <span class="hidden">{ words::lasts(*column, *span) }</span>
-                }
-            </div>
-        </td>
     }
 }

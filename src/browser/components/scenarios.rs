@@ -31,15 +31,9 @@ pub fn Scenarios(ScenariosProps { filter }: &ScenariosProps) -> Html {
     let open = actions.handler(|actions, text: String| actions.report_error(actions.open_run_file(&text)));
     let count = library::all().count() + library::BUGS.len();
     let is_filtered = *filter != Filter::default();
-    let listed = use_memo((filter.clone(), *show_all || is_filtered), |(filter, shows_list)| {
-        if !shows_list {
-            return Vec::new();
-        }
-        let scenarios = library::all()
-            .chain(library::BUGS)
-            .filter_map(|shipped| Some((shipped.stem, shipped.try_scenario().ok()?)));
-        scenarios.filter(|(stem, scenario)| filter.passes(scenario, || topics::of_scenario(stem, scenario))).collect()
-    });
+    let shows_list = *show_all || is_filtered;
+    let listed =
+        use_memo((filter.clone(), shows_list), |_| if shows_list { matching_scenarios(filter) } else { Vec::new() });
     html! {
         <section class="scenarios" aria-labelledby="scenarios-title">
             <div class="head">
@@ -57,13 +51,20 @@ pub fn Scenarios(ScenariosProps { filter }: &ScenariosProps) -> Html {
             { filter::menus(&actions, filter, Page::Scenarios, [listed.len(), count]) }
             if is_filtered && listed.is_empty() {
                 <p>{ topics::words::NO_SCENARIO }</p>
-            } else if *show_all || is_filtered {
+            } else if shows_list {
                 { by_protocol(&actions, &listed) }
             } else {
                 <FeaturedGroups />
             }
         </section>
     }
+}
+
+/// Returns the built-in scenarios that pass `filter`, each with the stem of its file name.
+fn matching_scenarios(filter: &Filter) -> Vec<(&'static str, Scenario)> {
+    let files = library::all().chain(library::BUGS);
+    let scenarios = files.filter_map(|file| Some((file.stem, file.try_scenario().ok()?)));
+    scenarios.filter(|(stem, scenario)| filter.passes(scenario, || topics::of_scenario(stem, scenario))).collect()
 }
 
 /// The time spent on computing thumbnails in each frame.
@@ -116,6 +117,7 @@ fn FeaturedGroups() -> Html {
     let pictures = use_pictures(&entries);
     let item = |(index, Entry { stem, scenario, .. }): (usize, &Entry)| {
         let onclick = actions.on_with(scenario.clone(), Actions::start_or_report);
+        let (summary, ..) = first_sentence(&scenario.watch);
         let picture = pictures.get(index).cloned().flatten();
         html! {
             <li key={*stem}>
@@ -123,7 +125,7 @@ fn FeaturedGroups() -> Html {
                     { thumbnail(picture.as_deref()) }
                     <span>
                         <b>{ &scenario.title }</b>
-                        <span class="soft">{ first_sentence(&scenario.watch).0 }</span>
+                        <span class="soft">{ summary }</span>
                     </span>
                 </button>
             </li>
@@ -149,20 +151,20 @@ fn by_protocol(actions: &Actions, scenarios: &[(&'static str, Scenario)]) -> Htm
             <li key={*stem}><button type="button" data-scenario={*stem} {onclick}>{ &scenario.title }</button></li>
         }
     };
-    let scenarios_of = |protocol: &'static str, broken: bool| {
-        let of_protocol = scenarios.iter().filter(move |(_, scenario)| scenario.protocol.id == protocol);
-        of_protocol.filter(move |(_, scenario)| (scenario.variant != "correct") == broken)
-    };
+    let scenarios_of =
+        |protocol: &'static str| scenarios.iter().filter(move |(_, scenario)| scenario.protocol.id == protocol);
+    let correct = |protocol: &'static str| scenarios_of(protocol).filter(|(_, scenario)| scenario.variant == "correct");
+    let broken = |protocol: &'static str| scenarios_of(protocol).filter(|(_, scenario)| scenario.variant != "correct");
     let protocols =
         registry::ALL.iter().filter(|info| scenarios.iter().any(|(_, scenario)| scenario.protocol.id == info.id));
     html! {
         for info in protocols {
             <section class="protocol" aria-label={info.title}>
                 <h2 translate="no">{ info.title }</h2>
-                <ul>{ for scenarios_of(info.id, false).map(item) }</ul>
-                if scenarios_of(info.id, true).next().is_some() {
+                <ul>{ for correct(info.id).map(item) }</ul>
+                if broken(info.id).next().is_some() {
                     <h3>{ words::BROKEN }</h3>
-                    <ul>{ for scenarios_of(info.id, true).map(item) }</ul>
+                    <ul>{ for broken(info.id).map(item) }</ul>
                 }
             </section>
         }

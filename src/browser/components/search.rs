@@ -43,19 +43,7 @@ pub fn Search(SearchProps { query, course }: &SearchProps) -> Html {
     let actions = use_actions();
     let page = use_node_ref();
     let field = use_node_ref();
-    // `None` while the manual is loading, and `Some(Err(()))` if loading failed.
-    let manual = use_state(|| MANUAL_CACHE.with_borrow(Clone::clone).map(Ok::<_, ()>));
-    let manual_setter = manual.setter();
-    use_effect_with((), move |()| {
-        if MANUAL_CACHE.with_borrow(Option::is_none) {
-            yew::platform::spawn_local(async move {
-                let text = courses::fetch(MANUAL_SECTIONS_URL).await.ok();
-                let sections = text.and_then(|text| serde_json::from_str(&text).ok()).map(Rc::new);
-                MANUAL_CACHE.set(sections.clone());
-                manual_setter.set(Some(sections.ok_or(())));
-            });
-        }
-    });
+    let manual = use_manual();
     use_effect_with((field.clone(), actions.state().visit), |(field, _)| {
         if dom::may_take_focus() {
             dom::focus(field.cast());
@@ -68,11 +56,16 @@ pub fn Search(SearchProps { query, course }: &SearchProps) -> Html {
             move || drop(timer)
         }
     });
-    let sections = manual.clone().as_ref().and_then(|manual| manual.clone().ok());
+
+    let sections = match &manual {
+        Manual::Loaded(sections) => Some(sections.clone()),
+        Manual::Loading | Manual::Failed => None,
+    };
     let index = use_memo((course.as_ref().map(Rc::as_ptr), sections.is_some()), |_| {
         build_index(course.as_deref(), sections.as_deref())
     });
     let hits = index.search(query);
+
     let oninput = actions.handler(|actions, event: InputEvent| {
         let query = dom::value(&event);
         actions.update(|state| state.screen = Screen::Page(Page::Search(query)));
@@ -86,10 +79,10 @@ pub fn Search(SearchProps { query, course }: &SearchProps) -> Html {
             <Link class="link" to={Page::Search((*example).to_owned())}>{ *example }</Link>
         }
     };
-    let manual_status = match &*manual {
-        None => words::MANUAL_LOADING,
-        Some(Err(())) => words::MANUAL_MISSING,
-        Some(Ok(_)) => "",
+    let manual_status = match manual {
+        Manual::Loading => words::MANUAL_LOADING,
+        Manual::Failed => words::MANUAL_MISSING,
+        Manual::Loaded(_) => "",
     };
     html! {
         <section class="lessons search" ref={page} {onkeydown}>
@@ -108,6 +101,32 @@ pub fn Search(SearchProps { query, course }: &SearchProps) -> Html {
             <ol class="hits">{ for hits.iter().map(|hit| result_item(hit, sections.as_deref())) }</ol>
         </section>
     }
+}
+
+/// The state of the download of the manual's sections.
+#[derive(Clone)]
+enum Manual {
+    Loading,
+    Failed,
+    Loaded(Rc<Value>),
+}
+
+/// Returns the manual's sections, and fetches them unless they are cached.
+#[hook]
+fn use_manual() -> Manual {
+    let manual = use_state(|| MANUAL_CACHE.with_borrow(Clone::clone).map_or(Manual::Loading, Manual::Loaded));
+    let manual_setter = manual.setter();
+    use_effect_with((), move |()| {
+        if MANUAL_CACHE.with_borrow(Option::is_none) {
+            yew::platform::spawn_local(async move {
+                let text = courses::fetch(MANUAL_SECTIONS_URL).await.ok();
+                let sections = text.and_then(|text| serde_json::from_str(&text).ok()).map(Rc::new);
+                MANUAL_CACHE.set(sections.clone());
+                manual_setter.set(sections.map_or(Manual::Failed, Manual::Loaded));
+            });
+        }
+    });
+    (*manual).clone()
 }
 
 /// Handles a key press: Enter in the search field opens the first result, and the arrow keys move the focus.

@@ -1,6 +1,8 @@
 //! The dialog with the settings of the network, the protocol and the workload. It edits a draft of the scenario, and
 //! applying the draft starts a new run.
 
+mod parsing;
+
 use super::dialog::Dialog;
 use crate::actions::use_actions;
 use crate::dom;
@@ -9,6 +11,7 @@ use consensus_engine::scenario::preset::Preset;
 use consensus_engine::scenario::{Links, Model, Scenario, Scheduler, StateMachine, default_clients};
 use consensus_presentation::setup::setting_words as words;
 use consensus_presentation::setup::{self, LateMessages};
+use parsing::{FieldSetter, ParseError, field_setter, format_percent, integer_setter, ms_setter, percent_setter};
 use std::iter::once;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -16,53 +19,6 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Properties)]
 pub struct SettingsProps {
     pub scenario: Rc<Scenario>,
-}
-
-/// The text in a field is not a value of the expected kind.
-#[derive(Debug, thiserror::Error)]
-enum ParseError {
-    #[error("{}", words::NOT_A_NUMBER)]
-    Integer,
-    #[error("{}", words::NOT_A_SHARE)]
-    Percentage,
-    #[error("{}", words::NOT_A_RANGE)]
-    Range,
-}
-
-/// Parses a field's text and stores the value in a scenario. The error is a message for the user.
-type FieldSetter = Rc<dyn Fn(&mut Scenario, &str) -> Result<(), ParseError>>;
-
-fn field_setter(set: impl Fn(&mut Scenario, &str) -> Result<(), ParseError> + 'static) -> FieldSetter {
-    Rc::new(set)
-}
-
-/// Returns a setter that parses a non-negative integer.
-fn integer_setter(set: impl Fn(&mut Scenario, u64) + 'static) -> FieldSetter {
-    field_setter(move |scenario, text| {
-        set(scenario, text.trim().parse().map_err(|_| ParseError::Integer)?);
-        Ok(())
-    })
-}
-
-/// Returns a setter that parses milliseconds and passes microseconds to `set`.
-fn ms_setter(set: impl Fn(&mut Scenario, u64) + 'static) -> FieldSetter {
-    integer_setter(move |scenario, ms| set(scenario, ms.saturating_mul(1000)))
-}
-
-const PPM_PER_PERCENT: f64 = 10_000.0;
-
-fn format_percent(ppm: u32) -> String {
-    (f64::from(ppm) / PPM_PER_PERCENT).to_string()
-}
-
-/// Returns a setter that parses a percentage and passes parts per million to `set`.
-fn percent_setter(set: impl Fn(&mut Scenario, u32) + 'static) -> FieldSetter {
-    field_setter(move |scenario, text| {
-        // Parse as JSON, to accept the same numbers as a scenario file.
-        let percent = serde_json::from_str::<f64>(text).ok().filter(|percent| (0.0..=100.0).contains(percent));
-        set(scenario, (percent.ok_or(ParseError::Percentage)? * PPM_PER_PERCENT).round() as u32);
-        Ok(())
-    })
 }
 
 /// Renders the dialog. It cannot be submitted while it shows an error.
@@ -83,7 +39,7 @@ pub fn Settings(SettingsProps { scenario }: &SettingsProps) -> Html {
     };
     let on_edit = {
         let (draft, error) = (draft.clone(), error.clone());
-        Callback::from(move |(label, setter, text): (String, FieldSetter, String)| {
+        Callback::from(move |FieldEdit { label, setter, text }: FieldEdit| {
             let mut next = (*draft).clone();
             match setter(&mut next, &text) {
                 Ok(()) => {
@@ -115,17 +71,27 @@ pub fn Settings(SettingsProps { scenario }: &SettingsProps) -> Html {
     }
 }
 
+/// The new text of a field, and the setter that applies it to the draft.
+struct FieldEdit {
+    label: String,
+    setter: FieldSetter,
+    text: String,
+}
+
 /// Renders the form's fields with the values of `draft`.
 struct Form<'a> {
     draft: &'a Scenario,
-    /// Called with a field's label, setter and new text.
-    on_edit: Callback<(String, FieldSetter, String)>,
+    on_edit: Callback<FieldEdit>,
 }
 
 impl Form<'_> {
     fn input(&self, label: &str, value: String, setter: FieldSetter) -> Html {
         let name = label.to_owned();
-        let oninput = self.on_edit.reform(move |event: InputEvent| (name.clone(), setter.clone(), dom::value(&event)));
+        let oninput = self.on_edit.reform(move |event: InputEvent| FieldEdit {
+            label: name.clone(),
+            setter: setter.clone(),
+            text: dom::value(&event),
+        });
         html! {
             <label class="row">
                 <span>{ label }</span>
@@ -144,7 +110,11 @@ impl Form<'_> {
     ) -> Html {
         let name = label.to_owned();
         let setter = integer_setter(move |scenario, index| choose(scenario, index as usize));
-        let onchange = self.on_edit.reform(move |event: Event| (name.clone(), setter.clone(), dom::value(&event)));
+        let onchange = self.on_edit.reform(move |event: Event| FieldEdit {
+            label: name.clone(),
+            setter: setter.clone(),
+            text: dom::value(&event),
+        });
         let option = |(index, name): (usize, &&str)| {
             // Browsers ignore the `selected` attribute once the user has picked the option. Including it in the key
             // makes Yew recreate the element.
@@ -163,18 +133,6 @@ impl Form<'_> {
         let network = self.draft.network;
         let ms = |us: u64| (us / 1000).to_string();
         let is_partially_synchronous = network.model == Model::PartiallySynchronous;
-        const SCHEDULERS: [Scheduler; 3] = [Scheduler::Random, Scheduler::Manual, Scheduler::Adversary];
-        let chosen = SCHEDULERS.iter().position(|candidate| *candidate == network.scheduler).unwrap_or(0);
-        // The adversary is listed only while it is chosen.
-        let schedulers = &[words::RANDOM, words::MANUAL, words::ADVERSARY][..=chosen.max(1)];
-        let set_scheduler = |next: &mut Scenario, index: usize| {
-            next.network.scheduler = SCHEDULERS[index];
-            // With manual delivery the user picks the order, so links cannot guarantee one.
-            if next.network.scheduler == Scheduler::Manual {
-                next.network.links = Links::AnyOrder;
-                setup::set_late_messages(next, None);
-            }
-        };
         let set_links =
             |next: &mut Scenario, index: usize| next.network.links = [Links::AnyOrder, Links::InOrder][index];
         let set_drift = integer_setter(|next, ppm| next.network.drift_ppm = ppm.try_into().unwrap_or(u32::MAX));
@@ -207,30 +165,48 @@ impl Form<'_> {
                 if network.model != Model::Synchronous {
                     { self.input(loss_label, format_percent(network.loss_ppm), set_loss) }
                     { self.input(words::DUPLICATION, format_percent(network.duplication_ppm), set_duplication) }
-                    { self.select(words::SCHEDULER, schedulers, chosen, set_scheduler) }
+                    { self.scheduler() }
                 }
                 { self.select(words::LINKS, &[words::ANY_ORDER, words::IN_ORDER], links_index, set_links) }
             </fieldset>
         }
     }
 
+    /// Renders the menu that selects who decides when messages arrive.
+    fn scheduler(&self) -> Html {
+        const SCHEDULERS: [Scheduler; 3] = [Scheduler::Random, Scheduler::Manual, Scheduler::Adversary];
+        let chosen = SCHEDULERS.iter().position(|candidate| *candidate == self.draft.network.scheduler).unwrap_or(0);
+        let mut names = vec![words::RANDOM, words::MANUAL];
+        if self.draft.network.scheduler == Scheduler::Adversary {
+            names.push(words::ADVERSARY);
+        }
+        let set_scheduler = |next: &mut Scenario, index: usize| {
+            next.network.scheduler = SCHEDULERS[index];
+            // With manual delivery the user picks the order, so links cannot guarantee one.
+            if next.network.scheduler == Scheduler::Manual {
+                next.network.links = Links::AnyOrder;
+                setup::set_late_messages(next, None);
+            }
+        };
+        self.select(words::SCHEDULER, &names, chosen, set_scheduler)
+    }
+
     /// Renders the fields that control when and by how much messages are late.
     fn late_messages(&self) -> Html {
         let late = LateMessages::of(self.draft);
         let set_enabled = |next: &mut Scenario, index| {
-            setup::set_late_messages(next, if index == 1 { LateMessages::usual(next) } else { None })
-        };
-        let edit = |next: &mut Scenario, edit: &dyn Fn(&mut LateMessages)| {
-            let mut late = LateMessages::of(next);
-            if let Some(late) = &mut late {
-                edit(late);
-            }
-            setup::set_late_messages(next, late);
+            let is_enabled = index == 1;
+            let late = if is_enabled { LateMessages::usual(next) } else { None };
+            setup::set_late_messages(next, late)
         };
         let time_input = |label, us: u64, set: fn(&mut LateMessages, u64)| {
-            self.input(label, (us / 1000).to_string(), ms_setter(move |next, us| edit(next, &|late| set(late, us))))
+            self.input(
+                label,
+                (us / 1000).to_string(),
+                ms_setter(move |next, us| edit_late_messages(next, |late| set(late, us))),
+            )
         };
-        let set_share = percent_setter(move |next, ppm| edit(next, &|late| late.lateness.share_ppm = ppm));
+        let set_share = percent_setter(move |next, ppm| edit_late_messages(next, |late| late.lateness.share_ppm = ppm));
         html! {
             <>
                 { self.select(words::LATE, &words::LATE_CHOICES, late.is_some().into(), set_enabled) }
@@ -273,6 +249,7 @@ impl Form<'_> {
     fn preset(&self) -> Html {
         let protocol = self.draft.protocol.id;
         let chosen = setup::preset(self.draft);
+        // The note below the menu describes the chosen preset, or the first preset if none is chosen.
         let Some(explained) = chosen.or(Preset::of(protocol).next()) else { return html! {} };
         let presets: Vec<_> = once(None).chain(Preset::of(protocol).map(Some)).collect();
         let names: Vec<_> =
@@ -350,4 +327,13 @@ impl Form<'_> {
             </fieldset>
         }
     }
+}
+
+/// Applies `edit` to the scenario's settings for late messages, if it has any.
+fn edit_late_messages(scenario: &mut Scenario, edit: impl FnOnce(&mut LateMessages)) {
+    let mut late = LateMessages::of(scenario);
+    if let Some(late) = &mut late {
+        edit(late);
+    }
+    setup::set_late_messages(scenario, late);
 }

@@ -36,19 +36,19 @@ pub fn Share(&ShareProps { playing }: &ShareProps) -> Html {
             }
         }
     });
-    let run_labels = (words::SHARE, words::SHARE_NOTE);
-    // A link can refer to a lesson or challenge only if the site hosts it.
-    let ((title, note), is_exercise) = match &state.screen {
-        Screen::Practice(_) => ((words::SHARE_QUESTION, words::QUESTION_NOTE), true),
-        Screen::Activity(Activity::Lesson(progress)) if courses::site_has_lesson(&progress.lesson) => {
-            (page_words::SHARE_STEP, true)
-        }
-        Screen::Activity(Activity::Challenge(attempt)) => (run_labels, courses::site_has_challenge(&attempt.challenge)),
-        _ if state.has_run() => (run_labels, false),
-        _ => (page_words::SHARE_PAGE, false),
+
+    let is_exercise = is_linkable_exercise(&state.screen);
+    let (title, note) = match &state.screen {
+        Screen::Practice(_) => (words::SHARE_QUESTION, words::QUESTION_NOTE),
+        Screen::Activity(Activity::Lesson(_)) if is_exercise => page_words::SHARE_STEP,
+        Screen::Activity(Activity::Challenge(_)) => (words::SHARE, words::SHARE_NOTE),
+        _ if state.has_run() => (words::SHARE, words::SHARE_NOTE),
+        _ => page_words::SHARE_PAGE,
     };
+
     let is_position = matches!(state.screen, Screen::Page(Page::Position { .. }));
     let run_route = || actions.link().map(|link| Route::of_link(&link));
+    // If a link cannot refer to the open lesson, share only its run.
     let shared_route = if state.lesson().is_some() && !is_exercise { run_route() } else { actions.shown_route() };
     let is_challenge = |route: &Route| matches!(route.destination, Destination::Challenge(_));
     let exercise_link =
@@ -82,6 +82,17 @@ pub fn Share(&ShareProps { playing }: &ShareProps) -> Html {
     }
 }
 
+/// Returns whether the screen shows an exercise that a link can refer to: a practice question, or a lesson or challenge
+/// that the site hosts.
+fn is_linkable_exercise(screen: &Screen) -> bool {
+    match screen {
+        Screen::Practice(_) => true,
+        Screen::Activity(Activity::Lesson(progress)) => courses::site_has_lesson(&progress.lesson),
+        Screen::Activity(Activity::Challenge(attempt)) => courses::site_has_challenge(&attempt.challenge),
+        _ => false,
+    }
+}
+
 /// Renders the dialog with the link that a student hands in for a challenge.
 pub fn hand_in(actions: &Actions) -> Html {
     html! {
@@ -107,8 +118,7 @@ fn embed_snippets(link: &str) -> Html {
         link.replacen('?', "&", 1)
     );
     // The custom element needs `embed.js`, which only the full site has.
-    let is_site =
-        folder.starts_with("http") && (address::is_hosted() || address::on_disk()) && matches!(file, "" | "index.html");
+    let is_site = is_web_index(folder, file) && (address::is_hosted() || address::on_disk());
     if !is_site {
         let label = if is_local { page_words::FRAME_FROM_DISK } else { page_words::FRAME };
         return html! { <CopyField {label} text={frame} /> };
@@ -122,11 +132,15 @@ fn embed_snippets(link: &str) -> Html {
     }
 }
 
+/// Returns whether the URL `folder/file` is an index page on a web server.
+fn is_web_index(folder: &str, file: &str) -> bool {
+    folder.starts_with("http") && matches!(file, "" | "index.html")
+}
+
 /// Renders a `<consensus-playground>` snippet that contains the user's JSON file inline.
 pub fn file_embedding(label: &'static str, json: &str) -> Html {
     let page = address::public_page();
-    let site =
-        page.rsplit_once('/').filter(|(folder, file)| folder.starts_with("http") && matches!(*file, "" | "index.html"));
+    let site = page.rsplit_once('/').filter(|(folder, file)| is_web_index(folder, file));
     let folder = site.map_or("playground", |(folder, _)| folder);
     // Join the lines, because the snippet is shown in a single-line input.
     let mut json = json.lines().map(str::trim).collect::<String>();

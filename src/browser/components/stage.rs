@@ -115,15 +115,17 @@ impl StageProps {
 
     /// Returns the CSS classes for the stage's current layout and mode.
     fn classes(&self, sizes: &Sizes, report: &Report, highlights: &Highlights) -> Classes {
+        let has_role_above_log = sizes.head > 0.0;
+        let has_work_below_row = sizes.below > 0.0;
         classes!(
             "stage",
             if sizes.many { "many" } else { "few" },
             sizes.compact.then_some("compact"),
-            (sizes.head > 0.0).then_some("headed"),
+            has_role_above_log.then_some("headed"),
             sizes.term_beside.then_some("term-beside"),
             report.inboxes.by_hand.then_some("by-hand"),
             report.is_fast.then_some("fast"),
-            (sizes.below > 0.0).then_some("work-below"),
+            has_work_below_row.then_some("work-below"),
             self.tool.is_some().then_some("choosing"),
             (!highlights.disagreeing.is_empty()).then_some("disagreement"),
             self.past.is_some().then_some("unrolled"),
@@ -139,7 +141,7 @@ const DEFAULT_FONT_SIZE: f64 = 13.5;
 /// Measures the available space, computes the layout and renders the stage.
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
-    let StageProps { cluster, logs, picture, tool, violation, twins, commands, past, .. } = props;
+    let StageProps { cluster, logs, picture, tool, violation, twins, commands, past: diagram, .. } = props;
     let actions = use_actions();
     let stage = use_node_ref();
     let rows = use_node_ref();
@@ -150,6 +152,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let report = painter::use_painter(&canvas, &shared);
     let inboxes = &report.inboxes;
     let playing = report.is_playing;
+
     let measured = positioning::use_available_space(&rows);
     let content = props.content(inboxes, *opened);
     let shows_terms = content.shows_terms();
@@ -157,6 +160,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let space = measured.unwrap_or(Room::new(DEFAULT_WIDTH, DEFAULT_HEIGHT, DEFAULT_FONT_SIZE));
     let board = use_board(content, space, playing);
     positioning::use_sizes(&stage, &board);
+
     // Scroll an opened inbox into view. This must come after `use_sizes`, which makes the page tall enough for it.
     use_effect_with(board.tray.map(|(node, _)| node), |tray| {
         if tray.is_some() {
@@ -165,15 +169,8 @@ pub fn Stage(props: &StageProps) -> Html {
     });
     painter::use_gutter(&shared, &board, measured.is_some());
     inbox::use_auto_close(&opened, board.tray.is_some(), props.solved);
-    // On a phone, the text of a result pushes the last rows under the playback controls, so scroll them into view.
-    use_effect_with(board.sizes.compact && (props.solved || !props.correct_nodes.is_empty()), |has_result| {
-        // An iframe must not scroll the page that embeds it.
-        if *has_result && dom::may_take_focus() {
-            dom::reveal(".board".to_owned(), false);
-            // Reveal the verdict last, so that it stays visible if there is no space for both.
-            dom::reveal("h1".to_owned(), false);
-        }
-    });
+    let has_result = props.solved || !props.correct_nodes.is_empty();
+    use_reveal_result(board.sizes.compact && has_result);
 
     let pictures: Option<Vec<Html>> = if props.shows_logs() {
         None
@@ -187,13 +184,13 @@ pub fn Stage(props: &StageProps) -> Html {
     html! {
         <section {class} aria-label={words::LABEL} ref={stage} onclick={pointer.on_click(tool.is_some())}
             onpointermove={pointer.on_move()} onpointerleave={pointer.on_leave()}>
-            { past.clone() }
-            if past.is_none() {
+            { diagram.clone() }
+            if diagram.is_none() {
                 <waves::Waves labels={report.waves.clone()} />
             }
             { headings(picture) }
             <div class="board" ref={rows}>
-                if past.is_none() {
+                if diagram.is_none() {
                     <canvas ref={canvas} aria-hidden="true"></canvas>
                 }
                 <Rows board={board.clone()} cluster={cluster.clone()} logs={logs.clone()} twins={twins.clone()}
@@ -220,11 +217,25 @@ pub fn Stage(props: &StageProps) -> Html {
             if board.aside.is_none() {
                 { guarantee }
             }
-            if past.is_none() {
+            if diagram.is_none() {
                 <legend::LegendView legend={board.legend.clone()} />
             }
         </section>
     }
+}
+
+/// Scrolls the rows into view when a result appears on a phone, where its text pushes the last rows under the playback
+/// controls.
+#[hook]
+fn use_reveal_result(has_result_on_phone: bool) {
+    use_effect_with(has_result_on_phone, |has_result| {
+        // An iframe must not scroll the page that embeds it.
+        if *has_result && dom::may_take_focus() {
+            dom::reveal(".board".to_owned(), false);
+            // Reveal the verdict last, so that it stays visible if there is no space for both.
+            dom::reveal("h1".to_owned(), false);
+        }
+    });
 }
 
 /// Lays out the stage. It remembers the widest name and the recent entries of the legend, so that neither flickers.

@@ -21,6 +21,7 @@ const MAX_CELL_HEIGHT: f64 = 14.0;
 const MAX_NODE_RADIUS: f64 = 4.5;
 /// The space reserved for the violation badge.
 const BADGE_WIDTH: f64 = 34.0;
+const BADGE_CENTRE_X: f64 = WIDTH - 16.0;
 
 /// Renders the thumbnail, or an empty placeholder while it is still being computed.
 pub fn thumbnail(picture: Option<&Thumbnail>) -> Html {
@@ -33,6 +34,7 @@ pub fn thumbnail(picture: Option<&Thumbnail>) -> Html {
 }
 
 fn draw(picture: &Thumbnail) -> Html {
+    // The rows share the height that the partition lines (cuts) leave, and are centred vertically.
     let row_count = picture.rows.len() as f64;
     let cut_count = picture.cuts.len() as f64;
     let pitch = ((HEIGHT - VERTICAL_MARGIN - cut_count * PARTITION_GAP) / row_count).min(MAX_ROW_PITCH);
@@ -41,8 +43,11 @@ fn draw(picture: &Thumbnail) -> Html {
         let cuts_above = picture.cuts.iter().filter(|cut| **cut <= row).count();
         top + row as f64 * pitch + cuts_above as f64 * PARTITION_GAP
     };
+
+    // Size the cells so that the longest log fits.
     let max_log_length = picture.rows.iter().map(|row| row.cells.len()).max().unwrap_or(0).max(1);
-    let log_width = WIDTH - LOG_LEFT - if picture.violated { BADGE_WIDTH } else { 0.0 };
+    let badge_width = if picture.violated { BADGE_WIDTH } else { 0.0 };
+    let log_width = WIDTH - LOG_LEFT - badge_width;
     let cell_width = (log_width / max_log_length as f64 - CELL_GAP).min(MAX_CELL_WIDTH);
     html! {
         <>
@@ -52,7 +57,7 @@ fn draw(picture: &Thumbnail) -> Html {
                 html! { <path class="wall" d={format!("M0 {y:.1}H{WIDTH}")} /> }
             }) }
             if picture.violated {
-                <g class="differ" transform={format!("translate({} {})", WIDTH - 16.0, HEIGHT / 2.0)}>
+                <g class="differ" transform={format!("translate({} {})", BADGE_CENTRE_X, HEIGHT / 2.0)}>
                     <circle r="13" /><path d="M-6 -3h12M-6 3h12M3 -7l-6 14" />
                 </g>
             }

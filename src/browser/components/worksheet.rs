@@ -24,6 +24,27 @@ pub struct ResultsProps {
     pub marks: Rc<[Mark]>,
 }
 
+/// A worksheet that is ready to be filled in.
+struct Grading<'a> {
+    worksheet: &'a Worksheet,
+    /// The points for a correct answer.
+    points: Points,
+}
+
+impl<'a> Grading<'a> {
+    /// Fails if the file is not a worksheet, if its answers are for other homework, or if `points_text` is invalid.
+    fn new(
+        worksheet: &'a Result<Worksheet, WorksheetError>,
+        marks: &[Mark],
+        points_text: &str,
+    ) -> Result<Self, InputError> {
+        let worksheet = worksheet.as_ref().map_err(|error| InputError::from(*error))?;
+        check_links(marks)?;
+        let typed_points = Points::read(points_text)?;
+        Ok(Grading { worksheet, points: worksheet.points(Some(typed_points))? })
+    }
+}
+
 /// Renders the totals, the grading options, the download buttons and the table of students.
 #[component]
 pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -> Html {
@@ -38,21 +59,21 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
     submissions.flag(&mut marks, submissions.deadline(&deadline).ok());
     let marks: Rc<[Mark]> = marks.into();
 
-    let points = worksheet.as_ref().map_err(|error| InputError::from(*error)).and_then(|worksheet| {
-        check_links(&marks)?;
-        Ok((worksheet, worksheet.points(Some(Points::read(&points_text)?))?))
-    });
-    let remark = match &points {
-        Ok((worksheet, _)) => Some(worksheet.next_step().to_owned()),
+    let grading = Grading::new(worksheet, &marks, &points_text);
+    let remark = match &grading {
+        Ok(grading) => Some(grading.worksheet.next_step().to_owned()),
         // A table that is not a worksheet needs no points, so this is not worth reporting.
         Err(_) if matches!(worksheet, Err(WorksheetError::NoGrades | WorksheetError::NotUtf8)) => None,
         Err(error) => Some(error.to_string()),
     };
-    let points = points.ok();
-    let outcomes = points.map(|(worksheet, points)| worksheet.outcomes(&marks, points, &policy)).unwrap_or_default();
-    let outcome = |row: usize| outcomes.get(row).copied();
-    let is_undecided = |row: usize| {
-        outcome(row).map_or(marks[row].is_undecided(&[]), |outcome| outcome.is_open && outcome.earned.is_none())
+    let points = grading.as_ref().ok().map(|grading| grading.points);
+    let outcomes = match grading {
+        Ok(Grading { worksheet, points }) => worksheet.outcomes(&marks, points, &policy),
+        Err(_) => Vec::new(),
+    };
+    let is_undecided = |row: usize| match outcomes.get(row) {
+        Some(outcome) => outcome.is_open && outcome.earned.is_none(),
+        None => marks[row].is_undecided(&[]),
     };
 
     let checkboxes = policy_checkboxes(&policy, &marks, &outcomes, points.is_some());
@@ -60,7 +81,6 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
     let save_points = {
         let name = file_name("points");
         let (parsed, marks, policy) = (parsed.clone(), marks.clone(), policy.clone());
-        let points = points.map(|(_, points)| points);
         move |_| {
             if let (_, Ok(worksheet)) = &*parsed
                 && let Some(points) = points
@@ -76,9 +96,10 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
         let marks = marks.clone();
         move |_| save(&name, &class::to_csv(&table, &marks))
     };
+
     let table_row = |index: usize| {
         let row = &table.rows[index];
-        let outcome = outcome(index);
+        let outcome = outcomes.get(index).copied();
         let points = outcome.map(|outcome| points_cell(index, &row.name, outcome, &policy));
         student_row(assignment, row, &marks[index], is_undecided(index), points, outcome.and_then(points_explanation))
     };
@@ -147,6 +168,8 @@ fn policy_checkboxes(
             checkboxes.push(checkbox(words::internal::accept(flag), policy.accepted.contains(&flag), onchange));
         }
     }
+
+    // Regrading matters if a row keeps an unlocked grade from the file that differs from what its answer earns.
     let can_regrade = |row: &Outcome| !row.is_protected && row.given.is_some() && row.earned != row.own;
     if policy.regrade || outcomes.iter().any(can_regrade) {
         let onchange = policy_handler(policy, |policy, event| policy.regrade = dom::checked(event));
@@ -170,14 +193,17 @@ fn checkbox(label: &'static str, checked: bool, onchange: Callback<Event>) -> Ht
 }
 
 /// Explains why a row's points differ from those that its answer earns, if they do.
-fn points_explanation(Outcome { given, earned, own, saved, is_protected, .. }: Outcome) -> Option<String> {
+fn points_explanation(outcome: Outcome) -> Option<String> {
+    let Outcome { given: existing_grade, own: new_grade, saved: best_attempt_grade, earned, is_protected, .. } =
+        outcome;
     if is_protected {
         return Some(words::internal::PROTECTED.to_owned());
     }
-    if saved != own {
+    if best_attempt_grade != new_grade {
         return Some(words::internal::OTHER_ATTEMPT.to_owned());
     }
-    words::internal::existing_grade(given?, earned, own != given)
+    let is_replaced = new_grade != existing_grade;
+    words::internal::existing_grade(existing_grade?, earned, is_replaced)
 }
 
 /// Renders a row's points or, if the lecturer has to decide, a menu to award or deny them.

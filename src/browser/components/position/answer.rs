@@ -14,6 +14,12 @@ use yew::prelude::*;
 /// How long editing must pause before the full search starts in a web worker.
 const DEBOUNCE_MS: u32 = 200;
 
+/// A finished full search.
+struct SearchResult {
+    position: Position,
+    answer: Option<Rc<Answer>>,
+}
+
 /// Returns the best answer so far, and whether the full search is pending. That search is needed only if the quick one
 /// is inconclusive.
 #[hook]
@@ -22,25 +28,26 @@ pub fn use_answer(position: Option<&Position>) -> (Option<Rc<Answer>>, bool) {
         position.as_ref().map(|position| Rc::new(answer(position, Effort::Quick)))
     });
     let quick_answer = (*quick_answer).clone();
-    let last_search = use_state(|| None::<(Position, Option<Rc<Answer>>)>);
-    let search_result = match &*last_search {
-        Some((searched, answer)) if Some(searched) == position => Some(answer.clone()),
-        _ => None,
-    };
+
+    let last_search = use_state(|| None::<SearchResult>);
+    let search_result = (*last_search).as_ref().filter(|result| Some(&result.position) == position);
+    let full_answer = search_result.and_then(|result| result.answer.clone());
     let is_inconclusive = quick_answer.as_ref().is_some_and(|answer| answer.possible.is_none());
     let to_search = if is_inconclusive && search_result.is_none() { position } else { None };
+
     use_effect_with(to_search.cloned(), move |to_search| {
+        // Keeps the search alive from when the timer starts it until the cleanup below cancels it.
         let search = Rc::new(OnceCell::new());
         let timer = to_search.clone().map(|position| {
             let (search, searched) = (search.clone(), position.clone());
             let on_done = Callback::from(move |answer: Option<Answer>| {
-                last_search.set(Some((searched.clone(), answer.map(Rc::new))))
+                last_search.set(Some(SearchResult { position: searched.clone(), answer: answer.map(Rc::new) }))
             });
             Timeout::new(DEBOUNCE_MS, move || _ = search.set(FullSearch::start(position, on_done)))
         });
         move || drop((timer, search))
     });
-    (search_result.flatten().or(quick_answer), to_search.is_some())
+    (full_answer.or(quick_answer), to_search.is_some())
 }
 
 /// Renders findings. Hovering over a finding, or focusing it, highlights the cells that it refers to.
@@ -78,7 +85,8 @@ impl Findings {
                     { before }
                     <button type="button" class="link" title={words::OPENS_RUN}
                         onclick={self.actions.on_with(proof.run.scenario.clone(), |actions, run| {
-                            actions.open_evidence(&run, true)
+                            let autoplay = true;
+                            actions.open_evidence(&run, autoplay)
                         })}>
                         { &proof.words }
                     </button>

@@ -137,14 +137,8 @@ fn read_only_row(row_index: usize, row: &Row, annotations: &Annotations<'_>) -> 
 
 /// Renders a row of buttons. Tab stops at the node's name, and the arrow keys move from there to its cells.
 fn editable_row(row_index: usize, row: &Row, annotations: &Annotations<'_>, editing: &Editing) -> Html {
-    let onkeydown = editing.on_focusing(|editor, event: KeyboardEvent| {
-        let has_modifier = event.ctrl_key() || event.alt_key() || event.meta_key();
-        if has_modifier || !editor.press(&event.key()) {
-            return None;
-        }
-        event.prevent_default();
-        Some(Focus::Selection)
-    });
+    let onkeydown = on_row_key(editing);
+    // `column` is `None` for the button with the node's name.
     let button = |column: Option<usize>, class: Classes, label: String, content: Html| {
         let spot = Spot { row: row_index, column };
         let is_append_button = column == Some(row.squares.len());
@@ -154,16 +148,7 @@ fn editable_row(row_index: usize, row: &Row, annotations: &Annotations<'_>, edit
                 editor.select(Some(spot));
             }
         });
-        let onclick = editing.on_focusing(move |editor, event: MouseEvent| {
-            let by_keyboard = event.detail() == 0;
-            editor.select(Some(spot));
-            if is_append_button {
-                editor.edit(&Edit::Append);
-                // Keyboard users stay on the append button, which has moved right. A click selects the new entry.
-                editor.select(Some(Spot { column: column.map(|column| column + usize::from(by_keyboard)), ..spot }));
-            }
-            Some(if by_keyboard && !is_append_button { Focus::Choices } else { Focus::Selection })
-        });
+        let onclick = on_spot_click(editing, spot, is_append_button);
         html! {
             <button type="button" id={editing::button_id(spot)} {class} aria-label={label}
                 aria-current={is_selected.then_some("true")}
@@ -191,24 +176,46 @@ fn editable_row(row_index: usize, row: &Row, annotations: &Annotations<'_>, edit
     }
 }
 
+/// Returns a handler that passes keys without modifiers to the editor.
+fn on_row_key(editing: &Editing) -> Callback<KeyboardEvent> {
+    editing.on_focusing(|editor, event: KeyboardEvent| {
+        let has_modifier = event.ctrl_key() || event.alt_key() || event.meta_key();
+        if has_modifier || !editor.press(&event.key()) {
+            return None;
+        }
+        event.prevent_default();
+        Some(Focus::Selection)
+    })
+}
+
+/// Returns the click handler for a `spot`: a node's name, one of its cells, or the button that appends an entry.
+fn on_spot_click(editing: &Editing, spot: Spot, is_append_button: bool) -> Callback<MouseEvent> {
+    editing.on_focusing(move |editor, event: MouseEvent| {
+        // `detail` counts mouse clicks, so it is zero for Enter and Space.
+        let by_keyboard = event.detail() == 0;
+        editor.select(Some(spot));
+        if !is_append_button {
+            return Some(if by_keyboard { Focus::Choices } else { Focus::Selection });
+        }
+
+        editor.edit(&Edit::Append);
+        // Keyboard users stay on the append button, which has moved right. A click selects the new entry.
+        let column = if by_keyboard { spot.column.map(|column| column + 1) } else { spot.column };
+        editor.select(Some(Spot { column, ..spot }));
+        Some(Focus::Selection)
+    })
+}
+
 /// Renders the buttons below the board: those for the selection, and those for the whole board.
 fn toolbar(editing: &Editing, legend: Option<Html>) -> Html {
     let editor = &editing.snapshot;
     let groups =
         editor.current().zip(editor.spot()).map(|(position, spot)| choices(position, spot)).unwrap_or_default();
-    let choice = |Choice { label, is_set, edit }: Choice| {
-        let onclick = editing.on_focusing(move |editor, _: MouseEvent| {
-            editor.edit(&edit);
-            is_set.is_none().then_some(Focus::Selection)
-        });
-        let pressed = is_set.map(|is_set| is_set.to_string());
-        html! { <button type="button" key={&*label} class="tool" aria-pressed={pressed} {onclick}>{ &label }</button> }
-    };
     let group = |Group { label, choices }: Group| {
         html! {
             <p role="group" aria-label={(!label.is_empty()).then_some(label)}>
                 <span class="soft" aria-hidden="true">{ label }</span>
-                <>{ for choices.into_iter().map(choice) }</>
+                <>{ for choices.into_iter().map(|choice| choice_button(editing, choice)) }</>
             </p>
         }
     };
@@ -244,4 +251,15 @@ fn toolbar(editing: &Editing, legend: Option<Html>) -> Html {
             </p>
         </>
     }
+}
+
+/// Renders a button that edits the selection. A toggle (`is_set` is `Some`) keeps the focus; any other button returns
+/// the focus to the board.
+fn choice_button(editing: &Editing, Choice { label, is_set, edit }: Choice) -> Html {
+    let onclick = editing.on_focusing(move |editor, _: MouseEvent| {
+        editor.edit(&edit);
+        is_set.is_none().then_some(Focus::Selection)
+    });
+    let pressed = is_set.map(|is_set| is_set.to_string());
+    html! { <button type="button" key={&*label} class="tool" aria-pressed={pressed} {onclick}>{ &label }</button> }
 }

@@ -42,6 +42,7 @@ fn FigureDialog(FigureDialogProps { position, answer }: &FigureDialogProps) -> H
     let as_slide = use_state(|| false);
     let figure_kinds = [(Shows::Answer, words::FIGURE_OF_ANSWER), (Shows::Storyboard, figure_words::STORYBOARD)];
     let offered = Vec::from_iter(figure_kinds.into_iter().filter(|(shows, _)| shows.is_offered(answer)));
+    let (chosen_kind, _) = offered[*chosen];
     html! {
         <Dialog title={figure_words::TITLE}>
             <div class="figure-choices">
@@ -55,7 +56,7 @@ fn FigureDialog(FigureDialogProps { position, answer }: &FigureDialogProps) -> H
                 </label>
                 { checkbox(figure_words::AS_SLIDE, &as_slide) }
             </div>
-            <Preview position={position.clone()} answer={answer.clone()} shows={offered[*chosen].0}
+            <Preview position={position.clone()} answer={answer.clone()} shows={chosen_kind}
                 as_slide={*as_slide} />
         </Dialog>
     }
@@ -127,6 +128,8 @@ fn Preview(PreviewProps { position, answer, shows, as_slide, children }: &Previe
     let sheet = sheet(position, answer, *shows, *as_slide);
     let svg = sheet.svg();
     let name = format!("{:?}-{shows:?}", position.kind()).to_lowercase();
+
+    let [svg_label, png_label, ..] = figure_words::SAVE;
     let save_svg = {
         let name = format!("{name}.svg");
         let svg = svg.clone();
@@ -147,8 +150,8 @@ fn Preview(PreviewProps { position, answer, shows, as_slide, children }: &Previe
                 <p class="refused" role="alert">{ upper(figure_words::NO_PNG) }{ "." }</p>
             }
             <div class="foot">
-                <button type="button" class="button second" onclick={save_svg}>{ figure_words::SAVE[0] }</button>
-                <button type="button" class="button second" onclick={save_png}>{ figure_words::SAVE[1] }</button>
+                <button type="button" class="button second" onclick={save_svg}>{ svg_label }</button>
+                <button type="button" class="button second" onclick={save_png}>{ png_label }</button>
                 { children.clone() }
             </div>
         </>

@@ -20,7 +20,7 @@ use answer::{Findings, use_answer};
 use board::Annotations;
 use consensus_position::internal::{Answer, Cell, Position};
 use consensus_presentation::figure::words::OPEN as MAKE_FIGURE;
-use consensus_presentation::internal::position::editor::KINDS;
+use consensus_presentation::internal::position::editor::{Draft, KINDS};
 use consensus_presentation::internal::position::{figure, words};
 use editing::{Editing, use_editing};
 use gloo::timers::callback::Timeout;
@@ -63,31 +63,14 @@ fn Screen(ScreenProps { text, is_question, overlay }: &ScreenProps) -> Html {
     let question = if *is_question { editor.current() } else { None };
     let is_answer_hidden = question.is_some() && !*revealed;
     let answer = if is_answer_hidden { None } else { answer };
-    let title = match (&answer, question) {
-        // If the text does not parse, the answer belongs to an earlier text and would mislead as a title.
-        _ if !draft.readings().is_empty() => words::AMBIGUOUS.to_owned(),
-        _ if draft.mistake.is_some() => words::UNREAD.to_owned(),
-        (Some(_), _) if is_searching => words::SEARCHING.to_owned(),
-        (Some(answer), _) => answer.headline.clone(),
-        (None, Some(position)) => figure::words::subject(position),
-        (None, None) => words::UNREAD.to_owned(),
-    };
+    let title = headline(draft, answer.as_deref(), question, is_searching);
     let announced = use_announcement(draft.mistake.as_ref().map_or_else(|| title.clone(), words::mistake));
     let heading = use_growing_height(editor.kind() as usize);
 
     let findings = Findings { actions: actions.clone(), highlight: highlighted.setter() };
+    // Hide the inconclusive quick answer while the full search runs.
     let answer = if is_searching { None } else { answer };
-    let annotations = Annotations {
-        at_fault: answer.as_ref().map_or(&[], |answer| &answer.at_fault),
-        at_risk: answer.as_ref().map_or(&[], |answer| &answer.at_risk),
-        highlighted: &highlighted,
-        remarks: answer
-            .iter()
-            .flat_map(|answer| &answer.remarks)
-            .map(|remark| (&*remark.text, findings.render_finding(remark)))
-            .collect(),
-        leader: None,
-    };
+    let annotations = annotate(answer.as_deref(), &highlighted, &findings);
     let picture = match &draft.position {
         Some(Position::Broadcast(diagram)) => html! {
             <diagram::BroadcastDiagram diagram={diagram.clone()} answer={answer.clone()}
@@ -134,6 +117,31 @@ fn Screen(ScreenProps { text, is_question, overlay }: &ScreenProps) -> Html {
             }
         </section>
     }
+}
+
+/// Returns the screen's title. `answer` is `None` while a `question` hides it.
+fn headline(draft: &Draft, answer: Option<&Answer>, question: Option<&Position>, is_searching: bool) -> String {
+    // If the text does not parse, the answer belongs to an earlier text and would mislead as a title.
+    if !draft.readings().is_empty() {
+        return words::AMBIGUOUS.to_owned();
+    }
+    if draft.mistake.is_some() {
+        return words::UNREAD.to_owned();
+    }
+
+    match (answer, question) {
+        (Some(_), _) if is_searching => words::SEARCHING.to_owned(),
+        (Some(answer), _) => answer.headline.clone(),
+        (None, Some(position)) => figure::words::subject(position),
+        (None, None) => words::UNREAD.to_owned(),
+    }
+}
+
+/// Collects the parts of the answer that appear on the board.
+fn annotate<'a>(answer: Option<&'a Answer>, highlighted: &'a [Cell], findings: &Findings) -> Annotations<'a> {
+    let Some(answer) = answer else { return Annotations { highlighted, ..Annotations::default() } };
+    let remarks = answer.remarks.iter().map(|remark| (&*remark.text, findings.render_finding(remark))).collect();
+    Annotations { at_fault: &answer.at_fault, at_risk: &answer.at_risk, highlighted, remarks, leader: None }
 }
 
 /// Renders the switch between the kinds of position.

@@ -72,6 +72,8 @@ pub fn use_clocks(viewport: &Rc<Viewport>, canvas: &NodeRef, selection: &Selecti
 fn zoom_to_fit_clocks(viewport: &Viewport, kind: ClockKind, canvas_width: i32) {
     let step = if kind == ClockKind::Lamport { LAMPORT_STEP_PX } else { VECTOR_STEP_PX };
     let width = (canvas_width / step).max(MIN_VISIBLE_EVENTS) as u64 * STEP;
+
+    // Centre the selected event, or else keep the centre that the user panned to. With neither, follow playback.
     let panned_centre =
         if viewport.has_event_axis() { viewport.fixed.get().map(|from| from + viewport.width.get() / 2) } else { None };
     let centre = viewport.selected.get().map(|event| u64::from(event) * STEP).or(panned_centre);
@@ -124,7 +126,7 @@ impl ViewportChange {
 }
 
 /// Returns a request for a figure of the visible range, clipped to what has been simulated.
-pub fn visible_figure(viewport: &Viewport, session: &Session, shown_us: u64) -> Request {
+pub fn visible_figure(viewport: &Viewport, session: &Session, playhead_us: u64) -> Request {
     if viewport.has_round_axis() {
         let to = Some(Moment::Event(session.world().events()));
         return Request { kind: Some(Kind::Spacetime), to, ..Request::default() };
@@ -135,9 +137,10 @@ pub fn visible_figure(viewport: &Viewport, session: &Session, shown_us: u64) -> 
     let head = session.head();
     let (from, to) = if by_events {
         let end = (to / STEP).min(head.events().into()) as u32;
-        (Moment::Event(((from / STEP) as u32).min(end).saturating_sub(1)), Moment::Event(end))
+        let first_visible = ((from / STEP) as u32).min(end);
+        (Moment::Event(first_visible.saturating_sub(1)), Moment::Event(end))
     } else {
-        let end = to.min(head.now().max(shown_us));
+        let end = to.min(head.now().max(playhead_us));
         (Moment::Time(from.min(end)), Moment::Time(end))
     };
     Request { from: Some(from), to: Some(to), steps: by_events.then_some(true), ..Request::default() }

@@ -109,10 +109,12 @@ pub fn Inbox(InboxProps { inbox, messages, by_hand, row_top, open, on_open }: &I
         })
     };
     let card = |card: &layout::Card| {
+        // A card shows either one message with its icon, or a count of messages. Clicking a count toggles the tray.
         let single_message = messages.iter().find(|message| card.face.sign.is_some() && card.messages == [message.id]);
-        let (key, (name, onclick)) = match single_message {
-            Some(message) => (message.id.to_string(), message_button(&actions, message, *by_hand)),
-            None => ("count".to_owned(), (words::open_inbox(node), toggle.clone())),
+        let key = single_message.map_or_else(|| "count".to_owned(), |message| message.id.to_string());
+        let (name, onclick) = match single_message {
+            Some(message) => message_button(&actions, message, *by_hand),
+            None => (words::open_inbox(node), toggle.clone()),
         };
         html! {
             <Card {key} card={card.clone()} row_top={*row_top} {name} {onclick}
@@ -145,14 +147,15 @@ struct CardProps {
 #[component]
 fn Card(CardProps { card, row_top, name, onclick, expanded }: &CardProps) -> Html {
     let element = use_area(relative_to_row(card.area, *row_top));
+    let shows_count = expanded.is_some();
     let content = &card.face;
     let class = classes!(
-        if expanded.is_some() { "letters" } else { "letter" },
+        if shows_count { "letters" } else { "letter" },
         card.late.then_some("overdue"),
         card.idle.then_some("idle"),
         card.two_lines.then_some("two-lines")
     );
-    let label = if expanded.is_some() { format!("{} {}: {name}", content.title, content.sender) } else { name.clone() };
+    let label = if shows_count { format!("{} {}: {name}", content.title, content.sender) } else { name.clone() };
     html! {
         <li class="placed" ref={element}>
             <button type="button" {class} title={name.clone()}
@@ -192,7 +195,7 @@ pub fn Tray(TrayProps { area, messages, by_hand, row_top, on_open }: &TrayProps)
     let element = use_area(relative_to_row(*area, *row_top));
     use_first_focus(&element);
     let ids: Vec<u32> = messages.iter().map(|message| message.id).collect();
-    let lines = actions.playback.read(|session, shown| Messages::among(session.world(), shown, &ids));
+    let lines = actions.playback.read(|session, time_us| Messages::among(session.world(), time_us, &ids));
     let list_item = |line: &MessageLine| {
         let message = messages.iter().find(|message| message.id == line.id)?;
         let (name, onclick) = message_button(&actions, message, *by_hand);

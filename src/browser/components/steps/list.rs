@@ -123,8 +123,11 @@ impl Controls {
 
     fn remove(&self, index: usize) {
         let order: Vec<_> = (0..self.count).filter(|other| *other != index).collect();
-        let next_focus_id =
-            order.len().checked_sub(1).map_or("add-part".to_owned(), |last| button_id(words::EDIT, index.min(last)));
+        // Focus the part that moves into the gap, or the last part, or the add button if none is left.
+        let next_focus_id = match order.len() {
+            0 => "add-part".to_owned(),
+            remaining => button_id(words::EDIT, index.min(remaining - 1)),
+        };
         self.arrange(order, words::removed(self.name, index), next_focus_id);
     }
 
@@ -137,8 +140,13 @@ impl Controls {
         });
     }
 
-    fn button(&self, label: &'static str, index: usize, enabled: bool, click: fn(&Controls, usize)) -> Html {
+    fn button(&self, label: &'static str, index: usize, click: fn(&Controls, usize)) -> Html {
         let controls = self.clone();
+        let enabled = match label {
+            words::UP => index > 0,
+            words::DOWN => index + 1 < self.count,
+            _ => true,
+        };
         let expanded = (label == words::EDIT).then(|| (*self.expanded_index == Some(index)).to_string());
         html! {
             <button type="button" class="tool" id={button_id(label, index)}
@@ -173,11 +181,11 @@ pub fn PartList(PartListProps { draft, kind, file, form, children }: &PartListPr
                 <div class="part-line">
                     <h3><small>{ words::numbered(part_kind.name, index) }{ " · " }{ kind }</small>{ " " }{ title }</h3>
                     <p class="draft-tools">
-                        { controls.button(words::EDIT, index, true, Controls::toggle_form) }
-                        { controls.button(words::SHOW, index, true, Controls::preview) }
-                        { controls.button(words::UP, index, index > 0, Controls::move_up) }
-                        { controls.button(words::DOWN, index, index + 1 < parts.len(), Controls::move_down) }
-                        { controls.button(words::REMOVE, index, true, Controls::remove) }
+                        { controls.button(words::EDIT, index, Controls::toggle_form) }
+                        { controls.button(words::SHOW, index, Controls::preview) }
+                        { controls.button(words::UP, index, Controls::move_up) }
+                        { controls.button(words::DOWN, index, Controls::move_down) }
+                        { controls.button(words::REMOVE, index, Controls::remove) }
                     </p>
                 </div>
                 if *controls.expanded_index == Some(index) {
@@ -188,6 +196,7 @@ pub fn PartList(PartListProps { draft, kind, file, form, children }: &PartListPr
     };
     let preview = actions.on_with(controls.clone(), |_, controls| controls.preview(0));
     let error = (part_kind.find_error)(file);
+    // Hide a status message that is outdated or only repeats the error.
     let status = controls
         .status
         .as_ref()

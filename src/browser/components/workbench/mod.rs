@@ -27,7 +27,8 @@ pub fn screen(actions: &Actions, state: &State, stage: Html, by_hand: bool) -> H
     };
     let headline = &state.view.headline;
     let clock = &state.view.clock;
-    let lead = format!("{} {}", headline.lead.0, headline.lead.1).trim().to_owned();
+    let (lead_start, lead_rest) = &headline.lead;
+    let lead = format!("{lead_start} {lead_rest}").trim().to_owned();
     let suggestion = headline.suggestion.clone().map(|suggestion| {
         let actions = actions.clone();
         let action = suggestion.what;
@@ -36,18 +37,8 @@ pub fn screen(actions: &Actions, state: &State, stage: Html, by_hand: bool) -> H
                 onclick={move |_| actions.follow_suggestion(&action)}>{ suggestion.label }</button>
         }
     });
-    // Tell the style sheet if the header already reports the run's error or violation.
-    let is_in_header = |text: Option<String>| text.is_some_and(|text| bench.summary.lead.contains(&text));
-    let duplicate_class = actions.playback.read(|session, _| {
-        let world = session.world();
-        if is_in_header(world.failure().map(|failure| failure.sentence)) {
-            Some("told-error")
-        } else if bench.summary.about.is_some() && is_in_header(run::violation(world)) {
-            Some("told-violation")
-        } else {
-            None
-        }
-    });
+    let duplicate_class = duplicate_report_class(actions, bench);
+
     html! {
         <>
             <div class="bench">
@@ -77,6 +68,21 @@ pub fn screen(actions: &Actions, state: &State, stage: Html, by_hand: bool) -> H
             }
         </>
     }
+}
+
+/// Returns a CSS class for the run's description if the header already reports the same error or violation.
+fn duplicate_report_class(actions: &Actions, bench: &Workbench) -> Option<&'static str> {
+    let is_in_header = |text: Option<String>| text.is_some_and(|text| bench.summary.lead.contains(&text));
+    actions.playback.read(|session, _| {
+        let world = session.world();
+        if is_in_header(world.failure().map(|failure| failure.sentence)) {
+            Some("told-error")
+        } else if bench.summary.about.is_some() && is_in_header(run::violation(world)) {
+            Some("told-violation")
+        } else {
+            None
+        }
+    })
 }
 
 /// Renders the task or the verdict, the suggested next actions (offers), and the buttons that run and test the code.

@@ -44,24 +44,36 @@ pub fn dialog(actions: &Actions, bench: &Workbench) -> Html {
                 let code = template.load().await;
                 // Ignore the result if the user navigated away during the download.
                 if actions.state().visit == visit {
-                    load_code(&actions, code, true);
+                    let auto_run = true;
+                    load_code(&actions, code, auto_run);
                 }
             });
         };
         card(&template.title, &template.summary, Callback::from(onclick))
     };
-    let passed = pass.map(|pass| (words::PASSED_VERSION.to_owned(), pass.code));
-    let versions =
-        passed.into_iter().chain(earlier.into_iter().map(|version| (words::version(version.at), version.code)));
-    let versions: Vec<Html> =
-        versions.map(|(title, code)| card(&title, &words::outline(&code), load_on_click(code, false))).collect();
-    let open = actions.handler(|actions, bytes: Vec<u8>| load_code(actions, submission::try_code(&bytes), false));
+
+    // Saved versions and files may hold anyone's code, so they do not run until the user asks.
+    let auto_run = false;
+    let version_card = |title: &str, code: String| card(title, &words::outline(&code), load_on_click(code, auto_run));
+    let mut versions = Vec::new();
+    if let Some(pass) = pass {
+        versions.push(version_card(words::PASSED_VERSION, pass.code));
+    }
+    for version in earlier {
+        versions.push(version_card(&words::version(version.at), version.code));
+    }
+    let open = actions.handler(|actions, bytes: Vec<u8>| {
+        let auto_run = false;
+        load_code(actions, submission::try_code(&bytes), auto_run)
+    });
+
+    let (starter_title, starter_description) = words::STARTER;
     html! {
         <Dialog key="templates" title={words::START_FROM}>
             <div class="templates">
                 <div class="cards">
                     if task.exercise.is_some() {
-                        { card(words::STARTER.0, words::STARTER.1,
+                        { card(starter_title, starter_description,
                             load_on_click(task.starter.clone(), task.is_built_in)) }
                     }
                     { for CATALOGUE.templates.iter().map(template_card) }
