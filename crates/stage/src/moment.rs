@@ -18,7 +18,8 @@ const MANUAL_DURATION_US: u64 = 30_000;
 /// Returns the time at which the key moment has passed, µs.
 fn passed_at(scenario: &Scenario) -> u64 {
     let random = scenario.network.scheduler == Scheduler::Random;
-    scenario.opens_at_us.unwrap_or(0) + if random { DURATION_US } else { MANUAL_DURATION_US }
+    let duration = if random { DURATION_US } else { MANUAL_DURATION_US };
+    scenario.opens_at_us.unwrap_or(0) + duration
 }
 
 /// Advances a new session to the scenario's opening time, and at least until all nodes have started, since there is
@@ -35,19 +36,19 @@ pub fn open(session: &mut Session) {
     }
 }
 
-/// Returns whether the hint applies: the displayed time `shown` (µs) is within the key moment, and the visitor has not
+/// Returns whether the hint applies: `displayed_time` (µs) is within the key moment, and the visitor has not
 /// changed the run.
-pub fn lasts(session: &Session, shown: u64) -> bool {
+pub fn lasts(session: &Session, displayed_time: u64) -> bool {
     let scenario = session.scenario();
-    let opened = scenario.opens_at_us.is_some_and(|at| (at..=passed_at(scenario)).contains(&shown));
+    let opened = scenario.opens_at_us.is_some_and(|at| (at..=passed_at(scenario)).contains(&displayed_time));
     let has_hint = !scenario.watch.is_empty() || origin::is_broken_variant(scenario);
     opened && has_hint && session.interventions().is_empty()
 }
 
 /// Replaces the headline's title with the scenario's, until the visitor intervenes or a property is violated. The text
 /// below it is the author's hint during the key moment, and describes the current state at other times.
-pub fn introduce(headline: &mut Headline, session: &Session, shown: u64) {
-    introduce_with(headline, session, lasts(session, shown));
+pub fn introduce(headline: &mut Headline, session: &Session, displayed_time: u64) {
+    introduce_with(headline, session, lasts(session, displayed_time));
 }
 
 /// Works like [`introduce`], but lets the caller decide whether the hint is shown.
@@ -71,8 +72,9 @@ pub(crate) fn introduce_with(headline: &mut Headline, session: &Session, show_hi
             headline.second = None;
         }
     } else if !matches!(headline.account.title[..], [Claim::Log(LogClaim::Opening(_))]) {
-        let (stress, body) = std::mem::take(&mut headline.lead);
-        headline.lead = (generated_title, format!("{stress} {body}").trim().to_owned());
+        // Move the generated title down into the emphasised start of the text.
+        let (emphasis, body) = std::mem::take(&mut headline.lead);
+        headline.lead = (generated_title, format!("{emphasis} {body}").trim().to_owned());
     }
 }
 
@@ -110,13 +112,13 @@ mod tests {
         assert!(!lasts(&correct, opens_at));
     }
 
-    fn title(session: &mut Session, shown: u64) -> String {
-        headline(session, shown).title
+    fn title(session: &mut Session, displayed_time: u64) -> String {
+        headline(session, displayed_time).title
     }
 
-    fn headline(session: &mut Session, shown: u64) -> Headline {
+    fn headline(session: &mut Session, displayed_time: u64) -> Headline {
         let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-        let view = View::of(session, PlaybackStatus::paused(shown), options, &mut ViewCache::default());
+        let view = View::of(session, PlaybackStatus::paused(displayed_time), options, &mut ViewCache::default());
         Headline::clone(&view.headline)
     }
 
@@ -147,7 +149,7 @@ mod tests {
             let before = activity(&session);
             let has_next_event = session.next_at().is_some_and(|next| next >= opens_at);
             session.advance(opens_at + soon);
-            if !has_next_event || activity(&session) == before && session.diagnosis().is_none() {
+            if !has_next_event || (activity(&session) == before && session.diagnosis().is_none()) {
                 late.push(format!("{} at {} ms", shipped.stem, opens_at / 1000));
             }
         }

@@ -23,8 +23,8 @@ const FALLBACK_ADVANCE: u32 = 110;
 pub const LINE: f64 = 1.25;
 
 /// Returns an upper bound for the width of a text in a font of this size, in px.
-pub fn width(text: &str, size: f64, bold: bool) -> f64 {
-    let advances = if bold { &BOLD_ADVANCES } else { &REGULAR_ADVANCES };
+pub fn width(text: &str, size: f64, is_bold: bool) -> f64 {
+    let advances = if is_bold { &BOLD_ADVANCES } else { &REGULAR_ADVANCES };
     let advance = |character: char| match character {
         ' '..='~' => u32::from(advances[character as usize - usize::from(b' ')]),
         '\u{a0}' => u32::from(advances[0]),
@@ -37,8 +37,8 @@ pub fn width(text: &str, size: f64, bold: bool) -> f64 {
 }
 
 /// Breaks a text at spaces into lines of at most `max_width`. A word that is wider than that is broken, too.
-fn break_lines(text: &str, size: f64, bold: bool, max_width: f64) -> Vec<String> {
-    let fits = |line: &str| width(line, size, bold) <= max_width;
+fn break_lines(text: &str, size: f64, is_bold: bool, max_width: f64) -> Vec<String> {
+    let fits = |line: &str| width(line, size, is_bold) <= max_width;
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_ascii_whitespace() {
         match lines.last_mut() {
@@ -60,23 +60,56 @@ fn break_lines(text: &str, size: f64, bold: bool, max_width: f64) -> Vec<String>
 }
 
 /// Breaks a text between words into lines of at most `max_width`. Returns `None` if a word is wider than that.
-pub fn wrap(text: &str, size: f64, bold: bool, max_width: f64) -> Option<Vec<String>> {
-    let all_words_fit = text.split_ascii_whitespace().all(|word| width(word, size, bold) <= max_width);
-    all_words_fit.then(|| break_lines(text, size, bold, max_width))
+pub fn wrap(text: &str, size: f64, is_bold: bool, max_width: f64) -> Option<Vec<String>> {
+    let all_words_fit = text.split_ascii_whitespace().all(|word| width(word, size, is_bold) <= max_width);
+    all_words_fit.then(|| break_lines(text, size, is_bold, max_width))
 }
 
 /// Returns the width of the widest line.
-pub fn widest(lines: &[String], size: f64, bold: bool) -> f64 {
-    lines.iter().map(|line| width(line, size, bold)).fold(0.0, f64::max)
+pub fn widest(lines: &[String], size: f64, is_bold: bool) -> f64 {
+    lines.iter().map(|line| width(line, size, is_bold)).fold(0.0, f64::max)
 }
 
 /// Truncates `text` with an ellipsis if it is wider than `max_width`.
-pub fn truncated(text: &str, size: f64, bold: bool, max_width: f64) -> String {
-    if width(text, size, bold) <= max_width {
+pub fn truncated(text: &str, size: f64, is_bold: bool, max_width: f64) -> String {
+    if width(text, size, is_bold) <= max_width {
         return text.to_owned();
     }
     let prefixes = text.char_indices().map(|(end, _)| format!("{}…", &text[..end]));
-    prefixes.take_while(|prefix| width(prefix, size, bold) <= max_width).last().unwrap_or_default()
+    prefixes.take_while(|prefix| width(prefix, size, is_bold) <= max_width).last().unwrap_or_default()
+}
+
+/// A font size in fractional pixels, and a weight. Its methods call the functions of the same names.
+#[derive(Clone, Copy)]
+pub(crate) struct Style {
+    size: f64,
+    is_bold: bool,
+}
+
+pub(crate) fn regular(size: f64) -> Style {
+    Style { size, is_bold: false }
+}
+
+pub(crate) fn bold(size: f64) -> Style {
+    Style { size, is_bold: true }
+}
+
+impl Style {
+    pub fn width(self, text: &str) -> f64 {
+        width(text, self.size, self.is_bold)
+    }
+
+    pub fn widest(self, lines: &[String]) -> f64 {
+        widest(lines, self.size, self.is_bold)
+    }
+
+    pub fn wrap(self, text: &str, max_width: f64) -> Option<Vec<String>> {
+        wrap(text, self.size, self.is_bold, max_width)
+    }
+
+    pub fn truncated(self, text: &str, max_width: f64) -> String {
+        truncated(text, self.size, self.is_bold, max_width)
+    }
 }
 
 /// The size of a text in pixels, and whether it is bold.
@@ -91,12 +124,14 @@ pub const SMALL: Font = Font(11, false);
 impl Font {
     /// Returns an upper bound for the width of `text`.
     pub fn width(self, text: &str) -> i32 {
-        width(text, self.0.into(), self.1) as i32
+        let Font(size, is_bold) = self;
+        width(text, size.into(), is_bold) as i32
     }
 
     /// Breaks `text` into lines of at most `width`. A word is broken only if it is longer than a line.
     pub fn wrap(self, text: &str, width: i32) -> Vec<String> {
-        break_lines(text, self.0.into(), self.1, width.into())
+        let Font(size, is_bold) = self;
+        break_lines(text, size.into(), is_bold, width.into())
     }
 }
 

@@ -2,14 +2,23 @@
 //!
 //! Its parts implement `PartialEq`, so that a UI component is rendered again only if its part has changed.
 
-use crate::details::{Details, messages, node, properties};
-use crate::moment;
-use crate::protocols::logs;
-use crate::protocols::{past, picture};
-use crate::state::{cluster, violation};
+use crate::details::Details;
+use crate::details::messages::Messages;
+use crate::details::node::{NodeDetail, WorldBefore};
+use crate::details::properties::Properties;
+use crate::headline::Headline;
+use crate::perspective::{KnownWorlds, Perspective};
+use crate::protocols::logs::Logs;
+use crate::protocols::past::Past;
+use crate::protocols::picture::Picture;
+use crate::state::cluster::Cluster;
+use crate::state::origin::is_script;
+use crate::state::violation::BrokenGuarantee;
+use crate::timeline::clock::Clock;
+use crate::timeline::curve;
 use crate::timeline::status::PlaybackStatus;
-use crate::timeline::{clock, curve};
-use crate::{events, headline, perspective};
+use crate::{events, moment};
+use consensus_engine::diagnosis::Diagnosis;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
 use std::rc::Rc;
@@ -31,37 +40,37 @@ pub struct ViewOptions {
 #[derive(Default)]
 pub struct ViewCache {
     /// What a node knows about the others.
-    pub known: perspective::KnownWorlds,
+    pub known: KnownWorlds,
     /// The inspected node before its last event.
-    pub before: node::WorldBefore,
+    pub before: WorldBefore,
     /// The search state of the event list.
     pub search: events::Search,
     /// The progress curve.
     pub story: curve::StoryCache,
     /// The history of the nodes' variables, for visualising single-value consensus.
-    pub past: past::Past,
+    pub past: Past,
 }
 
 /// What the page shows at one moment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct View {
     /// The text above the nodes, which says what is happening.
-    pub headline: Rc<headline::Headline>,
+    pub headline: Rc<Headline>,
     /// The violated property to highlight, if any.
-    pub broken: Option<Rc<violation::BrokenGuarantee>>,
-    pub cluster: Rc<cluster::Cluster>,
-    pub logs: Rc<logs::Logs>,
+    pub broken: Option<Rc<BrokenGuarantee>>,
+    pub cluster: Rc<Cluster>,
+    pub logs: Rc<Logs>,
     /// The protocol-specific visualisation beside the nodes.
-    pub picture: Rc<picture::Picture>,
+    pub picture: Rc<Picture>,
     /// The timeline's progress chart.
     pub story: Rc<curve::Story>,
-    pub clock: Rc<clock::Clock>,
+    pub clock: Rc<Clock>,
     /// The checked properties. Empty unless their panel is open.
-    pub properties: Rc<properties::Properties>,
+    pub properties: Rc<Properties>,
     /// The inspected node. `None` unless its panel is open.
-    pub node: Option<Rc<node::NodeDetail>>,
+    pub node: Option<Rc<NodeDetail>>,
     /// The in-flight messages. Empty unless their panel is open.
-    pub messages: Rc<messages::Messages>,
+    pub messages: Rc<Messages>,
     /// The event list. Empty unless its panel is open.
     pub log: Rc<events::Log>,
     /// The hash of the trace up to the cursor: 16 hex digits.
@@ -72,81 +81,113 @@ pub struct View {
     pub held_after: usize,
 }
 
+/// What a view draws the user's attention to.
+#[derive(Clone, Copy)]
+pub(crate) struct Emphasis {
+    /// Whether the headline may show the scenario's hint on what to watch.
+    pub show_hint: bool,
+    /// A log index that must be visible, because the narration mentions it.
+    pub log_index: Option<u64>,
+}
+
 impl View {
     /// Computes the view of `session` at its cursor, the current playback position.
     pub fn of(session: &mut Session, status: PlaybackStatus, options: ViewOptions, cache: &mut ViewCache) -> View {
-        View::with_hint_and_focus(session, status, options, cache, true, None)
+        View::with_emphasis(session, status, options, cache, Emphasis { show_hint: true, log_index: None })
     }
 
-    /// Works like [`View::of`], with two more options. `show_hint` lets the headline suggest what to watch. `focus` is
-    /// a log index that stays visible, even if the logs disagree at another index.
-    pub(crate) fn with_hint_and_focus(
+    /// Works like [`View::of`], but lets the caller choose the emphasis.
+    pub(crate) fn with_emphasis(
         session: &mut Session,
         status: PlaybackStatus,
         options: ViewOptions,
         cache: &mut ViewCache,
-        show_hint: bool,
-        focus: Option<u64>,
+        emphasis: Emphasis,
     ) -> View {
-        let ended = session.next_at().is_none();
+        let has_ended = session.next_at().is_none();
         let session = &*session;
-        cache.past.follow(session);
         let world = session.world();
-        // Only the global perspective explains stalls: a node cannot distinguish a slow peer from a crashed one.
+        let displayed_time = status.shown;
+        cache.past.follow(session);
+
+        // A single node cannot know about stalls or violations, and a user-written protocol cannot be diagnosed.
         let is_global = options.perspective.is_none();
-        // The diagnosis relies on the rules of the built-in protocols.
-        let can_diagnose = is_global && !crate::state::origin::is_script(world.scenario().protocol);
+        let can_diagnose = is_global && !is_script(world.scenario().protocol);
         let diagnosis = if can_diagnose { session.diagnosis() } else { None };
         let diagnosis = diagnosis.as_ref();
-        let perspective = perspective::Perspective::of(session, options.perspective, &mut cache.known);
-        let cluster = cluster::Cluster::of(&perspective, status.shown);
-        let broken = if is_global { violation::BrokenGuarantee::of(world) } else { None };
-        // A disagreement narrows the logs to its index, unless the focus is on a different one.
-        let mut highlighted = broken.clone();
-        let mut conflict_index = None;
-        if let Some(guarantee) = &mut highlighted {
-            guarantee.disagreement.take_if(|conflict| focus.is_some_and(|index| index != conflict.place));
-            conflict_index = guarantee.disagreement.as_ref().map(|conflict| conflict.place);
-        }
-        let logs = logs::Logs::with_focus(&perspective, &cluster, options.columns, conflict_index, focus);
-        let picture = picture::Picture::of(&perspective, &cluster, &cache.past, options.columns);
-        let is_open = |details| options.details == Some(details);
+        let violation = if is_global { BrokenGuarantee::of(world) } else { None };
+        let highlighted_violation = violation_to_highlight(violation.as_ref(), emphasis);
+        let highlighted_index = highlighted_violation.as_ref().and_then(conflict_index);
+
+        let perspective = Perspective::of(session, options.perspective, &mut cache.known);
+        let cluster = Cluster::of(&perspective, displayed_time);
+        let logs = Logs::with_focus(&perspective, &cluster, options.columns, highlighted_index, emphasis.log_index);
+        let picture = Picture::of(&perspective, &cluster, &cache.past, options.columns);
+
         let mut headline =
-            headline::Headline::of(session, &perspective, &cluster, &logs, &picture, diagnosis, broken.as_ref());
+            Headline::of(session, &perspective, &cluster, &logs, &picture, diagnosis, violation.as_ref());
         if is_global {
-            moment::introduce_with(&mut headline, session, show_hint && moment::lasts(session, status.shown));
+            let show_hint = emphasis.show_hint && moment::lasts(session, displayed_time);
+            moment::introduce_with(&mut headline, session, show_hint);
         }
-        let mut story = curve::Story::of(session, status, diagnosis, &mut cache.story);
+
+        let mut progress_chart = curve::Story::of(session, status, diagnosis, &mut cache.story);
         if let Some(viewer) = options.perspective {
-            // A node knows only its own events, and nothing about the state of the network.
-            story.marks.retain(|mark| mark.node == viewer && !mark.kind.concerns_all());
-            story.stretches.clear();
-            story.gst = None;
+            progress_chart.restrict_to(viewer);
         }
-        let properties = is_open(Details::Properties).then(|| properties::Properties::of(session, diagnosis));
-        let log = is_open(Details::Events).then(|| events::Log::of(session, options.top, &cache.search));
-        View {
+
+        let mut view = View {
             headline: Rc::new(headline),
-            broken: highlighted.map(Rc::new),
+            broken: highlighted_violation.map(Rc::new),
             cluster: Rc::new(cluster),
             logs: Rc::new(logs),
             picture: Rc::new(picture),
-            story: Rc::new(story),
-            clock: Rc::new(clock::Clock::of(session, status, ended)),
-            properties: Rc::new(properties.unwrap_or_default()),
-            node: match options.details {
-                Some(Details::Node(id)) => Some(Rc::new(node::NodeDetail::of(session, id, &mut cache.before))),
-                _ => None,
-            },
-            messages: Rc::new(match options.details {
-                Some(Details::Messages) => messages::Messages::of(world, status.shown),
-                Some(Details::Message(id)) => messages::Messages::only(world, status.shown, id),
-                _ => Default::default(),
-            }),
-            log: Rc::new(log.unwrap_or_default()),
+            story: Rc::new(progress_chart),
+            clock: Rc::new(Clock::of(session, status, has_ended)),
+            properties: Rc::default(),
+            node: None,
+            messages: Rc::default(),
+            log: Rc::default(),
             hash: format!("{:016x}", world.trace().hash()),
+            // The player tracks the conditions of lessons, and fills in these two fields.
             held: Vec::new(),
             held_after: 0,
+        };
+        view.fill_open_panel(session, options, diagnosis, cache);
+        view
+    }
+
+    /// Computes the contents of the open detail panel. Closed panels stay empty, to save time.
+    fn fill_open_panel(
+        &mut self,
+        session: &Session,
+        options: ViewOptions,
+        diagnosis: Option<&Diagnosis>,
+        cache: &mut ViewCache,
+    ) {
+        let world = session.world();
+        match options.details {
+            Some(Details::Properties) => self.properties = Rc::new(Properties::of(session, diagnosis)),
+            Some(Details::Events) => self.log = Rc::new(events::Log::of(session, options.top, &cache.search)),
+            Some(Details::Node(id)) => self.node = Some(Rc::new(NodeDetail::of(session, id, &mut cache.before))),
+            Some(Details::Messages) => self.messages = Rc::new(Messages::of(world, self.clock.now)),
+            Some(Details::Message(id)) => self.messages = Rc::new(Messages::only(world, self.clock.now, id)),
+            _ => {}
         }
     }
+}
+
+/// Returns the violation as the logs should show it. Highlighting a disagreement hides all other log indexes, so the
+/// disagreement is left out if another index must be visible.
+fn violation_to_highlight(violation: Option<&BrokenGuarantee>, emphasis: Emphasis) -> Option<BrokenGuarantee> {
+    let mut violation = violation?.clone();
+    if emphasis.log_index.is_some() && emphasis.log_index != conflict_index(&violation) {
+        violation.disagreement = None;
+    }
+    Some(violation)
+}
+
+/// Returns the log index at which two nodes have committed different commands, if the violation has such an index.
+fn conflict_index(violation: &BrokenGuarantee) -> Option<u64> {
+    violation.disagreement.as_ref().map(|disagreement| disagreement.place)
 }

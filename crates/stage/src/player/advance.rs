@@ -71,8 +71,7 @@ impl Player {
             let world = self.session.world();
             let last = world.trace().events.last();
             if last.is_some_and(|event| event.kind == EventKind::Arrive && event.node != event.peer) {
-                let attempts = world.leaderships().len().saturating_sub(FULL_LENGTH_ATTEMPTS);
-                let ms = (DELIVERY_MS * DELIVERY_DECAY.powi(attempts as i32)).max(MIN_DELIVERY_MS);
+                let ms = delivery_pause_ms(world.leaderships().len());
                 self.until_delivery += ms;
                 self.pause = DeliveryPause { from: self.pause.to, to: world.events(), ms };
             }
@@ -190,23 +189,23 @@ impl Player {
 
     /// Runs towards `goal` for one frame. Goes back to where the search began if the goal is not reached in time.
     fn advance_to_goal(&mut self, goal: Goal) {
-        let (start_event, frontier) = self.goal_start;
+        let origin = self.goal_start;
         let started = (self.clock)();
         while (self.clock)() - started < GOAL_FRAME_BUDGET_MS {
             for _ in 0..self.batch_size() {
                 let ended = self.session.next_at().is_none() || !self.session.step();
                 self.observe_event();
-                let is_exhausted = ended || self.session.world().events() > start_event + MAX_GOAL_EVENTS;
+                let is_exhausted = ended || self.session.world().events() > origin.event + MAX_GOAL_EVENTS;
                 self.shown = self.session.world().now() as f64;
                 if is_exhausted && !goal.holds(&self.session) {
-                    self.session.seek(start_event);
+                    self.session.seek(origin.event);
                     self.watch.invalidate();
                     self.watch.poll(&self.session);
                     self.shown = self.session.world().now() as f64;
                     self.run_until = Some(RunUntil::Missed(goal));
                     return self.stop();
                 }
-                if is_exhausted || goal.reached(&self.session, frontier) {
+                if is_exhausted || goal.reached(&self.session, origin.last_delivered_index) {
                     self.run_until = Some(RunUntil::Reached(goal));
                     return self.stop();
                 }
@@ -230,4 +229,11 @@ impl Player {
         self.playing = false;
         self.shown = self.shown.max(self.session.world().now() as f64);
     }
+}
+
+/// Returns the real time between two deliveries under an adversary. The nodes' attempts to decide soon become
+/// repetitive, so the time shrinks exponentially with their number.
+fn delivery_pause_ms(attempts: usize) -> f64 {
+    let shortened_attempts = attempts.saturating_sub(FULL_LENGTH_ATTEMPTS);
+    (DELIVERY_MS * DELIVERY_DECAY.powi(shortened_attempts as i32)).max(MIN_DELIVERY_MS)
 }

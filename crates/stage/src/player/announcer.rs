@@ -69,7 +69,7 @@ struct Announced {
     /// The first event that can belong to a beat that has not been announced yet.
     pending_from: u32,
     /// For each condition of the lesson or challenge, whether it has been met.
-    held: Vec<bool>,
+    conditions_met: Vec<bool>,
     /// The election that has been announced before its beat has ended.
     election: Option<String>,
     /// Whether a value was chosen after the examined events.
@@ -101,16 +101,15 @@ impl Announcer {
         let announced = self.run.get_or_insert_default();
         let old_headline = std::mem::replace(&mut announced.headline, headline.announcement.clone());
         let old_beat = announced.beat;
-        let task_changed = announced.held != view.held;
-        announced.held.clone_from(&view.held);
+        let task_changed = announced.conditions_met != view.held;
+        announced.conditions_met.clone_from(&view.held);
         announced.beat = player.narrated_beats().last().map(|beat| (player.narrated_beats().len(), beat.events.end));
+
         let announces_batches = player.narrator.is_none() && announces_batches(player, has_headline);
         if has_jumped || !announces_batches {
-            announced.examined = world.events();
-            announced.pending_from = world.events();
-            announced.election = None;
-            announced.has_chosen = chosen_value(view).is_some();
+            announced.skip_to_present(world, view);
         }
+
         if let Some(beat) = player.narrated_beats().last() {
             return if announced.beat == old_beat {
                 Vec::new()
@@ -118,12 +117,10 @@ impl Announcer {
                 announce_beat(beat, has_headline.then_some(headline))
             };
         }
-        let is_due = world.events() > announced.examined
-            && (!player.playing
-                || task_changed
-                || has_notable_event(world, announced.examined)
-                || waits_for_visitor(world));
+
+        let is_due = announced.is_batch_due(player, task_changed);
         let mut news = if is_due { announced.elapsed_beats(player, view, has_headline) } else { Vec::new() };
+
         let needs_headline = !announces_batches || has_jumped || headline.broken.is_some();
         if has_headline && needs_headline && announced.headline != old_headline {
             news.push(Announcement { text: announced.headline.clone(), by_author: player.shows_caption() });
@@ -133,23 +130,35 @@ impl Announcer {
 }
 
 impl Announced {
+    /// Marks all events so far as announced.
+    fn skip_to_present(&mut self, world: &World, view: &View) {
+        self.examined = world.events();
+        self.pending_from = world.events();
+        self.election = None;
+        self.has_chosen = chosen_value(view).is_some();
+    }
+
+    /// Returns whether there are new events, and now is a good time to announce them.
+    fn is_batch_due(&self, player: &Player, task_changed: bool) -> bool {
+        let world = player.session.world();
+        if world.events() <= self.examined {
+            return false;
+        }
+        !player.playing || task_changed || has_notable_event(world, self.examined) || waits_for_visitor(world)
+    }
+
     /// Returns the titles of the beats that have elapsed since the last call.
     fn elapsed_beats(&mut self, player: &Player, view: &View, has_headline: bool) -> Vec<Announcement> {
         let world = player.session.world();
-        let cursor = world.events();
-        let first_event = std::mem::replace(&mut self.examined, cursor);
-        self.pending_from = self.pending_from.max(cursor.saturating_sub(MAX_EVENTS));
-        let mut beats = beats::between(&player.session, self.pending_from..cursor);
-        // Under manual delivery, the run appears to end after each of the visitor's actions.
-        beats.retain(|beat| beat.claim != BeatClaim::Ended);
-        self.pending_from =
-            beats.last().map_or(self.pending_from, |last| last.events.end).max(cursor.saturating_sub(OVERLAP_EVENTS));
+        let first_event = self.examined;
+        let mut beats = self.take_pending_beats(player);
         let election = unannounced_election(world, first_event, &beats);
         let chosen = if self.has_chosen { None } else { chosen_value(view) };
         self.has_chosen |= chosen.is_some();
         if beats.is_empty() && election.is_none() && world.network().manual() {
             return arrivals(world, first_event).into_iter().chain(chosen).map(Announcement::new).collect();
         }
+
         // The headline announces a violation.
         beats.retain(|beat| !(has_headline && matches!(beat.claim, BeatClaim::Violated { .. })));
         let mut titles: Vec<String> = beats.iter().map(short_text).collect();
@@ -157,6 +166,29 @@ impl Announced {
             let first_decision = beats.iter().position(|beat| matches!(beat.claim, BeatClaim::Delivered { .. }));
             titles.insert(first_decision.unwrap_or(titles.len()), chosen);
         }
+        self.append_election(&mut titles, election);
+        elide_middle(&mut titles);
+        titles.into_iter().map(Announcement::new).collect()
+    }
+
+    /// Returns the beats that have ended since the last batch, and marks their events as examined.
+    fn take_pending_beats(&mut self, player: &Player) -> Vec<Beat> {
+        let cursor = player.session.world().events();
+        self.examined = cursor;
+        self.pending_from = self.pending_from.max(cursor.saturating_sub(MAX_EVENTS));
+        let mut beats = beats::between(&player.session, self.pending_from..cursor);
+        // Under manual delivery, the run appears to end after each of the visitor's actions.
+        beats.retain(|beat| beat.claim != BeatClaim::Ended);
+
+        if let Some(last) = beats.last() {
+            self.pending_from = last.events.end;
+        }
+        self.pending_from = self.pending_from.max(cursor.saturating_sub(OVERLAP_EVENTS));
+        beats
+    }
+
+    /// Appends the title of an election whose beat has not ended yet, and removes repeated titles.
+    fn append_election(&mut self, titles: &mut Vec<String>, election: Option<String>) {
         // Do not repeat an election that was announced before its beat ended.
         if let Some(index) = titles.iter().position(|title| self.election.as_ref() == Some(title)) {
             titles.remove(index);
@@ -164,12 +196,17 @@ impl Announced {
         }
         titles.extend(election.clone());
         titles.dedup();
-        self.election = election.or(self.election.take());
-        if titles.len() > MAX_BEATS {
-            let middle = MAX_BEATS / 2..titles.len() + 1 - MAX_BEATS / 2;
-            titles.splice(middle.clone(), [format!("{} beats are left out here.", middle.len())]);
+        if election.is_some() {
+            self.election = election;
         }
-        titles.into_iter().map(Announcement::new).collect()
+    }
+}
+
+/// Shortens a batch to [`MAX_BEATS`] titles, by replacing its middle with a count.
+fn elide_middle(titles: &mut Vec<String>) {
+    if titles.len() > MAX_BEATS {
+        let middle = MAX_BEATS / 2..titles.len() + 1 - MAX_BEATS / 2;
+        titles.splice(middle.clone(), [format!("{} beats are left out here.", middle.len())]);
     }
 }
 

@@ -19,6 +19,7 @@ pub mod pace;
 pub mod scene;
 mod stall;
 mod stops;
+mod task;
 mod watch;
 
 pub use crate::timeline::{goal, status};
@@ -36,16 +37,13 @@ use crate::command::{CommandView, CommandViewBuilder};
 use crate::details::Details;
 use crate::moment;
 use crate::state::run;
-use crate::view::{View, ViewCache, ViewOptions};
+use crate::view::{Emphasis, View, ViewCache, ViewOptions};
 use ahead::Ahead;
 pub use algorithm::LineFound;
 use changes::ChangeLog;
-use consensus_engine::evaluation::Stretches;
 use consensus_engine::learning::Challenge;
 use consensus_engine::protocol::{NodeId, Problem, SettingsError};
-use consensus_engine::scenario::{
-    Action, Condition, Recording, RecordingError, Scenario, Scheduler, Verb, bounds, link,
-};
+use consensus_engine::scenario::{Action, Recording, RecordingError, Scenario, Scheduler, Verb, bounds, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use goal::{Goal, RunUntil};
@@ -65,10 +63,6 @@ const MANUAL_SPEED_INDEX: usize = 0;
 const BEGINNING_COMMANDS: u64 = 5;
 /// The longest time that [`Player::skip_beginning`] skips, µs.
 const BEGINNING_US: u64 = 3_000_000;
-/// The longest real time that a learner should wait for the run to answer a lesson's question, s.
-const MAX_ANSWER_WAIT_S: f64 = 12.0;
-/// The maximum number of events that [`Player::skip_until_conditions_hold`] executes.
-const MAX_SKIPPED_EVENTS: u32 = 100_000;
 /// The minimum time for which a run continues after an intervention, so that its consequences can be seen, µs.
 const EXTENSION_US: u64 = 10_000_000;
 
@@ -100,8 +94,7 @@ pub struct Player {
     /// What a lesson or a challenge waits for.
     watch: Watch,
     task: Task,
-    /// The cursor and the highest delivered log index when [`Player::run_until`] was called.
-    goal_start: (u32, u64),
+    goal_start: GoalStart,
     slide: stops::SlideState,
     /// The position in the story while the run moves by beats, or `None` in continuous playback.
     narrator: Option<Narrator>,
@@ -119,6 +112,13 @@ struct Task {
     first_move: u32,
     /// The moment at which a lesson asks its question, as a number of events.
     asked_at: Option<u32>,
+}
+
+/// The state of the run when [`Player::run_until`] was called.
+#[derive(Clone, Copy, Default)]
+struct GoalStart {
+    event: u32,
+    last_delivered_index: u64,
 }
 
 /// The real-time pause after a delivery under the adversarial scheduler. The simulated clock hardly moves there, so
@@ -153,7 +153,7 @@ impl Player {
             run_until: None,
             watch: Watch::default(),
             task: Task::default(),
-            goal_start: (0, 0),
+            goal_start: GoalStart::default(),
             slide: Default::default(),
             narrator: None,
             changes: ChangeLog::default(),
@@ -183,9 +183,10 @@ impl Player {
         let status = PlaybackStatus { shown: self.shown(), playing, speed, quiet, run_until };
         let show_hint = self.narrated_beats().is_empty()
             && (!self.slide.presented || self.session.world().events() <= self.beginning());
-        let focus = self.narrated_beats().last().and_then(|beat| beat.position);
-        let mut view =
-            View::with_hint_and_focus(&mut self.session, status, self.options, &mut self.cache, show_hint, focus);
+        let log_index = self.narrated_beats().last().and_then(|beat| beat.position);
+        let emphasis = Emphasis { show_hint, log_index };
+        let mut view = View::with_emphasis(&mut self.session, status, self.options, &mut self.cache, emphasis);
+
         self.show_commands(&mut view);
         if self.shows_caption() {
             self.show_caption(Rc::make_mut(&mut view.headline));
@@ -269,57 +270,6 @@ impl Player {
         self.commands = Rc::default();
     }
 
-    /// Marks the current moment as the one at which a lesson asks what happens next.
-    pub fn ask(&mut self) {
-        self.task.asked_at = Some(self.session.world().events());
-    }
-
-    /// Applies a challenge's restrictions on interventions to this run.
-    pub fn set_challenge(&mut self, challenge: Rc<Challenge>) {
-        self.task.first_move = challenge.first_move();
-        self.task.challenge = Some(challenge);
-    }
-
-    /// Returns whether the current challenge, if there is one, allows interventions of this kind.
-    pub fn allows(&self, action: &Action) -> bool {
-        self.task.challenge.as_ref().is_none_or(|challenge| challenge.allows(action))
-    }
-
-    /// Returns why the current challenge rejects an intervention, or `None` if it is allowed.
-    pub fn refuses(&self, action: &Action) -> Option<String> {
-        let challenge = self.task.challenge.as_ref()?;
-        let world = self.session.world();
-        if world.events() < self.task.first_move {
-            return Some(challenge.too_early());
-        }
-        challenge.refuses(action, world.interventions())
-    }
-
-    /// Watches `conditions`: the view reports which of them have been met, and playback stops when all have.
-    pub fn watch(&mut self, conditions: Vec<Condition>) {
-        self.watch = Watch::new(conditions);
-        self.watch.poll(&self.session);
-    }
-
-    /// Returns each watched subcondition that must hold for a duration, with the intervals in which it has held.
-    pub fn stretches(&self) -> impl Iterator<Item = (&Condition, Stretches)> {
-        self.watch.stretches()
-    }
-
-    /// Skips ahead until every watched condition has been met.
-    pub fn skip_until_conditions_hold(&mut self) {
-        if !self.watch.is_empty() && !self.watch.is_waiting() {
-            return self.stop();
-        }
-        for _ in 0..MAX_SKIPPED_EVENTS {
-            if self.session.next_at().is_none() || !self.end_narration().step() || self.observe_event() {
-                break;
-            }
-        }
-        self.run_out_clock();
-        self.stop();
-    }
-
     /// Skips ahead until only a manual action can continue the run, and shows the pending messages at their receivers.
     pub fn rest(&mut self) {
         self.end_narration().rest();
@@ -395,7 +345,8 @@ impl Player {
     pub fn run_until(&mut self, goal: Goal) {
         self.end_narration();
         self.play();
-        self.goal_start = (self.session.world().events(), self.session.world().frontier());
+        self.goal_start =
+            GoalStart { event: self.session.world().events(), last_delivered_index: self.session.world().frontier() };
         self.run_until = Some(RunUntil::Running(goal));
     }
 
@@ -405,24 +356,6 @@ impl Player {
             self.speed = *speed;
             self.narrator.take_if(|narrator| narrator.is_automatic());
         }
-    }
-
-    /// Selects a temporary speed for a lesson or a challenge. The previous speed returns when another run opens.
-    pub fn set_temporary_speed(&mut self, index: usize) {
-        self.saved_speed = self.saved_speed.or(Some(self.speed));
-        self.set_speed(index);
-    }
-
-    /// Selects the lowest speed at which `condition` holds within a few seconds, for the current run only.
-    pub fn set_pace(&mut self, condition: &Condition) {
-        let now = self.session.world().now();
-        let Ok(mut ahead) = Session::try_open(self.session.recording()) else { return };
-        ahead.run_until(condition.clone());
-        let seconds = (ahead.world().now() - now) as f64 / 1e6;
-        let index = SPEEDS
-            .iter()
-            .position(|speed| *speed >= SPEEDS[DEFAULT_SPEED_INDEX] && seconds / speed <= MAX_ANSWER_WAIT_S);
-        self.set_temporary_speed(index.unwrap_or(SPEEDS.len() - 1));
     }
 
     /// Executes an intervention at the cursor; returns false if it had no effect.

@@ -98,7 +98,7 @@ impl Narrator {
             !beat.repeats && !matches!(beat.claim, BeatClaim::Folded(_) | BeatClaim::Violated { .. } | BeatClaim::Ended)
         };
         let next_is_folded = self.story.get(self.reached).is_some_and(|beat| beat.folded);
-        let next_unfolded = self.reached + usize::from(next_is_folded);
+        let next_unfolded = if next_is_folded { self.reached + 1 } else { self.reached };
         !leader_elected && self.reached < self.limit && self.story.get(next_unfolded).is_some_and(is_new)
     }
 
@@ -154,7 +154,7 @@ impl Player {
     /// up the run.
     pub fn next_beat(&mut self) -> bool {
         self.pause();
-        let mut narrator = self.take_story();
+        let mut narrator = self.take_narrator();
         // Under a manual scheduler, the time between two events means nothing.
         let world = self.session.world();
         if !world.network().manual() && narrator.ends_after_idle_time(world.now()) {
@@ -168,7 +168,7 @@ impl Player {
     pub(super) fn begin_next(&mut self, wanted: fn(&Beat) -> bool) -> bool {
         self.pause();
         let cursor = self.session.world().events();
-        let mut narrator = self.take_story();
+        let mut narrator = self.take_narrator();
         narrator.automatic = false;
         if !narrator.story.get(narrator.reached).is_some_and(wanted) {
             // Drop the story if the run has been played beyond the last stop of a slide.
@@ -188,7 +188,7 @@ impl Player {
 
     /// Takes the current story out of the player, or else creates one. A narrated slide's story consists of its stops.
     /// Any other story begins at the visitor's command if one is in progress, and otherwise at the current event.
-    fn take_story(&mut self) -> Narrator {
+    fn take_narrator(&mut self) -> Narrator {
         if let Some(narrator) = self.narrator.take() {
             return narrator;
         }
@@ -215,11 +215,13 @@ impl Player {
         self.pause();
         let cursor = self.session.world().events();
         let beginning = self.beginning();
-        let mut narrator = self.take_story();
+        let mut narrator = self.take_narrator();
         if narrator.reached == 0 && cursor <= beginning {
             self.narrator = Some(narrator);
             return false;
         }
+
+        // Extend the story backwards until it has a beat before the current one.
         while narrator.story.start() > beginning && narrator.reached <= 1 {
             let start = narrator.story.start().saturating_sub(LOOKBACK_EVENTS).max(beginning);
             narrator.reached += narrator.story.prepend(&self.session, start);
@@ -295,16 +297,12 @@ impl Player {
             return;
         }
         let mut story = Story::new(&self.session, event..u32::MAX);
-        let is_leader_crash = |fault: &Fault| fault.led && fault.event.kind == EventKind::Crash;
-        let reports_leader_crash = |beat: &Beat| {
-            beat.events.end == world.events()
-                && matches!(&beat.claim, BeatClaim::Faults(faults) if faults.iter().any(is_leader_crash))
-        };
-        let reports_removal = |beat: &Beat| matches!(beat.claim, BeatClaim::Removed { .. });
         let limit = if heals_split_brain {
-            (0..MAX_HEALING_BEATS).find(|index| story.get(*index).is_some_and(reports_removal)).map(|index| index + 1)
+            beats_until_removal(&mut story)
+        } else if story.get(0).is_some_and(|beat| beat.events.end == world.events() && reports_leader_crash(beat)) {
+            Some(MAX_AUTOMATIC_BEATS)
         } else {
-            story.get(0).is_some_and(reports_leader_crash).then_some(MAX_AUTOMATIC_BEATS)
+            None
         };
         if let Some(limit) = limit {
             self.narrator = Some(Narrator { reached: 1, automatic: true, limit, ..Narrator::new(story) });
@@ -338,14 +336,16 @@ impl Player {
                 let to = narrator.story.time(beat.events.end - 1) as f64;
                 let duration_ms = if beat.folded { FOLD_MS } else { APPROACH_MS };
                 let fraction = if to > from { narrator.elapsed_ms / duration_ms } else { 1.0 };
-                self.approach((fraction < 1.0).then_some(from + (to - from) * fraction));
+                let until = if fraction < 1.0 { Some(from + (to - from) * fraction) } else { None };
+                self.approach(until);
             }
-            Motion::Travel if narrator.elapsed_ms < TRAVEL_MS && !beat.messages.is_empty() => {}
             Motion::Travel => {
-                narrator.begin(Motion::Rest);
-                self.playing = narrator.automatic;
+                if narrator.elapsed_ms >= TRAVEL_MS || beat.messages.is_empty() {
+                    narrator.begin(Motion::Rest);
+                    self.playing = narrator.automatic;
+                }
             }
-            Motion::Rest if narrator.elapsed_ms < READING_MS + WORD_MS * beat.sentence.split(' ').count() as f64 => {}
+            Motion::Rest if narrator.elapsed_ms < reading_time_ms(beat) => {}
             Motion::Rest => {
                 if narrator.should_continue() {
                     narrator.reached += 1;
@@ -387,4 +387,20 @@ impl Player {
         }
         self.narrator = Some(narrator);
     }
+}
+
+fn reading_time_ms(beat: &Beat) -> f64 {
+    READING_MS + WORD_MS * beat.sentence.split(' ').count() as f64
+}
+
+fn reports_leader_crash(beat: &Beat) -> bool {
+    let is_leader_crash = |fault: &Fault| fault.led && fault.event.kind == EventKind::Crash;
+    matches!(&beat.claim, BeatClaim::Faults(faults) if faults.iter().any(is_leader_crash))
+}
+
+/// Returns the number of beats up to and including the first removal of log entries, if that removal comes soon.
+fn beats_until_removal(story: &mut Story) -> Option<usize> {
+    let reports_removal = |beat: &Beat| matches!(beat.claim, BeatClaim::Removed { .. });
+    let index = (0..MAX_HEALING_BEATS).find(|index| story.get(*index).is_some_and(reports_removal))?;
+    Some(index + 1)
 }

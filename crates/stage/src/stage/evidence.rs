@@ -66,9 +66,9 @@ pub struct Evidence {
 }
 
 impl Evidence {
-    /// Returns the facts at the displayed time `shown`, µs. From a single node's perspective, the only facts are the
+    /// Returns the facts at `displayed_time`, µs. From a single node's perspective, the only facts are the
     /// epochs that this node knows.
-    pub fn of(world: &World, cluster: &Cluster, shown: u64) -> Evidence {
+    pub fn of(world: &World, cluster: &Cluster, displayed_time: u64) -> Evidence {
         let epoch_word = if run::is_log(world) { cluster.epoch_word } else { "" };
         let has_elections = !epoch_word.is_empty() && !may_be_leaderless(world);
         let epoch = |node: &Node| (node.up() && !epoch_word.is_empty()).then_some(Fact::Epoch(node.epoch));
@@ -77,15 +77,16 @@ impl Evidence {
         if cluster.perspective.is_none() {
             if has_elections {
                 evidence.add_disks_and_votes(world, cluster);
-                evidence.add_timeouts(world, cluster, shown);
-                evidence.add_leases_and_clocks(world, shown);
+                evidence.add_timeouts(world, cluster, displayed_time);
+                evidence.add_leases_and_clocks(world, displayed_time);
             }
             evidence.add_cuts(cluster);
         }
+
         let is_manual = cluster.manual || world.scenario().network.scheduler == Scheduler::Manual;
         evidence.shows_node_epochs = has_elections && (is_manual || !evidence.has_one_leadership(cluster));
         evidence.shows_entry_epochs =
-            has_elections && (is_manual || cluster.perspective.is_none() && entry_epochs_differ(world, cluster));
+            has_elections && (is_manual || (cluster.perspective.is_none() && entry_epochs_differ(world, cluster)));
         evidence
     }
 
@@ -179,8 +180,8 @@ impl Evidence {
     }
 
     /// Adds the timers of the nodes without a leader, unless an election is under way.
-    fn add_timeouts(&mut self, world: &World, cluster: &Cluster, shown: u64) {
-        let mut timeouts = timeouts(world, shown, |role| role == NodeRole::Follower || role.in_election());
+    fn add_timeouts(&mut self, world: &World, cluster: &Cluster, displayed_time: u64) {
+        let mut timeouts = timeouts(world, displayed_time, |role| role == NodeRole::Follower || role.in_election());
         // Skip the candidates on a side without a quorum, because they retry forever.
         timeouts.retain(|(node, _)| match cluster.nodes[node.index()].status {
             Status::Asks => cluster.side(*node).enough,
@@ -199,13 +200,14 @@ impl Evidence {
     }
 
     /// Adds the remaining time of each lease, and any unusual clock rate or offset.
-    fn add_leases_and_clocks(&mut self, world: &World, shown: u64) {
+    fn add_leases_and_clocks(&mut self, world: &World, displayed_time: u64) {
         let default_drift = default_network(Model::PartiallySynchronous).drift_ppm;
         let skews = run::faults(world).filter(|(_, fault)| fault.kind == EventKind::Skew);
         let skewed_nodes: NodeSet = skews.map(|(_, fault)| fault.node).collect();
-        let now = shown.max(world.now());
+        let now = displayed_time.max(world.now());
         for node in world.up().iter() {
             let Some((local, ppm)) = world.clock(node, now) else { continue };
+            // A lease ends by the node's own clock, so convert its remaining time to true time.
             let rate = (NOMINAL_RATE + i64::from(ppm)).max(1) as u64;
             let lease = |until: u64| Fact::Lease(until.saturating_sub(local) * NOMINAL_RATE as u64 / rate);
             self.add(node, world.cluster().lease_until(node).map(lease));
@@ -244,8 +246,9 @@ fn entry_epochs_differ(world: &World, cluster: &Cluster) -> bool {
     let newest = logs().filter_map(|(node, log)| epoch(node, log.last)).max().unwrap_or(0);
     let leader_epoch = cluster.leaders().first().map_or(0, |leader| leader.epoch);
     logs().any(|(node, log)| {
-        epoch(node, log.last.saturating_sub(RECENT_ENTRIES).max(log.first))
-            .is_some_and(|entry_epoch| entry_epoch < newest)
-            || epoch(node, world.frontier() + 1).is_some_and(|entry_epoch| entry_epoch < leader_epoch)
+        let oldest_recent = log.last.saturating_sub(RECENT_ENTRIES).max(log.first);
+        let first_uncommitted = world.frontier() + 1;
+        epoch(node, oldest_recent).is_some_and(|entry_epoch| entry_epoch < newest)
+            || epoch(node, first_uncommitted).is_some_and(|entry_epoch| entry_epoch < leader_epoch)
     })
 }

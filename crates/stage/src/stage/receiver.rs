@@ -35,11 +35,20 @@ pub(super) fn of_beat(world: &World, beat: &Beat, chosen: Option<NodeId>) -> Opt
         return None;
     }
     let receivers: NodeSet = round.iter().map(|message| message.to).collect();
-    let subject = if beat.nodes.len() == 1 { beat.nodes.iter().next() } else { None };
-    let missed_receivers = round.iter().filter(|message| message.fate == Fate::Lost).map(|message| message.to);
-    let honest = world.up().iter().filter(|node| !world.lying().contains(*node));
-    let live_nodes = missed_receivers.filter(|node| world.up().contains(*node)).chain(honest);
-    chosen.into_iter().chain(subject).chain(live_nodes).chain(receivers.iter()).find(|node| receivers.contains(*node))
+
+    let mut candidates = Vec::from_iter(chosen);
+    if beat.nodes.len() == 1 {
+        candidates.extend(beat.nodes.iter());
+    }
+    for message in &round {
+        if message.fate == Fate::Lost && world.up().contains(message.to) {
+            candidates.push(message.to);
+        }
+    }
+    let honest = world.up().difference(world.lying());
+    candidates.extend(honest.iter());
+    candidates.extend(receivers.iter());
+    candidates.into_iter().find(|node| receivers.contains(*node))
 }
 
 /// Restricts the drawn messages of some kinds to those for one receiver.
@@ -68,9 +77,11 @@ pub(super) fn in_playback(
     let kinds = many_to_many_kinds(world, moving);
     let round = moving.iter().map(|(message, _)| message.flight).filter(|flight| kinds.contains(&flight.kind));
     let oldest = round.clone().next()?;
+    // A single node's broadcast is drawn in full.
     if round.clone().all(|flight| flight.from == oldest.from) && !has_another_sender(world, oldest.id, &kinds) {
         return None;
     }
+
     let receivers: NodeSet = round.clone().map(|flight| flight.to).collect();
     let senders: NodeSet = round.map(|flight| flight.from).collect();
     let participants = senders.union(receivers).intersection(world.up());
@@ -97,8 +108,8 @@ fn many_to_many_kinds(world: &World, moving: &[(Flight<'_>, f64)]) -> Vec<u8> {
     let is_filtered = |kind: &u8| {
         let is_election_call = narration.part(run::message_kind(world, *kind).name) == Some(Part::Call);
         is_all_to_all(world, *kind)
-            || is_election_call && nodes * (nodes - 1) > MAX_DRAWN_MESSAGES
-            || nodes > MAX_FULLY_DRAWN_NODES && is_many_to_many(*kind)
+            || (is_election_call && nodes * (nodes - 1) > MAX_DRAWN_MESSAGES)
+            || (nodes > MAX_FULLY_DRAWN_NODES && is_many_to_many(*kind))
     };
     (0..protocol.message_kinds().len() as u8).filter(is_filtered).collect()
 }

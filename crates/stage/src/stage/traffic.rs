@@ -119,6 +119,14 @@ pub(crate) struct Request {
     pub caption: Option<String>,
 }
 
+/// A directed network link.
+#[derive(Clone, Debug)]
+pub(crate) struct Link {
+    pub from: NodeId,
+    pub to: NodeId,
+    pub is_cut: bool,
+}
+
 /// The messages of one frame.
 #[derive(Clone, Debug, Default)]
 pub struct Traffic {
@@ -129,8 +137,8 @@ pub struct Traffic {
     /// The most important one first.
     pub(crate) captions: Vec<Caption>,
     pub(crate) requests: Vec<Request>,
-    /// The links that are drawn even while they carry nothing: from, to, and whether the link is cut.
-    pub(crate) links: Vec<(NodeId, NodeId, bool)>,
+    /// The links that are drawn even while they carry nothing.
+    pub(crate) links: Vec<Link>,
     /// The nodes that the beat is about.
     #[doc(hidden)]
     pub highlighted: NodeSet,
@@ -205,13 +213,13 @@ impl Traffic {
             // During a question, messages that will be late go to the inbox at once, so that only timely ones are on
             // the paths.
             let late = network::overdue(world, flight, scene.shown).is_some()
-                || scene.question && !flight.held && world.is_late(flight);
+                || (scene.question && !flight.held && world.is_late(flight));
             let progress = flight_progress(scene, flight);
             let waits = if flight.held {
                 // A message that a script or an adversary holds back is first animated to its inbox.
                 by_hand || !network.manual() || self.still || progress >= 1.0
             } else {
-                late || progress >= 1.0 && world.paused(flight.to)
+                late || (progress >= 1.0 && world.paused(flight.to))
             };
             if !waits {
                 moving.push((message, progress));
@@ -256,7 +264,7 @@ impl Traffic {
             let moving = Moving::new(id, from, to, sign, progress.clamp(0.0, 1.0));
             let is_selectable = message.fate == Fate::InFlight;
             // The simulation drops a message on a cut link only at its arrival time, but it is drawn as lost already.
-            let lost = message.fate == Fate::Lost || is_selectable && world.network().blocked(from, to);
+            let lost = message.fate == Fate::Lost || (is_selectable && world.network().blocked(from, to));
             self.moving.push(Moving { is_selectable, lost, answer: run::message_kind(world, kind).reply, ..moving });
         }
         let mut captions = Caption::grouped_by_text(messages.iter().map(|message| message.label.as_str()).enumerate());
@@ -300,21 +308,33 @@ impl Traffic {
         let world = scene.session.world();
         let receiver = self.receiver_filter.as_ref().map(|filter| filter.receiver);
         let has_little_news = moving.iter().filter(|(message, _)| message.news != News::No).count() <= MAX_EMPHASISED;
+        let is_crowded = moving.len() > MAX_LABELLED;
+        let has_icons = moving.len() <= DETAILED;
+
         let mut seen_kinds = BTreeSet::new();
         for (message, progress) in moving {
             let flight = message.flight;
-            let idle = !matters(world, message) || moving.len() <= DETAILED && is_delivered(world, message);
+            let idle = !matters(world, message) || (has_icons && is_delivered(world, message));
             let mut sign = Sign::in_flight(world, message, names);
-            // On a crowded stage, only the first message of a kind on each link keeps its sign.
-            let mut is_repeated = || !seen_kinds.insert((flight.from, flight.to, flight.kind));
-            if idle || moving.len() > DETAILED || moving.len() > MAX_LABELLED && is_repeated() {
+            if idle || !has_icons {
                 sign.glyph = Glyph::Plain;
+            } else if is_crowded {
+                // Only the first message of a kind on each link keeps its icon.
+                let is_first = seen_kinds.insert((flight.from, flight.to, flight.kind));
+                if !is_first {
+                    sign.glyph = Glyph::Plain;
+                }
             }
+
+            // Emphasise the path of the user's pick, and of important messages while there are few.
             let is_for_election = matches!(sign.glyph, Glyph::Ask | Glyph::Yes | Glyph::No);
             let is_news = self.still && message.news != News::No && !idle;
             let is_picked = [scene.message, telling.pointed].contains(&Some(flight.id));
-            let is_emphasised = has_little_news && (is_for_election || is_news) || receiver == Some(flight.to) && !idle;
-            let traced = is_picked || moving.len() <= MAX_LABELLED && is_emphasised;
+            let stands_out = has_little_news && (is_for_election || is_news);
+            let is_for_drawn_receiver = receiver == Some(flight.to) && !idle;
+            let is_important = stands_out || is_for_drawn_receiver;
+            let traced = is_picked || (is_important && !is_crowded);
+
             let answer = is_answer(message.contents.purpose);
             let moving =
                 Moving::new(flight.id, flight.from, flight.to, with_vote(world, message, telling, sign), *progress);
@@ -419,33 +439,43 @@ fn flight_progress(scene: &Scene<'_>, flight: &InFlight) -> f64 {
 /// the message in front must be the one that arrives first.
 fn keep_late_behind(world: &World, moving: &mut [(Flight<'_>, f64)]) {
     for index in 0..moving.len() {
-        let flight = moving[index].0.flight;
-        let overtakes = |other: &InFlight| {
-            (other.from, other.to) == (flight.from, flight.to)
-                && !world.is_late(other)
-                && other.arrives_at < flight.arrives_at
-        };
-        if world.is_late(flight) {
-            let limits =
-                moving.iter().filter(|(message, _)| overtakes(message.flight)).map(|(_, progress)| progress / 3.0);
-            moving[index].1 = limits.fold(moving[index].1, f64::min);
+        let (Flight { flight: late, .. }, mut progress) = moving[index];
+        if !world.is_late(late) {
+            continue;
         }
+        for (Flight { flight: other, .. }, other_progress) in moving.iter() {
+            let shares_link = other.from == late.from && other.to == late.to;
+            if shares_link && !world.is_late(other) && other.arrives_at < late.arrives_at {
+                // A third of the other message's progress leaves a visible gap.
+                progress = progress.min(other_progress / 3.0);
+            }
+        }
+        moving[index].1 = progress;
     }
 }
 
-/// Returns the links to draw, as (from, to, is cut). These are normally the working links from each leader. If the cuts
+/// Returns the links to draw. These are normally the working links from each leader. If the cuts
 /// do not form a clean partition, all links are drawn, to show which nodes can reach each other.
-fn links(world: &World) -> Vec<(NodeId, NodeId, bool)> {
+fn links(world: &World) -> Vec<Link> {
     let nodes = run::nodes(world);
     let network = world.network();
     let leads = |node: NodeId| world.cluster().summary(node).is_some_and(|summary| summary.leads);
     let neighbours = |node: NodeId| network.neighbors(node, nodes.clone().collect());
     let is_partial_partition = !network.is_fully_connected()
         && nodes.clone().any(|node| neighbours(node).iter().any(|other| neighbours(other) != neighbours(node)));
-    let senders = nodes.clone().filter(|from| is_partial_partition || leads(*from) && !network.manual());
-    let pairs = senders.flat_map(|from| world.up().iter().filter(move |to| *to != from).map(move |to| (from, to)));
-    pairs
-        .map(|(from, to)| (from, to, network.blocked(from, to)))
-        .filter(|(.., cut)| is_partial_partition || !cut)
-        .collect()
+
+    let mut links = Vec::new();
+    for from in nodes {
+        let shows_links = is_partial_partition || (leads(from) && !network.manual());
+        if !shows_links {
+            continue;
+        }
+        for to in world.up().iter().filter(|to| *to != from) {
+            let is_cut = network.blocked(from, to);
+            if is_partial_partition || !is_cut {
+                links.push(Link { from, to, is_cut });
+            }
+        }
+    }
+    links
 }

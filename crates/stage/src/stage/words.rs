@@ -201,10 +201,17 @@ pub fn entry_place(position: u64, epoch_word: &str, written_in: u64) -> String {
     format!("{INDEX} {position}, {}", epoch(epoch_word, written_in))
 }
 
-/// Names the senders of the messages on a card. `short` abbreviates a single sender to "n0→".
-pub(crate) fn sender(senders: NodeSet, short: bool) -> String {
+/// Works like [`sender`], but abbreviates a single sender to "n0→".
+pub(crate) fn short_sender(senders: NodeSet) -> String {
+    match senders.iter().next() {
+        Some(node) if senders.len() == 1 => format!("{node}→"),
+        _ => sender(senders),
+    }
+}
+
+/// Names the senders of the messages on a card, as in "from n0, n1".
+pub(crate) fn sender(senders: NodeSet) -> String {
     match (senders.iter().next(), senders.len()) {
-        (Some(sender), 1) if short => format!("{sender}→"),
         (Some(sender), 1) => format!("from {sender}"),
         (Some(first), 2) => format!("from {first}, {}", senders.iter().last().unwrap_or(first)),
         (_, count) => format!("from {count} nodes"),
@@ -213,11 +220,14 @@ pub(crate) fn sender(senders: NodeSet, short: bool) -> String {
 
 /// Returns the word after the count on a card. `has_other_cards` is set if other messages have cards of their own.
 pub(crate) fn waiting_state(count: usize, late: bool, has_other_cards: bool) -> &'static str {
-    match (has_other_cards, late, count) {
-        (true, ..) => "more",
-        (_, true, _) => LATE,
-        (.., 1) => "waits",
-        _ => "wait",
+    if has_other_cards {
+        "more"
+    } else if late {
+        LATE
+    } else if count == 1 {
+        "waits"
+    } else {
+        "wait"
     }
 }
 

@@ -49,12 +49,8 @@ impl BrokenGuarantee {
     /// Returns the most illustrative violation: one in which two nodes disagree, or else the first one.
     pub fn of(world: &World) -> Option<BrokenGuarantee> {
         let first_violated = world.monitor().violated()?.name;
-        let violated = |Property { name, source, status, .. }| {
-            let Status::Violated { event, why } = status else { return None };
-            let (says, source) = source.rsplit_once(". ").unwrap_or((source, ""));
-            Some(BrokenGuarantee { name, says, source, why, more: 0, event, disagreement: None, outside: None })
-        };
-        let broken: Vec<BrokenGuarantee> = world.properties(None).into_iter().filter_map(violated).collect();
+        let broken: Vec<BrokenGuarantee> = world.properties(None).into_iter().filter_map(as_violation).collect();
+
         // Among equivalent properties, prefer State Machine Safety, which refers to log indexes. User-written protocols
         // keep the original order, to match the verdict that the workbench shows for them.
         let is_built_in = world.scenario().protocol.source().is_none();
@@ -64,18 +60,26 @@ impl BrokenGuarantee {
             let disagreement = find_disagreement(world, guarantee.name, guarantee.event)?;
             Some((guarantee, disagreement))
         });
-        let (shown, disagreement) = match with_disagreement {
+        let (selected, disagreement) = match with_disagreement {
             Some((guarantee, disagreement)) => (guarantee, Some(disagreement)),
             None => (broken.iter().find(|guarantee| guarantee.name == first_violated)?, None),
         };
         Some(BrokenGuarantee {
-            why: name_commands(&shown.why, world),
+            why: name_commands(&selected.why, world),
             more: broken.len() - 1,
             disagreement,
-            outside: super::safety::first_broken_assumption(world, Some(shown.name)),
-            ..*shown
+            outside: super::safety::first_broken_assumption(world, Some(selected.name)),
+            ..*selected
         })
     }
+}
+
+/// Returns the basic description of a violated property, or `None` if the property is not violated.
+fn as_violation(Property { name, source, status, .. }: Property) -> Option<BrokenGuarantee> {
+    let Status::Violated { event, why } = status else { return None };
+    // A property's source has the form "Statement. Paper, section".
+    let (statement, source) = source.rsplit_once(". ").unwrap_or((source, ""));
+    Some(BrokenGuarantee { name, says: statement, source, why, more: 0, event, disagreement: None, outside: None })
 }
 
 /// Finds a log index at which the node that violated `property` in `event` disagrees with another node.

@@ -133,6 +133,13 @@ impl Story {
             problem: run::problem(world),
         }
     }
+
+    /// Removes what `viewer` cannot know: the events of other nodes, and the state of the network.
+    pub(crate) fn restrict_to(&mut self, viewer: NodeId) {
+        self.marks.retain(|mark| mark.node == viewer && !mark.kind.concerns_all());
+        self.stretches.clear();
+        self.gst = None;
+    }
 }
 
 impl StoryCache {
@@ -146,8 +153,10 @@ impl StoryCache {
         for milestone in milestones.from(self.milestones_read) {
             let MilestoneKind::Delivered { position } = milestone.kind else { continue };
             let Some(event) = head.trace().events.get(milestone.event as usize) else { continue };
-            let count =
-                self.steps.last().map_or(0, |(_, count)| *count) + u64::from(!is_noop_or_duplicate(head, position));
+            let mut count = self.steps.last().map_or(0, |(_, count)| *count);
+            if !is_noop_or_duplicate(head, position) {
+                count += 1;
+            }
             self.steps.push((event.at, count));
         }
         self.milestones_read = milestones.len();
@@ -178,22 +187,26 @@ fn recent_marks(world: &World) -> Vec<Mark> {
 }
 
 /// Returns the unstable intervals up to the time `end`, with overlaps merged, followed by the adversary's intervals.
-fn disrupted_intervals(head: &World, end: u64) -> Vec<Stretch> {
-    let interval = |kind| move |period: Period| Stretch { from: period.from, to: period.to.unwrap_or(end), kind };
-    let adversary = head.adversary_periods().iter().copied().map(interval(StretchKind::Adversary));
-    let lapses =
-        head.lapses(end).into_iter().rev().take(MAX_MARKS).map(|lapse| Period { from: lapse.from, to: lapse.to });
-    let mut unstable: Vec<Stretch> =
-        head.unstable_periods().chain(lapses).map(interval(StretchKind::Unstable)).collect();
-    unstable.sort_by_key(|interval| interval.from);
-    unstable.dedup_by(|next, last| {
-        let overlaps = next.from <= last.to;
-        if overlaps {
-            last.to = last.to.max(next.to);
+fn disrupted_intervals(world: &World, end: u64) -> Vec<Stretch> {
+    let interval = |period: Period, kind| Stretch { from: period.from, to: period.to.unwrap_or(end), kind };
+
+    // A lapse is a period in which a fault suspends the delay bound.
+    let mut unstable: Vec<Period> = world.unstable_periods().collect();
+    for lapse in world.lapses(end).into_iter().rev().take(MAX_MARKS) {
+        unstable.push(Period { from: lapse.from, to: lapse.to });
+    }
+    unstable.sort_by_key(|period| period.from);
+
+    let mut intervals: Vec<Stretch> = Vec::new();
+    for period in unstable {
+        let next = interval(period, StretchKind::Unstable);
+        match intervals.last_mut() {
+            Some(last) if next.from <= last.to => last.to = last.to.max(next.to),
+            _ => intervals.push(next),
         }
-        overlaps
-    });
-    unstable.into_iter().chain(adversary).collect()
+    }
+    intervals.extend(world.adversary_periods().iter().map(|period| interval(*period, StretchKind::Adversary)));
+    intervals
 }
 
 /// Returns whether the command at `position` is a no-op or a duplicate. It checks all nodes, because a restarted node

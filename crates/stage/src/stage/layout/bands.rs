@@ -18,6 +18,13 @@ use crate::state::violation::BrokenGuarantee;
 use crate::text::{self, LINE};
 use consensus_engine::protocol::Problem;
 
+/// The bold part of a commit line's label.
+const COMMITTED_LABEL: &str = words::CONFIRMED.0;
+/// The height of a band's lines unless the font is enlarged, as a multiple of the font size.
+const LOOSE_LINE: f64 = 1.5;
+/// The maximum size of the "≠" sign: as a multiple of the font size, and as a fraction of a row's height.
+const MAX_SIGN_SIZE: f64 = 2.6;
+const MAX_SIGN_SHARE: f64 = 0.8;
 /// The width of one dot of a quorum tally ("●●○") including its gap, as a multiple of the font size.
 const DOT_WIDTH: f64 = 1.3;
 const MAX_DOTS: usize = 5;
@@ -66,6 +73,16 @@ pub struct Note {
     pub kind: NoteKind,
 }
 
+/// Returns a line of a [`Note`] that has only a bold part.
+fn bold_line(text: impl Into<String>) -> (String, String) {
+    (text.into(), String::new())
+}
+
+/// Returns a line of a [`Note`] that has only a regular part.
+pub(super) fn regular_line(text: impl Into<String>) -> (String, String) {
+    (String::new(), text.into())
+}
+
 /// The vertical line after the last committed entry of a side.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
@@ -105,16 +122,16 @@ impl<'a> Bands<'a> {
     }
 
     fn line_height(&self) -> f64 {
-        (self.room.font * if self.room.scale() > 1.0 { LINE } else { 1.5 }).ceil()
+        let spacing = if self.room.scale() > 1.0 { LINE } else { LOOSE_LINE };
+        (self.room.font * spacing).ceil()
     }
 
     fn has_commit_lines(&self) -> bool {
         let content = self.content;
-        content.problem == Problem::Replication
-            && *content.picture == Picture::Lists
-// In a leaderless protocol the log holds only committed commands, and the pending work beside it draws the line.
-            && !(content.work.is_some() && content.cluster.has_no_roles())
-            && content.disagreement().is_none()
+        let shows_logs = content.problem == Problem::Replication && *content.picture == Picture::Lists;
+        // A leaderless log holds only committed commands. The edge of its pending work serves as the commit line.
+        let is_leaderless = content.work.is_some() && content.cluster.has_no_roles();
+        shows_logs && !is_leaderless && content.disagreement().is_none()
     }
 
     /// Returns the note on a side's size and quorum, or `None` if it is not needed or does not fit.
@@ -131,6 +148,8 @@ impl<'a> Bands<'a> {
         let (title, rest) = note.label(cluster);
         let title = if cluster.divided() { format!("{title}:") } else { title };
         let line = (title, format!(" {rest}"));
+
+        // Draw the quorum as dots if the side lacks a quorum, and the dots fit.
         let text_width = self.width(&line);
         let width_with = |dots: usize| text_width + dots as f64 * DOT_WIDTH * self.room.font;
         let dots =
@@ -144,15 +163,14 @@ impl<'a> Bands<'a> {
     }
 
     fn width(&self, (bold, regular): &(String, String)) -> f64 {
-        text::width(bold, self.room.font, true) + text::width(regular, self.room.font, false)
+        text::bold(self.room.font).width(bold) + text::regular(self.room.font).width(regular)
     }
 
     fn part_heights(&self, side: usize) -> BandHeights {
         let content = self.content;
         let has_label = self.has_commit_lines() && !content.unrolled;
         // The side's note shares a line with the commit label if it ends before the label's leftmost possible start.
-        let min_label_x =
-            Sizes::of(content, self.room, 0.0).list() - text::width(words::CONFIRMED.0, self.room.font, true);
+        let min_label_x = Sizes::of(content, self.room, 0.0).list() - text::bold(self.room.font).width(COMMITTED_LABEL);
         let note_needs_line = self
             .side_note(side, 0.0)
             .is_some_and(|note| !has_label || note.area.right() + 3.0 * LABEL_GAP > min_label_x);
@@ -201,8 +219,8 @@ impl<'a> Bands<'a> {
         let heights = self.part_heights(side);
         if side > 0 {
             self.walls.push(Rect::new(0.0, top, self.room.width, heights.wall));
-            let x = self.room.width - text::width(words::NO_MESSAGE_PASSES, self.room.font, true);
-            self.try_add(x, top, (words::NO_MESSAGE_PASSES.to_owned(), String::new()), NoteKind::Wall);
+            let x = self.room.width - text::bold(self.room.font).width(words::NO_MESSAGE_PASSES);
+            self.try_add(x, top, bold_line(words::NO_MESSAGE_PASSES), NoteKind::Wall);
         }
         self.notes.extend(self.side_note(side, top + heights.wall));
         let label_y = top + heights.wall + heights.side_note;
@@ -214,7 +232,7 @@ impl<'a> Bands<'a> {
             && let Some(title) = self.work_title()
         {
             let x = self.room.width - sizes.work + LABEL_GAP;
-            self.try_add(x, headings_y, (title.to_owned(), String::new()), NoteKind::Index);
+            self.try_add(x, headings_y, bold_line(title), NoteKind::Index);
         }
         if side == 0 && self.content.shows_indexes() {
             self.number_columns(headings_y, sizes);
@@ -256,34 +274,40 @@ impl<'a> Bands<'a> {
         sizes.list() + column as f64 * (sizes.column + sizes.gap) + skips as f64 * sizes.skip
     }
 
+    /// Adds the "Committed" label to the left of a commit line whose upper end is `at`. Returns the label's left edge,
+    /// or `None` if it does not fit.
+    fn label_committed(&mut self, line: &Line, at: Point, sizes: &Sizes) -> Option<f64> {
+        let extent = words::committed_extent(line, self.content.logs);
+        let full_label = (COMMITTED_LABEL.to_owned(), format!(" {extent}"));
+        let x = at.x - LABEL_GAP - self.width(&full_label);
+        if x >= sizes.gutter && self.try_add(x, at.y, full_label, NoteKind::Committed) {
+            return Some(x);
+        }
+
+        // Only the short label may extend into the gutter, which the message paths need.
+        let short_label = bold_line(COMMITTED_LABEL);
+        let x = at.x - LABEL_GAP - self.width(&short_label);
+        self.try_add(x, at.y, short_label, NoteKind::Committed).then_some(x)
+    }
+
     /// Adds the labels to the left and right of a commit line whose upper end is `at`.
     fn label_line(&mut self, line: &Line, holders: Option<&Holders>, at: Point, sizes: &Sizes) {
-        let extent = words::committed_extent(line, self.content.logs);
-        let mut committed_x = at.x;
-        // Try the full label first, then its first word alone.
-        for rest in [format!(" {extent}"), String::new()] {
-            let label = (words::CONFIRMED.0.to_owned(), rest);
-            let x = at.x - LABEL_GAP - self.width(&label);
-            // Only the short label may extend into the gutter, which the message paths need.
-            let is_clear = x >= sizes.gutter || label.1.is_empty();
-            if is_clear && self.try_add(x, at.y, label, NoteKind::Committed) {
-                committed_x = x;
-                break;
+        let committed_x = self.label_committed(line, at, sizes).unwrap_or(at.x);
+        let Content { logs, cluster, .. } = *self.content;
+        let Some((reason, is_stalled)) = words::uncommitted_label(line, holders, logs, cluster) else { return };
+        let kind = NoteKind::Waits(is_stalled);
+
+        if is_stalled && self.shows_retries() {
+            let with_retries = (reason.clone(), words::WITH_RETRIES.to_owned());
+            if self.try_add(at.x + LABEL_GAP, at.y, with_retries, kind) {
+                return;
             }
         }
-        let Some((waits, is_stalled)) =
-            words::uncommitted_label(line, holders, self.content.logs, self.content.cluster)
-        else {
-            return;
-        };
-        let label = (waits, String::new());
-        let kind = NoteKind::Waits(is_stalled);
-        let with_retries = (label.0.clone(), words::WITH_RETRIES.to_owned());
-        if is_stalled && self.shows_retries() && self.try_add(at.x + LABEL_GAP, at.y, with_retries, kind) {
-            return;
-        }
-        if !self.try_add(at.x + LABEL_GAP, at.y, label.clone(), kind) && is_stalled {
-            // The warning does not fit on the right. It matters more than the "Committed" label, so it replaces that.
+
+        let label = bold_line(reason);
+        let is_added = self.try_add(at.x + LABEL_GAP, at.y, label.clone(), kind);
+        if is_stalled && !is_added {
+            // A stall matters more than the "Committed" label, so the warning replaces that label on the left.
             self.notes.retain(|note| note.area.x != committed_x || note.area.y != at.y);
             self.try_add(at.x - LABEL_GAP - self.width(&label), at.y, label, kind);
         }
@@ -301,7 +325,7 @@ impl<'a> Bands<'a> {
     /// Places the index of each column above it.
     fn number_columns(&mut self, y: f64, sizes: &Sizes) {
         for (column, position) in self.content.logs.columns.iter().enumerate() {
-            let label = (String::new(), position.to_string());
+            let label = regular_line(position.to_string());
             self.try_add(
                 self.column_x(column, sizes) + (sizes.column - self.width(&label)) / 2.0,
                 y,
@@ -309,7 +333,7 @@ impl<'a> Bands<'a> {
                 NoteKind::Index,
             );
         }
-        let label = (String::new(), words::INDEX.to_owned());
+        let label = regular_line(words::INDEX);
         if !self.content.logs.columns.is_empty() {
             self.try_add(sizes.list() - LABEL_GAP - self.width(&label), y, label, NoteKind::Index);
         }
@@ -322,11 +346,11 @@ impl<'a> Bands<'a> {
         let occupied = row.inbox.area().into_iter().chain(row.countdown.as_ref().map(|countdown| countdown.area));
         let free_width = occupied.map(|area| area.x).fold(sizes.gutter, f64::min);
         let max_width = (free_width - LABEL_GAP).min(MAX_REACH_NOTE_WIDTH * font);
-        let Some(lines) = text::wrap(&words::reaches(reached), font, false, max_width) else { return };
-        let (width, height) = (text::widest(&lines, font, false), lines.len() as f64 * LINE * font);
+        let Some(lines) = text::regular(font).wrap(&words::reaches(reached), max_width) else { return };
+        let (width, height) = (text::regular(font).widest(&lines), lines.len() as f64 * LINE * font);
         if height <= row.area.height {
             let area = Rect::new(0.0, row.area.middle().y - height / 2.0, width, height);
-            let lines = lines.into_iter().map(|line| (String::new(), line)).collect();
+            let lines = lines.into_iter().map(regular_line).collect();
             self.notes.push(Note { area, lines, kind: NoteKind::Reaches });
             row.unplaced.retain(|fact| !matches!(fact, Fact::Reaches(_)));
         }
@@ -337,26 +361,14 @@ impl<'a> Bands<'a> {
     pub fn place_violation(&mut self, rows: &[Row], sizes: &Sizes, allow_beside: bool) -> (Option<Rect>, Option<Rect>) {
         let (Some(broken), Some(_)) = (self.content.broken, self.content.disagreement()) else { return (None, None) };
         let Room { width, font, .. } = self.room;
-        let sign_size = (2.6 * font).min(0.8 * sizes.row);
+        let sign_size = (MAX_SIGN_SIZE * font).min(MAX_SIGN_SHARE * sizes.row);
         let x = sizes.list() + sizes.column + LABEL_GAP;
         let above = rows.iter().find(|row| Some(row.node) == self.content.forking_node()).unwrap_or(&rows[0]);
         let between = Point { x: x + sign_size / 2.0, y: above.area.bottom() };
         let sign_area = Rect::around(between, sign_size, sign_size);
         let sign_fits = allow_beside && sign_area.right() <= width && rows.len() > 1 && !sizes.compact;
-        let mut right = x + sign_size + LABEL_GAP;
-        for row in rows {
-            let Some((committed, detail)) = words::confirmed(broken, row.node) else { continue };
-            let mut lines = vec![(committed, String::new()), (String::new(), detail)];
-            lines.retain(|line| self.width(line) > 0.0);
-            lines.truncate((sizes.row / (LINE * font)) as usize);
-            let height = lines.len() as f64 * LINE * font;
-            let widest = lines.iter().map(|line| self.width(line)).fold(0.0, f64::max);
-            let area = Rect::new(x + sign_size + LABEL_GAP, row.area.middle().y - height / 2.0, widest, height);
-            if area.right() <= width && !self.room.is_compact() {
-                right = right.max(area.right());
-                self.notes.push(Note { area, lines, kind: NoteKind::Said });
-            }
-        }
+
+        let right = self.place_conflict_notes(broken, rows, sizes, x + sign_size + LABEL_GAP);
         let left = right + 3.0 * LABEL_GAP;
         let height = rows.len() as f64 * sizes.row;
         let description_fits = allow_beside
@@ -366,14 +378,34 @@ impl<'a> Bands<'a> {
         (sign_fits.then_some(sign_area), description_area)
     }
 
+    /// Adds a note at `left` on what each disagreeing node has committed. Returns the right edge of these notes.
+    fn place_conflict_notes(&mut self, broken: &BrokenGuarantee, rows: &[Row], sizes: &Sizes, left: f64) -> f64 {
+        let Room { width, font, .. } = self.room;
+        let mut right = left;
+        for row in rows {
+            let Some((committed, detail)) = words::confirmed(broken, row.node) else { continue };
+            let mut lines = vec![bold_line(committed), regular_line(detail)];
+            lines.retain(|line| self.width(line) > 0.0);
+            lines.truncate((sizes.row / (LINE * font)) as usize);
+            let height = lines.len() as f64 * LINE * font;
+            let widest = lines.iter().map(|line| self.width(line)).fold(0.0, f64::max);
+            let area = Rect::new(left, row.area.middle().y - height / 2.0, widest, height);
+            if area.right() <= width && !self.room.is_compact() {
+                right = right.max(area.right());
+                self.notes.push(Note { area, lines, kind: NoteKind::Said });
+            }
+        }
+        right
+    }
+
     /// Returns the height of a violation's description when wrapped to `width`, or `None` if a word is too wide.
     fn violation_height(&self, broken: &BrokenGuarantee, width: f64) -> Option<f64> {
         let font = self.room.font;
         let large_font = VIOLATION_FONT * font;
         let [title, statement, source] = words::broken(broken, self.content.faces);
-        let line_count = text::wrap(&title, large_font, true, width)?.len()
-            + text::wrap(&statement, large_font, false, width)?.len()
-            + text::wrap(&source, font, false, width)?.len();
+        let line_count = text::bold(large_font).wrap(&title, width)?.len()
+            + text::regular(large_font).wrap(&statement, width)?.len()
+            + text::regular(font).wrap(&source, width)?.len();
         Some(line_count as f64 * VIOLATION_LINE_HEIGHT * font)
     }
 }

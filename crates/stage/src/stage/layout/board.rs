@@ -68,16 +68,18 @@ pub struct Board {
 impl Board {
     /// Lays out `content` in the available space.
     pub fn of(content: &Content<'_>, available: Room) -> Board {
-        let (state_column, _) = commands::state_column(content, available);
-        let room = Room { width: available.width - state_column, ..available };
+        let state_width = commands::state_column(content, available).map_or(0.0, |column| column.width);
+        let room = Room { width: available.width - state_width, ..available };
         let groups = content.groups();
         let row_count = groups.iter().flatten().map(|node| content.row_count(*node)).sum::<usize>() as f64;
         let mut bands = Bands::new(content, room);
         let opened = content.opened.filter(|node| content.inboxes.of(*node).next().is_some());
         let tray_height = opened.map_or(0.0, |node| tray_height(content.inboxes.of(node).count(), room));
+
+        // The rows share the height that the other parts leave.
         let work_below = sizes::work_below(content, room);
         // The heading of the state column needs one line above the first row.
-        let top_margin = if state_column > 0.0 { (room.line_height() - bands.height(0)).max(0.0) } else { 0.0 };
+        let top_margin = if state_width > 0.0 { (room.line_height() - bands.height(0)).max(0.0) } else { 0.0 };
         let fixed_height = top_margin
             + (0..groups.len()).map(|side| bands.height(side)).sum::<f64>()
             + tray_height

@@ -31,6 +31,8 @@ const ARROW_WIDTH: f64 = 14.0;
 const OPEN_BUTTON_WIDTH: f64 = 24.0;
 /// The minimum width and height of a card for one message, px.
 const MIN_CARD_SIZE: f64 = 24.0;
+/// The row height up to which the cards of adjacent rows are only one pixel apart, px.
+const DENSE_ROW_HEIGHT: f64 = 30.0;
 /// The maximum number of cards in an inbox, unless the cards are buttons.
 const MAX_CARDS: usize = 3;
 
@@ -91,6 +93,12 @@ enum Detail {
     Minimal,
 }
 
+/// One way to show an inbox. The messages that get no card of their own share a summary card.
+struct Arrangement {
+    single_cards: usize,
+    detail: Detail,
+}
+
 /// Builds the cards of one inbox.
 struct CardBuilder {
     font: f64,
@@ -110,7 +118,7 @@ impl Inbox {
         if waiting.is_empty() {
             return Inbox::default();
         }
-        let row_gap = if room.height > 30.0 { GAP } else { 1.0 };
+        let row_gap = if room.height > DENSE_ROW_HEIGHT { GAP } else { 1.0 };
         let height = (room.height - row_gap).min(MAX_CARD_HEIGHT * font).floor();
         let are_buttons = inboxes.by_hand && height >= MIN_TOUCH_TARGET;
         let arrow_width = if are_buttons { OPEN_BUTTON_WIDTH } else { ARROW_WIDTH }.max(font);
@@ -125,7 +133,8 @@ impl Inbox {
             named_receiver: inboxes.are_detached().then_some(node),
         };
 
-        let is_terse = collapse || inboxes.told || !inboxes.asked && waiting.iter().any(|message| message.late);
+        // One card is enough during narration, and for late messages unless a lesson may be asking about them.
+        let is_terse = collapse || inboxes.told || (!inboxes.asked && waiting.iter().any(|message| message.late));
         let max_cards = if are_buttons && !collapse {
             usize::MAX
         } else if height < MIN_CARD_SIZE {
@@ -145,16 +154,7 @@ impl Inbox {
             }
         }
 
-        // Line up the cards leftwards from the arrow.
-        let mut right = arrow.x;
-        for card in &mut cards {
-            let x = right - card.area.width;
-            for area in card.parts.iter_mut().chain([&mut card.area]) {
-                area.x += x;
-                area.y += arrow.y;
-            }
-            right = card.area.x - GAP;
-        }
+        line_up(&mut cards, arrow);
         Inbox { cards, arrow: Some(arrow) }
     }
 
@@ -174,65 +174,63 @@ impl CardBuilder {
     /// Returns at most `max_cards` cards with as much detail as fits into `max_width`, or else a single summary card.
     /// With `prefer_separate`, it gives up detail before it merges messages.
     fn fit(&self, waiting: &[&Waiting], max_cards: usize, max_width: f64, prefer_separate: bool) -> Vec<Card> {
-        let fits = |cards: &Vec<Card>| cards.iter().map(|card| card.area.width + GAP).sum::<f64>() - GAP <= max_width;
-        let details = [Detail::Full, Detail::WithoutKind, Detail::Short];
-        let max_cards = max_cards.min((max_width / self.min_width) as usize);
-        // Messages that can have an effect are the last to be merged into the summary card.
+        // Messages without an effect are the first to be merged, followed by those without an icon of their own.
         let mut ranked = waiting.to_vec();
         ranked.sort_by_key(|message| (!message.matters, message.sign.glyph == Glyph::Plain));
-        let build = |single_count: usize, detail: Detail| {
-            let (singles, rest) = ranked.split_at(single_count);
-            let mut singles = singles.to_vec();
-            singles.sort_by_key(|message| message.id);
-            let mut cards: Vec<Card> = singles.iter().map(|message| self.message_card(message, detail)).collect();
-            if !rest.is_empty() {
-                cards.push(self.summary_card(rest, !singles.is_empty(), detail));
+
+        let max_cards = max_cards.min((max_width / self.min_width) as usize);
+        for arrangement in arrangements(waiting.len(), max_cards, prefer_separate) {
+            let cards = self.build(&ranked, arrangement);
+            let width = cards.iter().map(|card| card.area.width + GAP).sum::<f64>() - GAP;
+            if width <= max_width {
+                return cards;
             }
-            cards
-        };
-        // Each choice is a number of single-message cards and a level of detail. The first choice that fits wins.
-        let all = (waiting.len() <= max_cards).then_some(waiting.len());
-        let counts = all.into_iter().chain((1..max_cards.min(waiting.len())).rev());
-        let preferred: Vec<_> = if prefer_separate {
-            counts.flat_map(|singles| details.map(|detail| (singles, detail))).collect()
-        } else {
-            details.into_iter().flat_map(|detail| counts.clone().map(move |singles| (singles, detail))).collect()
-        };
-        let choices = preferred.into_iter().chain(details.map(|detail| (0, detail))).chain([(0, Detail::CountOnly)]);
-        let found = choices.map(|(singles, detail)| build(singles, detail)).find(fits);
-        found.unwrap_or_else(|| build(0, Detail::Minimal))
+        }
+        self.build(&ranked, Arrangement { single_cards: 0, detail: Detail::Minimal })
+    }
+
+    /// Returns single cards for the first messages of `ranked`, oldest first, and a summary card for the rest.
+    fn build(&self, ranked: &[&Waiting], Arrangement { single_cards, detail }: Arrangement) -> Vec<Card> {
+        let (singles, rest) = ranked.split_at(single_cards);
+        let mut singles = singles.to_vec();
+        singles.sort_by_key(|message| message.id);
+        let mut cards: Vec<Card> = singles.iter().map(|message| self.message_card(message, detail)).collect();
+        if !rest.is_empty() {
+            cards.push(self.summary_card(rest, !singles.is_empty(), detail));
+        }
+        cards
     }
 
     /// Returns the card for a single message.
     fn message_card(&self, message: &Waiting, detail: Detail) -> Card {
-        let truncate = |text: &str, bold: bool| text::truncated(text, self.font, bold, MAX_NAME_WIDTH * self.font);
+        let max_name_width = MAX_NAME_WIDTH * self.font;
+        let truncate = |name: &str| text::regular(self.font).truncated(name, max_name_width);
         let glyph = message.sign.glyph;
-        let value = message.sign.name.as_deref().map(|name| truncate(name, true));
+        let value = message.sign.name.as_deref().map(|name| text::bold(self.font).truncated(name, max_name_width));
         let mut title = Vec::new();
         match detail {
             Detail::Full if message.late => title.push(words::LATE.to_owned()),
             // The payload identifies a broadcast message, so its kind is omitted.
             Detail::Full if glyph == Glyph::Command && message.kind.name == "Data" => {}
             Detail::Full => {
-                title.push(text::truncated(message.kind.name, self.font, false, MAX_KIND_WIDTH * self.font))
+                title.push(text::regular(self.font).truncated(message.kind.name, MAX_KIND_WIDTH * self.font))
             }
-            _ if glyph == Glyph::Plain => title.push(truncate(message.kind.short, false)),
+            _ if glyph == Glyph::Plain => title.push(truncate(message.kind.short)),
             _ => {}
         }
         match glyph {
             Glyph::Command if message.sign.more > 0 => title.push(format!("+{}", message.sign.more)),
             Glyph::Yes if value.is_some() || message.kind.reply => title.extend(value.clone()),
             // Omit the vote on a late message: "late 5 in" would read as five late messages.
-            Glyph::Ask | Glyph::Yes if !message.late => {
-                title.extend(message.sign.vote.as_deref().map(|vote| truncate(vote, false)))
-            }
+            Glyph::Ask | Glyph::Yes if !message.late => title.extend(message.sign.vote.as_deref().map(truncate)),
             _ => {}
         }
         let sign = Sign { name: value.map(Into::into), ..message.sign.clone() };
         let from = NodeSet::of(message.from);
         let sender = match self.named_receiver {
-            Some(node) if detail != Detail::Short => words::route(from, node),
-            _ => words::sender(from, detail == Detail::Short),
+            _ if detail == Detail::Short => words::short_sender(from),
+            Some(node) => words::route(from, node),
+            None => words::sender(from),
         };
         self.card(Face { sign: Some(sign), title: title.join(" "), kinds: String::new(), sender }, &[message], detail)
     }
@@ -244,8 +242,8 @@ impl CardBuilder {
         let senders: NodeSet = messages.iter().map(|message| message.from).collect();
         let state = words::waiting_state(count, late, has_other_cards);
         // A narrow card with three lines has room for one sender.
-        let short_sender = words::sender(senders, true);
-        let widest = text::width(&short_sender, self.font, false).max(text::width(state, self.font, false));
+        let short_sender = words::short_sender(senders);
+        let widest = text::regular(self.font).width(&short_sender).max(text::regular(self.font).width(state));
         if detail == Detail::CountOnly && senders.len() == 1 && widest + self.padding(detail) <= self.kinds_width {
             let face = Face { sign: None, title: count.to_string(), kinds: state.to_owned(), sender: short_sender };
             return self.card(face, messages, detail);
@@ -257,16 +255,16 @@ impl CardBuilder {
             (Detail::Full | Detail::WithoutKind, Some(node)) => {
                 (format!("{count} {state}"), words::route(senders, node))
             }
-            (Detail::Full | Detail::WithoutKind, None) => (format!("{count} {state}"), words::sender(senders, false)),
+            (Detail::Full | Detail::WithoutKind, None) => (format!("{count} {state}"), words::sender(senders)),
             (Detail::Short, receiver) if (late || receiver.is_some()) && senders.len() == 1 => {
-                (format!("{count} {state}"), words::sender(senders, true))
+                (format!("{count} {state}"), words::short_sender(senders))
             }
             (Detail::Short | Detail::CountOnly, _) => (count.to_string(), state.to_owned()),
             (Detail::Minimal, _) => (if count > 99 { "99+".to_owned() } else { count.to_string() }, String::new()),
         };
         // List the kinds only if no other card needs the space.
         let fits = |kinds: &String| {
-            !has_other_cards && text::width(kinds, self.font, false) + self.padding(detail) <= self.kinds_width
+            !has_other_cards && text::regular(self.font).width(kinds) + self.padding(detail) <= self.kinds_width
         };
         let kinds = english::shortened_lists(&most_frequent_first(messages)).into_iter().find(fits).unwrap_or_default();
         self.card(Face { sign: None, title, kinds, sender }, messages, detail)
@@ -284,14 +282,13 @@ impl CardBuilder {
         let font = self.font;
         let two_lines = self.height >= TWO_LINE_HEIGHT * font;
         let sign_width = face.sign.as_ref().map_or(0.0, |sign| match (sign.glyph, &sign.name) {
-            (Glyph::Command, Some(name)) => (text::width(name, font, true) + 4.0).max(SIGN_SIZE * font),
+            (Glyph::Command, Some(name)) => (text::bold(font).width(name) + 4.0).max(SIGN_SIZE * font),
             _ => SIGN_SIZE * font,
         });
-        let side_by_side = |one: f64, other: f64| one + other + if one > 0.0 && other > 0.0 { GAP } else { 0.0 };
         let title_width = text::width(&face.title, font, face.sign.is_none());
         let heading_width = side_by_side(sign_width, title_width);
-        let sender_width = text::width(&face.sender, font, false);
-        let kinds_width = text::width(&face.kinds, font, false);
+        let sender_width = text::regular(font).width(&face.sender);
+        let kinds_width = text::regular(font).width(&face.kinds);
         let width = if two_lines {
             heading_width.max(kinds_width).max(sender_width)
         } else {
@@ -301,7 +298,9 @@ impl CardBuilder {
         let part = |x: f64, middle: f64, width: f64| {
             Rect::new(x, middle * self.height - SIGN_SIZE * font / 2.0, width, SIGN_SIZE * font)
         };
-        let left = (width - if two_lines { heading_width } else { side_by_side(heading_width, sender_width) }) / 2.0;
+
+        let first_line_width = if two_lines { heading_width } else { side_by_side(heading_width, sender_width) };
+        let left = (width - first_line_width) / 2.0;
         // The vertical centres of the first and the last line, as fractions of the card's height.
         let (first_line, last_line) = match (two_lines, kinds_width > 0.0) {
             (true, true) => (0.21, 0.79),
@@ -333,4 +332,45 @@ fn most_frequent_first(messages: &[&Waiting]) -> Vec<&'static str> {
     let mut kinds = Vec::from_iter(counts.keys().copied());
     kinds.sort_by(|one, other| counts[other].cmp(&counts[one]));
     kinds
+}
+
+/// Moves the cards from the origin into a line that extends leftwards from the arrow.
+fn line_up(cards: &mut [Card], arrow: Rect) {
+    let mut right = arrow.x;
+    for card in cards {
+        let x = right - card.area.width;
+        for area in card.parts.iter_mut().chain([&mut card.area]) {
+            area.x += x;
+            area.y += arrow.y;
+        }
+        right = card.area.x - GAP;
+    }
+}
+
+/// Returns the arrangements to try, best first. `prefer_separate` gives up detail before it merges messages.
+fn arrangements(message_count: usize, max_cards: usize, prefer_separate: bool) -> Vec<Arrangement> {
+    let details = [Detail::Full, Detail::WithoutKind, Detail::Short];
+    // If there are too many messages, the summary takes one of the cards.
+    let max_single_cards = if message_count <= max_cards { message_count } else { max_cards.saturating_sub(1) };
+    let counts = (1..=max_single_cards).rev();
+
+    let mut arrangements = Vec::new();
+    if prefer_separate {
+        for single_cards in counts {
+            arrangements.extend(details.map(|detail| Arrangement { single_cards, detail }));
+        }
+    } else {
+        for detail in details {
+            arrangements.extend(counts.clone().map(|single_cards| Arrangement { single_cards, detail }));
+        }
+    }
+    arrangements.extend(details.map(|detail| Arrangement { single_cards: 0, detail }));
+    arrangements.push(Arrangement { single_cards: 0, detail: Detail::CountOnly });
+    arrangements
+}
+
+/// Returns the total width of two adjacent parts of a card. An empty part needs no gap.
+fn side_by_side(left_width: f64, right_width: f64) -> f64 {
+    let gap = if left_width > 0.0 && right_width > 0.0 { GAP } else { 0.0 };
+    left_width + right_width + gap
 }

@@ -1,7 +1,7 @@
 //! Lays out the two ends of a command's path: the client, at the left end of the row of the node that it talks to, and
 //! the contents of each node's state machine, in a column at the right end of the rows.
 
-use super::bands::{Note, NoteKind};
+use super::bands::{Note, NoteKind, regular_line};
 use super::content::Content;
 use super::row::Row;
 use super::sizes::{Room, Sizes};
@@ -10,10 +10,12 @@ use crate::geometry::Rect;
 use crate::text;
 use consensus_engine::protocol::NodeId;
 
-/// The total width of the state column and the gap that this includes, for three widths of the picture, px.
-const COMPACT_COLUMN: (f64, f64) = (66.0, 4.0);
-const NARROW_COLUMN: (f64, f64) = (112.0, 10.0);
-const WIDE_COLUMN: (f64, f64) = (170.0, 20.0);
+/// The state column for three widths of the picture.
+const COMPACT_COLUMN: StateColumn = StateColumn { width: 66.0, left_gap: 4.0 };
+const NARROW_COLUMN: StateColumn = StateColumn { width: 112.0, left_gap: 10.0 };
+const WIDE_COLUMN: StateColumn = StateColumn { width: 170.0, left_gap: 20.0 };
+/// The minimum vertical gap between two state boxes, px.
+const BOX_GAP: f64 = 2.0;
 /// The width of the picture from which the wide column is used, px.
 const WIDE_BREAKPOINT: f64 = 1050.0;
 /// The width and the height that a state box needs for its border and padding, px.
@@ -22,7 +24,8 @@ const FRAME_HEIGHT: f64 = 4.0;
 /// The factor by which the font of a short state is enlarged.
 const LARGE_FONT: f64 = 1.25;
 /// The padding around a client's name, px.
-const PADDING: f64 = 14.0;
+const PADDING: f64 = 28.0;
+const COMPACT_PADDING: f64 = 0.35 * PADDING;
 /// The dimensions of the arrow between a client and its node, and the gap at its right end, px.
 const MIN_ARROW_LENGTH: f64 = 12.0;
 const ARROW_HEIGHT: f64 = 10.0;
@@ -64,15 +67,18 @@ impl ClientBox {
         sizes: &Sizes,
         room: Room,
     ) -> Option<ClientBox> {
-        if sizes.many || content.unrolled {
+        let is_large_cluster = sizes.many;
+        let shows_spacetime_diagram = content.unrolled;
+        if is_large_cluster || shows_spacetime_diagram {
             return None;
         }
+
         let client = content.commands?.client.as_ref()?;
         let row = rows.iter().find(|row| row.node == client.node)?;
         let centre_y = row.area.middle().y;
         let line_height = room.line_height();
-        let padding = PADDING * if sizes.compact { 0.7 } else { 2.0 };
-        let width = text::width(words::client(client), room.font, true) + padding;
+        let padding = if sizes.compact { COMPACT_PADDING } else { PADDING };
+        let width = text::bold(room.font).width(words::client(client)) + padding;
         let area = Rect::new(0.0, centre_y - line_height, width, 2.0 * line_height);
 
         let arrow_end = row.inbox.area().map_or(row.disc.x, |inbox| inbox.x) - ARROW_GAP;
@@ -89,7 +95,7 @@ impl ClientBox {
         let label_height = area.height + 2.0 * LABEL_PADDING;
         let label_area = Rect::new(width + LABEL_GAP, area.y - LABEL_PADDING, LABEL_WIDTH * room.scale(), label_height);
         let label = if is_free(label_area) && label_height <= row.area.height {
-            let lines = words::exchange(client).map(|line| text::truncated(&line, room.font, true, label_area.width));
+            let lines = words::exchange(client).map(|line| text::bold(room.font).truncated(&line, label_area.width));
             Some((label_area, lines))
         } else {
             None
@@ -103,52 +109,91 @@ impl ClientBox {
     }
 }
 
-/// Returns the total width of the state column and the gap that this includes. Both are 0 if no state is shown.
-pub(super) fn state_column(content: &Content<'_>, room: Room) -> (f64, f64) {
-    if content.commands.is_none_or(|commands| commands.states.is_empty()) {
-        return (0.0, 0.0);
+/// The horizontal dimensions of the column of state boxes, px.
+#[derive(Clone, Copy)]
+pub(super) struct StateColumn {
+    /// The total width, including `left_gap`.
+    pub width: f64,
+    left_gap: f64,
+}
+
+/// Returns the state column for the available space, or `None` if no state is shown.
+pub(super) fn state_column(content: &Content<'_>, room: Room) -> Option<StateColumn> {
+    if content.commands?.states.is_empty() {
+        return None;
     }
-    let (width, gap) = if room.is_compact() {
+    let column = if room.is_compact() {
         COMPACT_COLUMN
     } else if room.width >= WIDE_BREAKPOINT * room.scale() {
         WIDE_COLUMN
     } else {
         NARROW_COLUMN
     };
-    ((width * room.scale()).round(), gap)
+    let width = (column.width * room.scale()).round();
+    (width > 0.0).then_some(StateColumn { width, ..column })
 }
 
-/// Returns a state box for each row that has one, and the heading of their column. `room` includes that column.
+/// Returns the state boxes and the heading above them. `room` includes their column.
 pub(super) fn states(content: &Content<'_>, rows: &[Row], sizes: &Sizes, room: Room) -> (Vec<StateBox>, Option<Note>) {
-    let (column, gap) = state_column(content, room);
-    let (commands, first_row) = match (content.commands, rows.first()) {
-        (Some(commands), Some(first_row)) if column > 0.0 => (commands, first_row),
-        _ => return (Vec::new(), None),
+    let (Some(column), Some(commands), Some(first_row)) = (state_column(content, room), content.commands, rows.first())
+    else {
+        return (Vec::new(), None);
     };
-    let x = room.width - column + gap;
-    let width = column - gap;
-    let two_line_height = 2.0 * room.line_height() + FRAME_HEIGHT;
-    let height = if sizes.many { sizes.row } else { sizes.cell.max(two_line_height).min(sizes.row - 2.0) };
-    let max_lines = (((height - FRAME_HEIGHT) / room.line_height()) as usize).max(1);
-    let state_box = |row: &Row| {
-        let entries = &commands.states.get(row.node.index())?.as_ref()?.entries;
-        let fits = |line: &str, font: f64| text::width(line, font, true) <= width - FRAME_WIDTH;
-        let full_text = if entries.is_empty() { words::EMPTY.to_owned() } else { entries.join(", ") };
-        // A single entry may wrap at its spaces. Several entries are spread evenly over the lines instead.
-        let lines = match text::wrap(&full_text, room.font, true, width - FRAME_WIDTH) {
-            Some(lines) if lines.len() == 1 || entries.len() == 1 && lines.len() <= max_lines => lines,
-            _ if entries.is_empty() => vec![full_text.clone()],
-            _ => entries.chunks(entries.len().div_ceil(max_lines)).map(|chunk| chunk.join(", ")).collect(),
-        };
-        let centre_y = row.area.middle().y + sizes.head / 2.0;
-        Some(StateBox {
-            node: row.node,
-            area: Rect::new(x, (centre_y - height / 2.0).min(row.area.bottom() - height), width, height),
-            lines: lines.iter().map(|line| text::truncated(line, room.font, true, width - FRAME_WIDTH)).collect(),
-            is_large: !sizes.many && !sizes.compact && fits(&full_text, LARGE_FONT * room.font),
-        })
-    };
+    let x = room.width - column.width + column.left_gap;
+    let width = column.width - column.left_gap;
+    let height = state_box_height(sizes, room);
+    let role_header_height = sizes.head;
+
+    let mut boxes = Vec::new();
+    for row in rows {
+        let Some(Some(state)) = commands.states.get(row.node.index()) else { continue };
+        // Align the box with the log, which is centred below the role header, but keep the box inside the row.
+        let log_centre_y = row.area.middle().y + role_header_height / 2.0;
+        let y = (log_centre_y - height / 2.0).min(row.area.bottom() - height);
+        boxes.push(StateBox::new(row.node, &state.entries, Rect::new(x, y, width, height), sizes, room));
+    }
+
     let area = Rect::new(x, first_row.area.y - room.line_height(), width, room.line_height());
-    let title = Note { area, lines: vec![(String::new(), words::STATE.to_owned())], kind: NoteKind::Index };
-    (rows.iter().filter_map(state_box).collect(), Some(title))
+    let heading = Note { area, lines: vec![regular_line(words::STATE)], kind: NoteKind::Index };
+    (boxes, Some(heading))
+}
+
+/// Returns the height of a log cell or of two lines of text, whichever is greater, as far as the row allows. In a large
+/// cluster, the rows are so short that a box fills its row.
+fn state_box_height(sizes: &Sizes, room: Room) -> f64 {
+    let is_large_cluster = sizes.many;
+    if is_large_cluster {
+        return sizes.row;
+    }
+    let two_line_height = 2.0 * room.line_height() + FRAME_HEIGHT;
+    sizes.cell.max(two_line_height).min(sizes.row - BOX_GAP)
+}
+
+impl StateBox {
+    /// Fits the entries of a state machine, such as `x = 5`, into `area`.
+    fn new(node: NodeId, entries: &[String], area: Rect, sizes: &Sizes, room: Room) -> StateBox {
+        let style = text::bold(room.font);
+        let max_width = area.width - FRAME_WIDTH;
+        let max_lines = (((area.height - FRAME_HEIGHT) / room.line_height()) as usize).max(1);
+        let full_text = if entries.is_empty() { words::EMPTY.to_owned() } else { entries.join(", ") };
+
+        // Only a single entry may wrap at its spaces. Several entries are broken at their commas instead.
+        let max_wrapped_lines = if entries.len() == 1 { max_lines } else { 1 };
+        let lines = match style.wrap(&full_text, max_width) {
+            Some(lines) if lines.len() <= max_wrapped_lines => lines,
+            _ if entries.is_empty() => vec![full_text.clone()],
+            _ => spread_evenly(entries, max_lines),
+        };
+        let lines = lines.iter().map(|line| style.truncated(line, max_width)).collect();
+
+        let is_cramped = sizes.many || sizes.compact;
+        let is_large = !is_cramped && text::bold(LARGE_FONT * room.font).width(&full_text) <= max_width;
+        StateBox { node, area, lines, is_large }
+    }
+}
+
+/// Joins the entries into at most `max_lines` lines. `entries` must not be empty.
+fn spread_evenly(entries: &[String], max_lines: usize) -> Vec<String> {
+    let entries_per_line = entries.len().div_ceil(max_lines);
+    entries.chunks(entries_per_line).map(|line| line.join(", ")).collect()
 }

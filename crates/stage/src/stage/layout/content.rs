@@ -105,7 +105,8 @@ impl<'a> Content<'a> {
 
     /// Returns the number of rows of a node: 2 if its twins are shown separately, otherwise 1.
     pub(super) fn row_count(&self, node: NodeId) -> usize {
-        1 + usize::from(self.twins_with_rows().is_some_and(|faces| faces.second_of(node).is_some()))
+        let has_twin_row = self.twins_with_rows().is_some_and(|faces| faces.second_of(node).is_some());
+        if has_twin_row { 2 } else { 1 }
     }
 
     /// Returns the Byzantine node that has forked the log, if the two disagreeing nodes hear different twins.
@@ -131,7 +132,7 @@ impl<'a> Content<'a> {
     /// Returns whether each entry shows the term in which it was written.
     pub fn shows_terms(&self) -> bool {
         self.shows_indexes()
-            || self.has_room_for_terms() && self.evidence.is_some_and(|evidence| evidence.shows_entry_epochs)
+            || (self.has_room_for_terms() && self.evidence.is_some_and(|evidence| evidence.shows_entry_epochs))
     }
 
     /// Returns whether each column shows its index. Each entry then shows its term, in a row that is high enough for
@@ -187,7 +188,7 @@ impl<'a> Content<'a> {
     pub fn name_width(&self) -> f64 {
         let one_line = self.shows_indexes();
         // Measure in a large font, because widths are rounded up to whole pixels.
-        let width = |line: &str| text::width(line, 100.0, true) / 100.0;
+        let width = |line: &str| text::bold(100.0).width(line) / 100.0;
         let min_width = |name: &str| {
             let wrapped_widths = name.match_indices(' ').map(|(at, _)| width(&name[..at]).max(width(&name[at + 1..])));
             if one_line { width(name) } else { wrapped_widths.fold(width(name), f64::min) }
@@ -204,15 +205,33 @@ impl<'a> Content<'a> {
             None => self.cluster.sides.iter().map(|side| side.nodes.iter().collect()).collect(),
             Some(_) => vec![self.cluster.rows().collect()],
         };
-        let conflict = if self.forking_node().is_none() { self.disagreement() } else { None };
-        let is_uninvolved =
-            |node: NodeId| conflict.is_none_or(|conflict| conflict.sides.iter().all(|(party, _)| *party != node));
-        // Byzantine nodes (1) go between the nodes that hear their first twins (0) and their second twins (2).
-        let twin_rank =
-            |node: NodeId| self.twins_with_rows().map(|faces| faces.heard_by(node).map_or(1, |face| 2 * face));
         for nodes in &mut groups {
-            nodes.sort_by_key(|node| (is_uninvolved(*node), twin_rank(*node)));
+            if let Some(twins) = self.twins_with_rows() {
+                nodes.sort_by_key(|node| twin_order(twins, *node));
+            }
+            if let Some(conflict) = self.disagreement()
+                && self.forking_node().is_none()
+            {
+                let is_uninvolved = |node: &NodeId| conflict.sides.iter().all(|(party, _)| party != node);
+                nodes.sort_by_key(is_uninvolved);
+            }
         }
         groups
+    }
+}
+
+/// The order of the rows from top to bottom, which puts each twin next to the nodes that hear it.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum TwinOrder {
+    HearsFirstTwin,
+    Byzantine,
+    HearsSecondTwin,
+}
+
+fn twin_order(twins: &Faces, node: NodeId) -> TwinOrder {
+    match twins.heard_by(node) {
+        Some(0) => TwinOrder::HearsFirstTwin,
+        None => TwinOrder::Byzantine,
+        Some(_) => TwinOrder::HearsSecondTwin,
     }
 }

@@ -31,8 +31,8 @@ impl Countdown {
     pub(super) fn new(disc: Rect, inbox: Option<Rect>, font: f64, remaining_us: u64) -> Option<Countdown> {
         let label = words::asks_in(remaining_us / 1000);
         // A full bar is as long as its label.
-        let full_length = text::width(&words::asks_in(FULL_BAR_US / 1000), font, false);
-        let width = full_length.max(text::width(&label, font, false));
+        let full_length = text::regular(font).width(&words::asks_in(FULL_BAR_US / 1000));
+        let width = full_length.max(text::regular(font).width(&label));
         let height = text::LINE * font + BAR_SPACE;
         let left_of = |anchor: Rect| Rect::new(anchor.x - GAP - width, disc.middle().y - height / 2.0, width, height);
         let is_free = |area: &Rect| area.x >= 0.0 && inbox.is_none_or(|inbox| !inbox.meets(*area));

@@ -51,14 +51,15 @@ pub(super) fn lines(
     sizes: &Sizes,
 ) -> Vec<RoleLine> {
     let cluster = content.cluster;
+    let is_large_cluster = sizes.many;
     let second_twin = content.twins_with_rows().and_then(|faces| faces.second_of(id));
     let node = match second_twin {
         Some(second) if twin > 0 => &second.node,
         _ => &cluster.nodes[id.index()],
     };
-    let mut text_box = TextBox { area, font, is_one_line: sizes.compact || sizes.many, lines: Vec::new() };
+    let mut text_box = TextBox { area, font, is_one_line: sizes.compact || is_large_cluster, lines: Vec::new() };
 
-    if sizes.many {
+    if is_large_cluster {
         text_box.add(&id.to_string(), RoleKind::Fact);
     }
     if second_twin.is_some() {
@@ -74,7 +75,7 @@ pub(super) fn lines(
     if let Some(faces) = content.faces
         && second_twin.is_none()
     {
-        text_box.add(&words::hears(faces.heard_by(id), sizes.many), RoleKind::Fact);
+        text_box.add(&words::hears(faces.heard_by(id), is_large_cluster), RoleKind::Fact);
     }
     if let Some(index) = content.bets.iter().position(|bet| *bet == id) {
         text_box.add(&words::your_bet(index), RoleKind::Bet);
@@ -86,7 +87,7 @@ pub(super) fn lines(
     let mut explains_empty_log = false;
     match content.picture {
         // Pictures other than logs already show the epochs.
-        Picture::Lists if lacks_epoch && (twin_needs_epoch || cluster.shows_epoch(node)) && !sizes.many => {
+        Picture::Lists if lacks_epoch && (twin_needs_epoch || cluster.shows_epoch(node)) && !is_large_cluster => {
             text_box.add(&words::epoch(cluster.epoch_word, node.epoch), RoleKind::Fact);
         }
         Picture::Lists => explains_empty_log = is_crashed_without_log(content, node),
@@ -105,7 +106,7 @@ pub(super) fn lines(
         unplaced.retain(|fact| match fact {
             // This fact gets a separate note at the left edge of the row.
             Fact::Reaches(_) => true,
-            _ => !text_box.try_add(&evidence.brief(*fact), RoleKind::Fact, false),
+            _ => !text_box.try_add(&evidence.brief(*fact), RoleKind::Fact, Overflow::Omit),
         });
     }
     if explains_empty_log {
@@ -126,6 +127,13 @@ fn is_crashed_without_log(content: &Content<'_>, node: &Node) -> bool {
         && content.logs.lists.get(node.id.index()).is_some_and(|log| is_empty(log))
 }
 
+/// What to do with a label that is too long.
+#[derive(Clone, Copy, PartialEq)]
+enum Overflow {
+    Truncate,
+    Omit,
+}
+
 /// The area beside a node, and the text that it holds so far.
 struct TextBox {
     area: Rect,
@@ -138,16 +146,15 @@ struct TextBox {
 impl TextBox {
     /// Adds a label, which may be truncated or omitted if space is short.
     fn add(&mut self, label: &str, kind: RoleKind) {
-        self.try_add(label, kind, true);
+        self.try_add(label, kind, Overflow::Truncate);
     }
 
-    /// Adds a label if there is space, and returns whether it was added. `may_truncate` applies to stacked labels.
-    fn try_add(&mut self, label: &str, kind: RoleKind, may_truncate: bool) -> bool {
+    /// Adds a label if there is space, and returns whether it was added. `overflow` applies to stacked labels.
+    fn try_add(&mut self, label: &str, kind: RoleKind, overflow: Overflow) -> bool {
         if label.is_empty() || self.area.height <= 0.0 {
             return false;
         }
-        let added =
-            if self.is_one_line { self.fit_beside(label, kind) } else { self.fit_below(label, kind, may_truncate) };
+        let added = if self.is_one_line { self.fit_beside(label, kind) } else { self.fit_below(label, kind, overflow) };
         let is_added = !added.is_empty();
         self.lines.extend(added.into_iter().map(|text| RoleLine { text, kind }));
         is_added
@@ -167,7 +174,7 @@ impl TextBox {
     }
 
     /// Wraps the label into the remaining lines. Returns no lines if it does not fit and cannot be truncated.
-    fn fit_below(&self, label: &str, kind: RoleKind, may_truncate: bool) -> Vec<String> {
+    fn fit_below(&self, label: &str, kind: RoleKind, overflow: Overflow) -> Vec<String> {
         let bold = kind != RoleKind::Fact;
         let max_lines = (self.area.height / (LINE_HEIGHT * self.font)).floor().max(1.0) as usize;
         let free_lines = max_lines - self.lines.len();
@@ -176,7 +183,9 @@ impl TextBox {
         let wrapped = wrap(label).or_else(|| wrap(&label.replace('-', "- ")));
         match wrapped {
             Some(lines) if lines.len() <= free_lines => lines,
-            _ if may_truncate && free_lines > 0 => vec![text::truncated(label, self.font, bold, self.area.width)],
+            _ if overflow == Overflow::Truncate && free_lines > 0 => {
+                vec![text::truncated(label, self.font, bold, self.area.width)]
+            }
             _ => Vec::new(),
         }
     }

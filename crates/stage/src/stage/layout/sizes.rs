@@ -47,6 +47,11 @@ const DENSE_PREFERRED_ROW_HEIGHT: f64 = 18.0;
 /// The width of a column that shows conflicting entries, and of a column in the pictures of single-value consensus.
 const DISPUTED_COLUMN: f64 = 200.0;
 const PICTURE_COLUMN: f64 = 45.0;
+/// The height that a cell needs to show a term above a name, as a multiple of the font size.
+const TWO_LINE_CELL_HEIGHT: f64 = 2.6;
+/// The gap between two log columns is normally proportional to the cells. It is fixed if space is short, px.
+const CELL_TO_GAP_RATIO: f64 = 6.5;
+const NARROW_COLUMN_GAP: f64 = 4.0;
 /// The font size of a command's name, as a fraction of its cell's size.
 const NAME_SHARE: f64 = 0.31;
 /// The minimum size of a button on a touch screen, px.
@@ -174,7 +179,8 @@ pub(super) fn row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
         return [DENSE_MIN_ROW_HEIGHT, DENSE_PREFERRED_ROW_HEIGHT, 2.0 * room.font];
     }
     let min_height = if role_header_height(content, room) > 0.0 {
-        room.scale() * if content.shows_indexes() { MIN_INDEXED_ROW_HEIGHT } else { MIN_COMPACT_ROW_HEIGHT }
+        let height = if content.shows_indexes() { MIN_INDEXED_ROW_HEIGHT } else { MIN_COMPACT_ROW_HEIGHT };
+        room.scale() * height
     } else if room.is_compact() || content.inboxes.by_hand {
         MIN_TOUCH_TARGET + ROW_GAP
     } else {
@@ -185,15 +191,21 @@ pub(super) fn row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
         Some(WorkLocation::Role) => min_height.max(room.line_height() + room.tally_height()),
         Some(WorkLocation::Below) | None => min_height,
     };
-    let max_height = if room.is_compact() { MAX_COMPACT_ROW_HEIGHT } else { MAX_ROW_HEIGHT } * room.scale();
-    [min_height, min_height.max(PREFERRED_ROW_HEIGHT * room.scale()), max_height]
+    let max_height = if room.is_compact() { MAX_COMPACT_ROW_HEIGHT } else { MAX_ROW_HEIGHT };
+    [min_height, min_height.max(PREFERRED_ROW_HEIGHT * room.scale()), max_height * room.scale()]
 }
 
 /// Returns the height that a node's pending work needs. In a large cluster this is 0, because the work is only a note
 /// beside the log.
 fn work_height(content: &Content<'_>, room: Room) -> f64 {
-    let work = if content.cluster.nodes.len() <= NAMED { content.open_work() } else { None };
-    work.map_or(0.0, |work| room.tally_height() + if work.has_chips { room.chip_height() } else { 0.0 })
+    let Some(work) = content.open_work() else { return 0.0 };
+    if content.cluster.nodes.len() > NAMED {
+        0.0
+    } else if work.has_chips {
+        room.tally_height() + room.chip_height()
+    } else {
+        room.tally_height()
+    }
 }
 
 /// Returns the height that pending work adds below each row.
@@ -223,29 +235,37 @@ fn gutter_width(content: &Content<'_>, room: Room) -> f64 {
     let inboxes = content.inboxes;
     if content.unrolled {
         // The space–time diagram fills the gutter, and leaves only enough width for the nodes and a few entries.
-        let with_entries = if room.is_work_below() { 300.0 } else { 400.0 };
-        return width - scale * if room.is_compact() { 50.0 } else { with_entries };
+        let reserved_width = if room.is_compact() {
+            50.0
+        } else if room.is_work_below() {
+            300.0
+        } else {
+            400.0
+        };
+        return width - scale * reserved_width;
     }
     // The gutter's fraction of the width: in normal playback, in a narrated step, and when the inboxes are the focus.
-    let [in_free_play, in_beat, for_inboxes] = match (content.picture, room.is_compact()) {
-        (Picture::Lists, true) => [0.19, 0.36, 0.36],
-        (Picture::Orders(_), true) if content.cluster.nodes.len() <= 4 => [0.4, 0.4, 0.48],
-        (Picture::Orders(_), true) => [0.19, 0.36, 0.48],
-        (Picture::Attempts(_), true) => [0.19, 0.26, 0.34],
-        (Picture::Votes(_), true) => [0.19, 0.22, 0.22],
-        (Picture::Knowledge(_), true) => [0.14, 0.14, 0.21],
-        (Picture::Lists, false) => [0.29, 0.29, 0.42],
-        (Picture::Orders(_), false) => [0.29, 0.29, 0.38],
-        (Picture::Attempts(_), false) if are_ballots_cramped(content, room) => [0.19, 0.22, 0.29],
-        (Picture::Attempts(_), false) => [0.29, 0.29, 0.29],
-        (Picture::Votes(_), false) => [0.21, 0.21, 0.29],
-        (Picture::Knowledge(_), false) => [0.17, 0.17, 0.24],
+    let is_compact = room.is_compact();
+    let [in_free_play, in_beat, for_inboxes] = match content.picture {
+        Picture::Lists if is_compact => [0.19, 0.36, 0.36],
+        Picture::Orders(_) if is_compact && content.cluster.nodes.len() <= 4 => [0.4, 0.4, 0.48],
+        Picture::Orders(_) if is_compact => [0.19, 0.36, 0.48],
+        Picture::Attempts(_) if is_compact => [0.19, 0.26, 0.34],
+        Picture::Votes(_) if is_compact => [0.19, 0.22, 0.22],
+        Picture::Knowledge(_) if is_compact => [0.14, 0.14, 0.21],
+        Picture::Lists => [0.29, 0.29, 0.42],
+        Picture::Orders(_) => [0.29, 0.29, 0.38],
+        Picture::Attempts(_) if are_ballots_cramped(content, room) => [0.19, 0.22, 0.29],
+        Picture::Attempts(_) => [0.29, 0.29, 0.29],
+        Picture::Votes(_) => [0.21, 0.21, 0.29],
+        Picture::Knowledge(_) => [0.17, 0.17, 0.24],
     };
-    if inboxes.by_hand || inboxes.asked && room.is_compact() {
+    if inboxes.by_hand || (inboxes.asked && room.is_compact()) {
         (for_inboxes * width).max(MIN_INBOX_GUTTER * scale)
     } else {
-        let is_shared = inboxes.told || room.is_compact() && content.has_late_messages();
-        (width * if is_shared { in_beat } else { in_free_play }).max(MIN_GUTTER * scale)
+        let needs_more_space = inboxes.told || (room.is_compact() && content.has_late_messages());
+        let share = if needs_more_space { in_beat } else { in_free_play };
+        (width * share).max(MIN_GUTTER * scale)
     }
 }
 
@@ -261,44 +281,61 @@ fn full_cell_size(content: &Content<'_>, room: Room) -> f64 {
     }
 }
 
+/// Returns the height of a log cell: its full size, or as much as the row leaves for it.
+fn cell_height(content: &Content<'_>, room: Room, row_height: f64) -> f64 {
+    let full_size = full_cell_size(content, room);
+    let header_height = role_header_height(content, room);
+    let available = row_height - header_height;
+
+    if matches!(content.picture, Picture::Orders(_)) {
+        // Leave a third of the height for the lines that this picture draws between the rows.
+        let min_legible_height = 1.4 * room.font;
+        full_size.min(0.66 * available).max(min_legible_height)
+    } else if header_height > 0.0 {
+        // The header already separates the rows, so half the usual gap is enough.
+        let space_for_term = if content.shows_indexes() { 6.0 } else { 0.0 };
+        (available - ROW_GAP / 2.0).min(full_size + space_for_term)
+    } else {
+        let gap = (0.14 * row_height).max(ROW_GAP);
+        full_size.min(row_height - gap)
+    }
+}
+
 impl Sizes {
     /// Returns the sizes for rows of this height.
     pub(super) fn of(content: &Content<'_>, room: Room, row: f64) -> Sizes {
         let scale = room.scale();
         let compact = room.is_compact();
-        let many = content.cluster.nodes.len() > NAMED;
+        let is_large_cluster = content.cluster.nodes.len() > NAMED;
         let full_size = full_cell_size(content, room);
-        let head = role_header_height(content, room);
         let gutter = gutter_width(content, room).floor();
         let node_to_cell_ratio = if compact { 1.12 } else { 1.17 };
-        let slot = if many { DENSE_NODE_WIDTH } else { (full_size * node_to_cell_ratio).round() };
+        let slot = if is_large_cluster { DENSE_NODE_WIDTH } else { (full_size * node_to_cell_ratio).round() };
         let base_role_width = if are_ballots_cramped(content, room) { NARROW_ROLE_WIDTH } else { ROLE_WIDTH };
         let large_font_padding = if scale > 1.0 { ELLIPSIS_WIDTH } else { 0.0 };
         let role = if compact { 10.0 } else { (base_role_width * scale).round() + large_font_padding };
-        let cell = match content.picture {
-            _ if many => row - ROW_GAP,
-            // Leave a third of the height for the lines that this picture draws between the rows.
-            Picture::Orders(_) => full_size.min(0.66 * (row - head)).max(1.4 * room.font),
-            _ if head > 0.0 => (row - head - 2.0).min(full_size + 6.0 * f64::from(content.shows_indexes())),
-            _ => full_size.min(row - (0.14 * row).max(ROW_GAP)),
-        };
-        let full_name_font = if compact || many { room.font } else { (full_size * NAME_SHARE).max(room.font) };
+
+        let cell = if is_large_cluster { row - ROW_GAP } else { cell_height(content, room, row) };
+        let node_gap = if is_large_cluster { 1.0 } else { ROW_GAP };
+        let has_one_line_cells = cell < TWO_LINE_CELL_HEIGHT * room.font;
+        let full_name_font =
+            if compact || is_large_cluster { room.font } else { (full_size * NAME_SHARE).max(room.font) };
         let has_large_cards = scale == 1.0 && row >= LARGE_CARD_ROW_HEIGHT && room.width > WIDE_BREAKPOINT;
         let mut sizes = Sizes {
             compact,
-            many,
+            many: is_large_cluster,
             gutter,
             slot,
             role,
-            gap: if many || compact { 4.0 } else { (full_size / 6.5).round() },
+            gap: if is_large_cluster || compact { NARROW_COLUMN_GAP } else { (full_size / CELL_TO_GAP_RATIO).round() },
             skip: (ELLIPSIS_WIDTH * scale).round(),
             row,
-            head,
-            node: slot.min(row - if many { 1.0 } else { ROW_GAP }).floor(),
+            head: role_header_height(content, room),
+            node: slot.min(row - node_gap).floor(),
             cell: cell.floor(),
             name: full_name_font.min(cell * 0.5).max(room.font),
             card: if has_large_cards { LARGE_CARD_FONT } else { room.font },
-            term_beside: content.shows_terms() && (!content.shows_indexes() || cell < 2.6 * room.font),
+            term_beside: content.shows_terms() && (!content.shows_indexes() || has_one_line_cells),
             work_font: room.font,
             below: work_below(content, room),
             ..Sizes::default()
@@ -319,7 +356,7 @@ impl Sizes {
     /// and of its name when the row's height does not limit them.
     fn fit_columns(&mut self, content: &Content<'_>, room: Room, full_size: f64, font: f64) {
         let highest_term = || content.cluster.nodes.iter().map(|node| node.epoch).max().unwrap_or(0).to_string();
-        let term_width = if self.term_beside { text::width(&highest_term(), room.font, false) + 4.0 } else { 0.0 };
+        let term_width = if self.term_beside { text::regular(room.font).width(&highest_term()) + 4.0 } else { 0.0 };
         let preferred_width = match content.picture {
             _ if self.many => DENSE_COLUMN_WIDTH,
             Picture::Lists if content.disagreement().is_some() => DISPUTED_COLUMN * room.scale(),
@@ -327,15 +364,20 @@ impl Sizes {
             // The other pictures measure their space in columns of a fixed width.
             _ => PICTURE_COLUMN * room.scale().min(1.3),
         };
+
         let skips = content.logs.columns.windows(2).filter(|pair| pair[1] > pair[0] + 1).count() as f64;
-        let (shown_columns, reserve) = match content.picture {
+        let (shown_columns, ellipsis_space) = match content.picture {
             Picture::Lists => (content.logs.columns.len(), 2.0 * self.skip),
             Picture::Orders(orders) => (orders.sequences.first().map_or(0, |first| first.messages.len()), 0.0),
             _ => (0, 0.0),
         };
-        let log_width =
-            (room.width - self.list() - self.work + if self.work > 0.0 { -self.gap } else { self.gap }).max(0.0);
-        self.columns = ((log_width - reserve) / (preferred_width + self.gap)).floor().max(1.0) as u64;
+
+        // Each column is counted with the gap after it. The last column needs no gap, or two before pending work.
+        let gap_correction = if self.work > 0.0 { -self.gap } else { self.gap };
+        let log_width = (room.width - self.list() - self.work + gap_correction).max(0.0);
+        self.columns = ((log_width - ellipsis_space) / (preferred_width + self.gap)).floor().max(1.0) as u64;
+
+        // If more columns are shown than fit, shrink the columns and the font of their names.
         let available_per_column = (log_width - skips * self.skip) / shown_columns.max(1) as f64 - self.gap;
         self.column = preferred_width.min(available_per_column).floor().max(1.0);
         if self.column < preferred_width && !self.many {

@@ -15,6 +15,8 @@ const NARROW_SEAT_WIDTH: f64 = 0.86;
 /// The gap before a label and the gap between two tallies, as multiples of the font size.
 const LABEL_GAP: f64 = 0.3;
 const TALLY_GAP: f64 = 1.0;
+/// The number of lengths in which each label exists.
+const LABEL_VARIANTS: usize = 4;
 /// The largest cluster that is drawn with seats. A seat only has space for a one-digit node number.
 const MAX_SEATS: usize = 9;
 
@@ -58,16 +60,20 @@ impl TallyLayout<'_> {
     /// Lays out all tallies with the longest labels that fit. Returns none unless all of them fit.
     pub fn labelled(&self, lines: &[Rect]) -> Vec<PlacedTally> {
         let labels: Vec<_> = self.work.tallies.iter().map(|tally| self.labels(tally)).collect();
-        let variants = 0..labels.first().map_or(0, |labels| labels.len());
-        let mut choices = self.forms().flat_map(|form| variants.clone().map(move |variant| (form, variant)));
-        let try_choice =
-            |(form, variant): (Form, usize)| self.place(lines, form, &|index| labels[index][variant].clone());
-        choices.find_map(try_choice).unwrap_or_default()
+        for form in self.forms() {
+            for variant in 0..LABEL_VARIANTS {
+                let labels = labels.iter().map(|variants| variants[variant].clone());
+                if let Some(placed) = self.place(lines, form, labels) {
+                    return placed;
+                }
+            }
+        }
+        Vec::new()
     }
 
     /// Places the tallies in one line without labels.
     pub fn bare(&self, line: Rect) -> Vec<PlacedTally> {
-        self.forms().find_map(|form| self.place(&[line], form, &|_| String::new())).unwrap_or_default()
+        self.forms().find_map(|form| self.place(&[line], form, std::iter::repeat(String::new()))).unwrap_or_default()
     }
 
     /// Returns the forms to try, the preferred one first.
@@ -79,15 +85,18 @@ impl TallyLayout<'_> {
     }
 
     /// Returns the variants of a tally's label, the longest first.
-    fn labels(&self, tally: &Tally) -> [String; 4] {
+    fn labels(&self, tally: &Tally) -> [String; LABEL_VARIANTS] {
         let [name, initial] = tally.names;
         let subject = self.work.subject.as_deref();
         let with_subject = subject.map_or(name.to_owned(), |subject| format!("{name} ({subject})"));
-        let status = match (tally.have >= tally.need, tally.need == self.nodes) {
-            _ if !tally.waits => String::new(),
-            (true, _) => ": quorum".to_owned(),
-            (false, true) => ": needs all".to_owned(),
-            (false, false) => format!(": needs {}", tally.need),
+        let status = if !tally.waits {
+            String::new()
+        } else if tally.have >= tally.need {
+            ": quorum".to_owned()
+        } else if tally.need == self.nodes {
+            ": needs all".to_owned()
+        } else {
+            format!(": needs {}", tally.need)
         };
         // A round that ends on a timer instead of a quorum is identified by its subject, the round number.
         let brief = if tally.waits { name } else { subject.unwrap_or(name) };
@@ -95,25 +104,24 @@ impl TallyLayout<'_> {
     }
 
     /// Lays out the tallies in one form, or returns `None` if they do not fit. Each gets its own line if there are
-    /// enough `lines`; otherwise they share the first. `label_of` returns the label for a tally's index.
-    fn place(&self, lines: &[Rect], form: Form, label_of: &dyn Fn(usize) -> String) -> Option<Vec<PlacedTally>> {
+    /// enough `lines`; otherwise they share the first. `labels` has one label for each tally.
+    fn place(&self, lines: &[Rect], form: Form, labels: impl Iterator<Item = String>) -> Option<Vec<PlacedTally>> {
         let font = self.font;
         let is_stacked = lines.len() >= self.work.tallies.len();
         let tight = form == Form::NarrowSeats;
         let seat_width = if tight { NARROW_SEAT_WIDTH } else { SEAT_WIDTH };
         let mut placed = Vec::new();
         let mut x_offset = 0.0;
-        for (index, tally) in self.work.tallies.iter().enumerate() {
+        for (index, (tally, label)) in self.work.tallies.iter().zip(labels).enumerate() {
             let Tally { names: [name, _], have, need, heard, .. } = *tally;
             let count_text = |have: usize| format!("{} of {need}", have.min(need));
             let (seats, count, width) = if form == Form::Count {
-                (Vec::new(), Some(count_text(have)), text::width(&count_text(need), font, true))
+                (Vec::new(), Some(count_text(have)), text::bold(font).width(&count_text(need)))
             } else {
                 let seats = NodeId::all(self.nodes).map(|node| heard.contains(node)).collect();
                 (seats, None, self.nodes as f64 * seat_width * font)
             };
-            let label = label_of(index);
-            let label_width = if label.is_empty() { 0.0 } else { LABEL_GAP * font + text::width(&label, font, false) };
+            let label_width = if label.is_empty() { 0.0 } else { LABEL_GAP * font + text::regular(font).width(&label) };
             let line = if is_stacked { lines[index] } else { lines[0] };
             let area = Rect { x: line.x + x_offset, width: (width + label_width).ceil(), ..line };
             if area.right() > line.right() {

@@ -7,7 +7,8 @@ use super::content::Content;
 use super::row::Row;
 use super::sizes::{Room, Sizes};
 use crate::geometry::Rect;
-use crate::protocols::logs::Look;
+use crate::protocols::faces::Faces;
+use crate::protocols::logs::{Cell, Look};
 
 /// The horizontal gap between a frame and its contents, px.
 const MARGIN: f64 = 4.0;
@@ -22,9 +23,14 @@ pub(super) fn frames(content: &Content<'_>, rows: &[Row], sizes: &Sizes, room: R
     let left = sizes.gutter - MARGIN;
     let right = match content.disagreement() {
         Some(_) => (sizes.list() + sizes.column + MARGIN).min(room.width),
-        None => room.width - sizes.work - if sizes.work > 0.0 { MARGIN } else { 0.0 },
+        None if sizes.work > 0.0 => room.width - sizes.work - MARGIN,
+        None => room.width - sizes.work,
     };
-    let groups = rows.chunk_by(|above, below| twin_of(above) == twin_of(below) && below.area.y - bottom(above) < 1.0);
+
+    let groups = rows.chunk_by(|above, below| {
+        let are_touching = below.area.y - bottom(above) < 1.0;
+        are_touching && twin_of(above) == twin_of(below)
+    });
     let frame = |rows: &[Row]| {
         let (first, last) = (rows.first()?, rows.last()?);
         let area = Rect::new(left, first.area.y, right - left, bottom(last) - first.area.y);
@@ -47,19 +53,21 @@ pub(super) fn commit_lines<'r>(
         return vec![(rows, side_committed)];
     };
     let twin_of = |row: &Row| faces.heard_by(row.node).unwrap_or(row.face);
-    let log_of = |row: &Row| match faces.second_of(row.node) {
-        Some(second) if row.face > 0 => &second.list,
-        _ => &content.logs.lists[row.node.index()],
-    };
-    let committed_columns = |row: &Row| {
-        let last =
-            log_of(row).cells.iter().rposition(|cell| cell.as_ref().is_some_and(|cell| cell.look >= Look::Unheard));
-        last.map_or(0, |column| column + 1)
-    };
     let committed_by_twin = |twin: usize| {
         let twin_rows = rows.iter().filter(|row| twin_of(row) == twin);
-        twin_rows.map(committed_columns).max().unwrap_or(0).min(side_committed)
+        twin_rows.map(|row| committed_columns(content, faces, row)).max().unwrap_or(0).min(side_committed)
     };
     let groups = rows.chunk_by(|above, below| twin_of(above) == twin_of(below));
     groups.map(|group| (group, committed_by_twin(twin_of(&group[0])))).collect()
+}
+
+/// Returns the number of columns up to the last chosen or committed entry in a row's log.
+fn committed_columns(content: &Content<'_>, twins: &Faces, row: &Row) -> usize {
+    let log = match twins.second_of(row.node) {
+        Some(second_twin) if row.face > 0 => &second_twin.list,
+        _ => &content.logs.lists[row.node.index()],
+    };
+    let is_chosen_or_committed = |cell: &Cell| cell.look >= Look::Unheard;
+    let last = log.cells.iter().rposition(|cell| cell.as_ref().is_some_and(is_chosen_or_committed));
+    last.map_or(0, |column| column + 1)
 }

@@ -50,7 +50,7 @@ impl WorkArea {
         let idle = Work::default();
         let work = open.of_face(row.node, row.face).unwrap_or(&idle);
         let tally_layout = TallyLayout { work, nodes: content.cluster.nodes.len(), font: room.font };
-        let left = sizes.list() - if sizes.compact { COMPACT_OUTDENT } else { 0.0 };
+        let left = if sizes.compact { sizes.list() - COMPACT_OUTDENT } else { sizes.list() };
         let area = match WorkLocation::of(content, room)? {
             WorkLocation::Below => Rect::new(left, row.area.bottom(), room.width - left, sizes.below),
             WorkLocation::End => Rect::new(room.width - sizes.work, row.area.y, sizes.work, sizes.row),
@@ -105,26 +105,32 @@ impl WorkArea {
 
 /// Returns the first note that fits into `line`, with its area.
 fn first_fitting(notes: &[String], line: Rect, font: f64) -> Option<(Rect, String)> {
-    let mut placed = notes.iter().map(|note| (Rect { width: text::width(note, font, false), ..line }, note));
+    let mut placed = notes.iter().map(|note| (Rect { width: text::regular(font).width(note), ..line }, note));
     placed.find(|(area, _)| area.width <= line.width).map(|(area, note)| (area, note.clone()))
 }
 
 fn chip_width(chip: &Chip, font: f64) -> f64 {
-    let detail = if chip.detail.is_empty() { 0.0 } else { text::width(&format!(" {}", chip.detail), font, false) };
+    let detail = if chip.detail.is_empty() { 0.0 } else { text::regular(font).width(&format!(" {}", chip.detail)) };
     let coin = if chip.is_tossed { COIN_WIDTH * font } else { 0.0 };
-    (text::width(&chip.name, font, true) + coin + detail + 2.0 * PADDING).ceil()
+    (text::bold(font).width(&chip.name) + coin + detail + 2.0 * PADDING).ceil()
 }
 
 /// Returns as many leading chips as fit into `width`, followed by a chip such as "+3" if some are omitted.
 fn fitting_chips(chips: &[Chip], width: f64, font: f64) -> Vec<Chip> {
     let truncate =
-        |chip: &Chip| Chip { name: text::truncated(&chip.name, font, true, MAX_NAME_WIDTH * font), ..chip.clone() };
-    let keep_first = |shown: usize| {
-        let overflow =
-            (shown < chips.len()).then(|| Chip::new(format!("+{}", chips.len() - shown), "", None, Look::Unheard));
-        chips[..shown].iter().map(truncate).chain(overflow).collect::<Vec<_>>()
-    };
-    let fits = |chips: &Vec<Chip>| chips.iter().map(|chip| chip_width(chip, font) + GAP).sum::<f64>() <= width + GAP;
+        |chip: &Chip| Chip { name: text::bold(font).truncated(&chip.name, MAX_NAME_WIDTH * font), ..chip.clone() };
     let max_chips = (width / (2.0 * PADDING + GAP)) as usize;
-    (0..=chips.len().min(max_chips)).rev().map(keep_first).find(fits).unwrap_or_default()
+
+    for count in (0..=chips.len().min(max_chips)).rev() {
+        let mut visible: Vec<Chip> = chips[..count].iter().map(truncate).collect();
+        let omitted = chips.len() - count;
+        if omitted > 0 {
+            visible.push(Chip::new(format!("+{omitted}"), "", None, Look::Unheard));
+        }
+        let width_with_gaps: f64 = visible.iter().map(|chip| chip_width(chip, font) + GAP).sum();
+        if width_with_gaps <= width + GAP {
+            return visible;
+        }
+    }
+    Vec::new()
 }

@@ -71,7 +71,7 @@ impl WaveLine {
         let lines = if self.is_pointed { POINTED_LINES } else { 1.0 };
         let max_width = lines * width - name_width(self.name, font);
         let fits =
-            |line: &WaveLine| text::width(&format!("{}{}", line.route, line.details()), font, false) <= max_width;
+            |line: &WaveLine| text::regular(font).width(&format!("{}{}", line.route, line.details())) <= max_width;
         let shortened = |route: &str, fields: &[String]| WaveLine {
             route: route.to_owned(),
             fields: fields.to_vec(),
@@ -151,5 +151,5 @@ impl WaveLabels {
 
 /// Returns the width of a name with its sign, px.
 fn name_width(name: &str, font: f64) -> f64 {
-    ICON_AND_GAPS_WIDTH * font + text::width(name, font, true)
+    ICON_AND_GAPS_WIDTH * font + text::bold(font).width(name)
 }

@@ -22,34 +22,40 @@ const EXPIRY_MS: f64 = 3000.0;
 /// would shrink with every arrival.
 const MEMORY_MS: f64 = 2500.0;
 
+/// The state of a wave at the time `at`, ms.
+struct Sample {
+    at: f64,
+    wave: Wave,
+}
+
 /// A wave that is being shown.
 struct Slot {
     /// The time at which it appeared, ms.
     since: f64,
     /// Recent snapshots of the wave with their times, the oldest first.
-    samples: Vec<(f64, Wave)>,
+    samples: Vec<Sample>,
 }
 
 impl Slot {
     fn new(wave: &Wave, now: f64) -> Slot {
-        Slot { since: now, samples: vec![(now, wave.clone())] }
+        Slot { since: now, samples: vec![Sample { at: now, wave: wave.clone() }] }
     }
 
-    fn latest(&self) -> &(f64, Wave) {
+    fn latest(&self) -> &Sample {
         self.samples.last().expect("a slot has a sample")
     }
 
     fn wave(&self) -> &Wave {
-        &self.latest().1
+        &self.latest().wave
     }
 
     fn record(&mut self, wave: &Wave, now: f64) {
-        self.samples.retain(|(at, earlier)| now - at < MEMORY_MS && earlier != wave);
-        self.samples.push((now, wave.clone()));
+        self.samples.retain(|sample| now - sample.at < MEMORY_MS && sample.wave != *wave);
+        self.samples.push(Sample { at: now, wave: wave.clone() });
     }
 
     fn is_past(&self, now: f64) -> bool {
-        now - self.latest().0 >= PAST_MS
+        now - self.latest().at >= PAST_MS
     }
 
     /// Records the current state of this slot's wave, or switches to the next wave of the same kind.
@@ -76,7 +82,9 @@ impl Slot {
     /// Returns the text for the wave, merged over its recent snapshots.
     fn line(&self, scene: &Scene<'_>, now: f64) -> WaveLine {
         let mut wave = self.wave().clone();
-        self.samples.iter().for_each(|(_, earlier)| wave.include(earlier));
+        for sample in &self.samples {
+            wave.include(&sample.wave);
+        }
         WaveLine::new(&wave, scene, self.is_past(now))
     }
 
@@ -112,7 +120,7 @@ impl WaveLines {
         self.events = events;
         let waves = Wave::all(scene, telling, traffic);
         for slot in &mut self.slots {
-            slot.take_if(|slot| now - slot.latest().0 >= EXPIRY_MS);
+            slot.take_if(|slot| now - slot.latest().at >= EXPIRY_MS);
             if let Some(slot) = slot {
                 slot.advance(&waves, now);
             }
@@ -149,23 +157,31 @@ impl WaveLines {
 
     /// Returns the index of the line that `wave` can take, or `None` if it has a line already or must wait for one.
     fn free_slot(&self, wave: &Wave, wanted: &[&Wave], now: f64) -> Option<usize> {
-        let shown = |index: usize| self.slots[index].as_ref().map(Slot::wave);
-        if (0..2).filter_map(shown).any(|current| current.key == wave.key) {
+        if self.slots.iter().flatten().any(|slot| slot.wave().key == wave.key) {
             return None;
         }
-        let is_wanted =
-            |index: usize| shown(index).is_some_and(|current| wanted.iter().any(|other| other.key == current.key));
-        let order = if wave.kind.reply { [1, 0] } else { [0, 1] };
-        let mut candidates: Vec<usize> = order.into_iter().filter(|index| !is_wanted(*index)).collect();
-        // Keep a message kind on the line that already shows it.
-        if let Some(same_kind) =
-            candidates.iter().find(|index| shown(**index).is_some_and(|current| current.kind == wave.kind))
-        {
-            candidates = vec![*same_kind];
+
+        let preference: [usize; 2] = if wave.kind.reply { [1, 0] } else { [0, 1] };
+        let mut free_lines = Vec::new();
+        for index in preference {
+            let Some(slot) = &self.slots[index] else {
+                free_lines.push(index);
+                continue;
+            };
+            let is_still_wanted = wanted.iter().any(|other| other.key == slot.wave().key);
+            if is_still_wanted {
+                continue;
+            }
+            let is_free = slot.can_be_replaced_by(wave, now);
+            if slot.wave().kind == wave.kind {
+                // Keep a message kind on the line that already shows it, even if the wave has to wait.
+                return is_free.then_some(index);
+            }
+            if is_free {
+                free_lines.push(index);
+            }
         }
-        candidates
-            .into_iter()
-            .find(|index| self.slots[*index].as_ref().is_none_or(|slot| slot.can_be_replaced_by(wave, now)))
+        free_lines.first().copied()
     }
 }
 

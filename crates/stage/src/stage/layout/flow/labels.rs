@@ -60,27 +60,21 @@ impl<'a> Labeller<'a> {
         let font = self.gutter.font;
         let flow = self.flow;
         let mut wrappings = wrappings(&caption.text, font);
-        let path_points = self.path_points.take().unwrap_or_else(|| {
-            let paths = flow.ways.iter().filter(|path| matches!(path.kind, WayKind::Message(..)));
-            paths.flat_map(|path| path.arc.points(0.0, path.reach())).collect()
-        });
+        let path_points = self.path_points.take().unwrap_or_else(|| sample_paths(flow));
+
         let mut best = None;
         let mut best_cost = f64::INFINITY;
         for mark in caption.messages.iter().copied().filter(|mark| self.is_visible(&flow.marks[*mark])) {
             for (wrapping, lines) in wrappings.iter().enumerate() {
-                let size = (text::widest(lines, font, false), lines.len() as f64 * LINE * font);
-                for (area, cost) in self.candidates_around(flow.marks[mark].area, size) {
-                    // The last term breaks ties in favour of the leftmost location.
-                    let cost = cost + LINE_COST * lines.len() as f64 + area.x / self.gutter.area.width;
-                    if best_cost <= cost || !self.is_free(area) {
+                let size = (text::regular(font).widest(lines), lines.len() as f64 * LINE * font);
+                for (area, location_cost) in self.candidates_around(flow.marks[mark].area, size) {
+                    // Among otherwise equal candidates, the leftmost wins.
+                    let tie_breaker = area.x / self.gutter.area.width;
+                    let base_cost = location_cost + LINE_COST * lines.len() as f64 + tie_breaker;
+                    if base_cost >= best_cost {
                         continue;
                     }
-                    let hidden =
-                        path_points.iter().filter(|point| area.contains(Rect::new(point.x, point.y, 0.0, 0.0))).count();
-                    if hidden > 0 && self.gutter.area.width < NARROW_GUTTER * font {
-                        continue;
-                    }
-                    let cost = cost + HIDDEN_POINT_COST * hidden as f64;
+                    let cost = base_cost + self.overlap_cost(area, &path_points);
                     if cost < best_cost {
                         best = Some((area, mark, wrapping));
                         best_cost = cost;
@@ -89,9 +83,20 @@ impl<'a> Labeller<'a> {
             }
         }
         self.path_points = Some(path_points);
+
         let (area, mark, wrapping) = best?;
         self.occupied.push(area);
         Some(Label { area, lines: wrappings.swap_remove(wrapping), mark })
+    }
+
+    /// Returns the cost of what a label in `area` would hide. The cost is infinite if the label must not be there.
+    fn overlap_cost(&self, area: Rect, path_points: &[Point]) -> f64 {
+        if !self.is_free(area) {
+            return f64::INFINITY;
+        }
+        let hidden = path_points.iter().filter(|point| area.contains(Rect::new(point.x, point.y, 0.0, 0.0))).count();
+        let is_narrow = self.gutter.area.width < NARROW_GUTTER * self.gutter.font;
+        if hidden > 0 && is_narrow { f64::INFINITY } else { HIDDEN_POINT_COST * hidden as f64 }
     }
 
     /// Returns whether an icon is not covered by any card or note.
@@ -127,13 +132,19 @@ impl<'a> Labeller<'a> {
 fn wrappings(label: &str, font: f64) -> Vec<Vec<String>> {
     let mut wrappings: Vec<Vec<String>> = Vec::new();
     for width in WRAP_WIDTHS {
-        let Some(lines) = text::wrap(label, font, false, width * font) else { continue };
+        let Some(lines) = text::regular(font).wrap(label, width * font) else { continue };
         if (1..=MAX_LINES).contains(&lines.len()) && wrappings.last() != Some(&lines) {
             wrappings.push(lines);
         }
     }
     if wrappings.is_empty() && !label.is_empty() {
-        wrappings.push(vec![text::truncated(label, font, false, WRAP_WIDTHS[0] * font)]);
+        wrappings.push(vec![text::regular(font).truncated(label, WRAP_WIDTHS[0] * font)]);
     }
     wrappings
+}
+
+/// Returns points along the drawn part of each emphasised message path.
+fn sample_paths(flow: &Flow) -> Vec<Point> {
+    let paths = flow.ways.iter().filter(|path| matches!(path.kind, WayKind::Message(..)));
+    paths.flat_map(|path| path.arc.points(0.0, path.reach())).collect()
 }

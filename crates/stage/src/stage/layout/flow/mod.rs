@@ -5,37 +5,22 @@
 //! narrated step of a run, during which only that step's messages move.
 
 mod labels;
+mod mark;
 
 pub use labels::Label;
+pub use mark::Mark;
 
 use super::arc::Arc;
-use super::content::NAMED;
 use super::countdown::Countdown;
 use super::gutter::{BEAT_MARGIN, Gutter};
 use crate::geometry::{Point, Rect};
 use crate::stage::signs::{Glyph, Sign};
-use crate::stage::traffic::{Caption, DETAILED, Moving, Traffic};
-use crate::text;
+use crate::stage::traffic::{Caption, DETAILED, Link, Moving, Traffic};
+use consensus_engine::protocol::NodeId;
 use labels::Labeller;
+use mark::sign_size;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The size of a message that is drawn as a plain arrowhead, px.
-const ARROWHEAD_SIZE: f64 = 9.0;
-/// The smallest font for the name of a command, px.
-const MIN_FONT: f64 = 11.0;
-/// The width that the name of a command may take even in a narrow gutter, px. It holds a command such as `x = 5`.
-const MIN_NAME_WIDTH: f64 = 36.0;
-/// The maximum fraction of the gutter's width that the icon of a vote may take.
-const MAX_VOTE_SHARE: f64 = 0.8;
-/// The distance between the locations that are tried when an icon looks for free space on its path, px.
-const SEARCH_STEP: f64 = 6.0;
-/// The maximum width of the text on an icon, as a multiple of the font size.
-const MAX_TEXT_WIDTH: f64 = 7.0;
-/// The minimum size of the icon of a command or a vote, px.
-const MIN_ICON_SIZE: f64 = 16.0;
-/// The gap that an icon leaves to its sender and to other icons, and the larger gap at the end of its path, px.
-const ICON_GAP: f64 = 3.0;
-const END_GAP: f64 = 14.0;
 /// The fraction of the gutter that paths leave free at its left edge, except during a beat.
 const DEFAULT_MARGIN: f64 = 0.1;
 /// How far before its receiver a lost message stops, as a multiple of the font size.
@@ -82,27 +67,6 @@ impl Way {
     }
 }
 
-/// The positioned icon of a moving message.
-#[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
-pub struct Mark {
-    /// The message's ID, if a click can open its details.
-    pub id: Option<u32>,
-    pub area: Rect,
-    pub sign: Sign,
-    /// The font size of the text on the icon.
-    pub font: f64,
-    /// The direction of travel, as a unit vector.
-    pub direction: Point,
-    /// Whether an arrowhead in front of the icon shows the direction.
-    pub pointed: bool,
-    /// Whether it is translucent, because it will have no effect or because another message is selected.
-    pub faint: bool,
-    pub selected: bool,
-    /// The message's ID, even if it has arrived or is lost. `None` for a client request.
-    pub message: Option<u32>,
-}
-
 /// The layout of everything that moves. The fields are in painting order.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
@@ -121,11 +85,7 @@ impl Flow {
     /// Lays out the moving messages. Places none if `traffic` refers to a node that `gutter` does not have.
     pub fn of(gutter: &Gutter, traffic: &Traffic) -> Flow {
         let mut flow = Flow { countdowns: gutter.countdowns.clone(), ..Flow::default() };
-        let nodes =
-            traffic.moving.iter().flat_map(|message| [message.from, message.to]).chain(traffic.highlighted.iter());
-        let nodes = nodes.chain(traffic.links.iter().flat_map(|(from, to, _)| [*from, *to]));
-        let nodes = nodes.chain(traffic.requests.iter().map(|request| request.to));
-        if nodes.max().is_none_or(|node| node.index() >= gutter.discs.len()) {
+        if highest_node(traffic).is_none_or(|node| node.index() >= gutter.discs.len()) {
             return flow;
         }
         flow.highlighted = traffic.highlighted.iter().flat_map(|node| gutter.discs_of(node)).copied().collect();
@@ -133,8 +93,8 @@ impl Flow {
         let margin_share = if traffic.inboxes.told { BEAT_MARGIN } else { DEFAULT_MARGIN };
         let margin = margin_share * (gutter.turn_limit - gutter.area.x);
         let margin = margin.max(gutter.detached_right + sign_size(gutter) / 2.0);
-        for (from, to, cut) in &traffic.links {
-            let kind = if *cut { WayKind::Cut } else { WayKind::Link };
+        for Link { from, to, is_cut } in &traffic.links {
+            let kind = if *is_cut { WayKind::Cut } else { WayKind::Link };
             flow.ways.push(Way { arc: Arc::between(gutter, *from, *to, false, margin), kind, end: End::Open });
         }
         let mut occupied = gutter.occupied.clone();
@@ -196,6 +156,7 @@ impl Flow {
         let arcs = self.route_messages(gutter, traffic, margin);
         let stops: Vec<Option<f64>> =
             arcs.iter().zip(&traffic.moving).map(|(arc, message)| loss_fraction(gutter, arc, message)).collect();
+        // Keep the crosses of lost messages visible.
         for (arc, stop) in arcs.iter().zip(&stops) {
             occupied.extend(stop.map(|fraction| Rect::around(arc.at(fraction), gutter.font, gutter.font)));
         }
@@ -217,18 +178,20 @@ impl Flow {
             }
             let preferred = if in_beat { last.min(0.5) } else { first + (last - first) * message.part };
             let mut fraction = preferred;
+
             let avoids_overlap = traffic.still && (message.sign.glyph != Glyph::Plain || marks.len() <= DETAILED);
             if avoids_overlap {
                 let (min, max) = if in_beat { (0.0, 1.0) } else { order_preserving_range(message, &placed) };
-                let keeps_order = |fraction: &f64| (min..=max).contains(fraction);
-                // If the icon fits nowhere, try it without the text of its vote, and then as a plain arrowhead.
-                let without_vote = Sign { vote: None, ..message.sign.clone() };
-                let arrowhead = Sign { glyph: Glyph::Plain, ..without_vote.clone() };
-                let found = [&message.sign, &without_vote, &arrowhead].into_iter().find_map(|sign| {
-                    mark = Mark::new(gutter, sign);
-                    mark.nearest_free(gutter, arc, stop, preferred, occupied).filter(keeps_order)
-                });
-                fraction = found.unwrap_or(preferred.max(min).min(max));
+                fraction = preferred.max(min).min(max);
+                for sign in signs_by_size(&message.sign) {
+                    mark = Mark::new(gutter, &sign);
+                    if let Some(free) = mark.nearest_free(gutter, arc, stop, preferred, occupied)
+                        && (min..=max).contains(&free)
+                    {
+                        fraction = free;
+                        break;
+                    }
+                }
                 placed.push((message, fraction));
                 occupied.push(mark.area_at(gutter, arc, fraction));
             }
@@ -236,6 +199,7 @@ impl Flow {
                 // Animate the icon from its sender to the location at which it comes to rest.
                 fraction = first + (fraction - first) * message.part;
             }
+
             mark.area = mark.area_at(gutter, arc, fraction);
             mark.selected = is_selected(message) || Some(message.id) == traffic.pointed;
             mark.faint = !mark.selected && (message.idle || has_selected);
@@ -266,7 +230,7 @@ impl Flow {
         let candidates = self.marks.iter().filter_map(|mark| Some((mark.area.middle().distance(at), id(mark)?)));
         candidates
             .filter(|(distance, _)| *distance <= max_distance)
-            .min_by(|a, b| a.0.total_cmp(&b.0))
+            .min_by(|(one, _), (other, _)| one.total_cmp(other))
             .map(|(_, id)| id)
     }
 }
@@ -297,84 +261,17 @@ fn loss_fraction(gutter: &Gutter, arc: &Arc, message: &Moving) -> Option<f64> {
     Some(at_wall.unwrap_or(before_receiver))
 }
 
-/// Returns the size of a command's icon. It scales with the nodes, within limits set by the gutter and the font.
-fn sign_size(gutter: &Gutter) -> f64 {
-    let node_size = gutter.discs.first().map_or(0.0, |disc| disc.height);
-    (0.68 * node_size).min(0.4 * gutter.area.width).clamp(MIN_ICON_SIZE, 3.0 * gutter.font)
+/// Returns the highest node ID that `traffic` refers to.
+fn highest_node(traffic: &Traffic) -> Option<NodeId> {
+    let message_ends = traffic.moving.iter().flat_map(|message| [message.from, message.to]);
+    let link_ends = traffic.links.iter().flat_map(|link| [link.from, link.to]);
+    let request_targets = traffic.requests.iter().map(|request| request.to);
+    message_ends.chain(link_ends).chain(request_targets).chain(traffic.highlighted.iter()).max()
 }
 
-impl Mark {
-    /// Returns a mark at the origin that is sized for `sign`.
-    fn new(gutter: &Gutter, sign: &Sign) -> Mark {
-        let size = sign_size(gutter);
-        let font = gutter.font.min(0.5 * size).max(MIN_FONT);
-        let max_name_width = (0.6 * gutter.area.width).clamp(MIN_NAME_WIDTH, MAX_TEXT_WIDTH * font);
-        let name = if sign.glyph == Glyph::Command { sign.name.as_ref() } else { None };
-        let name = name.map(|name| if sign.more > 0 { format!("{name}…") } else { name.to_string() });
-        // The rows of a large cluster are too small for names, so only the colour identifies a command there.
-        let is_named = gutter.discs.len() <= NAMED || size >= 2.0 * MIN_FONT;
-        let name =
-            name.map(|name| if is_named { text::truncated(&name, font, true, max_name_width) } else { String::new() });
-        let diameter = (0.74 * size).max(MIN_ICON_SIZE);
-        // Omit a vote that does not fit on the icon. The message summary above the picture still shows it.
-        let vote_width = |vote: &str| text::width(vote, font, true) + 0.6 * diameter;
-        let max_vote_width = (MAX_VOTE_SHARE * gutter.area.width).min(MAX_TEXT_WIDTH * font);
-        let vote = sign.vote.clone().filter(|vote| vote_width(vote) <= max_vote_width);
-        let (width, height) = match sign.glyph {
-            Glyph::Command => (size.max(name.as_ref().map_or(0.0, |name| text::width(name, font, true) + 6.0)), size),
-            Glyph::Plain => (ARROWHEAD_SIZE, ARROWHEAD_SIZE),
-            Glyph::Commit => (0.4 * size, 0.4 * size),
-            Glyph::Ask | Glyph::Yes | Glyph::No | Glyph::Stored => {
-                (vote.as_deref().map_or(0.0, vote_width).max(diameter), diameter)
-            }
-        };
-        Mark {
-            id: None,
-            area: Rect::new(0.0, 0.0, width, height),
-            sign: Sign { name: name.map(Into::into), vote, ..sign.clone() },
-            font,
-            direction: Point { x: 1.0, y: 0.0 },
-            pointed: true,
-            faint: false,
-            selected: false,
-            message: None,
-        }
-    }
-
-    /// Returns the first and the last fraction of a path at which the mark does not touch the path's ends.
-    fn clear_range(&self, arc: &Arc, stop: Option<f64>) -> (f64, f64) {
-        let half_width = self.area.width / 2.0;
-        let last = (stop.unwrap_or(1.0) - (half_width + END_GAP) / arc.length()).max(0.0);
-        let first = ((half_width + ICON_GAP) / arc.length()).min(last);
-        (first, last)
-    }
-
-    /// Returns the mark's area at a fraction of a path, shifted if necessary to stay inside the gutter.
-    fn area_at(&self, gutter: &Gutter, arc: &Arc, fraction: f64) -> Rect {
-        let area = Rect::around(arc.at(fraction), self.area.width, self.area.height);
-        let x = area.x.min(gutter.area.right() - area.width).max(gutter.area.x);
-        Rect { x, y: area.y.min(gutter.area.bottom() - area.height).max(gutter.area.y), ..area }
-    }
-
-    /// Returns the fraction nearest to `preferred` at which the mark overlaps nothing in `occupied`.
-    fn nearest_free(
-        &self,
-        gutter: &Gutter,
-        arc: &Arc,
-        stop: Option<f64>,
-        preferred: f64,
-        occupied: &[Rect],
-    ) -> Option<f64> {
-        let (first, last) = self.clear_range(arc, stop);
-        let step = SEARCH_STEP / arc.length();
-        let preferred = preferred.clamp(first, last);
-        let steps = (0..=((last - first) / step) as u32).map(|steps| f64::from(steps) * step);
-        let mut fractions = steps
-            .flat_map(|offset| [preferred + offset, preferred - offset])
-            .filter(|fraction| (first..=last).contains(fraction));
-        fractions.find(|fraction| {
-            let area = self.area_at(gutter, arc, *fraction).grown(ICON_GAP);
-            !occupied.iter().any(|other| other.meets(area))
-        })
-    }
+/// Returns `sign`, followed by the smaller forms to try if it fits nowhere.
+fn signs_by_size(sign: &Sign) -> [Sign; 3] {
+    let without_vote = Sign { vote: None, ..sign.clone() };
+    let arrowhead = Sign { glyph: Glyph::Plain, ..without_vote.clone() };
+    [sign.clone(), without_vote, arrowhead]
 }
