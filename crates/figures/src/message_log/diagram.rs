@@ -62,6 +62,8 @@ impl Diagram {
         let lane_x = |node: usize| lane_width * (node as f64 + 0.5);
         let point_of = |row: usize| point(lane_x(log.event(events[row]).node), row_height * (row as f64 + 0.5));
         let row_of = |event: usize| events.iter().position(|visible| *visible == event);
+
+        // A whole arrow is created at the receipt's row. A send gets a stub only if its receipt is not visible.
         let arrow = |row: usize| {
             let event = log.event(events[row]);
             let here = point_of(row);
@@ -89,22 +91,38 @@ impl Diagram {
 /// Shortens the names to fit `width`. If any is too long, all lose their common prefix, such as the start of an IP
 /// address. They are then truncated at the end, or at the start if that would make two of them equal.
 pub(super) fn short_names(names: &[String], width: f64) -> Vec<String> {
-    let fits = |name: &str| text::width(name, NAME_FONT_SIZE, true) <= width;
-    let is_common_prefix =
-        |end: &usize| names.iter().all(|name| name.len() > *end && name.starts_with(&names[0][..*end]));
-    let prefix_len = names[0].char_indices().map(|(offset, _)| offset).rfind(is_common_prefix).unwrap_or(0);
-    let start = if names.iter().all(|name| fits(name)) { 0 } else { prefix_len };
-    let truncate_all = |drop_char: fn(&str) -> &str| {
-        let truncate = |name: &String| {
-            let mut short = &name[start..];
-            while !short.is_empty() && !fits(short) {
-                short = drop_char(short);
-            }
-            short.to_owned()
-        };
-        Vec::from_iter(names.iter().map(truncate))
-    };
-    let heads = truncate_all(|name| &name[..name.floor_char_boundary(name.len() - 1)]);
+    let all_fit = names.iter().all(|name| fits(name, width));
+    let start = if all_fit { 0 } else { common_prefix_len(names) };
+
+    let heads: Vec<String> = names.iter().map(|name| truncate_end(&name[start..], width)).collect();
     let are_distinct = (0..heads.len()).all(|index| !heads[..index].contains(&heads[index]));
-    if are_distinct { heads } else { truncate_all(|name| &name[name.ceil_char_boundary(1)..]) }
+    if are_distinct {
+        return heads;
+    }
+    names.iter().map(|name| truncate_start(&name[start..], width)).collect()
+}
+
+fn fits(name: &str, width: f64) -> bool {
+    let is_bold = true;
+    text::width(name, NAME_FONT_SIZE, is_bold) <= width
+}
+
+/// Returns the length in bytes of the longest common prefix whose removal leaves no name empty.
+fn common_prefix_len(names: &[String]) -> usize {
+    let is_common = |end: &usize| names.iter().all(|name| name.len() > *end && name.starts_with(&names[0][..*end]));
+    names[0].char_indices().map(|(offset, _)| offset).rfind(is_common).unwrap_or(0)
+}
+
+fn truncate_end(mut name: &str, width: f64) -> String {
+    while !name.is_empty() && !fits(name, width) {
+        name = &name[..name.floor_char_boundary(name.len() - 1)];
+    }
+    name.to_owned()
+}
+
+fn truncate_start(mut name: &str, width: f64) -> String {
+    while !name.is_empty() && !fits(name, width) {
+        name = &name[name.ceil_char_boundary(1)..];
+    }
+    name.to_owned()
 }

@@ -4,6 +4,8 @@
 //! A *beat* is one narrated step of the run, and appears as a heading. The *cone* of an event is its causal past and
 //! future.
 
+mod emphasis;
+mod hover;
 mod rounds;
 
 use super::clock_view::ClockView;
@@ -12,16 +14,15 @@ use super::content::{Content, Heading, Mark, MarkKind, Message, Title, Weight};
 use super::layout::{Axis, Frame, Label, Layout, lay_out};
 use super::milestones::Milestones;
 use super::transcript::Transcript;
-use super::{markers, story, words};
-use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text, line_height};
-use consensus_engine::protocol::{NodeId, Purpose};
+use super::{markers, words};
+use crate::drawing::{Drawing, line_height};
+use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Intervention, Scenario};
-use consensus_engine::session::{Cone, Session, describe};
-use consensus_engine::simulation::{MessageStatus, Trace, World};
+use consensus_engine::session::{Cone, Session};
+use consensus_engine::simulation::{Trace, World};
 use consensus_stage::beats::{self, Beat, BeatClaim};
 use consensus_stage::geometry::{Point, Rect, point};
 use consensus_stage::text::Font;
-use indexmap::IndexSet;
 use std::ops::Range;
 
 /// The number of axis units per event, on the axis that spaces events evenly.
@@ -41,8 +42,6 @@ const LOOKBEHIND_EVENTS: u32 = 500;
 const MIN_BEAT_MARGIN: u32 = 100;
 /// The number of events at which the cached transcript is discarded.
 const MAX_CACHED_EVENTS: usize = 3 * MAX_DETAILED_EVENTS as usize;
-/// The distance in pixels within which the pointer hovers over an event.
-const HOVER_RADIUS: f64 = 9.0;
 const FONT: Font = Font(13, false);
 
 /// Returns the left end of a window that follows the present. The present is at four fifths of the width, which leaves
@@ -98,7 +97,45 @@ impl Window {
             }
         };
         let (first, end) = (event_at(self.from.saturating_sub(margin)), event_at(self.from + self.width + margin));
-        first.saturating_sub(self.steps.into())..end
+        // On the axis of steps, event n is drawn at step n + 1.
+        if self.steps { first.saturating_sub(1)..end } else { first..end }
+    }
+
+    /// Returns the geometry and the options with which the window is laid out.
+    fn frame<'a>(&'a self, session: &'a Session, is_zoomed_out: bool) -> Frame<'a> {
+        let head = session.head();
+        let (canvas_width, _) = self.size;
+        let row_spacing = self.row_spacing();
+        let scale = canvas_width / self.width as f64;
+        let origin = -(self.from as f64) * scale;
+        let x = |events: u32, at: u64| {
+            let axis_value = if self.steps { u64::from(events) * STEP } else { at };
+            origin + scale * axis_value as f64
+        };
+
+        let (first, last) = self.row_bounds();
+        let margin = 8.0 + 2.0 * line_height(FONT);
+        // Leave room below the last line's labels for the brackets that summarise unlabelled messages.
+        let bottom = last + margin + 5.0;
+        let area = Rect::from_edges(0.0, (first - margin).max(0.0), canvas_width, bottom);
+        let axis =
+            if self.steps { Axis::Steps { origin, scale: scale * STEP as f64 } } else { Axis::Time { origin, scale } };
+        Frame {
+            trace: head.trace(),
+            axis,
+            area,
+            header: area.y,
+            rows: &self.rows,
+            row_spacing,
+            font: FONT,
+            end: x(head.events(), head.now().max(self.shown)),
+            max_arrow_width: canvas_width,
+            max_hidden_arrows: 2,
+            folds: true,
+            present: Some(x(session.world().events(), self.shown)),
+            has_span_labels: true,
+            is_zoomed_out,
+        }
     }
 
     /// Returns the y coordinates of the top and bottom nodes' lines.
@@ -158,7 +195,13 @@ impl SpacetimeDiagram {
     pub fn fitting_width(&mut self, session: &Session, window: &Window) -> u64 {
         let ending_now = |width: u64| Window { from: following(window.shown, width), width, ..window.clone() };
         let mut width = window.width;
-        while self.layout(session, &ending_now(width)).0.folded_votes > 0 {
+        loop {
+            let (layout, _) = self.layout(session, &ending_now(width));
+            let election_labels_fit = layout.folded_votes == 0;
+            if election_labels_fit {
+                break;
+            }
+
             let narrower = width / 3 * 2;
             if narrower < MIN_WINDOW_US {
                 break;
@@ -166,8 +209,8 @@ impl SpacetimeDiagram {
             let world = session.world();
             let past = self.beats.iter().rev().filter(|beat| beat.events.end <= world.events());
             let time = |beat: &Beat| world.trace().events[beat.events.end.saturating_sub(1) as usize].at;
-            let first = past.take(MIN_VISIBLE_BEATS).last().map(time);
-            if first.is_none_or(|first| first < following(window.shown, narrower)) {
+            let oldest_beat_us = past.take(MIN_VISIBLE_BEATS).last().map(time);
+            if oldest_beat_us.is_none_or(|at| at < following(window.shown, narrower)) {
                 break;
             }
             width = narrower;
@@ -180,53 +223,25 @@ impl SpacetimeDiagram {
         let trace = head.trace();
         self.reset_if_run_changed(session);
         let events = window.events(trace);
-        let is_zoomed_out = !window.steps && window.width > FAR_US || events.len() > MAX_DETAILED_EVENTS as usize;
+        let is_zoomed_out = (!window.steps && window.width > FAR_US) || events.len() > MAX_DETAILED_EVENTS as usize;
         let mut content = self.build_content(session, window, events.clone(), is_zoomed_out);
-        self.show_clocks(
-            session,
-            window,
-            &mut content,
-            if is_zoomed_out { events.end..events.end } else { events.clone() },
-        );
-        let row_spacing = window.row_spacing();
-        let scale = window.size.0 / window.width as f64;
-        let origin = -(window.from as f64) * scale;
-        let x = |events: u32, at: u64| origin + scale * if window.steps { u64::from(events) * STEP } else { at } as f64;
-        let (first, last) = window.row_bounds();
-        let margin = 8.0 + 2.0 * line_height(FONT);
-        // Leave room below the last line's labels for the brackets that summarise unlabelled messages.
-        let bottom = last + margin + 5.0;
-        let area = Rect::from_edges(0.0, (first - margin).max(0.0), window.size.0, bottom);
-        let axis = if window.steps {
-            Axis::Steps { origin, scale: scale * STEP as f64 }
-        } else {
-            Axis::Time { origin, scale }
-        };
-        let frame = Frame {
-            trace,
-            axis,
-            area,
-            header: area.y,
-            rows: &window.rows,
-            row_spacing,
-            font: FONT,
-            end: x(head.events(), head.now().max(window.shown)),
-            max_arrow_width: window.size.0,
-            max_hidden_arrows: 2,
-            folds: true,
-            present: Some(x(session.world().events(), window.shown)),
-            has_span_labels: true,
-            is_zoomed_out,
-        };
+        let clocked_events = if is_zoomed_out { events.end..events.end } else { events.clone() };
+        self.show_clocks(session, window, &mut content, clocked_events);
+
+        let frame = window.frame(session, is_zoomed_out);
         let mut layout = lay_out(&content, &Label::all(&content, head.scenario().protocol), &frame);
-        let corner = point(2.0, area.bottom() + 10.0 + line_height(FONT));
+        let corner = point(2.0, frame.area.bottom() + 10.0 + line_height(FONT));
         let (legend, _) = markers::legend(&layout.markers, head.scenario().protocol, corner, window.size.0 - 4.0, FONT);
         layout.drawing.append(legend);
+
         let selectable =
             events.filter(|event| window.clocks.is_none() || clocks::counts(&trace.events[*event as usize]));
-        let hover =
-            if is_zoomed_out { None } else { window.pointer.and_then(|at| nearest_event(&frame, selectable, at)) };
-        highlight(&mut layout.drawing, session, window, &frame, hover);
+        let hover = if is_zoomed_out {
+            None
+        } else {
+            window.pointer.and_then(|at| hover::nearest_event(&frame, selectable, at))
+        };
+        hover::highlight(&mut layout.drawing, session, window, &frame, hover);
         (layout, hover)
     }
 
@@ -235,7 +250,9 @@ impl SpacetimeDiagram {
         let scenario = session.scenario();
         let interventions = session.interventions();
         let events = session.head().events();
-        let is_same = self.run.as_ref().is_some_and(|run| run.0 == *scenario && run.1 == interventions);
+        let is_same = self.run.as_ref().is_some_and(|(cached_scenario, cached_interventions)| {
+            cached_scenario == scenario && *cached_interventions == interventions
+        });
         if !is_same || events < self.events {
             *self = SpacetimeDiagram {
                 run: Some((scenario.clone(), interventions.to_vec())),
@@ -292,40 +309,54 @@ impl SpacetimeDiagram {
             return content;
         }
         content.spans = self.milestones.spans(head, events.clone(), head.now().max(window.shown));
-        match (window.round.zip(window.selected), &self.cone) {
-            (Some((round, commit)), _) => explain_commit(&mut content, round, commit),
-            (None, Some(cone)) => {
-                content.messages.iter_mut().for_each(|message| message.weight = causal_weight(cone, message))
-            }
-            (None, None) => {
-                let later =
-                    content.messages.iter_mut().filter(|message| message.record.sent >= session.world().events());
-                later.for_each(|message| message.weight = Weight::Faint);
-                if !is_zoomed_out {
-                    self.add_beat_headings(session, &mut content, events.clone());
-                }
-                // Fade nothing while clocks are shown, because every message affects them.
-                if !is_zoomed_out && window.clocks.is_none() {
-                    fade_repetitions(&mut content, &self.beats);
-                    if let Some(beat) = &window.beat {
-                        emphasise_beat(&mut content, head, &self.beats, beat);
-                    }
-                }
-            }
+        self.emphasise(session, window, &mut content, events, is_zoomed_out);
+
+        // Heartbeats can be part of a cone, so they stay visible while one is shown.
+        let shows_cone = window.selected.is_some() && window.round.is_none();
+        if !window.steps && !shows_cone {
+            emphasis::fold_heartbeats(&mut content);
         }
-        if !window.steps && (window.selected.is_none() || window.round.is_some()) {
-            fold_heartbeats(&mut content);
-        }
-        // Mark the global stabilisation time (GST), from which messages arrive on time.
-        if let Some(gst) = head.gst(head.now().max(window.shown)).filter(|gst| (1..=head.now()).contains(gst)) {
-            let event = trace.events.partition_point(|event| event.at < gst) as u32;
-            let node = NodeId(0);
-            // Violations, new leaders and faults get their space first.
-            let index = content.headings.partition_point(|heading| matches!(heading.title, Title::Name(_)));
-            content.headings.insert(index, Heading { event, node, title: Title::Name(words::GST.to_owned()) });
-            content.marks.push(Mark::new(event, node, MarkKind::Network, words::GST));
-        }
+        mark_stabilisation(&mut content, head, head.now().max(window.shown));
         content
+    }
+
+    /// Emphasises what the user is looking at: a commit, the cone of the selected event, or else the narration.
+    fn emphasise(
+        &mut self,
+        session: &Session,
+        window: &Window,
+        content: &mut Content,
+        events: Range<u32>,
+        is_zoomed_out: bool,
+    ) {
+        if let (Some(round), Some(commit)) = (window.round, window.selected) {
+            emphasis::explain_commit(content, round, commit);
+            return;
+        }
+        if let Some(cone) = &self.cone {
+            for message in &mut content.messages {
+                message.weight = emphasis::causal_weight(cone, message);
+            }
+            return;
+        }
+
+        let present = session.world().events();
+        for unsent in content.messages.iter_mut().filter(|message| message.record.sent >= present) {
+            unsent.weight = Weight::Faint;
+        }
+        if is_zoomed_out {
+            return;
+        }
+        self.add_beat_headings(session, content, events);
+
+        // Fade nothing else while clocks are shown, because every message affects them.
+        if window.clocks.is_some() {
+            return;
+        }
+        emphasis::fade_repetitions(content, &self.beats);
+        if let Some(beat) = &window.beat {
+            emphasis::emphasise_beat(content, session.head(), &self.beats, beat);
+        }
     }
 
     /// Updates the cone: that of the latest event of the node whose perspective is shown, or else of the selected
@@ -391,124 +422,14 @@ fn heading_priority(beat: &Beat) -> Option<u8> {
     }
 }
 
-/// Returns the weight of a message by its relation to the selected event.
-fn causal_weight(cone: &Cone, Message { record, .. }: &Message) -> Weight {
-    let arrived = record.status == MessageStatus::Arrived;
-    if arrived && cone.past(record.sent) && cone.past(record.ended) {
-        Weight::Strong
-    } else if arrived && (record.sent == cone.event() || cone.future(record.sent)) && cone.future(record.ended) {
-        Weight::Plain
-    } else {
-        Weight::Faint
-    }
-}
-
-/// Fades the repeated messages, except those that belong to a beat.
-fn fade_repetitions(content: &mut Content, beats: &[Beat]) {
-    let narrated: IndexSet<u32> =
-        beats.iter().filter(|beat| !beat.folded).flat_map(|beat| &beat.messages).map(|message| message.id).collect();
-    for message in content.messages.iter_mut().filter(|message| message.repeats && !narrated.contains(&message.id)) {
-        message.weight = Weight::Faint;
-    }
-}
-
-/// Emphasises the messages of the `current` beat, and fades those that no beat needs.
-fn emphasise_beat(content: &mut Content, world: &World, beats: &[Beat], current: &Beat) {
-    let story = story::messages(content, world, beats);
-    let emphasised: IndexSet<u32> = current.messages.iter().map(|message| message.id).collect();
-    for message in &mut content.messages {
-        let is_positive_reply = message.purpose != Purpose::Refuse
-            && message.answers.is_some_and(|(request, _)| story.contains(&request) || emphasised.contains(&request));
-        let is_summarised = current.folded && current.events.contains(&message.record.sent);
-        let is_narrated = story.contains(&message.id) || is_positive_reply || is_summarised;
-        message.weight = match message.weight {
-            _ if emphasised.contains(&message.id) => Weight::Strong,
-            // The message is faint because it has not been sent yet.
-            Weight::Faint if !message.repeats => Weight::Faint,
-            Weight::Plain if is_narrated => Weight::Plain,
-            _ => Weight::Untold,
-        };
-    }
-}
-
-/// Replaces the heartbeats of each event by a tick on the sender's line, and leaves out their replies.
-fn fold_heartbeats(content: &mut Content) {
-    let heartbeats = content.messages.iter().filter(|message| message.heartbeat && !message.kind.reply);
-    let mut ticks: Vec<_> = heartbeats.map(|message| (message.record.sent, message.record.from)).collect();
-    ticks.dedup();
-    content.marks.extend(ticks.into_iter().map(|(event, node)| Mark::new(event, node, MarkKind::Heartbeat, "")));
-    content.messages.retain(|message| !message.heartbeat);
-}
-
-/// Emphasises the messages that lead from the broadcast in the event `round` to `commit`, and adds headings that count
-/// the acknowledgements.
-fn explain_commit(content: &mut Content, round: u32, commit: u32) {
-    let counted = |message: &&Message| {
-        let in_time = message.record.status == MessageStatus::Arrived && message.record.ended <= commit;
-        in_time && message.purpose == Purpose::Stored && message.answers.is_some_and(|(_, sent)| sent == round)
-    };
-    let mut acks: Vec<Message> = content.messages.iter().filter(counted).cloned().collect();
-    acks.sort_by_key(|ack| ack.record.ended);
-    for message in &mut content.messages {
-        let needed = acks.iter().any(|ack| ack.id == message.id || ack.answers == Some((message.id, round)));
-        message.weight = if needed { Weight::Strong } else { Weight::Faint };
-    }
-    content.marks.retain(|mark| mark.kind != MarkKind::Delivery || mark.event == commit);
-    let Some(leader) = acks.first().map(|ack| ack.record.to) else { return };
-    let remark = |event, node, text: String| Mark::new(event, node, MarkKind::Remark, text);
-    let count_heading = |event, node, index: usize| {
-        let dots = "●".repeat(index + 1) + &"○".repeat(acks.len() - index);
-        let name = format!("{dots} {}", words::has_it(node, index == 0, index == acks.len()));
-        Heading { event, node: leader, title: Title::Name(name) }
-    };
-    content.marks.push(remark(round, leader, words::sends(leader)));
-    content.headings.push(count_heading(round, leader, 0));
-    for (index, Message { record, .. }) in acks.iter().enumerate() {
-        content.marks.push(remark(record.sent, record.from, words::writes(record.from)));
-        // The last acknowledgement matters most, so its heading is laid out first.
-        content.headings.insert(0, count_heading(record.ended, record.from, index + 1));
-    }
-}
-
-/// Returns the event nearest to a point, if one is near enough.
-fn nearest_event(frame: &Frame<'_>, events: impl Iterator<Item = u32>, at: Point) -> Option<u32> {
-    let row = frame.rows.iter().position(|row| (row - at.y).abs() < frame.row_spacing / 2.0)?;
-    let node = NodeId(row as u8);
-    let node_events = events.filter(|event| frame.trace.events[*event as usize].node == node);
-    let distances = node_events.map(|event| ((frame.at(event, node).x - at.x).abs(), event));
-    distances
-        .filter(|(distance, _)| *distance <= HOVER_RADIUS)
-        .min_by(|a, b| a.0.total_cmp(&b.0))
-        .map(|(_, event)| event)
-}
-
-/// Draws rings around the selected event and its quorum, and the tooltip of the event under the pointer.
-fn highlight(drawing: &mut Drawing, session: &Session, window: &Window, frame: &Frame<'_>, hover: Option<u32>) {
-    let point_of =
-        |event: u32| Some(frame.at(event, frame.trace.events.get(event as usize)?.node)).filter(|at| frame.shows(at.x));
-    let rings = window.quorum.iter().map(|event| (*event, 1.5)).chain(window.selected.map(|event| (event, 3.0)));
-    if window.round.is_none() {
-        for (at, width) in rings.filter_map(|(event, width)| Some((point_of(event)?, width))) {
-            drawing.add(Form::Circle(at, 8.0), Style::stroked(Stroke::solid(Ink::Text, width)));
-        }
-    }
-    if let Some((event, at)) = hover.and_then(|event| Some((event, point_of(event)?))) {
-        draw_tooltip(drawing, session, window, event, at);
-    }
-}
-
-/// Draws a dot at an event, and a tooltip that describes it.
-fn draw_tooltip(drawing: &mut Drawing, session: &Session, window: &Window, event: u32, at: Point) {
-    drawing.add(Form::Circle(at, 4.0), Style::filled(Ink::Text));
-    let text = describe(session.head(), &session.head().trace().events[event as usize]);
-    let lines = FONT.wrap(&text, window.size.0 as i32 - 20);
-    let width = f64::from(lines.iter().map(|line| FONT.width(line)).max().unwrap_or(0)) + 12.0;
-    let height = line_height(FONT) * lines.len() as f64 + 12.0;
-    let middle = point((at.x + 10.0 + width / 2.0).min(window.size.0 - 1.0 - width / 2.0), at.y - 8.0 - height / 2.0);
-    let card = Rect::around(middle, width, height);
-    drawing.add(Form::Box(card, 6.0), Style::hollow(Ink::Text, 1.0));
-    for (line, text) in lines.iter().enumerate() {
-        let y = card.y + 6.0 + line_height(FONT) * (line as f64 + 0.5);
-        drawing.write(Text::new(text, point(middle.x, y), Align::Middle, FONT), Ink::Text);
+/// Marks the global stabilisation time (GST), from which messages arrive on time, if the run has passed it.
+fn mark_stabilisation(content: &mut Content, head: &World, now: u64) {
+    if let Some(gst) = head.gst(now).filter(|gst| (1..=head.now()).contains(gst)) {
+        let event = head.trace().events.partition_point(|event| event.at < gst) as u32;
+        let node = NodeId(0);
+        // Violations, new leaders and faults get their space first.
+        let index = content.headings.partition_point(|heading| matches!(heading.title, Title::Name(_)));
+        content.headings.insert(index, Heading { event, node, title: Title::Name(words::GST.to_owned()) });
+        content.marks.push(Mark::new(event, node, MarkKind::Network, words::GST));
     }
 }

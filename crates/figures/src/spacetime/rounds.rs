@@ -37,7 +37,7 @@ impl Round {
     /// Returns whether the round replicates a new command or requests votes.
     pub fn news(&self) -> bool {
         let carries = self.purpose == Purpose::Store && !self.commands.is_empty() && !self.repeats;
-        carries || self.purpose == Purpose::AskToLead && !self.reply
+        carries || (self.purpose == Purpose::AskToLead && !self.reply)
     }
 
     /// Returns the first command's name and the number of further commands, as in "A3 +2".

@@ -44,7 +44,7 @@ pub fn messages(content: &Content, world: &World, beats: &[Beat]) -> IndexSet<u3
     // Add the messages that trigger the end of a beat, a won election or a decision.
     narrated.extend(last_events(beats).filter_map(cause).filter(is_sent_in_range));
     let results =
-        marks.iter().filter(|mark| mark.kind == MarkKind::Elected || mark.kind == MarkKind::Delivery && !is_log);
+        marks.iter().filter(|mark| mark.kind == MarkKind::Elected || (mark.kind == MarkKind::Delivery && !is_log));
     narrated.extend(results.filter(|mark| !folded(mark.event)).filter_map(|mark| cause(mark.event)));
 
     // Add the request of each reply.
@@ -52,25 +52,31 @@ pub fn messages(content: &Content, world: &World, beats: &[Beat]) -> IndexSet<u3
     let requests: Vec<u32> = replies.filter_map(|reply| Some(reply.answers?.0)).filter(is_sent_in_range).collect();
     narrated.extend(requests);
 
-    // Add the rest of each broadcast that is sent within the range.
+    with_related_messages(content, world, beats, &narrated)
+}
+
+/// Returns the ids of the `narrated` messages, and of the rest of their broadcasts within the diagram's events.
+fn with_related_messages(content: &Content, world: &World, beats: &[Beat], narrated: &IndexSet<u32>) -> IndexSet<u32> {
+    let Content { messages, events, .. } = content;
     let broadcasts: IndexSet<_> =
         messages.iter().filter(|message| narrated.contains(&message.id)).map(broadcast_key).collect();
-    let continues_narrated = |message: &Message| {
-        let is_lost = matches!(message.record.status, MessageStatus::Lost | MessageStatus::LostAtOnce);
-        messages.len() <= SMALL_DIAGRAM_MESSAGES
-            && !is_lost
-            && message.continues.is_some_and(|first| narrated.contains(&first))
-    };
-    // In Ben-Or's protocol, every message that a node counts affects its next step.
-    let is_counted =
-        |message: &Message| super::tosses_coins(world) && !message.uncounted && !folded(message.record.sent);
-    let is_related = |message: &Message| {
-        broadcasts.contains(&broadcast_key(message)) || continues_narrated(message) || is_counted(message)
-    };
-    let is_kept = |message: &&Message| {
-        narrated.contains(&message.id) || events.contains(&message.record.sent) && is_related(message)
-    };
-    messages.iter().filter(is_kept).map(|message| message.id).collect()
+    let is_small = messages.len() <= SMALL_DIAGRAM_MESSAGES;
+    let tosses_coins = super::tosses_coins(world);
+
+    let mut kept = IndexSet::new();
+    for message in messages {
+        let record = message.record;
+        let is_lost = matches!(record.status, MessageStatus::Lost | MessageStatus::LostAtOnce);
+        let continues_narrated =
+            is_small && !is_lost && message.continues.is_some_and(|first| narrated.contains(&first));
+        // In Ben-Or's protocol, every message that a node counts affects its next step.
+        let is_counted = tosses_coins && !message.uncounted && !is_folded(beats, record.sent);
+        let is_related = broadcasts.contains(&broadcast_key(message)) || continues_narrated || is_counted;
+        if narrated.contains(&message.id) || (is_related && events.contains(&record.sent)) {
+            kept.insert(message.id);
+        }
+    }
+    kept
 }
 
 /// Removes all but the narrated [`messages`] and their marks, and adds a break symbol for each folded beat.
@@ -89,7 +95,11 @@ pub fn reduce(content: &mut Content, world: &World, beats: &[Beat]) {
     let mut shown_broadcasts: IndexSet<_> =
         messages.iter().filter(|message| !message.uncounted).map(broadcast_key).collect();
     messages.retain(|message| {
-        !message.uncounted || shown_broadcasts.insert(broadcast_key(message)) || faulty.contains(&message.id)
+        if !message.uncounted {
+            return true;
+        }
+        let is_first_of_broadcast = shown_broadcasts.insert(broadcast_key(message));
+        is_first_of_broadcast || faulty.contains(&message.id)
     });
 
     let ends =
@@ -98,7 +108,7 @@ pub fn reduce(content: &mut Content, world: &World, beats: &[Beat]) {
     marks.retain(|mark| match mark.kind {
         _ if drawn.contains(&mark.event) => true,
         MarkKind::Timeout => false,
-        MarkKind::Delivery => drawn.contains(&trace.trigger(mark.event)) || !is_log && !folded(mark.event),
+        MarkKind::Delivery => drawn.contains(&trace.trigger(mark.event)) || (!is_log && !folded(mark.event)),
         MarkKind::Elected | MarkKind::Toss | MarkKind::Adoption => !folded(mark.event),
         _ => true,
     });

@@ -7,7 +7,7 @@ use super::content::{Mark, MarkKind, Message, Weight};
 use super::words;
 use consensus_engine::internal::trace::{TraceEvent, TraceMessage, Tracer};
 use consensus_engine::protocol::pseudocode::Operand;
-use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose, Wait};
+use consensus_engine::protocol::{Command, MessageKind, NodeId, NodeSet, Problem, Purpose, Wait};
 use consensus_engine::session::{Session, describe};
 use consensus_engine::simulation::{Delivery, EventKind, MessageStatus, MilestoneKind, Trace, World};
 use consensus_stage::beats::{self, Support, faces::Face};
@@ -46,8 +46,16 @@ pub(crate) enum NodeActionKind {
     Delivery { commands: Vec<Command>, is_new: bool },
 }
 
-/// Identifies a request, to detect retransmissions: its sender, receiver, kind, label, last command and round.
-type RequestKey = (NodeId, NodeId, u8, Rc<str>, Option<Command>, u64);
+/// Identifies a request, to detect retransmissions.
+#[derive(PartialEq, Eq, Hash)]
+struct RequestKey {
+    from: NodeId,
+    to: NodeId,
+    kind: u8,
+    payload: Rc<str>,
+    last_command: Option<Command>,
+    round: u64,
+}
 
 /// The record of a run from the event `first` up to the last event that has been replayed.
 pub(crate) struct Transcript {
@@ -161,7 +169,8 @@ impl Transcript {
                     let active = message.barrier.filter(|barrier| barrier.until.is_none());
                     message.barrier = match (active, Barrier::of(world, message.record)) {
                         (Some(old), None) => Some(old.removed_in(event.number)),
-                        (old, new) => old.or(new).or(message.barrier),
+                        (None, Some(new)) => Some(new),
+                        _ => message.barrier,
                     };
                 }
             }
@@ -180,16 +189,9 @@ impl Transcript {
         }
         let is_copy = sent.original != sent.id;
         let cause = sent.cause.and_then(|(id, _)| self.messages.get(&id));
-        let heartbeat = match (purpose, cause) {
-            (Purpose::Refuse, _) => false,
-            // Link-level acknowledgements in broadcast protocols count as heartbeats.
-            _ if kind.reply && kind.heartbeat => true,
-            (Purpose::Alive | Purpose::Stored, Some(cause)) if kind.reply => cause.heartbeat,
-            // A new leader's announcement, which a vote causes, can be empty without being a heartbeat.
-            (Purpose::Alive, Some(cause)) => kind.heartbeat || cause.purpose != Purpose::Support,
-            _ => purpose == Purpose::Alive,
-        };
+        let heartbeat = is_heartbeat(kind, purpose, cause);
         let payload: Rc<str> = payload::of(world, kind, sent).join(", ").into();
+
         // Only requests are checked for retransmission. Other messages, such as commit notices, can differ even though
         // their labels are equal.
         let is_request = matches!(purpose, Purpose::AskToLead | Purpose::Support | Purpose::Store) && !kind.reply;
@@ -198,6 +200,7 @@ impl Transcript {
         let broadcast_start = from_sender
             .take_while(|earlier| (earlier.handler, earlier.record.kind) == (sent.handler, record.kind))
             .last();
+
         let mut message = Message {
             id: sent.id,
             record,
@@ -224,7 +227,14 @@ impl Transcript {
         };
         if is_request && !heartbeat {
             let last_command = sent.contents.commands.last().map(|(_, command)| *command);
-            let key = (record.from, record.to, record.kind, message.payload.clone(), last_command, message.round());
+            let key = RequestKey {
+                from: record.from,
+                to: record.to,
+                kind: record.kind,
+                payload: message.payload.clone(),
+                last_command,
+                round: message.round(),
+            };
             message.repeats = !self.requests.insert(key);
         }
         self.messages.insert(sent.id, message);
@@ -269,6 +279,7 @@ impl Transcript {
         let world = self.tracer.world();
         let problem = run::problem(world);
         let mut kinds = Vec::from_iter(event.request.map(NodeActionKind::Request));
+
         // A node has passed a quorum if it now waits for something else. In a round-based protocol, two consecutive
         // waits can look equal, so they are not compared.
         let has_moved_on = self.narration.has(Part::Round)
@@ -287,6 +298,7 @@ impl Transcript {
             kinds.push(NodeActionKind::Tally(have, need));
         }
         kinds.extend(beats::reasons::note(world, event).map(NodeActionKind::Rule));
+
         let is_new = |delivery: &&Delivery| problem != Problem::Replication || is_first(event, delivery);
         let new_commands: Vec<Command> =
             event.delivered.iter().filter(is_new).map(|delivery| delivery.command).collect();
@@ -315,4 +327,17 @@ fn tally(event: &TraceEvent) -> Option<(NodeSet, usize)> {
         (has_grown && have.contains(sender) && have.contains(event.event.node) && have.len() < need)
             .then_some((have, need))
     })
+}
+
+/// Returns whether a message is a heartbeat or the reply to one. `cause` is the message that its sender reacted to.
+fn is_heartbeat(kind: &MessageKind, purpose: Purpose, cause: Option<&Message>) -> bool {
+    match (purpose, cause) {
+        (Purpose::Refuse, _) => false,
+        // Link-level acknowledgements in broadcast protocols count as heartbeats.
+        _ if kind.reply && kind.heartbeat => true,
+        (Purpose::Alive | Purpose::Stored, Some(cause)) if kind.reply => cause.heartbeat,
+        // A new leader's announcement, which a vote causes, can be empty without being a heartbeat.
+        (Purpose::Alive, Some(cause)) => kind.heartbeat || cause.purpose != Purpose::Support,
+        _ => purpose == Purpose::Alive,
+    }
 }

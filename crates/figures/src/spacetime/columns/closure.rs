@@ -40,7 +40,8 @@ pub fn causal_closure(source: &Source<'_>, grouping: &Grouping, chosen: &[u32]) 
 /// Returns whether a message is drawn whenever its round is. Heartbeats are not, nor are replies in flight, which have
 /// had no effect yet.
 fn is_drawn_with_round(message: &Message) -> bool {
-    !(message.heartbeat || message.kind.reply && message.record.status == MessageStatus::InFlight)
+    let is_reply_in_flight = message.kind.reply && message.record.status == MessageStatus::InFlight;
+    !message.heartbeat && !is_reply_in_flight
 }
 
 /// Returns the message that caused `message` to be sent, unless it is not needed to understand `message`.

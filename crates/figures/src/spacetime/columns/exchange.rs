@@ -3,19 +3,21 @@
 //! An [`Exchange`] has an *arrow* for each message, client request and client reply, and *notes*: annotations on a
 //! node's horizontal line (its *lane*), such as a quorum count, a commit or a crash. Events are identified by number.
 
+mod clients;
+mod notes;
+
 use super::closure::causal_closure;
 use super::grouping::Grouping;
 use super::source::Source;
 use crate::drawing::Ink;
 use crate::spacetime::barrier::{Barrier, Partition};
 use crate::spacetime::content::{MarkKind, Message};
-use crate::spacetime::transcript::{NodeAction, NodeActionKind};
 use crate::spacetime::words;
-use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose};
+use consensus_engine::protocol::{Command, NodeId, Problem};
 use consensus_engine::simulation::MessageStatus;
 use consensus_stage::protocols::payload;
-use consensus_stage::state::{origin, run};
-use consensus_stage::{colour, stage};
+use consensus_stage::stage;
+use consensus_stage::state::run;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -57,7 +59,7 @@ pub struct Arrow {
     pub after_timeout: bool,
 }
 
-/// The kind of a note. The order matters: the kinds up to `Violation` describe what the protocol achieves.
+/// The kind of a note. Most notes of one event are drawn in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum NoteKind {
     Quorum,
@@ -82,6 +84,13 @@ pub enum NoteKind {
     Folded,
     /// A node waits, because the run cannot make progress.
     Stall,
+}
+
+impl NoteKind {
+    /// Returns whether the note describes what the protocol does, as opposed to its inputs, faults or omissions.
+    pub(super) fn is_protocol_outcome(self) -> bool {
+        matches!(self, Self::Quorum | Self::TooFew | Self::Rule | Self::Result | Self::Violation)
+    }
 }
 
 /// An annotation on a lane.
@@ -146,6 +155,7 @@ impl Exchange {
             clients: source.world.scenario().nodes.into(),
             has_leaders: run::is_log(source.world),
         };
+
         let messages: Vec<&Message> = kept.into_iter().map(|(message, _)| message).collect();
         exchange.add_results(source, &messages, &events);
         exchange.add_quorums(source, &messages);
@@ -154,6 +164,7 @@ impl Exchange {
             exchange.fade_last_replies();
         }
         exchange.add_clients(source, &messages, grouping.rounds.len());
+
         // Widen the range of events to cover every arrow and note.
         let arrivals = exchange.arrows.iter().filter_map(Arrow::end_event);
         let sends = messages.iter().flat_map(|message| [message.handler, message.record.sent]);
@@ -161,6 +172,8 @@ impl Exchange {
             exchange.events = exchange.events.start.min(event)..exchange.events.end.max(event + 1);
         }
         exchange.add_faults(source);
+
+        // Keep the partition that is in force at the start, and all changes until the end.
         let first = source.partitions.iter().rposition(|partition| partition.since < exchange.events.start);
         let partitions = source.partitions[first.unwrap_or(0)..].iter();
         exchange.partitions = partitions.filter(|partition| partition.since < exchange.events.end).cloned().collect();
@@ -170,7 +183,7 @@ impl Exchange {
     /// Removes everything that reveals the outcome.
     pub fn conceal_outcome(&mut self) {
         self.has_leaders = false;
-        self.notes.retain(|note| note.kind > NoteKind::Violation && note.kind != NoteKind::Stall);
+        self.notes.retain(|note| !note.kind.is_protocol_outcome() && note.kind != NoteKind::Stall);
         self.notes.iter_mut().filter(|note| note.kind == NoteKind::Folded).for_each(|note| note.words.clear());
         self.arrows.retain(|arrow| arrow.to != self.clients);
         self.arrows.iter_mut().for_each(|arrow| arrow.is_faded = false);
@@ -197,91 +210,8 @@ impl Exchange {
         self.arrows.iter().any(|arrow| arrow.to == self.clients)
     }
 
-    pub fn note(&mut self, event: u32, node: NodeId, kind: NoteKind, words: impl Into<String>) {
-        self.notes.push(Note { event, lane: node.index(), kind, words: words.into() });
-    }
-
-    /// Adds a note for each result whose cause is drawn. A result that no message caused must lie within `events`.
-    fn add_results(&mut self, source: &Source<'_>, messages: &[&Message], events: &Range<u32>) {
-        let world = source.world;
-        let drawn = self.messages.clone();
-        let has_cause = |event| source.trigger(event).map_or(events.contains(&event), |id| drawn.contains(&id));
-        for mark in source.marks.iter().filter(|mark| mark.kind.is_result() && has_cause(mark.event)) {
-            let words = match mark.kind {
-                MarkKind::Elected if !self.has_leaders => continue,
-                MarkKind::Elected => world.scenario().protocol.leader_word().to_owned(),
-                _ => mark.text.as_str().to_owned(),
-            };
-            self.note(mark.event, mark.node, NoteKind::Result, words);
-        }
-        for action in source.actions.iter().filter(|action| has_cause(action.event)) {
-            let NodeActionKind::Delivery { commands, is_new } = &action.kind else { continue };
-            let trigger = source.trigger(action.event).and_then(|id| source.index_of(id));
-            let is_notified = trigger.is_some_and(|index| source.messages[index].purpose == Purpose::Confirm);
-            let violates =
-                source.marks.iter().any(|mark| (mark.event, mark.kind) == (action.event, MarkKind::Violation));
-            let is_notable =
-                *is_new || is_notified || violates || origin::commits_all_to_all(world.scenario().protocol);
-            let is_carried = || {
-                let earlier = &messages[..messages.partition_point(|message| message.record.sent < action.event)];
-                // The sender of a broadcast may deliver it before it sends it.
-                let sends = || messages.iter().any(|message| message.handler == world.trace().trigger(action.event));
-                commands.iter().any(|command| carries(earlier, *command)) || !run::is_log(world) && sends()
-            };
-            if is_notable && (trigger.is_some() || run::problem(world) == Problem::Consensus || is_carried()) {
-                let verb = payload::delivers(run::problem(world)).0;
-                let words = format!("{verb} {}", payload::commands(world, commands));
-                self.note(action.event, action.node, NoteKind::Result, words);
-            }
-        }
-    }
-
-    /// Adds a note for each quorum on which a node acts, and for the final count of each round that misses its quorum,
-    /// provided that all counted messages are drawn. Fades the messages that arrive after their round's quorum.
-    fn add_quorums(&mut self, source: &Source<'_>, messages: &[&Message]) {
-        let trace = source.world.trace();
-        let results = self.notes.iter().map(|note| trace.trigger(note.event));
-        let requests = source.messages.iter().filter(|message| !message.kind.reply && !message.heartbeat);
-        let acting_events: BTreeSet<u32> = results.chain(requests.map(|message| message.handler)).collect();
-        for &NodeAction { event, node, ref kind } in &source.actions {
-            let (NodeActionKind::Quorum(voters) | NodeActionKind::Tally(voters, _)) = *kind else { continue };
-            let received = messages.iter().filter(|message| message.record.to == node && message.has_arrived(event));
-            let heard: NodeSet = received.map(|message| message.record.from).chain([node]).collect();
-            let round = self.arrows.iter().find(|arrow| arrow.arrival() == Some(event)).map(|arrow| arrow.round);
-            let is_drawn =
-                round.is_some() || messages.iter().any(|message| message.handler == event) || self.has_result(event);
-            if !is_drawn || !voters.difference(heard).is_empty() {
-                continue;
-            }
-            let count = words::count_of_total(voters.len(), source.world.members().len().max(voters.len()));
-            let is_later = |arrow: &&mut Arrow| {
-                Some(arrow.round) == round && arrow.to == node.index() && arrow.arrival() > Some(event)
-            };
-            let mut later = self.arrows.iter_mut().filter(is_later);
-            match kind {
-                NodeActionKind::Quorum(_) if acting_events.contains(&event) => {
-                    later.for_each(|arrow| arrow.is_faded |= arrow.ink != Ink::Alarm);
-                    self.note(event, node, NoteKind::Quorum, count);
-                }
-                NodeActionKind::Tally(_, need) if later.next().is_none() => {
-                    self.note(event, node, NoteKind::TooFew, words::too_few(&count, *need));
-                }
-                _ => {}
-            }
-        }
-    }
-
-    /// Adds a note for each protocol rule that a node applies when a drawn message arrives or that leads to a note.
-    fn add_rules(&mut self, source: &Source<'_>) {
-        for action in &source.actions {
-            let NodeActionKind::Rule(words) = &action.kind else { continue };
-            let has_led_to = |note: &Note| source.world.trace().trigger(note.event) == action.event;
-            if source.trigger(action.event).is_some_and(|id| self.messages.contains(&id))
-                || self.notes.iter().any(has_led_to)
-            {
-                self.note(action.event, action.node, NoteKind::Rule, words.as_str());
-            }
-        }
+    pub fn note(&mut self, event: u32, node: NodeId, kind: NoteKind, text: impl Into<String>) {
+        self.notes.push(Note { event, lane: node.index(), kind, words: text.into() });
     }
 
     /// Fades the replies that reach a node after its last delivery, if all nodes have delivered.
@@ -296,114 +226,6 @@ impl Exchange {
             arrow.is_faded |= arrow.arrival() > last;
         }
     }
-
-    /// Adds the client requests that lead to `messages`, and the replies. Their rounds are numbered from `first_round`.
-    fn add_clients(&mut self, source: &Source<'_>, messages: &[&Message], first_round: usize) {
-        let world = source.world;
-        let mut requested = Vec::new();
-        let mut round = first_round;
-        let handlers: BTreeSet<u32> = messages.iter().map(|message| message.handler).collect();
-        let results: BTreeSet<u32> = self.notes.iter().map(|note| note.event).collect();
-        // With Byzantine nodes, a client cannot trust a single reply, so every node replies when it executes a command.
-        let all_reply = world.scenario().protocol.tolerates_liars();
-        let commands = |action: &NodeAction| match &action.kind {
-            NodeActionKind::Request(command) => vec![*command],
-            NodeActionKind::Reply(command) if !all_reply => vec![*command],
-            NodeActionKind::Delivery { commands, .. } if all_reply => commands.clone(),
-            _ => Vec::new(),
-        };
-        let client_actions =
-            source.actions.iter().flat_map(|action| commands(action).into_iter().map(move |command| (action, command)));
-        for (action, command) in client_actions {
-            let event = action.event;
-            let node = action.node.index();
-            let name = payload::commands(world, &[command]);
-            let is_received = world.trace().events[event as usize].runs_handler();
-            let is_request = matches!(action.kind, NodeActionKind::Request(_));
-            if is_request && !handlers.contains(&event) && !is_sent_later(source, messages, action, command) {
-                continue;
-            }
-            let (from, to, end) = match run::problem(world) {
-                Problem::Consensus if is_request && handlers.contains(&event) => {
-                    self.note(event, action.node, NoteKind::Request, words::wants(&name));
-                    continue;
-                }
-                // Without its request, the sender's own delivery would have no cause.
-                Problem::Broadcast
-                    if is_request && results.iter().any(|result| world.trace().trigger(*result) == event) =>
-                {
-                    self.note(event, action.node, NoteKind::Request, words::broadcasts(&name));
-                    continue;
-                }
-                Problem::Replication if is_request => {
-                    requested.push(command);
-                    (self.clients, node, if is_received { End::Arrives(event) } else { End::Lost })
-                }
-                Problem::Replication if requested.contains(&command) && results.contains(&event) => {
-                    (node, self.clients, End::Arrives(event))
-                }
-                _ => continue,
-            };
-            // Consecutive requests share a round unless a message arrives between them. Consecutive replies always
-            // share one.
-            let starts_new_round = |last: &Arrow| {
-                let mut ends = messages.iter().map(|message| message.record.ended);
-                last.is_reply == is_request || is_request && ends.any(|end| (last.sent..event).contains(&end))
-            };
-            round += usize::from(self.arrows.last().is_some_and(starts_new_round));
-            self.arrows.push(Arrow {
-                id: None,
-                round,
-                name: if is_request { words::REQUEST } else { words::REPLY },
-                parts: vec![name],
-                from,
-                to,
-                sent: event,
-                end,
-                barrier: None,
-                stopped_by: None,
-                ink: colour::colour(command, world.values()).map_or(Ink::Text, Ink::Command),
-                is_reply: !is_request,
-                is_faded: false,
-                after_timeout: false,
-            });
-        }
-    }
-
-    fn add_faults(&mut self, source: &Source<'_>) {
-        let events = self.events.clone();
-        let is_undecided = run::problem(source.world) == Problem::Consensus && source.world.frontier() == 0;
-        for mark in source.marks.iter().filter(|mark| events.contains(&mark.event)) {
-            let name = || words::fault(&source.world.trace().events[mark.event as usize]);
-            let (kind, words) = match mark.kind {
-                MarkKind::Violation => (NoteKind::Violation, words::VIOLATION.to_owned()),
-                MarkKind::Crash => (NoteKind::Crash, String::new()),
-                MarkKind::Restart => (NoteKind::Restart, String::new()),
-                MarkKind::NodeFault => (NoteKind::Fault, name()),
-                MarkKind::Network => (NoteKind::Network, name()),
-                MarkKind::Folded if is_undecided => (NoteKind::Folded, words::NO_DECISION.to_owned()),
-                MarkKind::Folded => (NoteKind::Folded, String::new()),
-                _ => continue,
-            };
-            self.note(mark.event, mark.node, kind, words);
-        }
-    }
-}
-
-/// Returns whether a client's request is worth drawing because one of `messages` carries its command later. Either the
-/// node never received the request, or it kept the command and was the first to send it, with no retry by the client in
-/// between.
-fn is_sent_later(source: &Source<'_>, messages: &[&Message], request: &NodeAction, command: Command) -> bool {
-    let Some(carrier) = messages.iter().find(|message| carries(&[**message], command)) else { return false };
-    if carrier.handler <= request.event {
-        return false;
-    }
-    let is_retry = |action: &NodeAction| {
-        matches!(action.kind, NodeActionKind::Request(requested) if requested == command)
-            && (request.event + 1..=carrier.handler).contains(&action.event)
-    };
-    let is_received = source.world.trace().events[request.event as usize].runs_handler();
-    !is_received || (carrier.record.from == request.node && !source.actions.iter().any(is_retry))
 }
 
 /// Returns whether any of `messages` carries `command`.
@@ -422,6 +244,7 @@ impl Arrow {
         if message.repeats && !message.kind.reply && !is_copy {
             parts.push(words::AGAIN.to_owned());
         }
+
         let end = match record.status {
             MessageStatus::Arrived => End::Arrives(record.ended),
             _ if message.is_blocked() => End::Blocked,
@@ -436,6 +259,7 @@ impl Arrow {
             }
             _ => None,
         };
+
         // A set of values takes the colour of the first, which would be decided. A batch of log entries has no such
         // representative, so it gets a neutral colour.
         let is_batch =

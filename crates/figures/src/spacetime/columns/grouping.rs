@@ -109,12 +109,18 @@ impl Round {
     /// Returns whether a message with this round's key belongs to this round, and not to a repetition of it.
     fn accepts(&self, source: &Source<'_>, message: &Message) -> bool {
         let record = message.record;
-        let others = self.messages.iter().map(|index| &source.messages[*index]);
-        let is_concurrent = || {
-            others.clone().any(|other| other.record.ended > record.sent || other.record.from == record.from)
-                && !others.clone().any(|other| other.record.to == record.from && other.has_arrived(record.sent))
-        };
+        if self.links.contains(&(record.from, record.to, message.twin)) {
+            return false;
+        }
         let is_sent_by_all = matches!(message.part, Part::Round | Part::Echo | Part::Call | Part::Report);
-        !self.links.contains(&(record.from, record.to, message.twin)) && (is_sent_by_all || is_concurrent())
+        if is_sent_by_all {
+            return true;
+        }
+
+        // Otherwise the message must be concurrent with the round, and not a reaction to it.
+        let mut members = self.messages.iter().map(|index| &source.messages[*index]);
+        let continues_round =
+            members.clone().any(|other| other.record.ended > record.sent || other.record.from == record.from);
+        continues_round && !members.any(|other| other.record.to == record.from && other.has_arrived(record.sent))
     }
 }

@@ -1,7 +1,8 @@
 //! Draws the web page's space–time diagram with one column per round of messages, such as a broadcast or the replies to
 //! it. It shows the latest rounds, and caches their layout (a [`Plan`]) between animation frames.
 
-use super::{FONT, HOVER_RADIUS, SpacetimeDiagram, Window, draw_tooltip, transcript_covering};
+use super::hover::{HOVER_RADIUS, draw_tooltip};
+use super::{FONT, SpacetimeDiagram, Window, transcript_covering};
 use crate::drawing::{Align, Drawing, Ink, Text, line_height};
 use crate::spacetime::columns::{Exchange, Frame, Plan, Source, recent};
 use crate::spacetime::content::Span;
@@ -44,7 +45,8 @@ impl SpacetimeDiagram {
     /// Returns the diagram, and the event under the pointer.
     pub(super) fn draw_rounds(&mut self, session: &Session, window: &Window) -> (Drawing, Option<u32>) {
         self.reset_if_run_changed(session);
-        let font = if window.size.0 < NARROW_WIDTH { SMALL } else { FONT };
+        let (canvas_width, _) = window.size;
+        let font = if canvas_width < NARROW_WIDTH { SMALL } else { FONT };
         let narrated = match &window.beat {
             Some(beat) if !beat.folded => beat.messages.iter().map(|message| message.id).collect(),
             _ => Vec::new(),
@@ -62,7 +64,7 @@ impl SpacetimeDiagram {
         let CachedPlan { plan, spans, key } = &*self.cached_plan.insert(cached);
 
         // Show as many columns as fit, ending at the one to which the user has scrolled.
-        let width = window.size.0 - 1.0;
+        let width = canvas_width - 1.0;
         let columns_on_first_page = (1..=plan.columns()).take_while(|end| plan.width(0..*end) <= width).count().max(1);
         self.max_scroll_back = plan.columns().saturating_sub(columns_on_first_page);
         let end = plan.columns() - window.back.min(self.max_scroll_back);
@@ -73,14 +75,16 @@ impl SpacetimeDiagram {
         let client_y = plan.exchange.has_clients().then_some(top_y - CLIENT_ROW_OFFSET);
         let rows: Vec<f64> = window.rows.iter().copied().chain(client_y).collect();
         let heading_height = (line_height(font) + 1.0) * plan.heading_lines(0..plan.columns()) as f64;
-        let top = (client_y.map_or(top_y - VERTICAL_MARGIN, |y| y - VERTICAL_MARGIN / 2.0) - heading_height).max(0.0);
-        let area = Rect::from_edges(0.5, top, window.size.0 - 0.5, bottom_y + VERTICAL_MARGIN);
+        let headings_bottom = client_y.map_or(top_y - VERTICAL_MARGIN, |y| y - VERTICAL_MARGIN / 2.0);
+        let top = (headings_bottom - heading_height).max(0.0);
+        let area = Rect::from_edges(0.5, top, canvas_width - 0.5, bottom_y + VERTICAL_MARGIN);
         let frame = Frame { area, rows: &rows, spans, align: Align::Right, narrated: &key.narrated };
         let mut strip = plan.draw(start..end, &frame);
         if let Some(y) = client_y {
             let at = point(area.right(), y + 3.0 + line_height(font) / 2.0);
             strip.drawing.write(Text::new(words::CLIENT, at, Align::Right, font), Ink::Soft);
         }
+
         let legend_corner = point(2.0, area.bottom() + 10.0);
         if plan.columns() == 0 {
             strip.drawing.write(Text::new(words::NO_ROUNDS, legend_corner, Align::Left, font), Ink::Soft);
@@ -112,6 +116,7 @@ impl SpacetimeDiagram {
         if window.perspective.is_some() {
             source.keep(is_in_causal_past);
         }
+
         let chosen = recent(&source, &key.narrated);
         let send_events =
             chosen.iter().filter_map(|id| head.trace().messages.get(*id as usize)).map(|record| record.sent);

@@ -17,6 +17,7 @@
 
 mod choice;
 mod threads;
+mod violation;
 pub(crate) mod words;
 
 pub(crate) use choice::choose;
@@ -30,7 +31,6 @@ use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::{MessageStatus, World};
 use consensus_stage::state::entry_status::{EntryStatus, is_chosen};
 use consensus_stage::state::run;
-use consensus_stage::state::violation::BrokenGuarantee;
 use indexmap::IndexMap;
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -45,8 +45,6 @@ const MAX_PRECEDING_FAULTS: usize = 3;
 const MAX_FAULT_AGE_US: u64 = 3_000_000;
 /// The longest time between two broadcasts of one episode, µs.
 const MAX_BROADCAST_GAP_US: u64 = 500_000;
-/// The maximum number of broadcasts that are shown to explain a violation.
-const MAX_VIOLATION_BROADCASTS: usize = 4;
 
 /// One part of an episode that can be left out as a whole.
 #[derive(Clone, Debug)]
@@ -216,20 +214,26 @@ impl EpisodeFinder<'_> {
             Topic::Command(command) => events(&command).collect(),
             Topic::Epoch(_) => {
                 let commands = self.commands(keys);
-                let sent = self.threads.all[&keys[0]].iter().map(|index| self.source.messages[*index].record.sent);
-                // A command that is not committed in its epoch comes again in a later one.
-                let next = self.threads.all.get_index(self.threads.all.get_index_of(&keys[0])? + 1);
-                let end =
-                    next.map(|(_, indices)| self.source.messages[indices[indices.len() - 1]].handler).max(sent.max());
                 if commands.is_empty() {
                     return None;
                 }
-                let commits = commands.iter().flat_map(events).filter(|event| next.is_none() || Some(*event) < end);
+                let deadline = self.commit_deadline(&keys[0]);
+                let commits = commands.iter().flat_map(events).filter(|event| deadline.is_none_or(|end| *event < end));
                 Vec::from_iter(commits.min())
             }
             Topic::Decision => deliveries.keys().flat_map(events).collect(),
             _ => Vec::new(),
         })
+    }
+
+    /// Returns the event from which a commit no longer counts for an epoch's thread, or `None` for the last thread. A
+    /// command that is not committed in its epoch is proposed again in a later one.
+    fn commit_deadline(&self, key: &Key) -> Option<u32> {
+        let threads = &self.threads.all;
+        let (_, next_thread) = threads.get_index(threads.get_index_of(key)? + 1)?;
+        let next_thread_end = self.source.messages[*next_thread.last()?].handler;
+        let last_send = threads[key].iter().map(|index| self.source.messages[*index].record.sent).max()?;
+        Some(next_thread_end.max(last_send))
     }
 
     /// Returns the commands that the messages of some threads carry.
@@ -245,37 +249,15 @@ impl EpisodeFinder<'_> {
         let results = self.results(topic, keys)?;
         let mut attempts: Vec<Attempt> = keys.iter().map(|key| self.attempt_of_thread(key)).collect();
         let is_broadcast = run::problem(world) == Problem::Broadcast;
+
+        // The main attempt is the one whose message triggers a result, or else the last to begin before the result.
         let triggers = results.iter().filter_map(|event| self.trigger(*event));
         let has_trigger = |key: &Key| triggers.clone().any(|index| self.threads.of_message[index].contains(key));
         let last_before_result =
             results.first().and_then(|result| attempts.iter().rposition(|attempt| attempt.first <= *result));
         let main = keys.iter().position(has_trigger).or(last_before_result).unwrap_or(0);
-        let mut commands = Vec::new();
-        // Add the messages that trigger the results. They may be missing so far, because a retransmission, a heartbeat
-        // or a message about another command can trigger a result too.
-        for index in triggers {
-            let message = &self.source.messages[index];
-            let is_known = attempts.iter().any(|attempt| attempt.messages.contains(&message.id));
-            match self.threads.of_message[index].first() {
-                // The delivery has waited for that broadcast.
-                Some(key @ Key { topic: Topic::Command(other), .. }) if is_broadcast && !message.kind.reply => {
-                    let awaited = self.attempt_of_thread(key);
-                    let time = |event: u32| world.trace().events[event as usize].at;
-                    let is_near = time(awaited.first).abs_diff(time(attempts[main].first)) <= MAX_BROADCAST_GAP_US;
-                    if key.topic != topic && is_near && !commands.contains(other) {
-                        commands.push(*other);
-                        attempts.push(awaited);
-                    }
-                }
-                _ if is_known => continue,
-                _ if is_broadcast => {}
-                _ => {
-                    let request = self.source.request(message);
-                    attempts[main].messages.extend(request.map(|request| self.source.messages[request].id));
-                }
-            }
-            attempts[main].messages.insert(message.id);
-        }
+        let awaited_commands = self.add_triggers(topic, triggers, &mut attempts, main);
+
         let mut episode = Episode::new(topic, String::new(), attempts, main, results.iter().copied().max());
         episode.name = match topic {
             Topic::Election(index) => {
@@ -292,7 +274,7 @@ impl EpisodeFinder<'_> {
                 if !self.present.up().difference(delivered).is_empty() {
                     episode.result = None;
                 }
-                episode.commands = commands.into_iter().chain([command]).collect();
+                episode.commands = awaited_commands.into_iter().chain([command]).collect();
                 words::broadcast(world, command)
             }
             Topic::Command(command) => {
@@ -319,6 +301,46 @@ impl EpisodeFinder<'_> {
         Some(episode)
     }
 
+    /// Adds the messages that trigger results to the `main` attempt. They may be missing, because a retransmission, a
+    /// heartbeat or a message about another command can trigger a result too.
+    ///
+    /// Also adds an attempt for each other broadcast for which a delivery has waited, and returns their commands.
+    fn add_triggers(
+        &self,
+        topic: Topic,
+        triggers: impl Iterator<Item = usize>,
+        attempts: &mut Vec<Attempt>,
+        main: usize,
+    ) -> Vec<Command> {
+        let world = self.source.world;
+        let is_broadcast = run::problem(world) == Problem::Broadcast;
+        let mut awaited_commands = Vec::new();
+        for index in triggers {
+            let message = &self.source.messages[index];
+            let is_known = attempts.iter().any(|attempt| attempt.messages.contains(&message.id));
+            match self.threads.of_message[index].first() {
+                // The delivery has waited for that broadcast.
+                Some(key @ Key { topic: Topic::Command(other), .. }) if is_broadcast && !message.kind.reply => {
+                    let awaited = self.attempt_of_thread(key);
+                    let time = |event: u32| world.trace().events[event as usize].at;
+                    let is_near = time(awaited.first).abs_diff(time(attempts[main].first)) <= MAX_BROADCAST_GAP_US;
+                    if key.topic != topic && is_near && !awaited_commands.contains(other) {
+                        awaited_commands.push(*other);
+                        attempts.push(awaited);
+                    }
+                }
+                _ if is_known => continue,
+                _ if is_broadcast => {}
+                _ => {
+                    let request = self.source.request(message);
+                    attempts[main].messages.extend(request.map(|request| self.source.messages[request].id));
+                }
+            }
+            attempts[main].messages.insert(message.id);
+        }
+        awaited_commands
+    }
+
     /// Returns the event just after the other nodes have delivered the entry that was first committed in `first`.
     fn end_of_commit(&self, first: u32) -> u32 {
         let later = self.source.actions.iter().filter(|action| action.event > first);
@@ -336,47 +358,6 @@ impl EpisodeFinder<'_> {
         let faults = self.source.marks.iter().filter(|mark| mark.kind.is_fault() && events.contains(&mark.event));
         let recent = faults.map(|mark| mark.event).filter(|fault| time(events.end) - time(*fault) <= MAX_FAULT_AGE_US);
         recent.rev().take(MAX_PRECEDING_FAULTS).last()
-    }
-
-    /// Merges the episodes that lead to a violation into one: those of the commands on which nodes disagree and the
-    /// elections since the first of them, or else the last few broadcasts.
-    fn violation(&self, episodes: &[Episode]) -> Option<Episode> {
-        let broken = BrokenGuarantee::of(self.present).filter(|broken| self.source.events.contains(&broken.event))?;
-        let earlier: Vec<&Episode> = episodes.iter().filter(|episode| episode.first() <= broken.event).collect();
-        let trigger = self.source.trigger(broken.event);
-        let mut commands = Vec::new();
-        for action in self.source.actions.iter().filter(|action| action.event == broken.event) {
-            if let NodeActionKind::Delivery { commands: delivered, .. } = &action.kind {
-                commands.extend(delivered.iter().copied());
-            }
-        }
-        if let Some(fork) = &broken.disagreement {
-            let at_fork = |node: NodeId| consensus_stage::state::deliveries::delivery(self.present, node, fork.place);
-            commands = fork.sides.iter().filter_map(|(node, _)| Some(at_fork(*node)?.command)).collect();
-        }
-        let has_trigger = |episode: &Episode| episode.messages().any(|id| Some(id) == trigger);
-        let is_about = |episode: &Episode| match episode.topic {
-            Topic::Command(command) => commands.contains(&command),
-            _ => episode.commands.iter().any(|command| commands.contains(command)),
-        };
-        let mut parts: Vec<usize> = (0..earlier.len()).filter(|index| is_about(earlier[*index])).collect();
-        if parts.is_empty() {
-            parts.push(earlier.iter().rposition(|episode| has_trigger(episode)).or(earlier.len().checked_sub(1))?);
-        }
-        let (first, last) = (parts[0], parts[parts.len() - 1]);
-        parts.extend((first..earlier.len()).filter(|index| earlier[*index].is_election()));
-        if run::problem(self.present) == Problem::Broadcast && broken.disagreement.is_none() {
-            parts.extend((last + 1).saturating_sub(MAX_VIOLATION_BROADCASTS)..last);
-        }
-        let parts: Vec<&Episode> = BTreeSet::from_iter(parts).into_iter().map(|index| earlier[index]).collect();
-        let attempts = parts.iter().flat_map(|part| &part.attempts).filter(|attempt| attempt.first <= broken.event);
-        let mut attempts: Vec<Attempt> = attempts.cloned().collect();
-        let main = attempts.iter().position(|attempt| trigger.is_some_and(|id| attempt.messages.contains(&id)));
-        let main = main.unwrap_or(attempts.len() - 1);
-        attempts[main].messages.extend(trigger);
-        let episode = Episode::new(Topic::Violation, words::VIOLATION.to_owned(), attempts, main, Some(broken.event));
-        let commands = parts.iter().flat_map(|part| &part.commands).copied().collect();
-        Some(Episode { commands, events: parts[0].events.start..episode.events.end, ..episode })
     }
 
     /// Returns the whole run as one episode, if it is short and its script schedules the messages manually.

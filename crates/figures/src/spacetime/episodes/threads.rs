@@ -175,7 +175,6 @@ impl<'a> Threads<'a> {
         let cause = message.traced.cause.and_then(|(id, _)| self.of_message.get(self.source.index_of(id)?));
         let inherited = cause.cloned().unwrap_or_default();
         let commands = contents.commands.iter().map(|(_, command)| *command).filter(|command| !command.is_noop());
-        let is_about_election = matches!(message.part, Part::Election | Part::Call | Part::Report | Part::Request);
         match run::problem(world) {
             // Nodes keep announcing the decision. Skip all but the announcements that they send on deciding.
             Problem::Consensus if message.purpose == Purpose::Confirm && !self.decides(message.handler) => Vec::new(),
@@ -184,30 +183,54 @@ impl<'a> Threads<'a> {
             Problem::Broadcast if contents.commands.is_empty() => inherited,
             Problem::Broadcast => commands.map(|command| key(Topic::Command(command), 0)).collect(),
             _ if world.scenario().protocol.is_leaderless_log() => vec![key(Topic::Epoch(contents.epoch), 0)],
-            _ if message.purpose == Purpose::CatchUp => {
-                let repairs = [MarkKind::Restart, MarkKind::Network, MarkKind::NodeFault];
-                let earlier = self.source.marks.iter().filter(|mark| mark.event <= message.handler);
-                let repair = earlier.filter(|mark| repairs.contains(&mark.kind)).map(|mark| mark.event).max();
-                // A new leader's announcement is caused by its election, not by a repair.
-                if inherited.iter().any(|thread| matches!(thread.topic, Topic::Election(_))) {
-                    return Vec::new();
-                }
-                Vec::from_iter(repair.map(|event| key(Topic::CatchUp(event), 0)))
-            }
-            _ if is_about_election && message.purpose != Purpose::Confirm => {
-                Vec::from_iter(self.election(message, inherited.first()))
-            }
-            _ if message.kind.reply || message.purpose == Purpose::Confirm && contents.commands.is_empty() => inherited,
-            _ if !matches!(message.part, Part::Command | Part::Echo) && contents.commands.len() > 1 => Vec::new(),
-            _ => {
-                let is_in_progress = |thread: &Key| {
-                    let Topic::Command(command) = thread.topic else { return false };
-                    self.deliveries.get(&command).is_none_or(|events| message.handler <= events[0].0)
-                        || message.part == Part::Echo && self.all.contains_key(thread)
-                };
-                commands.map(|command| key(Topic::Command(command), contents.epoch)).filter(is_in_progress).collect()
+            _ => self.keys_in_log_with_leader(message, inherited),
+        }
+    }
+
+    /// Returns the threads of a message in a protocol such as Raft. `inherited` holds the threads of its cause.
+    fn keys_in_log_with_leader(&mut self, message: &Message, inherited: Vec<Key>) -> Vec<Key> {
+        if message.purpose == Purpose::CatchUp {
+            return Vec::from_iter(self.catch_up_key(message, &inherited));
+        }
+
+        let contents = &message.traced.contents;
+        let is_commit_notice = message.purpose == Purpose::Confirm;
+        let is_about_election = matches!(message.part, Part::Election | Part::Call | Part::Report | Part::Request);
+        if is_about_election && !is_commit_notice {
+            return Vec::from_iter(self.election(message, inherited.first()));
+        }
+        if message.kind.reply || (is_commit_notice && contents.commands.is_empty()) {
+            return inherited;
+        }
+        let is_bulk_transfer = contents.commands.len() > 1 && !matches!(message.part, Part::Command | Part::Echo);
+        if is_bulk_transfer {
+            return Vec::new();
+        }
+
+        let mut keys = Vec::new();
+        for (_, command) in contents.commands.iter().filter(|(_, command)| !command.is_noop()) {
+            let key = Key { topic: Topic::Command(*command), epoch: contents.epoch, candidacy: None };
+            let commit = self.deliveries.get(command).and_then(|deliveries| deliveries.first());
+            let is_uncommitted = commit.is_none_or(|(event, _)| message.handler <= *event);
+            // All-to-all votes continue after the first node has committed.
+            let is_vote_in_known_thread = message.part == Part::Echo && self.all.contains_key(&key);
+            if is_uncommitted || is_vote_in_known_thread {
+                keys.push(key);
             }
         }
+        keys
+    }
+
+    /// Returns the thread of the latest repair, for a message by which a node catches up.
+    fn catch_up_key(&self, message: &Message, inherited: &[Key]) -> Option<Key> {
+        // A new leader's announcement is caused by its election, not by a repair.
+        if inherited.iter().any(|thread| matches!(thread.topic, Topic::Election(_))) {
+            return None;
+        }
+        let repairs = [MarkKind::Restart, MarkKind::Network, MarkKind::NodeFault];
+        let earlier = self.source.marks.iter().filter(|mark| mark.event <= message.handler);
+        let repair = earlier.filter(|mark| repairs.contains(&mark.kind)).map(|mark| mark.event).max()?;
+        Some(Key { topic: Topic::CatchUp(repair), epoch: 0, candidacy: None })
     }
 
     /// Returns the thread of an election message, and records a new election if the message starts one. `cause` is the
@@ -216,43 +239,52 @@ impl<'a> Threads<'a> {
         let epoch = message.traced.contents.epoch;
         let event = message.handler;
         let succession = self.narration.succession;
+        // Such a protocol numbers its attempts by voting round instead of by epoch.
+        let votes_in_rounds = succession == Succession::Elections;
         let cause = cause.filter(|cause| matches!(cause.topic, Topic::Election(_)));
-        if let Some(cause) = cause.filter(|cause| cause.epoch == epoch && succession != Succession::Elections) {
+        if let Some(cause) = cause.filter(|cause| cause.epoch == epoch && !votes_in_rounds) {
             return Some(*cause);
         }
-        let prior_victories = self.victories.partition_point(|victory| victory.event < event);
-        let is_straggler = self.victories[..prior_victories]
-            .last()
-            .is_some_and(|last| epoch <= last.epoch && self.time(event) - self.time(last.event) <= GRACE_PERIOD_US);
-        let index = if is_straggler {
-            self.elections.iter().rposition(|election| election.prior_victories + 1 == prior_victories)?
-        } else {
-            if self
-                .elections
-                .last()
-                .is_none_or(|last| last.prior_victories != prior_victories || self.is_interrupted(last, event))
-            {
-                self.elections.push(Election {
-                    prior_victories,
-                    first_thread_start: event,
-                    last_thread_start: event,
-                    round: 0,
-                });
-            }
-            self.elections.len() - 1
-        };
+
+        let index = self.find_or_add_election(event, epoch)?;
         let election = &mut self.elections[index];
         election.round = election.round.max(message.round());
         let pre_vote_event = if self.narration.pre_vote == Some(message.kind.name) { event } else { 0 };
         let key = Key {
             topic: Topic::Election(index),
-            epoch: if succession == Succession::Elections { election.round } else { epoch },
+            epoch: if votes_in_rounds { election.round } else { epoch },
             candidacy: (succession == Succession::Candidacies).then_some((message.record.from, pre_vote_event)),
         };
         if !self.all.contains_key(&key) {
             election.last_thread_start = event;
         }
         Some(key)
+    }
+
+    /// Returns the index of the election for a message of `epoch` that is sent in `event`. A straggler, sent shortly
+    /// after a victory, still belongs to the election that was won.
+    fn find_or_add_election(&mut self, event: u32, epoch: u64) -> Option<usize> {
+        let prior_victories = self.victories.partition_point(|victory| victory.event < event);
+        let is_straggler = self.victories[..prior_victories]
+            .last()
+            .is_some_and(|last| epoch <= last.epoch && self.time(event) - self.time(last.event) <= GRACE_PERIOD_US);
+        if is_straggler {
+            return self.elections.iter().rposition(|election| election.prior_victories + 1 == prior_victories);
+        }
+
+        let continues_last = self
+            .elections
+            .last()
+            .is_some_and(|last| last.prior_victories == prior_victories && !self.is_interrupted(last, event));
+        if !continues_last {
+            self.elections.push(Election {
+                prior_victories,
+                first_thread_start: event,
+                last_thread_start: event,
+                round: 0,
+            });
+        }
+        Some(self.elections.len() - 1)
     }
 
     /// Returns whether `event` starts a new election instead of continuing `election`. That requires a fault since the

@@ -54,6 +54,7 @@ impl Frame<'_> {
             let tip = point(x, barrier.height(self.rows, from.y, y));
             return [arrow(from, tip, Marker::Blocked), None];
         }
+
         let x = match record.status {
             MessageStatus::LostAtOnce => return [departure_stub(Marker::Lost), None],
             MessageStatus::InFlight => return [departure_stub(Marker::InFlight), None],
@@ -87,6 +88,15 @@ impl Frame<'_> {
     }
 }
 
+/// Returns the marker whose dash pattern is used for an arrow that ends in `end`.
+fn line_style(message: &Message, end: Marker) -> Marker {
+    match end {
+        Marker::Lost | Marker::Blocked => end,
+        _ if message.kind.reply => Marker::Reply,
+        _ => Marker::Message,
+    }
+}
+
 /// Returns the stroke width of a message's arrow, which scales with the font size.
 fn stroke_width(message: &Message, font_size: f64) -> f64 {
     match message.weight {
@@ -117,29 +127,21 @@ impl LayoutBuilder<'_> {
             };
             let before_end = |length: f64| to.towards(from, (length / from.distance(to).max(1.0)).min(1.0));
             let tip = before_end(tip_gap);
+
             let ink = message.ink();
             let faint = message.weight <= Weight::Faint;
-            let Some(line) = frame.clipped(from, tip) else { continue };
-            let kind = if message.kind.reply { Marker::Reply } else { Marker::Message };
+            let Some((start, end)) = frame.clipped(from, tip) else { continue };
             let is_stopped = matches!(marker, Marker::Lost | Marker::Blocked);
-            let dashes = if is_stopped { marker.dashes() } else { kind.dashes() };
+            let dashes = line_style(message, marker).dashes();
             let stroke = Stroke { ink, width: stroke_width(message, f64::from(frame.font.0)), dashes };
-            self.arrows.add(Form::Line(line.0, line.1), Style { faint, ..Style::stroked(stroke) });
+            self.arrows.add(Form::Line(start, end), Style { faint, ..Style::stroked(stroke) });
 
-            // Record the symbols for the legend.
+            self.add_to_legend(message, marker);
             if message.weight == Weight::Untold {
-                self.layout.markers.insert(Marker::Untold);
                 continue;
             }
-            self.layout.markers.extend([marker, if is_stopped { marker } else { kind }]);
-            if frame.folds {
-                self.layout.markers.extend(Marker::of_ink(ink));
-                if faint && message.repeats {
-                    self.layout.markers.insert(Marker::Repeated);
-                }
-            }
             if !faint {
-                self.space.arrows.push(line);
+                self.space.arrows.push((start, end));
             }
 
             // Draw the head and the other symbols on the arrow.
@@ -148,7 +150,7 @@ impl LayoutBuilder<'_> {
             }
             let mut ends = Drawing::default();
             if message.twin == Some(Face::Second) {
-                Marker::SecondFace.draw(&mut ends, line.0.towards(line.1, TWIN_MARKER_FRACTION));
+                Marker::SecondFace.draw(&mut ends, start.towards(end, TWIN_MARKER_FRACTION));
                 self.layout.markers.insert(Marker::SecondFace);
             }
             if marker == Marker::Earlier && frame.shows(from.x) {
@@ -172,5 +174,21 @@ impl LayoutBuilder<'_> {
             self.ends.append(ends);
         }
         self.space.taken.extend(heads);
+    }
+
+    /// Records the symbols that explain the arrow of a message: its end (`marker`), its line style and its colour.
+    fn add_to_legend(&mut self, message: &Message, marker: Marker) {
+        let legend = &mut self.layout.markers;
+        if message.weight == Weight::Untold {
+            legend.insert(Marker::Untold);
+            return;
+        }
+        legend.extend([marker, line_style(message, marker)]);
+        if self.frame.folds {
+            legend.extend(Marker::of_ink(message.ink()));
+            if message.weight == Weight::Faint && message.repeats {
+                legend.insert(Marker::Repeated);
+            }
+        }
     }
 }

@@ -63,25 +63,29 @@ impl Axis<'_> {
 }
 
 impl Frame<'_> {
+    /// Returns evenly spaced ticks. `label` formats a tick, given its value and the step between two ticks.
+    fn linear_ticks(&self, origin: f64, scale: f64, label: fn(u64, u64) -> String) -> Vec<(f64, String)> {
+        let min_step = MIN_TICK_SPACING_EM * f64::from(self.font.0) / scale;
+        // Use the smallest step of 1, 2, 5, 10, 20, … that leaves enough room.
+        let mut steps = (0..12).flat_map(|power| [1, 2, 5].map(|digit| digit * 10u64.pow(power)));
+        let step = steps.find(|step| *step as f64 >= min_step).unwrap_or(u64::MAX);
+        let min_visible_value = ((self.area.x - origin) / scale).max(0.0).ceil() as u64;
+        let first = min_visible_value.div_ceil(step);
+        let values = (first..).map(|count| count.saturating_mul(step));
+        let ticks = values.map(|value| (origin + value as f64 * scale, label(value, step)));
+        ticks.take_while(|(x, _)| *x <= self.area.right()).collect()
+    }
+
     /// Returns the x coordinate and label of each candidate tick, in order of priority. `headings` are the events that
     /// have headings.
     fn ticks(&self, headings: impl Iterator<Item = u32>) -> Vec<(f64, String)> {
-        let uniform = |origin: f64, scale: f64, label: &dyn Fn(u64, u64) -> String| {
-            let min_step = MIN_TICK_SPACING_EM * f64::from(self.font.0) / scale;
-            // Use the smallest step of 1, 2, 5, 10, 20, … that leaves enough room.
-            let mut steps = (0..12).flat_map(|power| [1, 2, 5].map(|digit| digit * 10u64.pow(power)));
-            let step = steps.find(|step| *step as f64 >= min_step).unwrap_or(u64::MAX);
-            let first = (((self.area.x - origin) / scale).max(0.0).ceil() as u64).div_ceil(step);
-            let values = (first..).map(|count| count.saturating_mul(step));
-            let ticks = values.map(|value| (origin + value as f64 * scale, label(value, step)));
-            ticks.take_while(|(x, _)| *x <= self.area.right()).collect()
-        };
         match self.axis {
-            Axis::Time { origin, scale } => uniform(origin, scale * 1000.0, &|ms, step| match step {
-                1000.. => format!("{} s", ms / 1000),
-                _ => format!("{} s", seconds(ms * 1000)),
-            }),
-            Axis::Steps { origin, scale } => uniform(origin + scale, scale, &|event, _| event.to_string()),
+            Axis::Time { origin, scale } => {
+                let pixels_per_ms = scale * 1000.0;
+                self.linear_ticks(origin, pixels_per_ms, time_label)
+            }
+            // Event 0 lies one step to the right of the origin.
+            Axis::Steps { origin, scale } => self.linear_ticks(origin + scale, scale, |event, _| event.to_string()),
             Axis::Spaced { offsets, timed, .. } => {
                 let label = |event: u32| match self.trace.events.get(event as usize) {
                     Some(event) if timed => format!("{} s", seconds(event.at)),
@@ -116,4 +120,9 @@ impl LayoutBuilder<'_> {
         }
         labels.into_iter().for_each(|text| self.front.write(text, Ink::Soft));
     }
+}
+
+/// Formats a time in seconds, without decimals if the ticks are whole seconds apart.
+fn time_label(ms: u64, step_ms: u64) -> String {
+    if step_ms >= 1000 { format!("{} s", ms / 1000) } else { format!("{} s", seconds(ms * 1000)) }
 }

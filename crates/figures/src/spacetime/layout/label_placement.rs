@@ -50,6 +50,10 @@ const OFFSET_COST: f64 = 3.0;
 /// outweighs all other costs.
 const CROWDING_COST: f64 = 1000.0;
 
+// The two sides of a node's line, as directions along the y axis.
+const ABOVE: f64 = -1.0;
+const BELOW: f64 = 1.0;
+
 /// A candidate placement of a label.
 struct Spot<'a> {
     /// The location of the event.
@@ -66,6 +70,43 @@ struct Spot<'a> {
     cost: f64,
 }
 
+/// A label's text in one tier, before its horizontal position is chosen.
+struct TierPlacement {
+    /// The bounds of the text if it is centred on the event.
+    area: Rect,
+    connector: Rect,
+    is_detached: bool,
+}
+
+impl Spot<'_> {
+    /// Returns whether the label lies entirely to the left or right of its event.
+    fn is_offset(&self) -> bool {
+        let gap_on_left = self.area.x - self.at.x;
+        let gap_on_right = self.at.x - self.area.x - self.area.width;
+        gap_on_left.max(gap_on_right) > EDGE_TOLERANCE
+    }
+
+    fn flaws(&self) -> usize {
+        self.hidden_arrows + usize::from(self.is_detached)
+    }
+
+    fn total_cost(&self, tier: u32, form_cost: f64, crowded: bool) -> f64 {
+        let mut cost = FLAW_COST * self.flaws() as f64
+            + GUIDE_COST * self.hidden_guides as f64
+            + TIER_COST * f64::from(tier)
+            + form_cost;
+        if self.is_offset() {
+            cost += OFFSET_COST;
+        }
+        if crowded {
+            let straddles_event = self.area.x < self.at.x && self.at.x < self.area.right();
+            let slots_per_line = if straddles_event { 2 } else { 1 };
+            cost += CROWDING_COST * (self.lines.len() * slots_per_line) as f64;
+        }
+        cost
+    }
+}
+
 /// Returns whether a label at `at` is far enough from other labelled events to be attributed correctly. `all` holds
 /// every label with the locations of its events.
 fn is_unambiguous(label: &Label, at: Point, all: &[(&Label, Vec<Point>)]) -> bool {
@@ -75,7 +116,7 @@ fn is_unambiguous(label: &Label, at: Point, all: &[(&Label, Vec<Point>)]) -> boo
         Rank::Result | Rank::Routine => MIN_ROUTINE_EVENT_GAP,
     };
     let rivals =
-        all.iter().filter(|(other, _)| other.kind.is_some() == label.kind.is_some()).flat_map(|rival| &rival.1);
+        all.iter().filter(|(other, _)| other.kind.is_some() == label.kind.is_some()).flat_map(|(_, anchors)| anchors);
     rivals
         .filter(|other| other.y == at.y)
         .all(|other| !(COINCIDENT_DISTANCE..min_gap).contains(&(other.x - at.x).abs()))
@@ -115,16 +156,17 @@ impl LayoutBuilder<'_> {
             all.sort_by_key(|(label, _)| label.rank);
             self.space.taken.push(self.bracket_band());
         }
+
         let mut folded = Vec::new();
         for (label, anchors) in &all {
-            let event = label.anchors[0].0;
-            let crowded = || all.iter().filter(|(other, _)| other.anchors[0].0 == event).count() > MAX_LABELS_PER_EVENT;
+            let event = label.event();
+            let crowded = || all.iter().filter(|(other, _)| other.event() == event).count() > MAX_LABELS_PER_EVENT;
             let usable_anchors =
                 anchors.iter().take(MAX_ANCHORS).filter(|at| !frame.folds || is_unambiguous(label, **at, &all));
             let best = usable_anchors
                 .filter_map(|at| self.best_spot(label, *at, crowded()))
                 .min_by(|a, b| a.cost.total_cmp(&b.cost));
-            let flaws = best.as_ref().map(|spot| spot.hidden_arrows + usize::from(spot.is_detached));
+            let flaws = best.as_ref().map(Spot::flaws);
             if flaws != Some(0) {
                 let width = label.forms.iter().map(|lines| label.width(lines, frame.font)).fold(f64::MAX, f64::min);
                 self.layout.cramped.push(CrampedLabel { event, width, flaws });
@@ -147,7 +189,6 @@ impl LayoutBuilder<'_> {
     fn best_spot<'a>(&self, label: &'a Label, at: Point, crowded: bool) -> Option<Spot<'a>> {
         let frame = self.frame;
         let text_height = line_height(frame.font);
-        let max_hidden_arrows = frame.max_hidden_arrows.saturating_mul(if label.rank == Rank::Outcome { 2 } else { 1 });
         let reach = label.width(&label.forms[0], frame.font) + 2.0 * EDGE_TOLERANCE;
         let space = self.space.between(at.x - reach, at.x + reach);
         let mut best: Option<Spot<'a>> = None;
@@ -156,72 +197,78 @@ impl LayoutBuilder<'_> {
         let tiers = if frame.folds { MAX_FOLDING_TIERS } else { MAX_TIERS };
         for (lines, form_cost) in forms.chain(brief.map(|lines| (lines, BRIEF_COST))) {
             let (width, height) = (label.width(lines, frame.font), text_height * lines.len() as f64);
-            // `side` is -1 above the node's line, and 1 below it.
-            for (tier, side) in (0..tiers).flat_map(|tier| [(tier, -1.0), (tier, 1.0)]) {
-                let near_edge = at.y + side * (LINE_GAP + f64::from(tier) * (text_height + 0.5));
-                let mut area = Rect::around(point(at.x, near_edge + side * height / 2.0), width, height);
-                let reaches_other_line = |y: &f64| {
-                    *y != at.y && (*y - at.y) * side > 0.0 && (*y - near_edge) * side < height + LINE_GAP / 2.0
-                };
-                if frame.rows.iter().any(reaches_other_line) {
+            for (tier, side) in (0..tiers).flat_map(|tier| [(tier, ABOVE), (tier, BELOW)]) {
+                let Some(placement) = self.place_in_tier(at, width, height, tier, side) else { continue };
+                let TierPlacement { mut area, connector, is_detached } = placement;
+                if is_detached && (frame.folds || !space.is_free(connector)) {
                     continue;
                 }
-                let (top, bottom) =
-                    if side < 0.0 { (near_edge, at.y - LINE_GAP) } else { (at.y + LINE_GAP, near_edge) };
-                let connector = Rect::from_edges(at.x - 1.0, top, at.x + 1.0, bottom);
-                // A label that is stacked on another label of the same event needs no connector of its own.
-                let joint = Rect::around(point(at.x, near_edge), 2.0 * EDGE_TOLERANCE, EDGE_TOLERANCE);
-                let is_stacked = self.placed_labels.iter().any(|(event, other)| *event == at && other.meets(joint));
-                let connector = if is_stacked { Rect { height: 0.0, ..connector } } else { connector };
-                let is_detached = tier > 0 && !is_stacked;
-                if is_detached && frame.folds {
-                    continue;
-                }
+
                 for (align, left) in horizontal_candidates(at.x, width) {
-                    let left = left.min(frame.area.right() - width).max(frame.area.x);
-                    if frame.folds && label.starts_state && left < at.x - (EDGE_TOLERANCE + 0.5) {
-                        continue;
-                    }
-                    area.x = left;
-                    let free =
-                        space.is_free(area.widened(LABEL_GAP)) && (tier == 0 || is_stacked || space.is_free(connector));
-                    if !free || !frame.area.widened(0.01).contains(area) {
+                    area.x = left.min(frame.area.right() - width).max(frame.area.x);
+                    // The frame is widened to allow for rounding errors.
+                    if !space.is_free(area.widened(LABEL_GAP)) || !frame.area.widened(0.01).contains(area) {
                         continue;
                     }
                     let hidden_arrows = space::crossing(&space.arrows, area.widened(1.0));
                     let hidden_guides = space::crossing(&space.guides, area);
-                    let is_offset = (left - at.x).max(at.x - left - width) > EDGE_TOLERANCE;
-                    if (is_offset && frame.folds && !label.on_arrival) || hidden_arrows > max_hidden_arrows {
-                        continue;
-                    }
-                    let flaws = (hidden_arrows + usize::from(is_detached)) as f64;
-                    let mut cost =
-                        FLAW_COST * flaws + GUIDE_COST * hidden_guides as f64 + TIER_COST * f64::from(tier) + form_cost;
-                    if is_offset {
-                        cost += OFFSET_COST;
-                    }
-                    if crowded {
-                        let straddles_event = left < at.x && at.x < left + width;
-                        let slots = lines.len() * if straddles_event { 2 } else { 1 };
-                        cost += CROWDING_COST * slots as f64;
-                    }
-                    if best.as_ref().is_none_or(|best| cost < best.cost) {
-                        best = Some(Spot {
-                            at,
-                            lines,
-                            area,
-                            align,
-                            connector,
-                            hidden_arrows,
-                            hidden_guides,
-                            is_detached,
-                            cost,
-                        });
+                    let mut spot = Spot {
+                        at,
+                        lines,
+                        area,
+                        align,
+                        connector,
+                        hidden_arrows,
+                        hidden_guides,
+                        is_detached,
+                        cost: 0.0,
+                    };
+                    spot.cost = spot.total_cost(tier, form_cost, crowded);
+                    if self.is_acceptable(label, &spot) && best.as_ref().is_none_or(|best| spot.cost < best.cost) {
+                        best = Some(spot);
                     }
                 }
             }
         }
         best
+    }
+
+    /// Places a text in a tier on one `side` of the event at `at`. Returns `None` if it reaches another node's line.
+    fn place_in_tier(&self, at: Point, width: f64, height: f64, tier: u32, side: f64) -> Option<TierPlacement> {
+        let tier_height = line_height(self.frame.font) + 0.5;
+        let near_edge = at.y + side * (LINE_GAP + f64::from(tier) * tier_height);
+        let mut lines_on_side = self.frame.rows.iter().filter(|y| (**y - at.y) * side > 0.0);
+        if lines_on_side.any(|y| (*y - near_edge) * side < height + LINE_GAP / 2.0) {
+            return None;
+        }
+
+        let (top, bottom) = if side == ABOVE { (near_edge, at.y - LINE_GAP) } else { (at.y + LINE_GAP, near_edge) };
+        let mut connector = Rect::from_edges(at.x - 1.0, top, at.x + 1.0, bottom);
+        // A label that is stacked on another label of the same event needs no connector of its own.
+        let joint = Rect::around(point(at.x, near_edge), 2.0 * EDGE_TOLERANCE, EDGE_TOLERANCE);
+        let is_stacked = self.placed_labels.iter().any(|(event, other)| *event == at && other.meets(joint));
+        if is_stacked {
+            connector.height = 0.0;
+        }
+
+        let area = Rect::around(point(at.x, near_edge + side * height / 2.0), width, height);
+        Some(TierPlacement { area, connector, is_detached: tier > 0 && !is_stacked })
+    }
+
+    /// Returns whether a free spot hides few enough arrows and, if labels can be folded, is close enough to its event.
+    fn is_acceptable(&self, label: &Label, spot: &Spot<'_>) -> bool {
+        let factor = if label.rank == Rank::Outcome { 2 } else { 1 };
+        if spot.hidden_arrows > self.frame.max_hidden_arrows.saturating_mul(factor) {
+            return false;
+        }
+        if !self.frame.folds {
+            return true;
+        }
+        // A label such as "becomes leader" must not begin before its event.
+        if label.starts_state && spot.area.x < spot.at.x - (EDGE_TOLERANCE + 0.5) {
+            return false;
+        }
+        label.on_arrival || !spot.is_offset()
     }
 
     /// Paints over the lines in `area` with the background, including any shading.
@@ -242,13 +289,13 @@ impl LayoutBuilder<'_> {
             self.back.line(*at, point(at.x, near_edge), Stroke::solid(Ink::Soft, 0.7));
         }
         self.placed_labels.push((*at, *area));
-        for (line, words) in lines.iter().enumerate() {
+        for (line, text) in lines.iter().enumerate() {
             let x = match align {
                 Align::Left => area.x,
                 Align::Middle => area.middle().x,
                 Align::Right => area.right(),
             };
-            let text = Text::new(words, point(x, area.y + line_height(font) * (line as f64 + 0.5)), *align, font);
+            let text = Text::new(text, point(x, area.y + line_height(font) * (line as f64 + 0.5)), *align, font);
             // The web page's diagram (`has_span_labels`) also has faint arrows, which `hidden_arrows` does not count.
             if spot.hidden_arrows > 0 || spot.hidden_guides > 0 || self.frame.has_span_labels {
                 self.erase_lines(text.area);

@@ -85,7 +85,7 @@ impl Label {
                 let (event, node) = label.anchors[0];
                 node == elected.node && event >= elected.event
             });
-            if let Some(first) = from_leader.min_by_key(|label| label.anchors[0].0) {
+            if let Some(first) = from_leader.min_by_key(|label| label.event()) {
                 first.rank = Rank::Election;
             }
         }
@@ -126,6 +126,12 @@ impl Label {
         }
     }
 
+    /// Returns the event of the preferred anchor.
+    pub(super) fn event(&self) -> u32 {
+        let (event, _) = self.anchors[0];
+        event
+    }
+
     pub(super) fn font(&self, font: Font) -> Font {
         Font(font.0, self.kind.is_none())
     }
@@ -135,13 +141,20 @@ impl Label {
     }
 }
 
+/// Identifies replies that may share a label.
+#[derive(PartialEq, Eq, Hash)]
+struct ReplyGroup {
+    request_event: u32,
+    kind: u8,
+    /// The number of request labels so far. It separates replies between which another request is sent.
+    preceding_requests: usize,
+}
+
 /// Returns the labels of messages at their senders: those of requests, then those of replies.
 fn send_labels(messages: &[&Message]) -> Vec<Label> {
     let have_same_label = |a: &Message, b: &Message| a.label_key() == b.label_key();
     let mut requests = Vec::new();
-    // Replies that may share a label, keyed by the event that sent their request, their kind, and the number of request
-    // labels before them.
-    let mut replies: IndexMap<(u32, u8, usize), Vec<&Message>> = IndexMap::new();
+    let mut replies: IndexMap<ReplyGroup, Vec<&Message>> = IndexMap::new();
     let mut single_replies = Vec::new();
     for sent_together in messages.chunk_by(|a, b| a.record.sent == b.record.sent) {
         let by_label: IndexMap<_, _> = sent_together.iter().map(|message| (message.label_key(), *message)).collect();
@@ -159,14 +172,18 @@ fn send_labels(messages: &[&Message]) -> Vec<Label> {
             };
             let label = || Label::of(message, "", &to, vec![(message.record.sent, message.record.from)]);
             match message.answers {
-                Some((_, round)) if !has_several_labels => {
-                    replies.entry((round, message.record.kind, requests.len())).or_default().push(message);
+                Some((_, request_event)) if !has_several_labels => {
+                    let group =
+                        ReplyGroup { request_event, kind: message.record.kind, preceding_requests: requests.len() };
+                    replies.entry(group).or_default().push(message);
                 }
                 _ if message.kind.reply => single_replies.push(label()),
                 _ => requests.push(label()),
             }
         }
     }
+
+    // Identical replies get one label with their count, which is placed before the labels of single replies.
     for group in replies.into_values() {
         let anchor = |message: &&Message| (message.record.sent, message.record.from);
         if group.len() > 1 && group.iter().all(|message| have_same_label(message, group[0])) {
