@@ -184,7 +184,7 @@ fn last_step(step: &Step) -> Html {
             if !step.fields.is_empty() {
                 <p class="fields" translate="no">{ &step.fields }</p>
             }
-            { reasons(&step.reasons, true) }
+            { reasons(&step.reasons, LineNumbers::Visible) }
             if step.unlisted > 0 {
                 <p class="soft">{ words::unlisted(step.unlisted) }</p>
             }
@@ -195,12 +195,18 @@ fn last_step(step: &Step) -> Html {
     }
 }
 
-/// Renders the node's reason for executing each line, with the line number if `numbered`.
-fn reasons(reasons: &[Reason], numbered: bool) -> Html {
+#[derive(Clone, Copy, PartialEq)]
+enum LineNumbers {
+    Visible,
+    Hidden,
+}
+
+/// Renders the node's reason for executing each line.
+fn reasons(reasons: &[Reason], line_numbers: LineNumbers) -> Html {
     let reason = |reason: &Reason| {
         html! {
             <li class={classes!(reason.departs.then_some("departs"))}>
-                if numbered {
+                if line_numbers == LineNumbers::Visible {
                     <span class="number"><span class="hidden">{ words::LINE }{ " " }</span>{ reason.line }</span>
                 }
                 <span>{ &reason.sentence }</span>
@@ -221,7 +227,7 @@ pub fn Reasons(ReasonsProps { event }: &ReasonsProps) -> Html {
     let playback = use_actions().playback;
     let branch = playback.read(|session, _| session.branch());
     let event_reasons = use_memo((*event, branch), |(event, _)| playback.query(|player| player.reasons(*event)));
-    html! { <div class="rule">{ reasons(&event_reasons, false) }</div> }
+    html! { <div class="rule">{ reasons(&event_reasons, LineNumbers::Hidden) }</div> }
 }
 
 /// The pseudocode, and what its lines need to react to a click.

@@ -27,8 +27,9 @@ struct Region {
 pub fn use_announcer(actions: &Actions, state: &State, notes: &Notes) -> Html {
     let region = use_mut_ref(Region::default);
     let region = &mut *region.borrow_mut();
-    let is_new_screen = region.visit.replace(state.visit) != Some(state.visit);
+    let is_new_screen = region.visit != Some(state.visit);
     if is_new_screen {
+        region.visit = Some(state.visit);
         region.announcer = Announcer::new(state.activity().is_none());
         region.lines.clear();
     }
@@ -57,14 +58,14 @@ pub fn use_announcer(actions: &Actions, state: &State, notes: &Notes) -> Html {
     }
 }
 
-/// Returns the feedback on the user's work. `held` says which of a lesson's tasks are done. Error and warning notices
-/// are omitted, because their `alert` role already announces them.
-fn verdicts(state: &State, held: &[bool], notes: &Notes) -> Vec<Announcement> {
-    let of_activity =
-        |activity: &Activity| activity.verdicts(held, state.right_answer.as_ref(), notes.dead_end.as_deref());
+/// Returns the feedback on the user's work. Error and warning notices are omitted, because their `alert` role
+/// already announces them.
+fn verdicts(state: &State, tasks_done: &[bool], notes: &Notes) -> Vec<Announcement> {
     let mut announcements =
         Vec::from_iter(notes.rejection.iter().chain(&state.practice_verdict).map(Announcement::new));
-    announcements.extend(state.activity().map(of_activity).unwrap_or_default());
+    if let Some(activity) = state.activity() {
+        announcements.extend(activity.verdicts(tasks_done, state.right_answer.as_ref(), notes.dead_end.as_deref()));
+    }
     if let Some(Notice::Done(message)) = &state.notice {
         announcements.push(Announcement::new(message));
     }

@@ -6,8 +6,9 @@
 use super::claim::Examination;
 use super::glossary::Explained;
 use super::headline::{delivery_buttons, tools};
+use super::help::{self, Emphasis};
+use super::homework;
 use super::link::Link;
-use super::{help, homework};
 use crate::actions::{Actions, use_actions};
 use crate::route::{Destination, Filter, Page};
 use crate::state::{Activity, Overlay, Tool};
@@ -41,9 +42,10 @@ pub struct ChallengeProps {
 
 /// Renders the header for the current state of the attempt.
 #[component]
-pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &ChallengeProps) -> Html {
+pub fn Challenge(props: &ChallengeProps) -> Html {
+    let ChallengeProps { attempt, by_hand, notes, .. } = props;
     let actions = use_actions();
-    let Attempt { challenge, grade, claimed, .. } = attempt;
+    let Attempt { challenge, grade, .. } = attempt;
     let lang = || actions.language(&challenge.id);
     use_effect_with((), {
         let (actions, attempt) = (actions.clone(), attempt.clone());
@@ -54,50 +56,21 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
             }
         }
     });
-    let is_solved = attempt.met();
-    let activity = Activity::Challenge(attempt.clone());
-    // An impossible challenge needs a sufficient reason first. For a solvable one, the claim fails without a search.
-    let give_reason = {
-        let (actions, attempt) = (actions.clone(), attempt.clone());
-        Callback::from(move |why: Why| match attempt.challenge.solution {
-            _ if attempt.challenge.handout => actions.claim_unjudged(&attempt),
-            Solution::Steps(_) => submit_claim(&actions, &attempt),
-            Solution::Impossible { .. } if why.suffices() => {
-                submit_claim(&actions, &Attempt { why, ..attempt.clone() })
-            }
-            Solution::Impossible { .. } => actions.set_attempt(Attempt { why, ..attempt.clone() }),
-        })
-    };
-    let unjudged = attempt.is_unjudged();
-    let claim_note = if challenge.handout { homework_words::CLAIM_NOTE } else { words::CLAIM_NOTE };
-    let claim = give_reason.reform(|_: MouseEvent| Why::Owed);
     let reason_input = use_node_ref();
-    let dead_end = &notes.dead_end;
     let earlier_solution_link = use_memo((challenge.clone(), attempt.solved.is_some()), |(challenge, is_solved)| {
         if *is_solved { None } else { learner::solved_link(challenge) }
     });
+
     if attempt.helped.watching {
         return solution(&actions, attempt);
     }
     if attempt.why != Why::NoClaim && !attempt.why.suffices() {
-        return reason_form(&actions, attempt, &give_reason, &reason_input);
+        return reason_form(&actions, attempt, &reason_input);
     }
-    let open_solved = |link: String| {
-        let onclick = actions
-            .on_with((challenge.clone(), link), |actions, (challenge, link)| actions.open_solved(challenge, &link));
-        html! { <button type="button" class="link" id="open-solved" {onclick}>{ words::OPEN_SOLVED }</button> }
-    };
-    let hand_in = actions.on(|actions| actions.open(Overlay::HandIn));
-    let next = if is_solved { next_challenge_button(&actions, attempt) } else { None };
-    // Homework must be handed in before the student goes on.
-    let is_hand_in_secondary = next.is_some() && !challenge.handout;
-    let repair = |(label, verb): (String, Verb)| {
-        html! {
-            <button type="button" class="link" onclick={actions.on_with(verb, Actions::perform)}>{ label }</button>
-        }
-    };
-    let has_intervened = actions.playback.read(|session, _| !session.interventions().is_empty());
-    let rewind = actions.on_with(attempt.clone(), |actions, attempt| actions.back_to_last_chance(&attempt));
+
+    let is_solved = attempt.met();
+    let activity = Activity::Challenge(attempt.clone());
+    let dead_end = &notes.dead_end;
     html! {
         <section class="headline lesson" aria-label={words::CHALLENGE}>
             <p class="where">
@@ -125,7 +98,7 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
                 <h1 lang={lang()}>{ &challenge.title }</h1>
                 <p class="lead" lang={lang()}><Explained text={challenge.mission.clone()} /></p>
                 <div>
-                    if unjudged {
+                    if attempt.is_unjudged() {
                         <p><b>{ homework_words::CLAIMED }</b>{ " " }{ homework_words::CLAIM_UNJUDGED }</p>
                     } else if let Some(cause) = dead_end {
                         <p class="dead-end"><b>{ words::DEAD_END }</b>{ " " }{ cause }</p>
@@ -140,44 +113,90 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
             }
             <Examination attempt={attempt.clone()} />
             <div class="controls">
-                <div class="try">
-                    if dead_end.is_some() {
-                        { help::restart_button(&actions, &activity, true) }
-                    } else if !is_solved {
-                        { delivery_buttons(&actions, *by_hand) }
-                        { tools(&actions, *tool, Some(&challenge.allow)) }
-                    }
-                    if attempt.solved.is_some() {
-                        <button type="button" class={classes!("button", is_hand_in_secondary.then_some("second"))}
-                            id="hand-in" onclick={hand_in}>
-                            { words::HAND_IN }
-                        </button>
-                    }
-                    { next }
-                </div>
-                <div class="aids">
-                    { for (*earlier_solution_link).clone().map(open_solved) }
-                    if dead_end.is_none() {
-                        if !is_solved {
-                            { for repairs(&actions).into_iter().map(repair) }
-                        }
-                        { help::restart_button(&actions, &activity, false) }
-                    }
-                    if !is_solved {
-                        if has_intervened && attempt.open() && !challenge.handout {
-                            <button type="button" class="link" onclick={rewind}>
-                                { if dead_end.is_some() { words::GO_BACK } else { words::RESCUE } }
-                            </button>
-                        }
-                        { help::next_help_button(&actions, &activity) }
-                        <button type="button" class="link" id="claim" disabled={*claimed} title={claim_note}
-                            onclick={claim}>
-                            { if *claimed { words::EXAMINING } else { words::CLAIM } }
-                        </button>
-                    }
-                </div>
+                { main_buttons(&actions, props, &activity) }
+                { secondary_buttons(&actions, props, &activity, (*earlier_solution_link).clone()) }
             </div>
         </section>
+    }
+}
+
+/// Renders the tools for steering the run or, once the challenge is solved, the buttons to hand it in and go on.
+fn main_buttons(actions: &Actions, props: &ChallengeProps, activity: &Activity) -> Html {
+    let ChallengeProps { attempt, tool, by_hand, notes, .. } = props;
+    let challenge = &attempt.challenge;
+    let is_solved = attempt.met();
+    let hand_in = actions.on(|actions| actions.open(Overlay::HandIn));
+    let next = if is_solved { next_challenge_button(actions, attempt) } else { None };
+    // Homework must be handed in before the student goes on.
+    let is_hand_in_secondary = next.is_some() && !challenge.handout;
+    html! {
+        <div class="try">
+            if notes.dead_end.is_some() {
+                { help::restart_button(actions, activity, Emphasis::Primary) }
+            } else if !is_solved {
+                { delivery_buttons(actions, *by_hand) }
+                { tools(actions, *tool, Some(&challenge.allow)) }
+            }
+            if attempt.solved.is_some() {
+                <button type="button" class={classes!("button", is_hand_in_secondary.then_some("second"))}
+                    id="hand-in" onclick={hand_in}>
+                    { words::HAND_IN }
+                </button>
+            }
+            { next }
+        </div>
+    }
+}
+
+/// Renders the buttons for repairs, for starting again, for help, and for claiming that the goal is impossible.
+fn secondary_buttons(
+    actions: &Actions,
+    props: &ChallengeProps,
+    activity: &Activity,
+    earlier_solution_link: Option<String>,
+) -> Html {
+    let ChallengeProps { attempt, notes, .. } = props;
+    let Attempt { challenge, claimed, .. } = attempt;
+    let is_solved = attempt.met();
+
+    let open_solved = |link: String| {
+        let onclick = actions
+            .on_with((challenge.clone(), link), |actions, (challenge, link)| actions.open_solved(challenge, &link));
+        html! { <button type="button" class="link" id="open-solved" {onclick}>{ words::OPEN_SOLVED }</button> }
+    };
+    let repair = |(label, verb): (String, Verb)| {
+        html! {
+            <button type="button" class="link" onclick={actions.on_with(verb, Actions::perform)}>{ label }</button>
+        }
+    };
+    let has_intervened = actions.playback.read(|session, _| !session.interventions().is_empty());
+    let rewind = actions.on_with(attempt.clone(), |actions, attempt| actions.back_to_last_chance(&attempt));
+    let claim_note = if challenge.handout { homework_words::CLAIM_NOTE } else { words::CLAIM_NOTE };
+    // A new claim has no reason yet.
+    let claim = reason_handler(actions, attempt).reform(|_: MouseEvent| Why::Owed);
+
+    html! {
+        <div class="aids">
+            { for earlier_solution_link.map(open_solved) }
+            if notes.dead_end.is_none() {
+                if !is_solved {
+                    { for repairs(actions).into_iter().map(repair) }
+                }
+                { help::restart_button(actions, activity, Emphasis::Secondary) }
+            }
+            if !is_solved {
+                if has_intervened && attempt.open() && !challenge.handout {
+                    <button type="button" class="link" onclick={rewind}>
+                        { if notes.dead_end.is_some() { words::GO_BACK } else { words::RESCUE } }
+                    </button>
+                }
+                { help::next_help_button(actions, activity) }
+                <button type="button" class="link" id="claim" disabled={*claimed} title={claim_note}
+                    onclick={claim}>
+                    { if *claimed { words::EXAMINING } else { words::CLAIM } }
+                </button>
+            }
+        </div>
     }
 }
 
@@ -210,7 +229,8 @@ fn progress_and_limits(actions: &Actions, attempt: &Attempt, by_hand: bool, is_d
 
 /// Renders a button that opens the course's next unsolved challenge. Embeds and stand-alone handouts have none.
 fn next_challenge_button(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Option<Html> {
-    if address::embedded() || challenge.handout && !courses::is_custom() {
+    let is_stand_alone_handout = challenge.handout && !courses::is_custom();
+    if address::embedded() || is_stand_alone_handout {
         return None;
     }
     let course = actions.state().course.clone()?.ok()?;
@@ -241,7 +261,9 @@ fn task(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Html {
 fn all_challenges_link(actions: &Actions) -> Html {
     html! {
         if actions.state().only_item_route().is_none() {
-            <Link class="link" to={Page::Challenges(Filter::default())}>{ crate::sections::words::ALL_CHALLENGES }</Link>
+            <Link class="link" to={Page::Challenges(Filter::default())}>
+                { crate::sections::words::ALL_CHALLENGES }
+            </Link>
         }
     }
 }
@@ -249,6 +271,7 @@ fn all_challenges_link(actions: &Actions) -> Html {
 /// Renders the header while the learner watches the author's solution.
 fn solution(actions: &Actions, attempt: &Attempt) -> Html {
     let challenge = &attempt.challenge;
+    let activity = Activity::Challenge(attempt.clone());
     let possible = matches!(challenge.solution, Solution::Steps(_));
     html! {
         <section class="headline lesson" aria-label={words::CHALLENGE}>
@@ -265,7 +288,7 @@ fn solution(actions: &Actions, attempt: &Attempt) -> Html {
                 <p class="lead"><b>{ words::IMPOSSIBLE }</b>{ " " }{ &challenge.after }</p>
             }
             <div class="controls">
-                <div class="try">{ help::restart_button(actions, &Activity::Challenge(attempt.clone()), true) }</div>
+                <div class="try">{ help::restart_button(actions, &activity, Emphasis::Primary) }</div>
                 if possible {
                     <div class="aids">{ help::skip_button(actions) }</div>
                 }
@@ -275,7 +298,8 @@ fn solution(actions: &Actions, attempt: &Attempt) -> Html {
 }
 
 /// Renders the header that asks why the goal is impossible: multiple choice if the author gave reasons, or else text.
-fn reason_form(actions: &Actions, attempt: &Attempt, give_reason: &Callback<Why>, reason_input: &NodeRef) -> Html {
+fn reason_form(actions: &Actions, attempt: &Attempt, reason_input: &NodeRef) -> Html {
+    let give_reason = reason_handler(actions, attempt);
     let reasons = &attempt.challenge.why;
     let reason = |index: usize| {
         let chosen = attempt.why == Why::Chosen(index);
@@ -384,6 +408,25 @@ fn missing_rule_quiz(actions: &Actions, attempt: &Attempt) -> Html {
             </ul>
         </>
     }
+}
+
+/// Returns the handler that receives the learner's reason for claiming that the goal is impossible.
+fn reason_handler(actions: &Actions, attempt: &Attempt) -> Callback<Why> {
+    let (actions, attempt) = (actions.clone(), attempt.clone());
+    Callback::from(move |why: Why| {
+        if attempt.challenge.handout {
+            actions.claim_unjudged(&attempt);
+            return;
+        }
+        match attempt.challenge.solution {
+            // The challenge is solvable, so the claim fails whatever the reason is.
+            Solution::Steps(_) => submit_claim(&actions, &attempt),
+            Solution::Impossible { .. } if why.suffices() => {
+                submit_claim(&actions, &Attempt { why, ..attempt.clone() })
+            }
+            Solution::Impossible { .. } => actions.set_attempt(Attempt { why, ..attempt.clone() }),
+        }
+    })
 }
 
 /// Records the claim that the goal is impossible. [`Examination`] then checks it.

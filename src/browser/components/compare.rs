@@ -25,8 +25,16 @@ const BAR_HEIGHT: f64 = 22.0;
 /// The lower end of the vertical line that marks a fault or a violation.
 const MARKER_BOTTOM: f64 = BAR_TOP + BAR_HEIGHT + 4.0;
 const FAULT_ROW_HEIGHT: f64 = 26.0;
+// The offsets of a fault's label and bar from the top of its row.
+const LABEL_BASELINE: f64 = 13.0;
+const FAULT_BAR_TOP: f64 = 17.0;
 
 const DOT_PLOT_WIDTH: f64 = 260.0;
+const DOT_PLOT_MARGIN: f64 = 6.0;
+const DOT_AXIS_Y: f64 = HEIGHT - 15.0;
+const LOWEST_DOT_Y: f64 = DOT_AXIS_Y - 5.0;
+/// A dot's radius as a fraction of its height in a stack. It is below one half, so that dots do not touch.
+const DOT_RADIUS: f64 = 0.45;
 const MAX_DOT_HEIGHT: f64 = 9.0;
 /// The end of the dot plot's axis. Longer stalls fall into the last bin.
 const MAX_STALL_US: u64 = 6_000_000;
@@ -62,10 +70,10 @@ pub fn costs(actions: &Actions) -> Html {
 }
 
 /// Renders a tab for each kind of comparison. `fault` is the currently selected fault.
-fn comparison_tabs(actions: &Actions, shown: Pane, fault: Option<FaultChoice>) -> Html {
+fn comparison_tabs(actions: &Actions, selected: Pane, fault: Option<FaultChoice>) -> Html {
     let runs = Kind::of(&actions.playback.scenario()).into_iter().map(|kind| (words::kind(kind), Pane::Compare(kind)));
     let tabs = runs.chain([(command::words::CHART, Pane::Costs)]);
-    let tabs = tabs.map(|(name, pane)| tab(name, pane == shown, actions.on_with((pane, fault), switch)));
+    let tabs = tabs.map(|(name, pane)| tab(name, pane == selected, actions.on_with((pane, fault), switch)));
     html! { <p class="tabs"><span class="soft">{ words::KINDS }</span>{ for tabs }</p> }
 }
 
@@ -111,7 +119,8 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
     });
     let comparison = use_state(|| None::<Comparison>);
     let section = use_node_ref();
-    let width = dom::use_size(&section).0.clamp(MAX_WIDTH / 2.0, MAX_WIDTH);
+    let (available_width, _) = dom::use_size(&section);
+    let width = available_width.clamp(MAX_WIDTH / 2.0, MAX_WIDTH);
     use_effect_with((), {
         let playback = actions.playback.clone();
         move |()| playback.pause()
@@ -130,71 +139,22 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
         }
     };
     dom::use_slices(SLICE_MS, advance, publish);
-    let row = |comparison: &Comparison, index: usize| {
-        let bar = &comparison.bars[index];
-        let stalls =
-            runner.borrow().as_ref().map_or(Vec::new(), |runs| words::stalls(runs.stalls(index), comparison.span));
-        let violated_at = runner.borrow().as_ref().ok().and_then(|runs| runs.violated_at(index));
-        let missed = runner.borrow().as_ref().map_or(Vec::new(), |runs| missed_faults(runs, index));
-        let violation = violated_at.and_then(|at| words::violation(bar, at));
-        let remarks: Vec<_> = missed.iter().map(missed_fault).chain(violation).chain(stalls).collect();
-        let (name, note) = words::bar(bar, kind);
-        html! {
-            <li key={name.clone()}>
-                <div>
-                    <button type="button" class="link"
-                        onclick={actions.on_with((*bar.scenario).clone(), Actions::start_or_report)}>
-                        { name }
-                    </button>
-                    <p class="soft">{ note }</p>
-                </div>
-                <div>
-                    { timeline(comparison, bar, &missed, violated_at, width) }
-                    for (when, reason) in remarks {
-                        <p class="stalls"><b class="alarm">{ when }</b>{ " " }{ reason }</p>
-                    }
-                </div>
-                { stall_dot_plot(bar) }
-                <span class="hidden">{ words::described(bar) }</span>
-            </li>
-        }
-    };
-    let left_out = runner.borrow().as_ref().map_or(Vec::new(), |runs| runs.left_out().to_vec());
-    let error = runner.borrow().as_ref().err().map(ToString::to_string);
-    // The comparison can be shown once every run has a result for its first seed.
-    let ready = comparison.as_ref().filter(|comparison| comparison.bars.iter().all(|bar| !bar.still.is_empty()));
-    let headline = match &*runner.borrow() {
-        Ok(runs) if ready.is_some() => Some(headline(runs, kind)),
+
+    let setup = runner.borrow();
+    let error = setup.as_ref().err().map(ToString::to_string);
+    // The comparison can be shown once every run has a stall time (`still`) for its first seed.
+    let complete = comparison.as_ref().filter(|comparison| comparison.bars.iter().all(|bar| !bar.still.is_empty()));
+    let content = match (&*setup, complete) {
+        (Ok(runs), Some(comparison)) => Some((headline(runs, kind), rows(&actions, runs, comparison, kind, width))),
         _ => None,
     };
-    let order = runner.borrow().as_ref().map_or(Vec::new(), |runs| row_order(runs, kind));
     html! {
         <div ref={section}>
-            if let Some((comparison, (title, lead))) = ready.zip(headline) {
+            if let Some(((title, lead), rows)) = content {
                 <h1 id="compare-title">{ title }</h1>
                 <p class="lead">{ lead }</p>
-                <div class="legend soft">
-                    <span>{ words::WATCH }</span>
-                    <span>
-                        <b>{ words::SOLID.0 }</b>
-                        { " " }
-                        { words::SOLID.1 }
-                        { " " }
-                        <b class="alarm">{ words::DOTTED.0 }</b>
-                        { " " }
-                        { words::DOTTED.1 }
-                    </span>
-                    <span><b>{ words::STILL }</b>{ " " }{ words::DOTS }</span>
-                </div>
-                <ol class="runs">
-                    if !comparison.faults.is_empty() {
-                        { faults(comparison, width) }
-                    }
-                    <>{ for order.into_iter().map(|index| row(comparison, index)) }</>
-                    for protocol in left_out {
-                        <li><p><b>{ protocol.title }</b></p><p class="soft">{ words::LEFT_OUT }</p></li>
-                    }
-                </ol>
+                { legend() }
+                { rows }
             } else {
                 <h1 id="compare-title" role={error.as_ref().map(|_| "alert")}>
                     { error.unwrap_or_else(|| words::WAIT.to_owned()) }
@@ -205,17 +165,83 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
     }
 }
 
+fn legend() -> Html {
+    let (solid, solid_meaning) = words::SOLID;
+    let (dotted, dotted_meaning) = words::DOTTED;
+    html! {
+        <div class="legend soft">
+            <span>{ words::WATCH }</span>
+            <span>
+                <b>{ solid }</b>
+                { " " }
+                { solid_meaning }
+                { " " }
+                <b class="alarm">{ dotted }</b>
+                { " " }
+                { dotted_meaning }
+            </span>
+            <span><b>{ words::STILL }</b>{ " " }{ words::DOTS }</span>
+        </div>
+    }
+}
+
+/// Renders a row for the shared faults, one for each run, and one for each protocol that could not be compared.
+fn rows(actions: &Actions, runs: &Comparing, comparison: &Comparison, kind: Kind, width: f64) -> Html {
+    let order = row_order(runs, kind);
+    html! {
+        <ol class="runs">
+            if !comparison.faults.is_empty() {
+                { faults(comparison, width) }
+            }
+            <>{ for order.into_iter().map(|index| run_row(actions, runs, comparison, kind, index, width)) }</>
+            for protocol in runs.left_out() {
+                <li><p><b>{ protocol.title }</b></p><p class="soft">{ words::LEFT_OUT }</p></li>
+            }
+        </ol>
+    }
+}
+
+/// Renders one run: its name, its timeline with remarks, and its dot plot.
+fn run_row(actions: &Actions, runs: &Comparing, comparison: &Comparison, kind: Kind, index: usize, width: f64) -> Html {
+    let bar = &comparison.bars[index];
+    let stalls = words::stalls(runs.stalls(index), comparison.span);
+    let violated_at = runs.violated_at(index);
+    let missed = missed_faults(runs, index);
+    let violation = violated_at.and_then(|at| words::violation(bar, at));
+    let remarks: Vec<_> = missed.iter().map(missed_fault).chain(violation).chain(stalls).collect();
+    let (name, note) = words::bar(bar, kind);
+    html! {
+        <li key={name.clone()}>
+            <div>
+                <button type="button" class="link"
+                    onclick={actions.on_with((*bar.scenario).clone(), Actions::start_or_report)}>
+                    { name }
+                </button>
+                <p class="soft">{ note }</p>
+            </div>
+            <div>
+                { timeline(comparison, bar, &missed, violated_at, width) }
+                for (when, reason) in remarks {
+                    <p class="stalls"><b class="alarm">{ when }</b>{ " " }{ reason }</p>
+                }
+            </div>
+            { stall_dot_plot(bar) }
+            <span class="hidden">{ words::described(bar) }</span>
+        </li>
+    }
+}
+
 /// Draws the faults that all runs share, as the top row on the same time axis.
 fn faults(comparison: &Comparison, width: f64) -> Html {
     let marks = comparison.marks(width);
     let height = marks.iter().map(|mark| mark.row + 1).max().unwrap_or(0) as f64 * FAULT_ROW_HEIGHT;
-    let mark = |Mark { row, line: (from, to), label, text, .. }: Mark| {
+    let mark = |Mark { row, line: (from, to), label, text: (label_x, _), .. }: Mark| {
         let top = row as f64 * FAULT_ROW_HEIGHT;
         let px = |length: f64| format!("{length:.1}");
         html! {
             <>
-                <text x={px(text.0)} y={px(top + 13.0)}>{ label }</text>
-                <rect class="lasts" x={px(from)} y={px(top + 17.0)} width={px(to - from)} height="5" />
+                <text x={px(label_x)} y={px(top + LABEL_BASELINE)}>{ label }</text>
+                <rect class="lasts" x={px(from)} y={px(top + FAULT_BAR_TOP)} width={px(to - from)} height="5" />
             </>
         }
     };
@@ -236,10 +262,14 @@ fn faults(comparison: &Comparison, width: f64) -> Html {
 fn timeline(comparison: &Comparison, bar: &Bar, missed: &[Fault], violated_at: Option<u64>, axis_width: f64) -> Html {
     let x = |at: u64| format!("{:.1}", at as f64 / comparison.span as f64 * axis_width);
     let width = |from: u64, to: u64| x(to - from);
+
+    // The run makes progress between its stalls (`gaps`): from the end of one to the start of the next.
     let starts = std::iter::once(bar.begins).chain(bar.gaps.iter().map(|(_, to)| *to));
     let ends = bar.gaps.iter().map(|(from, _)| *from).chain([comparison.span]);
     let progress_intervals = starts.zip(ends).filter(|(from, to)| from < to);
     let middle = BAR_TOP + BAR_HEIGHT / 2.0;
+
+    // Labels start slightly after their marker: about 4 px at the full width.
     let label_offset_us = comparison.span / 150;
     let onset = |fault: &Fault| html! { <path class="onset" d={format!("M{} 0V{MARKER_BOTTOM}", x(fault.from))} /> };
     let delay_band = |fault: &Fault| {
@@ -283,7 +313,9 @@ fn timeline(comparison: &Comparison, bar: &Bar, missed: &[Fault], violated_at: O
 fn stall_dot_plot(bar: &Bar) -> Html {
     let stall_times = &bar.still;
     let bin_of = |stall_us: &u64| (*stall_us).min(MAX_STALL_US) / BIN_US;
-    let x = |bin: u64| bin as f64 / (MAX_STALL_US / BIN_US) as f64 * (DOT_PLOT_WIDTH - 12.0) + 6.0;
+    let x = |bin: u64| {
+        bin as f64 / (MAX_STALL_US / BIN_US) as f64 * (DOT_PLOT_WIDTH - 2.0 * DOT_PLOT_MARGIN) + DOT_PLOT_MARGIN
+    };
     let dots_below = |run: usize| {
         let bin = bin_of(&stall_times[run]);
         stall_times[..run].iter().filter(|other| bin_of(other) == bin).count()
@@ -293,8 +325,8 @@ fn stall_dot_plot(bar: &Bar) -> Html {
     let dot_height = (HEIGHT / tallest_stack as f64).min(MAX_DOT_HEIGHT);
     let dot = |(run, stall_us): (usize, &u64)| {
         let cx = x(bin_of(stall_us)).to_string();
-        let cy = (HEIGHT - 20.0 - dots_below(run) as f64 * dot_height).to_string();
-        html! { <circle class={(run == 0).then_some("this")} {cx} {cy} r={(dot_height * 0.45).to_string()} /> }
+        let cy = (LOWEST_DOT_Y - dots_below(run) as f64 * dot_height).to_string();
+        html! { <circle class={(run == 0).then_some("this")} {cx} {cy} r={(dot_height * DOT_RADIUS).to_string()} /> }
     };
     let second = |second: u64| {
         html! {
@@ -305,7 +337,7 @@ fn stall_dot_plot(bar: &Bar) -> Html {
     };
     html! {
         <svg class="spread" viewBox={format!("0 -30 {DOT_PLOT_WIDTH} {:.0}", HEIGHT + 30.0)} aria-hidden="true">
-            <path class="ground" d={format!("M0 {}H{DOT_PLOT_WIDTH}", HEIGHT - 15.0)} />
+            <path class="ground" d={format!("M0 {DOT_AXIS_Y}H{DOT_PLOT_WIDTH}")} />
             { for stall_times.iter().enumerate().map(dot) }
             { for [0, 2, 4].map(second) }
         </svg>

@@ -21,13 +21,13 @@ use yew::prelude::*;
 /// Renders the course's title, the learner's progress, and a section for each kind of item.
 pub fn page(actions: &Actions, course: &Course) -> Html {
     let record = learner::record();
-    let passed = |exercise: &ListedExercise| Work::of(&exercise.key).pass.is_some();
     let lessons_done = course.all_lessons().map(|lesson| record.has_lesson(&lesson.id));
     let challenges_done = course
         .listed_challenges()
         .map(|challenge| record.has_challenge(&challenge.id) && !actions.has_changed(challenge));
-    let exercises_done = course.exercises.iter().map(passed);
+    let exercises_done = course.exercises.iter().map(is_passed);
     let progress = words::progress([tally(lessons_done), tally(challenges_done), tally(exercises_done)]);
+
     let lessons = course.lessons.iter().zip(lessons::lesson_lists(actions, course));
     let challenges = course.challenges.iter().map(|(title, group)| (title, lessons::challenge_list(actions, group)));
     let section = |part, title: &str, list| section(part, title, course.language.clone(), list);
@@ -35,15 +35,7 @@ pub fn page(actions: &Actions, course: &Course) -> Html {
         let runs = (0..deck.slides.len()).map(|slide| scenario(actions, deck, slide));
         section(Part::Scenario, "", html! { <><ul>{ for runs }</ul>{ deck::open_button(actions, deck) }</> })
     };
-    let exercise = |exercise: &ListedExercise| {
-        let open = actions.on_with(Destination::Workbench(exercise.key.clone()), Actions::navigate);
-        let lang = course.language_of_exercise(exercise);
-        item("{}", (&exercise.title, lang), (&exercise.summary, None), passed(exercise), open)
-    };
-    let deck = |deck: &Rc<Deck>| {
-        let open = actions.on_with(deck.clone(), Actions::open_deck);
-        item("▭", (&deck.title, deck.language.clone()), (&words::slides(deck.slides.len()), None), false, open)
-    };
+    let exercises = course.exercises.iter().map(|listed| exercise(actions, course, listed));
     let list =
         |part, items: Vec<Html>| (!items.is_empty()).then(|| section(part, "", html! { <ul>{ for items }</ul> }));
     html! {
@@ -56,12 +48,12 @@ pub fn page(actions: &Actions, course: &Course) -> Html {
                 { lessons::continue_button(actions, course) }<span class="soft">{ progress }</span>
             </div>
             <div class="map front-page">
-                { list(Part::Deck, course.decks.iter().map(deck).collect()) }
+                { list(Part::Deck, course.decks.iter().map(|deck| slides(actions, deck)).collect()) }
                 { for lessons.map(|((title, _), list)| section(Part::Lesson, title, list)) }
                 { for course.scenarios.iter().map(scenarios) }
                 { for challenges.map(|(title, list)| section(Part::Challenge, title, list)) }
                 { list(Part::Practice, course.practice.iter().map(|set| practice(actions, set)).collect()) }
-                { list(Part::Exercise, course.exercises.iter().map(exercise).collect()) }
+                { list(Part::Exercise, exercises.collect()) }
             </div>
         </>
     }
@@ -104,12 +96,31 @@ fn section(part: Part, title: &str, lang: Option<String>, list: Html) -> Html {
 }
 
 /// A text, and its language if the lecturer has declared one.
-type Text<'a> = (&'a str, Option<String>);
+struct Text<'a> {
+    text: &'a str,
+    lang: Option<String>,
+}
+
+impl<'a> Text<'a> {
+    fn new(text: &'a str, lang: Option<String>) -> Self {
+        Text { text, lang }
+    }
+
+    fn untagged(text: &'a str) -> Self {
+        Text { text, lang: None }
+    }
+}
+
+/// The content of a button that opens a deck, a scenario, a practice set or an exercise.
+struct Item<'a> {
+    symbol: &'static str,
+    title: Text<'a>,
+    summary: Text<'a>,
+    done: bool,
+}
 
 /// Renders a button that opens one item. A check mark replaces its `symbol` once it is `done`.
-fn item(symbol: &'static str, title: Text, summary: Text, done: bool, onclick: Callback<MouseEvent>) -> Html {
-    let (title, title_lang) = title;
-    let (summary, summary_lang) = summary;
+fn item(Item { symbol, title, summary, done }: Item<'_>, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <li>
             <button type="button" {onclick}>
@@ -117,8 +128,8 @@ fn item(symbol: &'static str, title: Text, summary: Text, done: bool, onclick: C
                     { if done { "✓" } else { symbol } }
                 </i>
                 <span>
-                    <b lang={title_lang}>{ title }</b>
-                    <span class="soft" lang={summary_lang}>{ summary }</span>
+                    <b lang={title.lang}>{ title.text }</b>
+                    <span class="soft" lang={summary.lang}>{ summary.text }</span>
                     if done {
                         <span class="hidden">{ DONE }</span>
                     }
@@ -134,7 +145,10 @@ fn scenario(actions: &Actions, deck: &Rc<Deck>, slide: usize) -> Html {
     let captioned = |caption: &str, text: &str| {
         let open = actions.on_with(Destination::Deck(deck.source.clone(), slide), Actions::navigate);
         let lang = || deck.language.clone();
-        item("▷", (caption, lang()), (text, lang()), false, open)
+        item(
+            Item { symbol: "▷", title: Text::new(caption, lang()), summary: Text::new(text, lang()), done: false },
+            open,
+        )
     };
     let run = match &deck.slides[slide] {
         AnySlide::Plain(plain) => return captioned(&plain.caption, &plain.text),
@@ -148,7 +162,7 @@ fn scenario(actions: &Actions, deck: &Rc<Deck>, slide: usize) -> Html {
         Run::Link(link) => actions.on_with(Route::of_link(&link), Actions::navigate),
         Run::Scenario(scenario) => actions.on_with(*scenario, Actions::start_or_report),
     };
-    item("▷", (&title, None), (&summary, None), false, open)
+    item(Item { symbol: "▷", title: Text::untagged(&title), summary: Text::untagged(&summary), done: false }, open)
 }
 
 /// Renders a set of practice questions, with the number answered so far.
@@ -156,12 +170,25 @@ fn practice(actions: &Actions, set: &Rc<PracticeSet>) -> Html {
     let sheet = courses::stored_sheet(set);
     let [answered, total] = tally(sheet.answers.iter().map(Option::is_some));
     let route = courses::sheet_route(set);
-    let title = (set.title.as_str(), actions.language(&set.id));
-    item(
-        "?",
-        title,
-        (&words::questions(answered, total), None),
-        answered == total,
-        actions.on_with(route, Actions::navigate),
-    )
+    let open = actions.on_with(route, Actions::navigate);
+    let title = Text::new(&set.title, actions.language(&set.id));
+    let summary = words::questions(answered, total);
+    item(Item { symbol: "?", title, summary: Text::untagged(&summary), done: answered == total }, open)
+}
+
+fn exercise(actions: &Actions, course: &Course, exercise: &ListedExercise) -> Html {
+    let open = actions.on_with(Destination::Workbench(exercise.key.clone()), Actions::navigate);
+    let title = Text::new(&exercise.title, course.language_of_exercise(exercise));
+    item(Item { symbol: "{}", title, summary: Text::untagged(&exercise.summary), done: is_passed(exercise) }, open)
+}
+
+fn is_passed(exercise: &ListedExercise) -> bool {
+    Work::of(&exercise.key).pass.is_some()
+}
+
+fn slides(actions: &Actions, deck: &Rc<Deck>) -> Html {
+    let open = actions.on_with(deck.clone(), Actions::open_deck);
+    let title = Text::new(&deck.title, deck.language.clone());
+    let summary = words::slides(deck.slides.len());
+    item(Item { symbol: "▭", title, summary: Text::untagged(&summary), done: false }, open)
 }

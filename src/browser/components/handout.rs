@@ -75,9 +75,10 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
     let source = &material.source;
     let shared_copy = use_mut_ref(|| StudentsCopy::try_begin(&material.file));
     let keep_hints = use_state(|| material.hints);
-    let form = use_state(|| HandoutFormat::Page);
+    let format = use_state(|| HandoutFormat::Page);
     let list = use_state(|| None::<ClassList>);
     let status = use_state(String::new);
+
     let copy = shared_copy.borrow();
     let copy = match &*copy {
         Ok(copy) => copy,
@@ -86,6 +87,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
             return html! { <><h1>{ words::NO_HANDOUT }</h1><p class="lead" role="alert">{ message }</p></> };
         }
     };
+
     let (found, total) = copy.progress();
     if found < total {
         return html! {
@@ -99,6 +101,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
             </>
         };
     }
+
     let set_class = {
         let (shared_copy, list) = (shared_copy.clone(), list.clone());
         Callback::from(move |chosen: ClassList| {
@@ -108,7 +111,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
             list.set(Some(chosen));
         })
     };
-    let chosen = *form;
+    let chosen = *format;
     let text = copy.try_text(*keep_hints);
     let hand_out = {
         let (actions, material, text, status) = (actions.clone(), material.clone(), text.clone(), status.setter());
@@ -123,39 +126,11 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
             });
         }
     };
-    // Only a single item has an id; a collection has none. A link can hold one practice set, and an embed one item.
+
+    // Only a single item has an id; a collection has none.
     let set = match (source.id(), source.assignments.first()) {
         (Some(_), Some(Assignment::Practice(set))) => Some(set),
         _ => None,
-    };
-    let is_available = |(form, ..): &(HandoutFormat, &str, &str)| match form {
-        HandoutFormat::Link => set.is_some(),
-        HandoutFormat::Embedding => source.id().is_some(),
-        _ => true,
-    };
-    let radio_button = |(option, name, description): (HandoutFormat, &'static str, &'static str)| {
-        let (actions, material, form) = (actions.clone(), material.clone(), form.setter());
-        let onchange = move |_| {
-            form.set(option);
-            if option == HandoutFormat::Embedding {
-                actions.mark_handed_out(&material.source);
-            }
-        };
-        html! {
-            <label>
-                <input type="radio" name="form" checked={option == chosen} {onchange} />
-                <b>{ name }</b>
-                <span class="soft">{ description }</span>
-            </label>
-        }
-    };
-    let unsupported_in_scorm = [Part::Practice, Part::Exercise, Part::Deck];
-    let has_unsupported = unsupported_in_scorm.iter().any(|part| !part.items(&material.file).is_empty());
-    let format_note = match chosen {
-        HandoutFormat::Package => {
-            (has_unsupported && source.id().is_none()).then_some(outline::words::internal::PACKAGE_LACKS)
-        }
-        _ => (source.assignments.len() > 1).then_some(outline::words::internal::LINK_PER_TASK),
     };
     let has_challenge = source.assignments.iter().any(|assignment| assignment.challenge().is_some());
     let pass_marks = source.assignments.iter().filter_map(|assignment| match assignment {
@@ -170,11 +145,8 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
             } else if has_challenge {
                 <p class="lead">{ words::STUDENTS_COPY }</p>
             }
-            <fieldset class="forms">
-                <legend>{ outline::words::internal::FORM }</legend>
-                { for EXPORT_FORMATS.into_iter().filter(is_available).map(radio_button) }
-            </fieldset>
-            <p id="about-form" role="status"><b>{ format_note }</b></p>
+            { format_menu(&actions, material, &format, set.is_some()) }
+            <p id="about-form" role="status"><b>{ format_note(chosen, material) }</b></p>
             if has_challenge {
                 <label>
                     <input type="checkbox" id="keep-hints" checked={*keep_hints}
@@ -206,6 +178,57 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
             { for pass_marks.chain(copy.notices()).map(|notice| html! { <p class="remark">{ notice }</p> }) }
         </>
     }
+}
+
+/// Renders a radio button for each format that can hold the material. A link holds only a single practice set, and an
+/// embed a single item of any kind.
+fn format_menu(
+    actions: &Actions,
+    material: &Rc<Material>,
+    format: &UseStateHandle<HandoutFormat>,
+    is_single_set: bool,
+) -> Html {
+    let chosen = **format;
+    let is_available = |(format, ..): &(HandoutFormat, &str, &str)| match format {
+        HandoutFormat::Link => is_single_set,
+        HandoutFormat::Embedding => material.source.id().is_some(),
+        _ => true,
+    };
+    let radio_button = |(option, name, description): (HandoutFormat, &'static str, &'static str)| {
+        let (actions, material, format) = (actions.clone(), material.clone(), format.setter());
+        let onchange = move |_| {
+            format.set(option);
+            // An embed has no Save button, so selecting it counts as handing the material out.
+            if option == HandoutFormat::Embedding {
+                actions.mark_handed_out(&material.source);
+            }
+        };
+        html! {
+            <label>
+                <input type="radio" name="form" checked={option == chosen} {onchange} />
+                <b>{ name }</b>
+                <span class="soft">{ description }</span>
+            </label>
+        }
+    };
+    html! {
+        <fieldset class="forms">
+            <legend>{ outline::words::internal::FORM }</legend>
+            { for EXPORT_FORMATS.into_iter().filter(is_available).map(radio_button) }
+        </fieldset>
+    }
+}
+
+/// Returns the caveat of exporting `material` in this format, if there is one.
+fn format_note(format: HandoutFormat, material: &Material) -> Option<&'static str> {
+    if format != HandoutFormat::Package {
+        let has_several_tasks = material.source.assignments.len() > 1;
+        return has_several_tasks.then_some(outline::words::internal::LINK_PER_TASK);
+    }
+    let unsupported_in_scorm = [Part::Practice, Part::Exercise, Part::Deck];
+    let has_unsupported = unsupported_in_scorm.iter().any(|part| !part.items(&material.file).is_empty());
+    let is_collection = material.source.id().is_none();
+    (has_unsupported && is_collection).then_some(outline::words::internal::PACKAGE_LACKS)
 }
 
 #[derive(PartialEq, Properties)]
@@ -263,7 +286,7 @@ fn class_list(actions: &Actions, list: Option<&ClassList>, set_class: Callback<C
 
 /// Downloads the students' copy `text` in the given format, and returns the file name.
 async fn save_as(
-    form: HandoutFormat,
+    format: HandoutFormat,
     material: &Material,
     text: &str,
     keep_hints: bool,
@@ -271,8 +294,8 @@ async fn save_as(
     let id = material.source.id();
     let course_json = if id.is_some() { try_course_of(text)? } else { json::try_parse(text.as_bytes())? };
     let course = Draft::new(Kind::Course, course_json);
-    if matches!(form, HandoutFormat::Page | HandoutFormat::Folder) {
-        return Ok(single_file::save_course(&course, form == HandoutFormat::Folder).await?);
+    if matches!(format, HandoutFormat::Page | HandoutFormat::Folder) {
+        return Ok(single_file::save_course(&course, format == HandoutFormat::Folder).await?);
     }
     // The other formats do not bundle the built-in items, so add a students' copy of each that the course refers to.
     let mut handout = Handout::try_begin(&courses::source(text).await?)?;
@@ -280,8 +303,8 @@ async fn save_as(
     let text = handout.text(keep_hints);
     let course_file_name = course.file_name();
     let stem = id.unwrap_or(course_file_name.trim_end_matches(".json"));
-    let name = format!("{stem}-{}", if form == HandoutFormat::Package { "scorm.zip" } else { "for-students.json" });
-    if form == HandoutFormat::Package {
+    let name = format!("{stem}-{}", if format == HandoutFormat::Package { "scorm.zip" } else { "for-students.json" });
+    if format == HandoutFormat::Package {
         save_package(&name, &text).await.map_err(JavaScriptError::new)?;
     } else {
         save(&name, &text);

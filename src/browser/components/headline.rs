@@ -23,6 +23,16 @@ const NOTICE_MS: u32 = 4000;
 const TOOLS: [(Tool, &str); 3] =
     [(Tool::Crash, words::CRASH), (Tool::Slow, words::SLOW), (Tool::Isolate, words::ISOLATE)];
 
+/// The HTML attributes of the button for a suggested action.
+struct SuggestionSlot {
+    id: &'static str,
+    class: &'static str,
+}
+
+/// The headline shows a primary and a secondary suggestion at most.
+const SUGGESTION_SLOTS: [SuggestionSlot; 2] =
+    [SuggestionSlot { id: "suggestion", class: "button" }, SuggestionSlot { id: "second", class: "button second" }];
+
 /// The buttons below the headline.
 #[derive(Clone, PartialEq)]
 pub struct HeadlineControls {
@@ -97,19 +107,13 @@ pub fn Headline(
 ) -> Html {
     let actions = use_actions();
     let HeadlineControls { run: controls, has_left_item } = controls;
-    let suggestion = |((id, class), suggestion): ((&'static str, &'static str), &Suggestion)| {
-        let leaves_run = matches!(suggestion.what, Try::Open(_) | Try::Protocol(_) | Try::Lesson(_) | Try::Scenarios);
-        // The loader uses this class to allow the click before all of the WebAssembly has been downloaded.
-        let intervenes = matches!(suggestion.what, Try::Act(_));
-        let class = classes!(class, leaves_run.then_some("leaves-run"), intervenes.then_some("intervenes"));
-        let (actions, action) = (actions.clone(), suggestion.what.clone());
-        html! {
-            // The key replaces the button, so that the focus does not stay on one that now does something else.
-            <button type="button" {class} {id} key={suggestion.label.clone()}
-                onclick={ignore_double_click(move || actions.follow_suggestion(&action))}>{ &suggestion.label }</button>
-        }
-    };
-    let suggestions = [("suggestion", "button"), ("second", "button second")].into_iter().zip(&controls.suggestions);
+    let suggestions = controls
+        .suggestions
+        .iter()
+        .zip(SUGGESTION_SLOTS)
+        .map(|(suggestion, slot)| suggestion_button(&actions, suggestion, slot));
+    let (bold_lead, plain_lead) = &headline.lead;
+    let has_violation = headline.broken.is_some();
     let selected_tool = TOOLS.iter().find(|(listed, _)| Some(*listed) == *tool);
     let tool_prompt = selected_tool.map(|(_, name)| words::choose(name));
     let byzantine_tool = byzantine_tool(&actions);
@@ -117,7 +121,7 @@ pub fn Headline(
     let full_page_link = use_memo((*embed, paused_hash.clone()), |_| embed.then(|| actions.link().unwrap_or_default()));
     let [title_lang, lead_lang] = super::deck::languages(&actions);
     let lead_lang = if tool_prompt.is_some() { None } else { lead_lang };
-    let offers_byzantine_tool = headline.broken.is_none() || !controls.byzantine.is_empty();
+    let offers_byzantine_tool = !has_violation || !controls.byzantine.is_empty();
     html! {
         <section class="headline" aria-label={words::LABEL}>
             <h1 lang={title_lang}><Explained text={headline.title.clone()} /></h1>
@@ -125,11 +129,11 @@ pub fn Headline(
                 if let Some(message) = &tool_prompt {
                     <b>{ message }</b>
                 } else {
-                    if !headline.lead.0.is_empty() {
-                        <b><Explained text={headline.lead.0.clone()} before={headline.title.clone()} /></b>{ " " }
+                    if !bold_lead.is_empty() {
+                        <b><Explained text={bold_lead.clone()} before={headline.title.clone()} /></b>{ " " }
                     }
-                    <Explained text={headline.lead.1.clone()}
-                        before={format!("{} {}", headline.title, headline.lead.0)} />
+                    <Explained text={plain_lead.clone()}
+                        before={format!("{} {bold_lead}", headline.title)} />
                 }
             </p>
             if !headline.facts.is_empty() {
@@ -137,11 +141,11 @@ pub fn Headline(
             }
             { field.clone() }
             <div class="try">
-                <>{ for suggestions.map(suggestion) }</>
+                <>{ for suggestions }</>
                 { deliver_all_button(&actions, *by_hand) }
                 if !embed {
                     { repair(&actions, controls) }
-                    if *changed && headline.broken.is_none() {
+                    if *changed && !has_violation {
                         if !controls.suggestions.is_empty() && controls.repair.is_none() {
                             <span class="soft">{ words::OR }</span>
                         }
@@ -168,6 +172,19 @@ pub fn Headline(
                 }
             </div>
         </section>
+    }
+}
+
+fn suggestion_button(actions: &Actions, suggestion: &Suggestion, SuggestionSlot { id, class }: SuggestionSlot) -> Html {
+    let leaves_run = matches!(suggestion.what, Try::Open(_) | Try::Protocol(_) | Try::Lesson(_) | Try::Scenarios);
+    // The loader uses this class to allow the click before all of the WebAssembly has been downloaded.
+    let intervenes = matches!(suggestion.what, Try::Act(_));
+    let class = classes!(class, leaves_run.then_some("leaves-run"), intervenes.then_some("intervenes"));
+    let (actions, action) = (actions.clone(), suggestion.what.clone());
+    html! {
+        // The key replaces the button, so that the focus does not stay on one that now does something else.
+        <button type="button" {class} {id} key={suggestion.label.clone()}
+            onclick={ignore_double_click(move || actions.follow_suggestion(&action))}>{ &suggestion.label }</button>
     }
 }
 
@@ -213,17 +230,11 @@ pub fn tools(actions: &Actions, selected: Option<Tool>, allowed: Option<&[&str]>
                 onclick={ignore_double_click(move || actions.select(tool_after_click))}>{ name }</button>
         }
     };
-    let required_verb = |tool: Tool| match tool {
-        Tool::Crash => "crash",
-        Tool::Slow => "slow",
-        Tool::Pause => "pause",
-        Tool::Isolate => "partition",
-        Tool::Bet => "propose",
-    };
-    let allows = |(tool, _): &(Tool, &str)| allowed.is_none_or(|verbs| verbs.contains(&required_verb(*tool)));
+    let allows = |tool: Tool| allowed.is_none_or(|verbs| verbs.contains(&required_verb(tool)));
     // Pause is offered only in challenges.
     let pause_tool = allowed.is_some().then_some((Tool::Pause, words::PAUSE));
-    let buttons: Vec<_> = TOOLS.into_iter().chain(pause_tool).filter(allows).map(tool_button).collect();
+    let buttons: Vec<_> =
+        TOOLS.into_iter().chain(pause_tool).filter(|(tool, _)| allows(*tool)).map(tool_button).collect();
     if buttons.is_empty() {
         return html! {};
     }
@@ -233,13 +244,24 @@ pub fn tools(actions: &Actions, selected: Option<Tool>, allowed: Option<&[&str]>
     html! {
         <p class="tools">
             { buttons }<span>{ words::A_NODE }</span>
-            if can_partition && allows(&(Tool::Isolate, words::ISOLATE)) {
+            if can_partition && allows(Tool::Isolate) {
                 <button type="button" class="tool" id="partition-tool" aria-haspopup="dialog"
                     title={network::words::PARTITION_HINT}
                     onclick={open_partition_dialog}>{ network::words::PARTITION }</button>
             }
             if allowed.is_none() { { byzantine_tool(actions) } }
         </p>
+    }
+}
+
+/// Returns the scenario verb that a challenge must allow for `tool` to be offered.
+fn required_verb(tool: Tool) -> &'static str {
+    match tool {
+        Tool::Crash => "crash",
+        Tool::Slow => "slow",
+        Tool::Pause => "pause",
+        Tool::Isolate => "partition",
+        Tool::Bet => "propose",
     }
 }
 

@@ -39,7 +39,9 @@ pub fn use_notes(actions: &Actions, activity: Option<&Activity>, view: &View) ->
         CheckKey::Paused { trace_hash: view.hash.clone() }
     };
     let activity = activity.filter(|activity| activity.help().is_some()).cloned();
-    let notes = use_memo((activity, view.held.clone(), view.held_after, check_key), |(activity, tasks_done, ..)| {
+    let tasks_done = view.held.clone();
+    let intervention_count = view.held_after;
+    let notes = use_memo((activity, tasks_done, intervention_count, check_key), |(activity, tasks_done, ..)| {
         let Some(activity) = activity else { return Notes::default() };
         let dead_end = actions.playback.read(|session, _| activity.dead_end(session.world(), tasks_done));
         Notes { dead_end, rejection: actions.playback.read(|session, _| refusal(session)) }
@@ -79,12 +81,20 @@ pub fn next_help_button(actions: &Actions, activity: &Activity) -> Html {
     html! { <button type="button" class="link" id="help" {onclick}>{ label }</button> }
 }
 
-/// Renders a button that restarts the attempt. `is_primary` styles it as the main action.
-pub fn restart_button(actions: &Actions, activity: &Activity, is_primary: bool) -> Html {
-    let (class, label) = match (activity.helped().watching, is_primary) {
-        (true, _) => ("button", words::TRY_YOURSELF),
-        (false, true) => ("button", words::TRY_AGAIN),
-        (false, false) => ("link", words::AGAIN),
+/// How prominent a button is.
+#[derive(Clone, Copy)]
+pub enum Emphasis {
+    /// The main action on the screen.
+    Primary,
+    Secondary,
+}
+
+/// Renders a button that restarts the attempt. While the learner watches the solution, it is always the main action.
+pub fn restart_button(actions: &Actions, activity: &Activity, emphasis: Emphasis) -> Html {
+    let (class, label) = match emphasis {
+        _ if activity.helped().watching => ("button", words::TRY_YOURSELF),
+        Emphasis::Primary => ("button", words::TRY_AGAIN),
+        Emphasis::Secondary => ("link", words::AGAIN),
     };
     let (actions, activity) = (actions.clone(), activity.clone());
     let onclick = crate::dom::ignore_double_click(move || actions.try_again(&activity));

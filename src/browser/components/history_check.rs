@@ -16,17 +16,26 @@ pub struct HistoryCheckProps {
     pub done: Callback<Option<Result<JudgedHistory, String>>>,
 }
 
+/// What the worker is doing.
+#[derive(PartialEq)]
+enum Phase {
+    Reading,
+    Searching(Progress),
+    /// The history is not linearizable, and the worker is looking for an explanation.
+    Explaining,
+}
+
 /// Runs the check while mounted, and renders a progress bar with a Cancel button.
 #[component]
 pub fn HistoryCheck(HistoryCheckProps { text, done }: &HistoryCheckProps) -> Html {
-    // The progress, and whether linearizability is already refuted. After that, the worker only seeks an explanation.
-    let state = use_state_eq(|| None::<(Progress, bool)>);
+    let phase = use_state_eq(|| Phase::Reading);
     use_effect_with(text.clone(), {
-        let (state, done) = (state.setter(), done.clone());
+        let (phase, done) = (phase.setter(), done.clone());
         move |text| {
-            state.set(None);
+            phase.set(Phase::Reading);
             let checker = Checker::new(Callback::from(move |update: Update| match update.finding {
-                Ok(Finding::Linearizing { progress, refuted }) => state.set(Some((progress, refuted))),
+                Ok(Finding::Linearizing { progress, refuted: false }) => phase.set(Phase::Searching(progress)),
+                Ok(Finding::Linearizing { refuted: true, .. }) => phase.set(Phase::Explaining),
                 Ok(Finding::History(history)) => done.emit(Some(Ok(history))),
                 Ok(_) => {}
                 Err(message) => done.emit(Some(Err(message))),
@@ -35,17 +44,16 @@ pub fn HistoryCheck(HistoryCheckProps { text, done }: &HistoryCheckProps) -> Htm
             move || drop(checker)
         }
     });
-    let search_progress = state.filter(|(_, refuted)| !refuted).map(|(progress, _)| progress);
     html! {
         <p class="working" id="judging">
-            if let Some(progress) = search_progress {
+            if let Phase::Searching(progress) = *phase {
                 <progress max={progress.operations.max(1).to_string()} value={progress.passed.to_string()}
                     aria-labelledby="judging-state" />
                 <span id="judging-state">{ words::searching(progress) }</span>
             } else {
                 <progress aria-labelledby="judging-state" />
                 <span id="judging-state" role="status">
-                    { if state.is_some() { words::EXPLAINING } else { words::READING } }
+                    { if *phase == Phase::Explaining { words::EXPLAINING } else { words::READING } }
                 </span>
             }
             <button type="button" class="link" onclick={done.reform(|_| None)}>{ words::CANCEL }</button>

@@ -137,6 +137,7 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
     let actions = use_actions();
     let total = sheet.answers.len();
     let current_index = use_state(|| sheet.answers.iter().position(Option::is_none).unwrap_or(0));
+    // The index `total`, after the last question, is the hand-in page.
     let index = *current_index;
     let question = use_memo(index, |index| sheet.question(*index));
     let heading = use_node_ref();
@@ -153,21 +154,6 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
             }
         })
     };
-    let choice = |text: &str, selected: bool, click: Click| {
-        let actions = actions.clone();
-        let onclick = move |_| {
-            let Some(mut sheet) = actions.sheet() else { return };
-            let Some(answer) = sheet.answers.get_mut(index) else { return };
-            *answer = match click {
-                Click::Sets(bits) => Some(bits),
-                Click::Toggles(bit) => Some(answer.unwrap_or(0) ^ bit).filter(|bits| *bits != 0),
-            };
-            actions.fill_in(sheet);
-        };
-        html! {
-            <li><button type="button" class="card" aria-pressed={selected.to_string()} {onclick}>{ text }</button></li>
-        }
-    };
     let answered = sheet.answers.iter().flatten().count();
     let body = match &*question {
         Some(question) => {
@@ -177,10 +163,10 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
             for (choice_index, text) in question.choices.iter().enumerate() {
                 let bit = 1 << choice_index;
                 let click = if question.several { Click::Toggles(bit) } else { Click::Sets(bit) };
-                choices.push(choice(text, bits & bit != 0, click));
+                choices.push(choice_button(&actions, index, text, bits & bit != 0, click));
             }
             if question.several {
-                choices.push(choice(words::NONE_OF_THEM, answer == Some(0), Click::Sets(0)));
+                choices.push(choice_button(&actions, index, words::NONE_OF_THEM, answer == Some(0), Click::Sets(0)));
             }
             html! {
                 <>
@@ -229,5 +215,23 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
                 }
             </p>
         </>
+    }
+}
+
+/// Renders one choice of the question at `index`.
+fn choice_button(actions: &Actions, index: usize, text: &str, selected: bool, click: Click) -> Html {
+    let actions = actions.clone();
+    let onclick = move |_| {
+        let Some(mut sheet) = actions.sheet() else { return };
+        let Some(answer) = sheet.answers.get_mut(index) else { return };
+        *answer = match click {
+            Click::Sets(bits) => Some(bits),
+            // Deselecting the last choice leaves the question unanswered, because 0 would mean "none of them".
+            Click::Toggles(bit) => Some(answer.unwrap_or(0) ^ bit).filter(|bits| *bits != 0),
+        };
+        actions.fill_in(sheet);
+    };
+    html! {
+        <li><button type="button" class="card" aria-pressed={selected.to_string()} {onclick}>{ text }</button></li>
     }
 }

@@ -79,7 +79,9 @@ fn available_actions(actions: &Actions, node: &Node, cluster: &Cluster) -> Vec<(
             add(words::SKEW, Verb::Skew { node: id, by_us: SLOW_US as i64, ppm: 0 });
         }
     }
-    if cluster.side(id).nodes.len() > 1 {
+
+    let shares_partition = cluster.side(id).nodes.len() > 1;
+    if shares_partition {
         add(words::ISOLATE, actions.playback.read(|session, _| cuts::cut_off(session.world(), id)));
     } else if cluster.sides.len() > 2 || !cluster.cuts.is_empty() {
         // With only two partitions and no cut links, Heal has the same effect as Reconnect.
@@ -143,18 +145,24 @@ fn state(node: &NodeDetail, log: &List) -> Html {
 /// Renders the last commands of a node's log. Those that are visible in the main picture (`log`) get the same style as
 /// there. The others are styled as committed if the node knows that, and otherwise neutrally.
 fn log_tail(node: &NodeDetail, log: &List) -> Html {
-    // Match only cells after the last gap in the visible log. An equal command before it is a different entry.
-    let cells = if log.before.is_none() { Vec::from_iter(log.cells.iter().flatten()) } else { Vec::new() };
-    let end_of_log = cells.chunk_by(|cell, next| cell.position + 1 == next.position).next_back().unwrap_or_default();
-    let mut visible_cells = end_of_log.iter().copied().filter(|cell| !cell.text.is_empty()).rev();
-    let cell = |(name, colour, is_committed): &(String, Option<u8>, bool)| {
-        let fallback_style = if *is_committed { "confirmed" } else { "named" };
-        let style =
-            visible_cells.next().filter(|cell| *cell.text == **name).map_or(fallback_style, super::logs::status_class);
+    let is_lagging = log.before.is_some();
+    let stage_cells = if is_lagging { Vec::new() } else { Vec::from_iter(log.cells.iter().flatten()) };
+    // Match only cells after the last gap in the visible log. An equal command before the gap is a different entry.
+    let after_last_gap =
+        stage_cells.chunk_by(|cell, next| cell.position + 1 == next.position).next_back().unwrap_or_default();
+    let mut visible_commands = after_last_gap.iter().copied().filter(|cell| !cell.text.is_empty()).rev();
+
+    // Pair the two lists from their newest commands backwards.
+    let mut cells = Vec::new();
+    for (name, colour, is_committed) in node.newest.iter().rev() {
+        let style = match visible_commands.next() {
+            Some(cell) if *cell.text == **name => super::logs::status_class(cell),
+            _ if *is_committed => "confirmed",
+            _ => "named",
+        };
         let colour = colour_class(*colour);
-        html! { <span class={classes!("cell", style, colour)}><span class="name">{ name }</span></span> }
-    };
-    let cells: Vec<Html> = node.newest.iter().rev().map(cell).collect();
+        cells.push(html! { <span class={classes!("cell", style, colour)}><span class="name">{ name }</span></span> });
+    }
     html! { <span class="newest">{ for cells.into_iter().rev() }</span> }
 }
 

@@ -43,13 +43,13 @@ fn handle_key(actions: &Actions, event: &KeyboardEvent, embed: bool) {
     if event.ctrl_key() || event.alt_key() || event.meta_key() || event.default_prevented() {
         return;
     }
-    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let target_is_in =
-        |selector: &str| target.as_ref().is_some_and(|target| target.closest(selector).ok().flatten().is_some());
     // Leave keys to text inputs, menus and dialogs. The timeline slider (`#scrub`) is handled below.
-    if !target_is_in("#scrub") && target_is_in("input:not([type=checkbox]), select, textarea, dialog, .popover") {
+    if !target_is_in(event, "#scrub")
+        && target_is_in(event, "input:not([type=checkbox]), select, textarea, dialog, .popover")
+    {
         return;
     }
+
     if event.key() == "/" && !embed {
         event.prevent_default();
         return actions.navigate(Page::Search(String::new()));
@@ -58,57 +58,71 @@ fn handle_key(actions: &Actions, event: &KeyboardEvent, embed: bool) {
     if matches!(state.screen, Screen::Page(Page::Search(_))) && event.key().trim().chars().count() == 1 {
         return dom::focus(dom::find(".search input"));
     }
+
     if let Some(progress) = state.lesson()
         && state.layout.pane == Pane::Stage
     {
         let awaits_answer = progress.asks();
+        let next_step = || actions.next_step(progress.lesson.clone(), progress.step);
+        let previous_step = || actions.open_step(progress.lesson.clone(), progress.step - 1);
         match event.key().as_str() {
-            "PageDown" => return actions.next_step(progress.lesson.clone(), progress.step),
-            "ArrowRight" if awaits_answer => return actions.next_step(progress.lesson.clone(), progress.step),
-            "PageUp" | "ArrowLeft" if progress.step > 0 && (awaits_answer || event.key() == "PageUp") => {
-                return actions.open_step(progress.lesson.clone(), progress.step - 1);
-            }
+            "PageDown" => return next_step(),
+            "ArrowRight" if awaits_answer => return next_step(),
+            "PageUp" if progress.step > 0 => return previous_step(),
+            "ArrowLeft" if progress.step > 0 && awaits_answer => return previous_step(),
             _ if awaits_answer => return,
             _ => {}
         }
     }
+
     let is_slide_key = matches!(state.screen, Screen::Slide(_)) && SLIDE_KEYS.contains(&event.key().as_str());
-    if !state.has_run() && !is_slide_key {
-        return;
+    if state.has_run() || is_slide_key {
+        handle_playback_key(actions, event, state.lecture_mode);
     }
+}
+
+/// Handles the shortcuts that control a run or a presentation.
+fn handle_playback_key(actions: &Actions, event: &KeyboardEvent, is_presenting: bool) {
     let playback = &actions.playback;
-    let is_presenting = state.lecture_mode;
-    match (event.key().as_str(), event.shift_key()) {
-        (" ", _) if target_is_in("button, a, [type=checkbox], [role=button], [role=tab]") => return,
-        ("ArrowLeft" | "ArrowRight", _) if target_is_in("[role=tablist]") => return,
-        (" ", _) => playback.change(Player::toggle),
-        ("ArrowRight", false) if target_is_in("#scrub") && !is_presenting => playback.change(Player::step),
-        ("ArrowLeft", false) if target_is_in("#scrub") && !is_presenting => playback.change(Player::back),
-        ("ArrowRight", _) => actions.next_beat(),
-        ("ArrowLeft", _) => actions.previous_beat(),
+    // On the timeline slider, the arrow keys move by one event instead of one beat.
+    let moves_by_event = target_is_in(event, "#scrub") && !event.shift_key() && !is_presenting;
+    match event.key().as_str() {
+        " " if target_is_in(event, "button, a, [type=checkbox], [role=button], [role=tab]") => return,
+        "ArrowLeft" | "ArrowRight" if target_is_in(event, "[role=tablist]") => return,
+        " " => playback.change(Player::toggle),
+        "ArrowRight" if moves_by_event => playback.change(Player::step),
+        "ArrowLeft" if moves_by_event => playback.change(Player::back),
+        "ArrowRight" => actions.next_beat(),
+        "ArrowLeft" => actions.previous_beat(),
         // Outside a presentation, these keys keep their default behaviour if the page can scroll.
-        ("PageDown", _) if is_presenting || !page_is_scrollable() => actions.next_beat(),
-        ("PageUp", _) if is_presenting || !page_is_scrollable() => actions.previous_beat(),
-        (".", _) => playback.change(Player::step),
-        (",", _) => playback.change(Player::back),
-        ("Home", _) => playback.change(Player::home),
-        ("End", _) => playback.change(Player::end),
-        ("c", _) => {
+        "PageDown" if is_presenting || !page_is_scrollable() => actions.next_beat(),
+        "PageUp" if is_presenting || !page_is_scrollable() => actions.previous_beat(),
+        "." => playback.change(Player::step),
+        "," => playback.change(Player::back),
+        "Home" => playback.change(Player::home),
+        "End" => playback.change(Player::end),
+        "c" => {
             if let Some(node) = playback.view().cluster.leaders().first().map(|leader| leader.id) {
                 actions.perform(Verb::Crash { node });
             }
         }
-        ("l", _) => playback.change(|player| player.run_until(Goal::Leader)),
-        ("z", _) => actions.undo(),
-        ("p", _) => actions.update(|state| state.lecture_mode = !is_presenting),
-        ("?", _) => actions.open(Overlay::Keys),
-        ("Escape", _) => {
+        "l" => playback.change(|player| player.run_until(Goal::Leader)),
+        "z" => actions.undo(),
+        "p" => actions.update(|state| state.lecture_mode = !is_presenting),
+        "?" => actions.open(Overlay::Keys),
+        "Escape" => {
             actions.set_details(None);
             actions.select(None);
         }
         _ => return,
     }
     event.prevent_default();
+}
+
+/// Returns whether the key was pressed within an element that matches `selector`.
+fn target_is_in(event: &KeyboardEvent, selector: &str) -> bool {
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    target.is_some_and(|target| target.closest(selector).ok().flatten().is_some())
 }
 
 /// Returns whether the page is longer than the window.

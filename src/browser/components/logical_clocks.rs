@@ -34,6 +34,12 @@ pub struct ReadingProps {
 /// The scenario and the interventions, which determine a run.
 pub type Run = (Scenario, Vec<Intervention>);
 
+#[derive(Clone, Copy, PartialEq)]
+enum Direction {
+    Backward,
+    Forward,
+}
+
 /// Describes the selected event's timestamps, with buttons for the previous and next event that the clocks count.
 #[component]
 pub fn Reading(ReadingProps { event, run, choose }: &ReadingProps) -> Html {
@@ -43,13 +49,15 @@ pub fn Reading(ReadingProps { event, run, choose }: &ReadingProps) -> Html {
     });
     // An event without a description counts as no selection.
     let event = if text.is_some() { *event } else { None };
-    let button = |label: &'static str, forward: bool| {
+    let button = |label: &'static str, direction: Direction| {
         let (playback, choose) = (playback.clone(), choose.clone());
         let onclick = move |_| {
             let neighbour = playback.read(|session, _| {
                 let trace = session.head().trace();
                 match event {
-                    Some(event) if forward => first_counted(trace, event + 1..session.head().events()),
+                    Some(event) if direction == Direction::Forward => {
+                        first_counted(trace, event + 1..session.head().events())
+                    }
                     _ => {
                         // Without a selection, both buttons search backwards from the current event.
                         let end = event.unwrap_or(session.world().events());
@@ -65,8 +73,8 @@ pub fn Reading(ReadingProps { event, run, choose }: &ReadingProps) -> Html {
     };
     html! {
         <div class="clock-reading">
-            { button(words::PREVIOUS, false) }
-            { button(words::NEXT, true) }
+            { button(words::PREVIOUS, Direction::Backward) }
+            { button(words::NEXT, Direction::Forward) }
             <p role="status">{ text.as_deref().unwrap_or(words::CHOOSE) }</p>
         </div>
     }

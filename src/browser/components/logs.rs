@@ -46,41 +46,54 @@ pub fn List(properties: &ListProps) -> Html {
     let last_rendered_index = use_mut_ref(|| None::<u64>);
     let last_index = list.cells.iter().flatten().map(|cell| cell.position).max().unwrap_or(0);
     let previous_last = last_rendered_index.replace(Some(last_index));
-    let follows_gap =
-        |column: usize| column > 0 && columns.get(column).is_some_and(|index| *index > columns[column - 1] + 1);
+
     let cell = |(column, cell): (usize, &Option<CellModel>)| match cell {
         Some(cell) => {
             let is_new = *animates && previous_last.is_some_and(|previous_last| cell.position > previous_last);
+            let is_chosen = matches!(cell.look, Look::Unheard | Look::Confirmed);
             let holders = holders.filter(|holders| holders.position == cell.position);
             html! {
                 <Cell key={key(cell)} cell={cell.clone()} {is_new} {holders} asked={asked.then_some(list.node)}
                     term={*terms}
-                    follows_gap={follows_gap(column)} meaning={entry_key.meaning(cell.look)}
-                    is_committed={column < *committed_columns && cell.look >= Look::Unheard} />
+                    follows_gap={follows_gap(columns, column)} meaning={entry_key.meaning(cell.look)}
+                    is_committed={column < *committed_columns && is_chosen} />
             }
         }
         None => {
             html! {
-                <li class={classes!("none", follows_gap(column).then_some("skips"))} key={format!("none-{column}")}
-                    aria-hidden="true">
+                <li class={classes!("none", follows_gap(columns, column).then_some("skips"))}
+                    key={format!("none-{column}")} aria-hidden="true">
                 </li>
             }
         }
     };
-    // A lagging log shows a label in place of the recent columns.
-    let filled_columns = list.cells.iter().rposition(Option::is_some).map_or(0, |column| column + 1);
-    let columns_before_gap = (0..list.cells.len()).rfind(|column| follows_gap(*column)).unwrap_or(0);
-    let visible_columns = if list.before.is_some() { filled_columns.max(columns_before_gap) } else { list.cells.len() };
+    let visible_columns = visible_column_count(list, columns);
     html! {
         <ol class={classes!("list", list.earlier.then_some("more"))} aria-label={label}>
             <>{ for list.cells[..visible_columns].iter().enumerate().map(cell) }</>
             if let Some(count) = list.before {
-                <li class={classes!("behind", follows_gap(visible_columns).then_some("after-gap"))}>
+                <li class={classes!("behind", follows_gap(columns, visible_columns).then_some("after-gap"))}>
                     <span>{ words::behind(count) }</span>
                 </li>
             }
         </ol>
     }
+}
+
+/// Returns whether log indices are omitted between `column` and the column before it.
+fn follows_gap(columns: &[u64], column: usize) -> bool {
+    column > 0 && columns.get(column).is_some_and(|index| *index > columns[column - 1] + 1)
+}
+
+/// Returns how many columns to draw. A lagging log shows a label in place of the empty columns after the last gap.
+fn visible_column_count(list: &Model, columns: &[u64]) -> usize {
+    let is_lagging = list.before.is_some();
+    if !is_lagging {
+        return list.cells.len();
+    }
+    let filled_columns = list.cells.iter().rposition(Option::is_some).map_or(0, |column| column + 1);
+    let columns_before_gap = (0..list.cells.len()).rfind(|column| follows_gap(columns, *column)).unwrap_or(0);
+    filled_columns.max(columns_before_gap)
 }
 
 /// Returns a key that changes when an entry is overwritten, so that Yew creates a new cell.

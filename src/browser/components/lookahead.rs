@@ -8,6 +8,7 @@ use consensus_engine::checker::lookahead::{LookaheadReport, StepReport};
 use consensus_presentation::check::lookahead as words;
 use consensus_presentation::player::Player;
 use gloo::timers::callback::Timeout;
+use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -21,27 +22,31 @@ pub fn use_lookahead(actions: &Actions, enabled: bool, moment: (u32, String)) {
     use_effect_with((enabled, moment), {
         let actions = actions.clone();
         move |(enabled, _)| {
-            let timer = enabled.then(|| {
-                let checker = checker.clone();
-                let on_update = actions.handler(|actions, update: Update| {
-                    actions.update(|state| state.lookahead = Some(status(update)));
-                });
-                checker.borrow_mut().get_or_insert_with(|| Checker::new(on_update)).stop();
-                actions.update(|state| state.lookahead = Some(LookaheadStatus::Waiting));
-                Timeout::new(DEBOUNCE_MS, move || {
-                    let question = Question::Lookahead { request: r#"{"timeouts": 1}"#.to_owned() };
-                    let job = Job { source: actions.playback.query(Player::source), question };
-                    if let Some(checker) = &*checker.borrow() {
-                        checker.start(job);
-                    }
-                })
-            });
-            if timer.is_none() {
+            let timer = if *enabled {
+                Some(schedule_search(actions, checker))
+            } else {
                 checker.replace(None);
-            }
+                None
+            };
             move || drop(timer)
         }
     });
+}
+
+/// Stops the current search, and starts a new one after a delay. Dropping the returned timer cancels the start.
+fn schedule_search(actions: Actions, checker: Rc<RefCell<Option<Checker>>>) -> Timeout {
+    let on_update = actions.handler(|actions, update: Update| {
+        actions.update(|state| state.lookahead = Some(status(update)));
+    });
+    checker.borrow_mut().get_or_insert_with(|| Checker::new(on_update)).stop();
+    actions.update(|state| state.lookahead = Some(LookaheadStatus::Waiting));
+    Timeout::new(DEBOUNCE_MS, move || {
+        let question = Question::Lookahead { request: r#"{"timeouts": 1}"#.to_owned() };
+        let job = Job { source: actions.playback.query(Player::source), question };
+        if let Some(checker) = &*checker.borrow() {
+            checker.start(job);
+        }
+    })
 }
 
 fn status(update: Update) -> LookaheadStatus {

@@ -179,42 +179,9 @@ pub fn Theorem(&TheoremProps { square }: &TheoremProps) -> Html {
     let first_guarantee = guarantee_of(square.row.first);
     let is_common = square.row.protocols().all(|protocol| guarantee_of(protocol) == first_guarantee);
     let common_guarantee = is_common.then_some(first_guarantee);
-    // The CSS class and symbol for safety violations and for stalls, which must look different.
-    let failure_styles = [("alarm", "✗ "), ("stall", "‖ ")];
-    let result_count = |((text, has_failures), (class, symbol)): ((String, bool), (&'static str, &'static str))| {
-        html! {
-            <span class={has_failures.then_some(class)}>
-                <span aria-hidden="true">{ if has_failures { symbol } else { "✓ " } }</span>{ text }{ " " }
-            </span>
-        }
-    };
     let protocol = |(cell, results): &(Cell, Option<Rc<Results>>)| {
-        let trial = square.trial(cell.protocol);
-        let actions = actions.clone();
-        let curves = results.iter().flat_map(|results| &results.runs).map(|run| curve_path(&run.curve, cell.most()));
-        html! {
-            <li id={format!("runs-{}", cell.protocol.id)}>
-                { plot(trial, html! { <path class="seeds" d={curves.collect::<String>()} /> }) }
-                <div>
-                    <p>
-                        <b translate="no">{ cell.protocol.title }</b>
-                        { " " }
-                        { common_guarantee.is_none().then(|| guarantee_of(cell.protocol)) }
-                    </p>
-                    <p class="results">
-                        if let Some(results) = results {
-                            { for map::words::results(results).into_iter().zip(failure_styles).map(result_count) }
-                        } else {
-                            <span class="soft">{ map::words::RUNNING }</span>
-                        }
-                        <button type="button" class="link" onclick={move |_| actions.start_or_report(trial.example())}>
-                            { map::words::point_of(trial) }
-                            <span class="hidden">{ format!(": {}", cell.protocol.title) }</span>
-                        </button>
-                    </p>
-                </div>
-            </li>
-        }
+        let guarantee = if is_common { None } else { Some(guarantee_of(cell.protocol)) };
+        protocol_results(&actions, square, cell, results.as_deref(), guarantee)
     };
     let cells = &runs.borrow().cells;
     html! {
@@ -226,6 +193,55 @@ pub fn Theorem(&TheoremProps { square }: &TheoremProps) -> Html {
             <p class="soft">{ words::limits() }</p>
         </Dialog>
     }
+}
+
+/// Renders one protocol's curves for all seeds, its failure counts, and a button that opens an example run.
+fn protocol_results(
+    actions: &Actions,
+    square: Square,
+    cell: &Cell,
+    results: Option<&Results>,
+    guarantee: Option<String>,
+) -> Html {
+    let trial = square.trial(cell.protocol);
+    let actions = actions.clone();
+    let curves = results.iter().flat_map(|results| &results.runs).map(|run| curve_path(&run.curve, cell.most()));
+    html! {
+        <li id={format!("runs-{}", cell.protocol.id)}>
+            { plot(trial, html! { <path class="seeds" d={curves.collect::<String>()} /> }) }
+            <div>
+                <p>
+                    <b translate="no">{ cell.protocol.title }</b>
+                    { " " }
+                    { guarantee }
+                </p>
+                <p class="results">
+                    if let Some(results) = results {
+                        { for failure_counts(results) }
+                    } else {
+                        <span class="soft">{ map::words::RUNNING }</span>
+                    }
+                    <button type="button" class="link" onclick={move |_| actions.start_or_report(trial.example())}>
+                        { map::words::point_of(trial) }
+                        <span class="hidden">{ format!(": {}", cell.protocol.title) }</span>
+                    </button>
+                </p>
+            </div>
+        </li>
+    }
+}
+
+/// Renders the number of safety violations and of stalls. Each kind of failure has its own colour and symbol.
+fn failure_counts(results: &Results) -> [Html; 2] {
+    let count = |(text, has_failures): (String, bool), class: &'static str, symbol: &'static str| {
+        html! {
+            <span class={has_failures.then_some(class)}>
+                <span aria-hidden="true">{ if has_failures { symbol } else { "✓ " } }</span>{ text }{ " " }
+            </span>
+        }
+    };
+    let [violations, stalls] = map::words::results(results);
+    [count(violations, "alarm", "✗ "), count(stalls, "stall", "‖ ")]
 }
 
 /// Returns the SVG path of a progress curve, scaled so that `max_progress` reaches the top.

@@ -73,27 +73,11 @@ fn group_view(context: &EditContext, group_index: usize, group: &Group) -> Html 
 fn entry_row(context: &EditContext, location: At, entry: &Entry) -> Html {
     let title = entry.title(&context.offers);
     let linked_draft = entry.draft.filter(|key| drafts::read(*key).is_some());
+    // An entry is linked to a draft, is a built-in item, or is stored in the course itself.
     let origin = match (linked_draft, entry.offer(&context.offers)) {
         (Some(_), _) => words::FOLLOWS,
         (_, Some(_)) => words::SHIPPED,
         _ => words::OWN,
-    };
-    let move_button = |down: bool, class: &'static str, symbol: &'static str| {
-        let destination = context.outline.moved(location, down);
-        let onclick = context.on(move |outline| {
-            outline.shift(location, down);
-            // Keep the focus on this button as the entry moves.
-            if let Some((group, index)) = destination {
-                dom::focus_when_rendered(format!("#entry-{group}-{index} .{class}"));
-            }
-        });
-        let label = words::shift(&title, down);
-        let disabled = destination.is_none().to_string();
-        html! {
-            <button type="button" class={classes!("tool", class)} aria-label={label} aria-disabled={disabled} {onclick}>
-                { symbol }
-            </button>
-        }
     };
     let edit_button = entry.to_draft().map(|draft| {
         let context = context.clone();
@@ -108,14 +92,15 @@ fn entry_row(context: &EditContext, location: At, entry: &Entry) -> Html {
         };
         html! { <button type="button" class="tool" aria-label={words::edit(&title)} {onclick}>{ words::EDIT }</button> }
     });
+    let (group_index, entry_index) = location;
     let problem = context.outline.problem(entry, &context.offers);
     html! {
-        <li id={format!("entry-{}-{}", location.0, location.1)} class="course-entry">
+        <li id={format!("entry-{group_index}-{entry_index}")} class="course-entry">
             <p class="course-line">
                 <span><b>{ &title }</b>{ " " }<span class="soft">{ origin }</span></span>
                 { edit_button }
-                { move_button(false, "earlier", "↑") }
-                { move_button(true, "later", "↓") }
+                { move_button(context, location, &title, Direction::Up) }
+                { move_button(context, location, &title, Direction::Down) }
                 <button type="button" class="tool" aria-label={words::remove(&title)}
                     onclick={context.on(move |outline| outline.remove(location))}>{ "×" }</button>
             </p>
@@ -127,5 +112,32 @@ fn entry_row(context: &EditContext, location: At, entry: &Entry) -> Html {
             }
             { for problem.map(|message| html! { <p class="dead-end">{ message }</p> }) }
         </li>
+    }
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Direction {
+    Up,
+    Down,
+}
+
+/// Renders a button that moves the entry at `location` by one row.
+fn move_button(context: &EditContext, location: At, title: &str, direction: Direction) -> Html {
+    let down = direction == Direction::Down;
+    let (class, symbol) = if down { ("later", "↓") } else { ("earlier", "↑") };
+    let destination = context.outline.moved(location, down);
+    let onclick = context.on(move |outline| {
+        outline.shift(location, down);
+        // Keep the focus on this button as the entry moves.
+        if let Some((group, index)) = destination {
+            dom::focus_when_rendered(format!("#entry-{group}-{index} .{class}"));
+        }
+    });
+    let label = words::shift(title, down);
+    let disabled = destination.is_none().to_string();
+    html! {
+        <button type="button" class={classes!("tool", class)} aria-label={label} aria-disabled={disabled} {onclick}>
+            { symbol }
+        </button>
     }
 }
