@@ -150,14 +150,13 @@ impl ProtocolResult {
 
     fn markdown_row(&self) -> String {
         let or_dash = |text: Option<String>| text.unwrap_or_else(|| "–".to_owned());
-        let cost = |format_cell: &dyn Fn(Cost) -> Option<String>| or_dash(self.cost.and_then(format_cell));
         let cells = [
             self.protocol.title.to_owned(),
-            cost(&|cost| Some(cost.commands.to_string())),
+            or_dash(self.cost.map(|cost| cost.commands.to_string())),
             self.leader_changes.to_string(),
-            cost(&|cost| Some(cost.sent.to_string())),
-            cost(&|cost| Some(format_tenths(cost.messages))),
-            cost(&|cost| cost.delays.map(format_tenths)),
+            or_dash(self.cost.map(|cost| cost.sent.to_string())),
+            or_dash(self.cost.map(|cost| format_tenths(cost.messages))),
+            or_dash(self.cost.and_then(|cost| cost.delays).map(format_tenths)),
             or_dash(self.recovery_us.map(|us| format!("{} ms", us / 1000))),
             self.violated.unwrap_or("none").to_owned(),
         ];

@@ -221,21 +221,15 @@ impl<'a> Evaluator<'a> {
             Condition::All(parts) => parts.iter().filter(|part| !self.holds(part)).count() == 0,
             Condition::Any(parts) => parts.iter().filter(|part| self.holds(part)).count() > 0,
             Condition::Not(part) => !self.holds_negated(part),
-            Condition::Over { from_us, .. } if condition.moment().is_some() => {
-                match (self.inside_temporal, self.negated) {
-                    (true, _) => self.now >= *from_us,
-                    // If the time falls between this event and the next, both `at_ms` and its negation hold.
-                    (false, true) => world.now() >= *from_us,
-                    (false, false) => world.has_reached(*from_us),
-                }
-            }
-            Condition::Lasting { condition, held, for_us, from_us, to_us, .. } => {
+            Condition::Over { from_us, .. } if condition.moment().is_some() => self.has_reached(*from_us),
+            Condition::Lasting { condition, held: required_value, for_us, from_us, to_us, .. } => {
                 let window_index = self.next_window();
-                let counts = self.holds_within(condition, !*held) == *held;
+                let counts = self.holds_within(condition, !*required_value) == *required_value;
                 let stretches = &mut self.windows[window_index].stretches;
                 stretches.record(self.now, counts, *from_us, *to_us);
-                stretches.longest.is_some_and(|longest| longest.length_us() >= *for_us)
-                    || self.is_final && stretches.final_length_us(*from_us, *to_us) >= *for_us
+                let has_lasted = stretches.longest.is_some_and(|longest| longest.length_us() >= *for_us);
+                let will_last = self.is_final && stretches.final_length_us(*from_us, *to_us) >= *for_us;
+                has_lasted || will_last
             }
             Condition::Over { time, condition, from_us, to_us } => {
                 let window_index = self.next_window();
@@ -284,8 +278,19 @@ impl<'a> Evaluator<'a> {
             }
             Condition::Broken(Some(assumption)) => world.ledger().is_broken(*assumption),
             Condition::Possible(value) => searched::possible(world, value).unwrap_or(self.negated),
-            Condition::Number { of, least, most } => (*least..=*most).contains(&self.measure(*of)),
+            Condition::Number { of: quantity, least: min, most: max } => {
+                (*min..=*max).contains(&self.measure(*quantity))
+            }
         }
+    }
+
+    /// Evaluates an `at_ms` condition, which holds from the time `at_us` on.
+    fn has_reached(&self, at_us: u64) -> bool {
+        if self.inside_temporal {
+            return self.now >= at_us;
+        }
+        // If the time falls between this event and the next, both `at_ms` and its negation hold.
+        if self.negated { self.world.now() >= at_us } else { self.world.has_reached(at_us) }
     }
 
     /// Returns the index of the next temporal condition's window, creating the window on the first visit.
@@ -308,7 +313,11 @@ impl<'a> Evaluator<'a> {
         {
             window.record(previously_held);
         }
-        if (from..=to.unwrap_or(u64::MAX)).contains(&now) || self.is_final && now < from {
+
+        let is_in_window = (from..=to.unwrap_or(u64::MAX)).contains(&now);
+        // A final state lasts forever, so it also covers a window that has yet to begin.
+        let lasts_into_window = self.is_final && now < from;
+        if is_in_window || lasts_into_window {
             window.record(held);
         }
         window.last = Some((now, held));

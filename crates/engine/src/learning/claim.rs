@@ -69,17 +69,8 @@ impl Claim {
     pub fn try_of(challenge: &Challenge) -> Result<Option<Claim>, ClaimError> {
         let Solution::Impossible { request } = &challenge.solution else { return Ok(None) };
         let missing_kinds = missing_moves(challenge, &CheckRequest::try_from_json(request, &challenge.scenario)?);
-        let search = |request: String, missing_kinds: &[MissingMoves]| {
-            let bounds = CheckRequest::try_from_json(&request, &challenge.scenario)?.question.bounds;
-            let bounds = answer_report::bounds_in_words(&challenge.scenario, &bounds);
-            let left_out = missing_kinds
-                .iter()
-                .map(|missing| missing.moves.to_owned())
-                .chain(unsupported_moves(challenge))
-                .collect();
-            Ok::<_, ClaimError>(ClaimSearch { request, bounds, left_out })
-        };
-        let original = search(request.clone(), &missing_kinds)?;
+
+        let original = plan_search(challenge, request.clone(), &missing_kinds)?;
         let mismatch = if original.left_out.is_empty() {
             None
         } else {
@@ -89,11 +80,12 @@ impl Claim {
         if missing_kinds.is_empty() {
             return Ok(Some(Claim { searches: vec![original], mismatch }));
         }
+
         let mut widened: Value = serde_json::from_str(request)?;
         for missing in missing_kinds {
             widened[missing.field] = missing.value;
         }
-        Ok(Some(Claim { searches: vec![search(widened.to_string(), &[])?, original], mismatch }))
+        Ok(Some(Claim { searches: vec![plan_search(challenge, widened.to_string(), &[])?, original], mismatch }))
     }
 
     /// Returns the verdict after the search at `index` has ended, or `None` if the next search must decide.
@@ -127,6 +119,18 @@ impl Claim {
         }
         Err(ClaimError::NoSearch)
     }
+}
+
+/// Describes the search for `request`, whose bounds omit `missing_kinds`.
+fn plan_search(
+    challenge: &Challenge,
+    request: String,
+    missing_kinds: &[MissingMoves],
+) -> Result<ClaimSearch, ClaimError> {
+    let bounds = CheckRequest::try_from_json(&request, &challenge.scenario)?.question.bounds;
+    let mut left_out: Vec<String> = missing_kinds.iter().map(|missing| missing.moves.to_owned()).collect();
+    left_out.extend(unsupported_moves(challenge));
+    Ok(ClaimSearch { request, bounds: answer_report::bounds_in_words(&challenge.scenario, &bounds), left_out })
 }
 
 /// Returns the kinds of moves that the challenge allows and a wider `request` would try.

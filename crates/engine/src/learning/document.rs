@@ -48,7 +48,8 @@ impl Document {
             Err(DocumentError::IsExercise)
         } else if has_any(&["protocol"]) {
             Err(DocumentError::IsScenario)
-        } else if has_any(&["groups", "scenarios"]) || has_any(&["version", "title"]) && has_any(COLLECTION_LIST_FIELDS)
+        } else if has_any(&["groups", "scenarios"])
+            || (has_any(&["version", "title"]) && has_any(COLLECTION_LIST_FIELDS))
         {
             Collection::try_from_json(text).map(Document::Collection)
         } else if has_any(&["lessons", "challenges"]) {

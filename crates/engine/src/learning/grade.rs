@@ -64,37 +64,48 @@ pub fn grade(challenge: &Challenge, recording: &Recording) -> Grade {
         Ok(world) => world,
         Err(error) => return Grade::failed(format!("The run cannot be replayed: {error}.")),
     };
-    // Evaluate each part of a conjunction separately, so that the feedback can name the part that failed.
-    let parts = match &challenge.goal {
-        Condition::All(parts) => parts.clone(),
-        goal => vec![goal.clone()],
-    };
-    let mut goal: Vec<_> = parts.iter().map(|part| (part, Evaluation::before(part.clone(), &world))).collect();
-    while recording.cursor.is_none_or(|cursor| u64::from(world.events()) < cursor) {
-        for (part, evaluation) in &mut goal {
-            if part.looks_back() {
-                evaluation.holds(&world);
-            }
-        }
-        if !world.step() {
-            break;
-        }
-    }
+
+    let unmet_part = replay_and_find_unmet_part(challenge, recording, &mut world);
     let mut reasons = check_constraints(challenge, recording, &world);
-    if let Some(unmet) = goal.iter_mut().position(|(_, evaluation)| !evaluation.holds(&world)) {
+    if let Some(unmet_part) = unmet_part {
         let is_inconclusive = reasons.is_empty() && is_unknown(&challenge.goal, &world);
         let verdict = if is_inconclusive {
             format!("{INCONCLUSIVE}: the goal may or may not be reached.")
         } else {
             "The goal is not reached.".to_owned()
         };
-        let mut sentence = format!("{verdict} {}", shortfall(&parts[unmet], &world));
+        let mut sentence = format!("{verdict} {}", shortfall(&unmet_part, &world));
         if matches!(challenge.solution, Solution::Impossible { .. }) {
             sentence += " The submission does not claim that the challenge is impossible.";
         }
         reasons.push(Reason { sentence, event: world.events().checked_sub(1) });
     }
     Grade::of(world.interventions().len(), reasons)
+}
+
+/// Plays `world` to the end of `recording`, and returns the first part of the goal that does not hold there.
+fn replay_and_find_unmet_part(challenge: &Challenge, recording: &Recording, world: &mut World) -> Option<Condition> {
+    // Evaluate each part of a conjunction separately, so that the feedback can name the part that failed.
+    let parts = match &challenge.goal {
+        Condition::All(parts) => parts.clone(),
+        goal => vec![goal.clone()],
+    };
+    let mut goal: Vec<_> = parts.iter().map(|part| (part, Evaluation::before(part.clone(), world))).collect();
+
+    while recording.cursor.is_none_or(|cursor| u64::from(world.events()) < cursor) {
+        for (part, evaluation) in &mut goal {
+            // A temporal condition, such as "never", has to observe every state.
+            if part.looks_back() {
+                evaluation.holds(world);
+            }
+        }
+        if !world.step() {
+            break;
+        }
+    }
+
+    let unmet = goal.iter_mut().position(|(_, evaluation)| !evaluation.holds(world))?;
+    Some(parts[unmet].clone())
 }
 
 /// Returns a reason for each constraint of the challenge, other than its goal, that the replayed run violates.
@@ -146,22 +157,22 @@ pub fn try_grade_claim(challenge: &Challenge, threads: usize) -> Result<Grade, C
 }
 
 /// Names a field in which the two scenarios differ. Ignores descriptive text, the opening time, and a later stop time.
-fn differing_field(wanted: &Scenario, given: &Scenario) -> Option<String> {
-    let mut given = Scenario {
+fn differing_field(wanted: &Scenario, submitted: &Scenario) -> Option<String> {
+    let mut submitted = Scenario {
         title: wanted.title.clone(),
         watch: wanted.watch.clone(),
         opens_at_us: wanted.opens_at_us,
-        ..given.clone()
+        ..submitted.clone()
     };
-    if given.stop.at_us > wanted.stop.at_us && wanted.stop.at_us.is_some() {
-        given.stop.at_us = wanted.stop.at_us;
+    if submitted.stop.at_us > wanted.stop.at_us && wanted.stop.at_us.is_some() {
+        submitted.stop.at_us = wanted.stop.at_us;
     }
-    if given == *wanted {
+    if submitted == *wanted {
         return None;
     }
-    let (wanted, given) = (wanted.to_value(), given.to_value());
-    let fields = wanted.as_object().into_iter().chain(given.as_object()).flat_map(|fields| fields.keys());
-    let field = fields.into_iter().find(|field| wanted.get(field) != given.get(field));
+    let (wanted, submitted) = (wanted.to_value(), submitted.to_value());
+    let fields = wanted.as_object().into_iter().chain(submitted.as_object()).flat_map(|fields| fields.keys());
+    let field = fields.into_iter().find(|field| wanted.get(field) != submitted.get(field));
     Some(field.map_or("a setting".to_owned(), |field| format!("the field “{field}”")))
 }
 

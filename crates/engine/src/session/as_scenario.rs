@@ -33,54 +33,70 @@ impl Session {
     pub fn try_as_scenario(recording: Recording) -> Result<Scenario, ScriptError> {
         let Recording { mut scenario, interventions, .. } = recording;
         let mut original = Session::try_with(scenario.clone(), interventions.clone(), Default::default())?;
-        let mut script = Vec::new();
-        // The time of the last step in `script`, in µs.
-        let mut last_step_at = None;
-        // The number of steps of the original script that have been merged into `script`.
-        let mut copied_steps = 0;
-        let mut previous_intervention_event = 0;
-        for (index, intervention) in interventions.iter().enumerate() {
-            while u64::from(original.world().events()) < intervention.event && original.step() {}
-            let world = original.world();
-            if world.ended().is_some() {
-                break;
-            }
-            for step in steps_not_overridden(&scenario.script[copied_steps..world.next_step()], &interventions[..index])
-            {
-                last_step_at = step.at_us.or(last_step_at);
-                script.push(step);
-            }
-            copied_steps = world.next_step();
-            let verb =
-                intervention.action.as_verb(world).ok_or(ScriptError::NoSuchStep { event: intervention.event })?;
-            // A step needs no time if it directly follows the previous one. Under the manual scheduler that is always
-            // so unless a client retried in between, because only steps and retries advance the run.
-            let manual = scenario.network.scheduler == Scheduler::Manual;
-            let mut events =
-                (previous_intervention_event..world.events()).map(|event| world.trace().events[event as usize]);
-            let retried = events.any(|event| event.is_repeated_request());
-            let follows_previous = last_step_at == Some(world.now()) || manual && !retried;
-            previous_intervention_event = world.events();
-            // An intervention runs after the other events at its time, but a step at a whole millisecond runs before
-            // them. Delay such a step by 1 µs to keep the order.
-            let is_whole_ms = world.now() > 0 && world.now().is_multiple_of(1000);
-            let at = world.now() + u64::from(is_whole_ms);
-            script.push(Step { at_us: (!follows_previous).then_some(at), verb, optional: false });
-            last_step_at = Some(world.now());
-        }
+        scenario.script = merge_into_script(&scenario, &interventions, &mut original)?;
         original.run();
-        script.extend(steps_not_overridden(&scenario.script[copied_steps..], &interventions));
-        scenario.script = script;
+
         let scenario = scenario.try_checked()?;
         let mut scripted = Session::try_new(scenario.clone())?;
         scripted.run();
         let Some(event) = first_difference(original.world(), scripted.world()) else { return Ok(scenario) };
+
+        // Blame the last intervention before the runs diverge.
         let preceding = interventions.iter().rev().find(|intervention| intervention.event <= event as u64);
         match preceding.or(interventions.first()) {
             Some(intervention) => Err(ScriptError::InterventionChangesRun { event: intervention.event }),
             None => Err(ScriptError::ScriptChangesRun),
         }
     }
+}
+
+/// Returns the script of `scenario` with a step for each intervention. Plays `original`, the recorded run, to find
+/// where each step belongs.
+fn merge_into_script(
+    scenario: &Scenario,
+    interventions: &[Intervention],
+    original: &mut Session,
+) -> Result<Vec<Step>, ScriptError> {
+    let mut script = Vec::new();
+    // The time of the last step in `script`, in µs.
+    let mut last_step_at = None;
+    // The number of steps of the original script that have been merged into `script`.
+    let mut copied_steps = 0;
+    let mut previous_intervention_event = 0;
+    for (index, intervention) in interventions.iter().enumerate() {
+        while u64::from(original.world().events()) < intervention.event && original.step() {}
+        let world = original.world();
+        if world.ended().is_some() {
+            break;
+        }
+
+        // Copy the script steps that ran before this intervention.
+        for step in steps_not_overridden(&scenario.script[copied_steps..world.next_step()], &interventions[..index]) {
+            last_step_at = step.at_us.or(last_step_at);
+            script.push(step);
+        }
+        copied_steps = world.next_step();
+
+        let verb = intervention.action.as_verb(world).ok_or(ScriptError::NoSuchStep { event: intervention.event })?;
+
+        // A step needs no time if it directly follows the previous one. Under the manual scheduler that is always
+        // so unless a client retried in between, because only steps and retries advance the run.
+        let manual = scenario.network.scheduler == Scheduler::Manual;
+        let mut events =
+            (previous_intervention_event..world.events()).map(|event| world.trace().events[event as usize]);
+        let retried = events.any(|event| event.is_repeated_request());
+        let follows_previous = last_step_at == Some(world.now()) || (manual && !retried);
+        previous_intervention_event = world.events();
+
+        // An intervention runs after the other events at its time, but a step at a whole millisecond runs before
+        // them. Delay such a step by 1 µs to keep the order.
+        let is_whole_ms = world.now() > 0 && world.now().is_multiple_of(1000);
+        let at = if is_whole_ms { world.now() + 1 } else { world.now() };
+        script.push(Step { at_us: (!follows_previous).then_some(at), verb, optional: false });
+        last_step_at = Some(world.now());
+    }
+    script.extend(steps_not_overridden(&scenario.script[copied_steps..], interventions));
+    Ok(script)
 }
 
 /// Returns those steps that still have an effect after these interventions: see [`Intervention::overrides`].

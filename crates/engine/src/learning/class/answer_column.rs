@@ -13,7 +13,7 @@ const MIN_TEACHER_LINK_ROWS: usize = 3;
 
 /// Returns whether the links of a column look like the teacher's.
 pub fn has_teacher_links(column: &Column) -> bool {
-    column.meaning == Meaning::AnswerKey || column.has_same_link && column.links >= MIN_TEACHER_LINK_ROWS
+    column.meaning == Meaning::AnswerKey || (column.has_same_link && column.links >= MIN_TEACHER_LINK_ROWS)
 }
 
 /// Selects the answer columns of a table without a heading row. Different rows may use different columns.
@@ -22,42 +22,47 @@ pub fn find_without_heading(columns: &[Column], rows: &[Row]) -> Selection {
     if candidates.is_empty() {
         candidates.extend(columns.iter().filter(|column| column.urls > 0));
     }
-    let is_ambiguous = candidates.iter().any(|column| has_teacher_links(column))
-        && candidates.iter().filter(|column| !is_mostly_remarks(column)).count() > 1;
-    select(&candidates, is_ambiguous && have_conflicting_links(&candidates, rows))
+
+    // Ask the teacher only if the teacher's own link could be marked in place of a student's.
+    let includes_teacher_links = candidates.iter().any(|column| has_teacher_links(column));
+    let link_columns = candidates.iter().filter(|column| !is_mostly_remarks(column)).count();
+    let is_ambiguous = includes_teacher_links && link_columns > 1 && have_conflicting_links(&candidates, rows);
+    select(&candidates, is_ambiguous)
 }
 
 /// Selects the answer columns of a table whose heading row covers the first `heading_width` columns.
 pub fn find_with_heading(columns: &[Column], heading_width: usize, rows: &[Row]) -> Selection {
-    let has_answers = |column: &&Column| column.links > 0 || column.meaning == Meaning::Answer && column.claims > 0;
+    let has_answers = |column: &&Column| column.links > 0 || (column.meaning == Meaning::Answer && column.claims > 0);
     let mut candidates: Vec<&Column> = columns[..heading_width].iter().filter(has_answers).collect();
     if candidates.is_empty() {
         return Selection::of(find_without_heading(columns, rows).taken);
     }
+
+    // If links appear only under headings such as "Question", perhaps no student has filled in the answer column.
     if candidates.iter().all(|column| column.meaning.is_irrelevant()) {
-        // Perhaps no student has answered.
         let empty = indices(columns.iter().filter(|column| column.meaning == Meaning::Answer && column.texts == 0));
         if !empty.is_empty() {
             return Selection::of(empty);
         }
     }
+
     prefer(&mut candidates, |column| column.meaning != Meaning::AnswerKey);
     if candidates[0].meaning == Meaning::AnswerKey {
         // Only the answer key has links, and it must not be marked as the students' work.
         let others = columns.iter().filter(|column| matches!(column.meaning, Meaning::Answer | Meaning::AnswerKey));
         return Selection { ambiguous: indices(others), ..Selection::default() };
     }
+
     // A link in a comment column may be the teacher's solution.
     if candidates.iter().all(|column| column.has_comments) {
-        let may_answer =
-            |column: &&Column| if column.has_comments { column.links > 0 } else { may_have_answers(column) };
-        let ambiguous = indices(columns.iter().filter(may_answer));
+        let ambiguous = indices(columns.iter().filter(|column| may_have_answers(column)));
         if ambiguous.len() > candidates.len() {
             return Selection { ambiguous, ..Selection::default() };
         }
     } else if candidates.iter().any(|column| is_from_students(column)) {
         candidates.retain(|column| !column.has_comments);
     }
+
     prefer(&mut candidates, |column| !column.meaning.is_irrelevant());
     if let [only] = candidates[..]
         && only.meaning == Meaning::Unknown
@@ -71,6 +76,7 @@ pub fn find_with_heading(columns: &[Column], heading_width: usize, rows: &[Row])
             return Selection { ambiguous, ..Selection::default() };
         }
     }
+
     if have_conflicting_links(&candidates, rows) {
         drop_unlikely(&mut candidates);
     }
@@ -82,35 +88,53 @@ fn is_from_students(column: &Column) -> bool {
     !column.has_comments && !has_teacher_links(column) && column.meaning != Meaning::OtherPerson
 }
 
-/// Returns whether a column without links could still be the answer column.
+/// Returns whether to offer a column to the teacher when all the links are in comments.
 fn may_have_answers(column: &Column) -> bool {
-    let has_words = column.texts + column.urls > 0 && !column.has_ids && column.labels + column.urls > 0;
-    column.meaning == Meaning::Answer || matches!(column.meaning, Meaning::Unknown | Meaning::Unrelated) && has_words
+    if column.has_comments {
+        return column.links > 0;
+    }
+    match column.meaning {
+        Meaning::Answer => true,
+        Meaning::Unknown | Meaning::Unrelated => {
+            let has_free_text = column.texts > 0 && column.labels > 0;
+            !column.has_ids && (has_free_text || column.urls > 0)
+        }
+        _ => false,
+    }
 }
 
 /// Drops the candidates that are unlikely to contain answers. If the headings favour one column and the cells favour
 /// another, both are kept.
 fn drop_unlikely(candidates: &mut Vec<&Column>) {
     let original = candidates.clone();
-    let has_answer_heading = |column: &Column| column.meaning == Meaning::Answer;
-    let plausible: Vec<&Column> =
-        original.iter().copied().filter(|column| !has_teacher_links(column) && !is_mostly_remarks(column)).collect();
-    // Drop the teacher's links if a plausible column has a heading that is at least as good.
-    let has_better_alternative =
-        |column: &Column| plausible.iter().any(|other| has_answer_heading(other) || !has_answer_heading(column));
-    prefer(candidates, |column| !has_teacher_links(column) || !has_better_alternative(column));
+    let mut student_columns = candidates.clone();
+    student_columns.retain(|column| !has_teacher_links(column) && !is_mostly_remarks(column));
+
+    // Drop the teacher's links if a column of students' links has a heading that is at least as good.
+    if student_columns.iter().any(|column| has_answer_heading(column)) {
+        prefer(candidates, |column| !has_teacher_links(column));
+    } else if !student_columns.is_empty() {
+        prefer(candidates, |column| !has_teacher_links(column) || has_answer_heading(column));
+    }
+
     // Trust a heading such as "Answer", unless its column repeats one link while another column's links vary.
-    let is_suspect = |column: &Column| column.has_same_link && plausible.iter().any(|other| !other.has_same_link);
+    let some_links_vary = student_columns.iter().any(|column| !column.has_same_link);
+    let is_suspect = |column: &Column| column.has_same_link && some_links_vary;
     if candidates.iter().any(|column| has_answer_heading(column) && !is_suspect(column)) {
         prefer(candidates, has_answer_heading);
     }
-    if !plausible.is_empty() {
+
+    if !student_columns.is_empty() {
         prefer(candidates, |column| !is_mostly_remarks(column));
     }
+
     // Of two headings such as "Run" and "Run from last week", prefer the shorter one.
-    prefer(candidates, |column| {
-        has_answer_heading(column) || !original.iter().any(|other| column.extends_heading_of(other))
-    });
+    let extends_another_heading = |column: &Column| original.iter().any(|other| column.extends_heading_of(other));
+    prefer(candidates, |column| has_answer_heading(column) || !extends_another_heading(column));
+}
+
+fn has_answer_heading(column: &Column) -> bool {
+    column.meaning == Meaning::Answer
 }
 
 /// Keeps the candidates that pass the test, unless none does.
@@ -126,7 +150,8 @@ fn is_mostly_remarks(column: &Column) -> bool {
 
 /// Returns whether the choice between the columns matters: they differ, and some row has links in two of them.
 fn have_conflicting_links(candidates: &[&Column], rows: &[Row]) -> bool {
-    let (mut overlap, mut differ) = (false, false);
+    let mut overlap = false;
+    let mut differ = false;
     for row in rows {
         let runs: Vec<Option<&str>> = candidates.iter().map(|column| row.source.get(column.index)?.run()).collect();
         overlap |= runs.iter().flatten().count() > 1;

@@ -43,48 +43,38 @@ impl Cell {
         let without_tags = strip_tags(source);
         let has_markup = without_tags.len() < source.len();
         let is_prose = (has_markup && !alone) || source.trim().contains('\n');
-        let name_in = |text: &str| if is_prose { String::new() } else { clean_name(text) };
-        let links = distinct_links(source);
-        if let Some(first) = links.first() {
-            let mut label = name_in(&source[..first.span.start]);
-            // Text after a link is normally a remark, but it is the name if the row begins with the link.
-            if label.is_empty()
-                && column == 0
-                && links.len() == 1
-                && let Some((_, after)) = source[first.span.end..].split_once(char::is_whitespace)
-            {
-                label = clean_name(after);
-            }
-            let mut text = normalize(&without_tags);
-            // An HTML anchor may have no text.
-            if text.is_empty() {
-                text = first.fragment();
-            }
-            return Cell {
-                has_words: text.contains(' '),
-                text,
-                label,
-                answers: links.into_iter().map(Answer::Link).collect(),
-            };
-        }
         let text = normalize(&without_tags);
-        let (label, answer) = if let Some(scheme_end) = text.find("://") {
-            let (before, url) = text.split_at(address_start(&text[..scheme_end + "://".len()]));
-            (name_in(before), Some(Answer::Url(url.split(' ').next().unwrap_or_default().to_owned())))
-        } else if let Some(remnant) =
-            text.split(' ').find(|word| word.len() >= MIN_LINK_REMNANT_BYTES && word.is_ascii())
-        {
-            (name_in(text.split(remnant).next().unwrap_or_default()), Some(Answer::Url(remnant.to_owned())))
+
+        let links = distinct_links(source);
+        if links.is_empty() {
+            return Cell::without_link(text, is_prose, alone);
+        }
+
+        let first = &links[0];
+        let mut label = name_unless_prose(&source[..first.span.start], is_prose);
+        // Text after a link is normally a remark, but it is the name if the row begins with the link.
+        let begins_with_only_link = label.is_empty() && column == 0 && links.len() == 1;
+        if begins_with_only_link && let Some((_, after)) = source[first.span.end..].split_once(char::is_whitespace) {
+            label = clean_name(after);
+        }
+
+        // An HTML anchor may have no text.
+        let text = if text.is_empty() { first.fragment() } else { text };
+        Cell { has_words: text.contains(' '), text, label, answers: links.into_iter().map(Answer::Link).collect() }
+    }
+
+    /// Parses a cell that has no link to a run, but may have another kind of answer.
+    fn without_link(text: String, is_prose: bool, alone: bool) -> Cell {
+        let (label, answers) = if let Some((before, url)) = split_at_url(&text) {
+            (name_unless_prose(before, is_prose), vec![Answer::Url(url.to_owned())])
         } else if is_claim(&text) {
-            (String::new(), Some(Answer::Claim))
-        } else if let Some(before) = name_before_claim(&text)
-            && alone
-        {
-            (clean_name(before), Some(Answer::Claim))
+            (String::new(), vec![Answer::Claim])
+        } else if alone && let Some(name) = name_before_claim(&text) {
+            (clean_name(name), vec![Answer::Claim])
         } else {
-            (text.clone(), None)
+            (text.clone(), Vec::new())
         };
-        Cell { text, label, answers: answer.into_iter().collect(), has_words: false }
+        Cell { text, label, answers, has_words: false }
     }
 
     /// Returns whether the cell has a link to a run.
@@ -100,23 +90,30 @@ impl Cell {
     /// Returns whether the cell is a number, a login with a digit, or an e-mail address.
     pub fn looks_like_id(&self) -> bool {
         let has_digit = |word: &str| word.contains(|character: char| character.is_ascii_digit());
-        is_email_address(&self.label) || self.label.split(' ').all(has_digit) && !is_time(&self.label)
+        is_email_address(&self.label) || (self.label.split(' ').all(has_digit) && !is_time(&self.label))
     }
+}
+
+/// Finds the first URL, or else the remnant of a damaged link. Returns the text before it, and the URL or remnant.
+fn split_at_url(text: &str) -> Option<(&str, &str)> {
+    if let Some(scheme_end) = text.find("://") {
+        let (before, rest) = text.split_at(address_start(&text[..scheme_end + "://".len()]));
+        return Some((before, rest.split(' ').next()?));
+    }
+    let remnant = text.split(' ').find(|word| word.len() >= MIN_LINK_REMNANT_BYTES && word.is_ascii())?;
+    let (before, _) = text.split_once(remnant)?;
+    Some((before, remnant))
+}
+
+fn name_unless_prose(text: &str, is_prose: bool) -> String {
+    if is_prose { String::new() } else { clean_name(text) }
 }
 
 /// Returns the distinct links in a cell. Stops at one more than the limit, so that the caller can detect an excess.
 fn distinct_links(source: &str) -> Vec<Found> {
     let mut links: Vec<Found> = Vec::new();
     for link in link::find(source) {
-        // HTML has a link twice: as the target, and as a text that is often cut short.
-        let repeats = |earlier: &Found| {
-            if link.intact {
-                earlier.run == link.run && (carries_claim(earlier) || !carries_claim(&link))
-            } else {
-                earlier.run.starts_with(&link.run)
-            }
-        };
-        if !links.iter().any(repeats) {
+        if !links.iter().any(|earlier| repeats(&link, earlier)) {
             links.push(link);
         }
         if links.len() > bounds::LINKS {
@@ -124,6 +121,16 @@ fn distinct_links(source: &str) -> Vec<Found> {
         }
     }
     links
+}
+
+/// Returns whether `link` adds nothing to `earlier`. HTML has a link twice: as the target, and as a text that is often
+/// cut short.
+fn repeats(link: &Found, earlier: &Found) -> bool {
+    if !link.intact {
+        return earlier.run.starts_with(&link.run);
+    }
+    let adds_claim = carries_claim(link) && !carries_claim(earlier);
+    earlier.run == link.run && !adds_claim
 }
 
 /// Returns whether the text is the word [`CLAIM`], however it is capitalised or punctuated.
@@ -191,5 +198,6 @@ pub fn is_time(text: &str) -> bool {
         text.as_bytes().windows(4).any(|window| matches!(window, [b'0'..=b'9', b':', b'0'..=b'5', b'0'..=b'9']));
     let digit_count = |part: &str| if part.bytes().all(|byte| byte.is_ascii_digit()) { part.len() } else { 0 };
     let digit_counts: Vec<usize> = text.split(['-', '/', '.']).map(digit_count).collect();
-    has_time_of_day && !text.contains('@') || matches!(digit_counts[..], [4, 1..=2, 1..=2] | [1..=2, 1..=2, 4])
+    let is_date = matches!(digit_counts[..], [4, 1..=2, 1..=2] | [1..=2, 1..=2, 4]);
+    is_date || (has_time_of_day && !text.contains('@'))
 }

@@ -93,32 +93,22 @@ impl Column {
     /// Computes the statistics of the column at `index`.
     pub fn of(index: usize, heading: &str, rows: &[Row]) -> Column {
         let cells: Vec<&Cell> = rows.iter().filter_map(|row| row.source.get(index)).collect();
-        let count = |test: &dyn Fn(&Cell) -> bool| cells.iter().filter(|cell| test(cell)).count();
         let words = HeadingWords::of(heading);
         let meaning = words.meaning();
         let mut labels: Vec<&str> = rows.iter().map(|row| row.label(index)).collect();
         labels.retain(|label| !label.is_empty() && !is_time(label));
         let distinct_labels = labels.iter().collect::<IndexSet<_>>().len();
         // An anonymous form fills the e-mail column with one placeholder word, which may be in any language.
-        if meaning == Meaning::Email
-            && distinct_labels == 1
-            && rows.len() > 1
-            && !labels[0].trim_end_matches('.').contains(['@', '.'])
-        {
+        let repeats_one_email = meaning == Meaning::Email && distinct_labels == 1 && rows.len() > 1;
+        if repeats_one_email && !labels[0].trim_end_matches('.').contains(['@', '.']) {
             labels.clear();
         }
-        let is_counter_value = |(row, label): (usize, &&str)| {
-            let label = label.trim_end_matches(".0");
-            let is_small = label.len() <= MAX_COUNTER_DIGITS && !label.starts_with('0') && !heading.is_empty();
-            label.parse::<usize>().is_ok_and(|number| is_small || number == row + 1)
-        };
-        // A form's counter comes first. Under a heading further to the right, small numbers are IDs.
+
+        // A form's counter is its first column. Under a heading further to the right, small numbers are IDs.
         let may_be_counter = words.may_be_counter() && (index == 0 || heading.is_empty());
-        let links = count(&Cell::has_link);
-        let first_run = cells.iter().find_map(|cell| cell.run());
-        let has_first_run = |row: &Row| {
-            row.source.get(index).and_then(Cell::run) == first_run || !row.source.iter().any(Cell::has_link)
-        };
+        let is_counter = may_be_counter && distinct_labels == labels.len() && are_counter_values(&labels, heading);
+
+        let links = count(&cells, Cell::has_link);
         Column {
             index,
             heading: heading.to_owned(),
@@ -127,16 +117,14 @@ impl Column {
             asks_only_for_identity: words.asks_only_for_identity(),
             has_comments: words.mentions_comments(),
             links,
-            claims: count(&|cell| cell.answers == [Answer::Claim]),
-            urls: count(&|cell| matches!(cell.answers[..], [Answer::Url(_)])),
-            texts: count(&|cell| cell.answers.is_empty() && cell.text.contains(char::is_alphanumeric)),
+            claims: count(&cells, |cell| cell.answers == [Answer::Claim]),
+            urls: count(&cells, |cell| matches!(cell.answers[..], [Answer::Url(_)])),
+            texts: count(&cells, |cell| cell.answers.is_empty() && cell.text.contains(char::is_alphanumeric)),
             labels: labels.len(),
             distinct_labels,
-            has_ids: count(&Cell::looks_like_id) * 2 > labels.len(),
-            is_counter: may_be_counter
-                && distinct_labels == labels.len()
-                && labels.iter().enumerate().all(is_counter_value),
-            has_same_link: links > 1 && rows.iter().all(has_first_run),
+            has_ids: count(&cells, Cell::looks_like_id) * 2 > labels.len(),
+            is_counter,
+            has_same_link: links > 1 && all_rows_share_link(rows, index),
         }
     }
 
@@ -165,6 +153,28 @@ impl Column {
             _ => format!("“{heading}” (column {number})"),
         }
     }
+}
+
+fn count(cells: &[&Cell], predicate: impl Fn(&Cell) -> bool) -> usize {
+    cells.iter().filter(|cell| predicate(cell)).count()
+}
+
+/// Returns whether the labels count 1, 2, 3 and so on. Under a heading, any small number is accepted too.
+fn are_counter_values(labels: &[&str], heading: &str) -> bool {
+    labels.iter().enumerate().all(|(row, label)| {
+        // Some spreadsheets export 7 as "7.0".
+        let digits = label.trim_end_matches(".0");
+        let Ok(number) = digits.parse::<usize>() else { return false };
+        let is_small = digits.len() <= MAX_COUNTER_DIGITS && !digits.starts_with('0');
+        number == row + 1 || (is_small && !heading.is_empty())
+    })
+}
+
+/// Returns whether all rows that have a link anywhere have the same link in `column`.
+fn all_rows_share_link(rows: &[Row], column: usize) -> bool {
+    let first_run = rows.iter().find_map(|row| row.source.get(column)?.run());
+    let mut rows_with_links = rows.iter().filter(|row| row.source.iter().any(Cell::has_link));
+    rows_with_links.all(|row| row.source.get(column).and_then(Cell::run) == first_run)
 }
 
 pub fn indices<'a>(columns: impl IntoIterator<Item = &'a Column>) -> Vec<usize> {

@@ -61,6 +61,19 @@ struct Candidate<'a> {
     matched_students: usize,
 }
 
+/// The criteria for choosing among candidates, most important first. The greatest value wins.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Preference {
+    matched_ids: usize,
+    /// The fewer students share the matched IDs, the better the IDs distinguish them.
+    matched_students: Reverse<usize>,
+    rank: Rank,
+    describes_person: bool,
+    is_not_email: bool,
+    /// A full name is better than a part of it.
+    column_count: usize,
+}
+
 /// Selects the ID column, or lists the candidates as ambiguous.
 pub fn find(columns: &[Column], rows: &[Row], fits: Fits<'_>) -> Selection {
     let candidates = candidates(columns, rows, fits);
@@ -69,21 +82,25 @@ pub fn find(columns: &[Column], rows: &[Row], fits: Fits<'_>) -> Selection {
     };
     let (outranked, mut remaining): (Vec<&Candidate<'_>>, Vec<_>) =
         candidates.iter().partition(|candidate| is_outranked(candidate));
+
+    // If there is a proper ID column, a weak candidate needs far more matches to stay in.
     let id_columns = remaining.iter().filter(|candidate| candidate.rank > Rank::Weak);
     if let Some(max_matches) = id_columns.map(|candidate| candidate.matched_ids).max() {
         remaining.retain(|candidate| candidate.rank > Rank::Weak || candidate.beats_id_column(max_matches));
     }
-    // The criteria are in order of importance. Reversing makes the earliest candidate win a tie.
-    let best = remaining.iter().rev().max_by_key(|candidate| {
-        let meaning = candidate.columns[0].meaning;
-        let is_name = !candidate.columns[0].is_counter && !matches!(meaning, Meaning::Group | Meaning::Unrelated);
-        (candidate.score(), candidate.rank, is_name, meaning != Meaning::Email, candidate.columns.len())
-    });
-    let Some(best) = best else { return Selection::default() };
-    let rivals = remaining.iter().filter(|other| best.is_ambiguous_with(other));
+
+    // Reversing makes the earliest candidate win a tie.
+    let Some(best) = remaining.iter().rev().max_by_key(|candidate| candidate.preference()) else {
+        return Selection::default();
+    };
+
+    let mut rivals: Vec<_> = remaining.iter().filter(|other| best.is_ambiguous_with(other)).collect();
     // If an outranked column matches several links and the best one matches none, the headings may be misleading.
-    let rivals = rivals.chain(outranked.iter().filter(|other| best.matched_ids == 0 && other.matched_ids > 1));
-    let mut ambiguous = indices(rivals.map(|rival| rival.columns[0]));
+    if best.matched_ids == 0 {
+        rivals.extend(outranked.iter().filter(|other| other.matched_ids > 1));
+    }
+
+    let mut ambiguous = indices(rivals.iter().map(|rival| rival.columns[0]));
     if ambiguous.is_empty() {
         return Selection::of(indices(best.columns.iter().copied()));
     }
@@ -99,15 +116,18 @@ fn candidates<'a>(columns: &'a [Column], rows: &[Row], fits: Fits<'_>) -> Vec<Ca
     let students = rows.iter().map(|row| &row.name).collect::<IndexSet<_>>().len();
     let mut ranked: Vec<(Vec<&Column>, Rank)> =
         columns.iter().filter_map(|column| Some((vec![column], rank(column, students)?))).collect();
+
     let has_heading = columns.iter().any(|column| !column.heading.is_empty());
     let is_name = |column: &&Column| {
-        let in_list = !has_heading && !column.has_ids && column.labels * 2 > rows.len();
-        column.labels > 0 && column.meaning == Meaning::Name || in_list
+        let has_name_heading = column.labels > 0 && column.meaning == Meaning::Name;
+        let is_mostly_words = !column.has_ids && column.labels * 2 > rows.len();
+        has_name_heading || (!has_heading && is_mostly_words)
     };
     let names: Vec<&Column> = columns.iter().filter(is_name).collect();
     if names.len() > 1 {
         ranked.push((names, Rank::Weak));
     }
+
     ranked.sort_by_key(|(_, rank)| Reverse(*rank));
     ranked.into_iter().take(MAX_CANDIDATES).map(|(columns, rank)| Candidate::new(columns, rank, rows, fits)).collect()
 }
@@ -126,7 +146,7 @@ fn rank(column: &Column, students: usize) -> Option<Rank> {
         }
         Meaning::Name | Meaning::Group => Some(Rank::Weak),
         Meaning::Answer if column.links > 0 => Some(Rank::Weak),
-        // The number of a course does not tell students apart.
+        // A column with few distinct values, such as a course number, does not distinguish students.
         _ if column.distinct_labels * 2 <= students && !column.heading.is_empty() => None,
         Meaning::Unrelated => column.has_ids.then_some(Rank::Weak),
         _ => Some(if column.has_ids { Rank::UnknownHeading } else { Rank::Weak }),
@@ -141,21 +161,30 @@ impl<'a> Candidate<'a> {
             texts.iter().enumerate().filter_map(|(row, text)| Some((row, fits(row, text)?))).collect();
         let matched_ids = matches.values().collect::<IndexSet<_>>().len();
         let matched_students = matches.iter().map(|(row, id)| (id, &rows[*row].name)).collect::<IndexSet<_>>().len();
+
         let ids_in_texts = texts.iter().take(SAMPLE_ROWS).map(|text| id_within(text).unwrap_or(text));
         let mut pattern_counts: IndexMap<String, usize> = IndexMap::new();
         for pattern in ids_in_texts.clone().filter_map(pattern) {
             *pattern_counts.entry(pattern).or_default() += 1;
         }
         let pattern = pattern_counts.into_iter().max_by_key(|(_, count)| *count).map(|(pattern, _)| pattern);
+
         let values = ids_in_texts.map(|id| login(id).to_lowercase()).collect();
         let is_participant_number =
             column_indices == [0] && columns[0].meaning == Meaning::Id && share_prefix_word(&texts);
         Candidate { columns, rank, values, pattern, is_participant_number, matches, matched_ids, matched_students }
     }
 
-    /// Returns a sort key: more matched IDs are better, and then fewer students who share them.
-    fn score(&self) -> (usize, Reverse<usize>) {
-        (self.matched_ids, Reverse(self.matched_students))
+    fn preference(&self) -> Preference {
+        let column = self.columns[0];
+        Preference {
+            matched_ids: self.matched_ids,
+            matched_students: Reverse(self.matched_students),
+            rank: self.rank,
+            describes_person: !column.is_counter && !matches!(column.meaning, Meaning::Group | Meaning::Unrelated),
+            is_not_email: column.meaning != Meaning::Email,
+            column_count: self.columns.len(),
+        }
     }
 
     /// Returns whether both have the same kind of ID, but of different people.
@@ -180,14 +209,14 @@ impl<'a> Candidate<'a> {
         pairs.clone().any(|(ours, theirs)| ours != theirs && our_ids.contains(theirs))
     }
 
-    /// Returns whether `other` has the IDs of other people, such as partners, and this one those of the students.
+    /// Returns whether the headings show that `self` has the students' IDs, and `other` has other people's.
     fn outranks(&self, other: &Candidate<'_>) -> bool {
         let has_shorter_heading = self.rank == other.rank
             && self.rank < Rank::ExactHeading
             && other.columns[0].extends_heading_of(self.columns[0]);
-        (self.rank > other.rank && !self.rank.ties_with(other.rank) || has_shorter_heading)
-            && !self.is_participant_number
-            && self.has_similar_ids_of_others(other)
+        let has_higher_rank = self.rank > other.rank && !self.rank.ties_with(other.rank);
+        let has_better_heading = has_higher_rank || has_shorter_heading;
+        has_better_heading && !self.is_participant_number && self.has_similar_ids_of_others(other)
     }
 
     /// Returns whether this weak candidate, such as a name column, matches over twice as many IDs as the best ID
@@ -200,12 +229,22 @@ impl<'a> Candidate<'a> {
 
     /// Returns whether `other` could be meant as well, and would give other marks.
     fn is_ambiguous_with(&self, other: &Candidate<'_>) -> bool {
-        let matches_other_rows = other.matches.keys().any(|row| !self.matches.contains_key(row));
-        let comes_first = other.columns[0].index < self.columns[0].index && self.rank < Rank::ExactHeading;
-        let differs =
-            matches_other_rows || comes_first && self.matches.keys().any(|row| !other.matches.contains_key(row));
-        self.rank.ties_with(other.rank)
-            && (differs && self.has_similar_ids_of_others(other) || matches_other_rows && other.score() == self.score())
+        if !self.rank.ties_with(other.rank) {
+            return false;
+        }
+        if other.matches_row_missed_by(self) {
+            let matches_equally_well =
+                self.matched_ids == other.matched_ids && self.matched_students == other.matched_students;
+            return matches_equally_well || self.has_similar_ids_of_others(other);
+        }
+
+        // Forms usually ask for the student's own ID first, so an earlier column is plausible even with fewer matches.
+        let order_favours_other = other.columns[0].index < self.columns[0].index && self.rank < Rank::ExactHeading;
+        order_favours_other && self.matches_row_missed_by(other) && self.has_similar_ids_of_others(other)
+    }
+
+    fn matches_row_missed_by(&self, other: &Candidate<'_>) -> bool {
+        self.matches.keys().any(|row| !other.matches.contains_key(row))
     }
 }
 

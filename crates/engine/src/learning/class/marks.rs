@@ -91,14 +91,17 @@ impl Mark {
 
     /// Returns whether the lecturer has to decide on the points. Answers with only the `accepted` flags count.
     pub fn is_undecided(&self, accepted: &[Flag]) -> bool {
+        match self.status {
+            Status::Unreadable | Status::Inconclusive => return true,
+            Status::OtherId if !accepted.contains(&Flag::OtherId) => return true,
+            _ => {}
+        }
+
         let earns_points = matches!(self.status, Status::Met | Status::OtherId)
             || self.score.or(self.other_score).is_some_and(|score| score.right > 0);
         // Being late or a draft matters only for an answer that would earn points.
-        let matters =
-            |flag: &Flag| !accepted.contains(flag) && (earns_points || !matches!(flag, Flag::Draft | Flag::Late));
-        matches!(self.status, Status::Unreadable | Status::Inconclusive)
-            || self.status == Status::OtherId && !accepted.contains(&Flag::OtherId)
-            || self.flags.iter().any(matters)
+        let mut unaccepted = self.flags.iter().filter(|flag| !accepted.contains(flag));
+        unaccepted.any(|flag| earns_points || !matches!(flag, Flag::Draft | Flag::Late))
     }
 
     /// Adds a flag, and the note that explains it.
@@ -160,25 +163,54 @@ fn mark_answers(row: &Row, judge: &mut dyn FnMut(Option<&Found>) -> (Mark, bool)
     match &row.answers[..] {
         [] => return Mark::ungraded(Status::Missing, "there is no link to a run"),
         [Answer::Url(_)] => return Mark::ungraded(Status::Unreadable, "the address has no run in it"),
-        [Answer::Claim] => return judge(None).0,
+        [Answer::Claim] => {
+            let (mark, _) = judge(None);
+            return mark;
+        }
         links if links.len() > bounds::LINKS => {
             return Mark::ungraded(Status::Unreadable, format!("the row has more than {} links", bounds::LINKS));
         }
         _ => {}
     }
-    let marks = (1..).zip(row.links()).map(|(number, link)| (number, judge(Some(link))));
-    // The smallest key wins, and `false` sorts before `true`.
-    let rank = |(_, (mark, belongs)): &(usize, (Mark, bool))| {
-        let is_unsolved = mark.status != Status::Met;
-        let is_certainly_wrong = mark.status == Status::NotMet && mark.flags.is_empty();
-        let wrong_answers = mark.score.map_or(0, |score| score.of - score.right);
-        (is_unsolved, is_certainly_wrong, !belongs, wrong_answers)
-    };
-    let (number, (mut best, _)) = marks.min_by_key(rank).expect("the other answers are links");
+
+    let candidates = row.links().enumerate().map(|(index, link)| {
+        let (mark, belongs) = judge(Some(link));
+        MarkedLink { number: index + 1, mark, belongs }
+    });
+    let MarkedLink { number, mark: mut best, .. } =
+        candidates.min_by_key(MarkedLink::defects).expect("the other answers are links");
     if row.answers.len() > 1 {
         best.notes.push(format!("the row has {} links; link {number} is marked", row.answers.len()));
     }
     best
+}
+
+struct MarkedLink {
+    /// The link's number within its row, from 1.
+    number: usize,
+    mark: Mark,
+    /// Whether the link was made for this homework.
+    belongs: bool,
+}
+
+/// What counts against a link, most serious first. Of a student's links, the one with the smallest value is marked.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Defects {
+    is_unsolved: bool,
+    is_certainly_wrong: bool,
+    is_for_other_homework: bool,
+    wrong_answers: usize,
+}
+
+impl MarkedLink {
+    fn defects(&self) -> Defects {
+        Defects {
+            is_unsolved: self.mark.status != Status::Met,
+            is_certainly_wrong: self.mark.status == Status::NotMet && self.mark.flags.is_empty(),
+            is_for_other_homework: !self.belongs,
+            wrong_answers: self.mark.score.map_or(0, |score| score.of - score.right),
+        }
+    }
 }
 
 /// Returns the mark of a link, and whether its run belongs to the challenge.
@@ -196,23 +228,29 @@ pub fn mark_link(
     let mut mark = Mark { link: Some(link.fragment()), ..Mark::graded(grade) };
     mark.notes.extend(notice.map(|notice| notice.to_string()));
     mark.is_foreign = !belongs;
-    let named = named_challenge(link);
+
     // A wrong answer to this challenge may have been right for the version that the link was made for.
-    if mark.status == Status::NotMet
-        && let Some(stamp) = Stamp::read(link)
-        && named.as_ref().map_or(belongs || stamp.title == challenge.title, |id| *id == challenge.id)
-        && stamp.version != Stamp::of(challenge).version
-    {
+    if mark.status == Status::NotMet && is_for_other_version(link, challenge, belongs) {
         mark.flag(
             Flag::Changed,
             "the task has changed since this link was made, and the student may have solved the earlier version",
         );
     }
-    if let Some(other) = named.filter(|id| *id != challenge.id) {
+    if let Some(other) = named_challenge(link).filter(|id| *id != challenge.id) {
         mark.is_foreign |= mark.status == Status::NotMet;
         mark.notes.push(format!("the link names the challenge {other}"));
     }
     (mark, belongs)
+}
+
+/// Returns whether `link` was made for `challenge`, but for a different version of it.
+fn is_for_other_version(link: &Found, challenge: &Challenge, has_same_scenario: bool) -> bool {
+    let Some(stamp) = Stamp::read(link) else { return false };
+    let is_same_challenge = match named_challenge(link) {
+        Some(id) => id == challenge.id,
+        None => has_same_scenario || stamp.title == challenge.title,
+    };
+    is_same_challenge && stamp.version != Stamp::of(challenge).version
 }
 
 /// Returns the ID in the `challenge` query parameter of a link.
@@ -230,7 +268,8 @@ pub fn likely_challenges<'a, C: AsRef<Challenge>>(challenges: impl Iterator<Item
     let candidates: Vec<&Challenge> = challenges.iter().map(|challenge| (*challenge).as_ref()).collect();
     let with_links: Vec<&Row> = rows.iter().filter(|row| row.links().next().is_some()).collect();
     let mut votes = vec![0; challenges.len()];
-    for row in with_links.iter().step_by(with_links.len().div_ceil(SAMPLE_ROWS).max(1)) {
+    let stride = with_links.len().div_ceil(SAMPLE_ROWS).max(1);
+    for row in with_links.iter().step_by(stride) {
         let mut answered: Vec<usize> = row.links().flat_map(|link| answered_by(link, &candidates)).collect();
         answered.sort();
         answered.dedup();
@@ -238,6 +277,8 @@ pub fn likely_challenges<'a, C: AsRef<Challenge>>(challenges: impl Iterator<Item
             votes[index] += 1;
         }
     }
+
+    // A challenge needs at least one vote.
     let max_votes = votes.iter().copied().max().unwrap_or(0).max(1);
     challenges.into_iter().zip(votes).filter(|(_, votes)| *votes == max_votes).map(|(challenge, _)| challenge).collect()
 }
@@ -254,15 +295,16 @@ fn answered_by(link: &Found, challenges: &[&Challenge]) -> Vec<usize> {
             }
     };
     let fitting: Vec<usize> = (0..challenges.len()).filter(|index| fits(challenges[*index])).collect();
-    let fitting_where = |keep: &dyn Fn(&Challenge) -> bool| -> Vec<usize> {
-        fitting.iter().copied().filter(|index| keep(challenges[*index])).collect()
-    };
+
     let named = named_challenge(link);
-    let by_name = fitting_where(&|challenge| Some(&challenge.id) == named.as_ref());
+    let mut by_name = fitting.clone();
+    by_name.retain(|index| Some(&challenges[*index].id) == named.as_ref());
     if !by_name.is_empty() {
         return by_name;
     }
+
     let is_claim = carries_claim(link);
-    let by_kind = fitting_where(&|challenge| matches!(challenge.solution, Solution::Impossible { .. }) == is_claim);
+    let mut by_kind = fitting.clone();
+    by_kind.retain(|index| matches!(challenges[*index].solution, Solution::Impossible { .. }) == is_claim);
     if by_kind.is_empty() { fitting } else { by_kind }
 }

@@ -140,29 +140,37 @@ impl HeadingWords {
         let words = self.main_clause();
         let is_remark = words.has(COMMENT) || words.has(QUESTION);
         let is_short = words.0.len() <= MAX_SHORT_HEADING_WORDS;
-        let is_id = words.has(ID) || words.has(PERSON) && words.has(NUMBER) || words.has("user") && words.has("name");
-        let is_answer = words.has(LINK) || words.has(ANSWER) || words.has(SOLUTION) && words.has("your my");
+        let is_student_number = words.has(PERSON) && words.has(NUMBER);
+        let is_user_name = words.has("user") && words.has("name");
+        let is_id = words.has(ID) || is_student_number || is_user_name;
+
+        let is_students_solution = words.has(SOLUTION) && words.has("your my");
+        let is_answer = words.has(LINK) || words.has(ANSWER) || is_students_solution;
         let is_model_answer = is_short && words.has(CORRECT) && (words.has(ANSWER) || words.has(SOLUTION));
         // For example, "Response ID" is not an answer.
         let is_short_id = is_short && (is_id || words.has(NUMBER));
         let mentions_identity = is_id || words.has(NAME) || words.has(EMAIL);
+
         if words.has(ANSWER_KEY) || is_model_answer {
             Meaning::AnswerKey
         } else if words.has(OTHER_PERSON) {
             Meaning::OtherPerson
         } else if is_short && is_remark && !words.has("your") {
+            // For example, "Link to the task".
             Meaning::Unrelated
         } else if is_answer && !is_short_id {
             Meaning::Answer
         } else if (is_short && words.has(NON_PERSON)) || (is_remark && !mentions_identity) {
+            // For example, "Course ID" or "Is there anything else to add?".
             Meaning::Unrelated
         } else if words.has(EMAIL) {
             Meaning::Email
         } else if words.has(GROUP) {
             Meaning::Group
         } else if is_id && (words.has("user") || !words.has(NAME)) {
+            // "User name" is an ID, but "Name and ID" is a name.
             Meaning::Id
-        } else if words.has(NAME) || words.has(PERSON) && words.asks_only_for_identity() {
+        } else if words.has(NAME) || (words.has(PERSON) && words.asks_only_for_identity()) {
             Meaning::Name
         } else {
             Meaning::Unknown

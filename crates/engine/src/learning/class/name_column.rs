@@ -10,7 +10,7 @@ pub fn find_with_heading(columns: &[Column]) -> Vec<usize> {
     let with_text = || columns.iter().filter(|column| column.labels > 0 && !column.is_counter);
     let has_name = with_text().any(|column| column.has_identity_heading && column.meaning == Meaning::Name);
     let names = indices(
-        with_text().filter(|column| column.has_identity_heading || !has_name && column.meaning == Meaning::Name),
+        with_text().filter(|column| column.has_identity_heading || (!has_name && column.meaning == Meaning::Name)),
     );
     if names.is_empty() { fallback(columns) } else { names }
 }
@@ -21,10 +21,14 @@ pub fn find_without_heading(columns: &[Column], answers: &[usize]) -> Vec<usize>
     // The first of the answer columns with the most links.
     let main_answer =
         answers.iter().rev().max_by_key(|index| columns[**index].links).map_or(usize::MAX, |index| *index);
-    let with_text = || columns.iter().filter(|column| column.labels > 0);
-    let is_remark = |column: &&Column| column.index > main_answer && !column.has_ids;
-    let has_name = with_text().any(|column| column.index < main_answer && !column.has_ids);
-    let mut names: Vec<&Column> = with_text().filter(|column| !has_name || !is_remark(column)).collect();
+
+    let mut names: Vec<&Column> = columns.iter().filter(|column| column.labels > 0).collect();
+    let has_name_before_answer = names.iter().any(|column| column.index < main_answer && !column.has_ids);
+    if has_name_before_answer {
+        names.retain(|column| column.index <= main_answer || column.has_ids);
+    }
+
+    // Next to a real name, the form's response counter adds nothing.
     if names.iter().any(|column| !column.has_ids) {
         names.retain(|column| !column.is_counter);
     }

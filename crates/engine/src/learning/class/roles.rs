@@ -1,7 +1,7 @@
 //! Assigns the roles of student ID, name and answer to the columns of a table of homework submissions, and fills each
 //! row from those columns. The roles are guessed at first, and the lecturer can override them.
 
-use super::column::{Column, Role, Selection};
+use super::column::{Column, Role, Selection, indices};
 use super::id_column::{self, Fits};
 use super::table::Table;
 use super::{answer_column, name_column};
@@ -34,18 +34,7 @@ impl Table {
 
     /// Resolves user input to a column index. `text` is a column number, a heading, or a unique part of a heading.
     pub fn column(&self, text: &str) -> Result<usize, InputError> {
-        let wanted = text.trim().to_lowercase();
-        let number = wanted.strip_prefix("column ").unwrap_or(&wanted).parse::<usize>().ok();
-        let columns_where = |test: &dyn Fn(&str) -> bool| -> Vec<usize> {
-            (0..self.width()).filter(|index| test(&self.file_columns[*index].heading.to_lowercase())).collect()
-        };
-        let mut found = match number {
-            Some(number) if (1..=self.width()).contains(&number) => vec![number - 1],
-            _ => columns_where(&|heading| heading == wanted),
-        };
-        if found.is_empty() && number.is_none() {
-            found = columns_where(&|heading| heading.contains(&wanted));
-        }
+        let found = self.matching_columns(&text.trim().to_lowercase());
         let message = match found[..] {
             [only] => return Ok(only),
             [] => {
@@ -55,6 +44,23 @@ impl Table {
             _ => format!("“{text}” could be {}; give the number of the column", self.labels(&found, "or")),
         };
         Err(InputError::Refused(message))
+    }
+
+    /// Returns the columns that the lower-case `query` can mean. A number takes precedence over a whole heading, and a
+    /// whole heading over a part of one.
+    fn matching_columns(&self, query: &str) -> Vec<usize> {
+        let number = query.strip_prefix("column ").unwrap_or(query).parse::<usize>().ok();
+        if let Some(number) = number
+            && (1..=self.width()).contains(&number)
+        {
+            return vec![number - 1];
+        }
+
+        let exact_matches = indices(self.file_columns.iter().filter(|column| column.heading.to_lowercase() == query));
+        if !exact_matches.is_empty() || number.is_some() {
+            return exact_matches;
+        }
+        indices(self.file_columns.iter().filter(|column| column.heading.to_lowercase().contains(query)))
     }
 
     /// Returns the columns that are used for `role`.
@@ -118,6 +124,7 @@ impl Table {
         self.fill_answers();
         self.fill_names();
         if self.ids_are_open() {
+            // The links are not decoded yet, so no cell matches the ID in a link.
             self.selections[Role::Id as usize] = id_column::find(&self.file_columns, &self.rows, &|_, _| None);
         }
         let ids = self.taken(Role::Id).to_vec();
@@ -125,6 +132,8 @@ impl Table {
             row.id = row.joined_labels(&ids);
         }
         self.fill_cells();
+
+        // Replace the notice about the previous roles.
         self.notices.retain(|notice| Some(notice) != self.roles_notice.as_ref());
         self.roles_notice = self.describe_roles();
         self.notices.extend(self.roles_notice.clone());
@@ -142,9 +151,11 @@ impl Table {
             .filter(has_unmarked_links)
             .map(|column| (column.index, column.label(&self.file_columns)))
             .collect();
+
         let may_shift = self.heading_width > 0 && !self.selection(Role::Answer).is_fixed;
         for row in &mut self.rows {
             row.collect_answers(&answers);
+
             // A comma in a name without quotes moves the other cells to the right.
             let row_width = row.source.iter().rposition(|cell| !cell.text.is_empty()).map_or(0, |last| last + 1);
             let extra_cells = if may_shift { row_width.saturating_sub(self.heading_width) } else { 0 };
@@ -153,6 +164,7 @@ impl Table {
                 row_answers.iter_mut().for_each(|index| *index += extra_cells);
                 row.collect_answers(&row_answers);
             }
+
             let has_link = |index: &usize| {
                 !row_answers.contains(index) && row.source.get(*index).is_some_and(|cell| cell.has_link())
             };
@@ -172,15 +184,10 @@ impl Table {
 
     /// Fills in the headings and cells for display and export, omitting blank columns and those with only answers.
     fn fill_cells(&mut self) {
-        let (answers, names) = (self.taken(Role::Answer).to_vec(), self.taken(Role::Name).to_vec());
-        let is_kept = |column: &&Column| {
-            if answers.contains(&column.index) {
-                column.texts > 0 || names.contains(&column.index) || self.heading_width == 0 && column.labels > 0
-            } else {
-                !column.heading.is_empty() || !column.is_blank()
-            }
-        };
-        let kept: Vec<&Column> = self.file_columns.iter().filter(is_kept).collect();
+        let answers = self.taken(Role::Answer).to_vec();
+        let names = self.taken(Role::Name).to_vec();
+        let kept: Vec<&Column> = self.file_columns.iter().filter(|column| self.is_displayed(column)).collect();
+
         self.columns = match kept[..] {
             [] => vec!["Name".to_owned()],
             [_] if self.heading_width == 0 => vec!["Name".to_owned()],
@@ -191,14 +198,25 @@ impl Table {
         for row in &mut self.rows {
             let text = |column: &&Column| {
                 let cell = row.source.get(column.index)?;
+                // If a cell has both the name and the link, show only the name.
                 let is_name = names.contains(&column.index) && answers.contains(&column.index);
                 Some(if is_name { cell.label.clone() } else { cell.text.clone() })
             };
             row.cells = kept.iter().map_while(text).collect();
-            if kept.is_empty() || self.heading_width == 0 && row.cells.iter().all(String::is_empty) {
+            if kept.is_empty() || (self.heading_width == 0 && row.cells.iter().all(String::is_empty)) {
                 row.cells = vec![row.name.clone()];
             }
         }
+    }
+
+    fn is_displayed(&self, column: &Column) -> bool {
+        if !self.taken(Role::Answer).contains(&column.index) {
+            return !column.heading.is_empty() || !column.is_blank();
+        }
+        // An answer column is displayed only if it contains more than answers.
+        let is_name_column = self.taken(Role::Name).contains(&column.index);
+        let may_have_names = self.heading_width == 0 && column.labels > 0;
+        column.texts > 0 || is_name_column || may_have_names
     }
 
     /// Builds the text of [`Table::roles_notice`].

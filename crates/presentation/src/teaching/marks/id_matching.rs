@@ -24,12 +24,21 @@ pub fn keys(text: &str) -> Vec<String> {
 
 /// Returns how closely the `entered` ID matches a cell, or `None` if they identify different people.
 pub fn closeness(entered: &str, cell: &str) -> Option<Closeness> {
-    let match_candidate = |candidate: &str| {
-        let by_address = || compare(entered, login(candidate)?).map(|quality| quality.min(Closeness::Address));
-        let by_login = || compare(login(entered)?, candidate).map(|_| Closeness::Login);
-        compare(entered, candidate).or_else(by_address).or_else(by_login)
-    };
-    id_candidates(cell).filter_map(match_candidate).max()
+    id_candidates(cell).filter_map(|listed| closeness_to_id(entered, listed)).max()
+}
+
+fn closeness_to_id(entered: &str, listed: &str) -> Option<Closeness> {
+    if let Some(quality) = compare(entered, listed) {
+        return Some(quality);
+    }
+    // If either ID is an e-mail address, the part before its `@` can match the other ID.
+    if let Some(listed_login) = login(listed)
+        && let Some(quality) = compare(entered, listed_login)
+    {
+        return Some(quality.min(Closeness::Address));
+    }
+    let entered_login = login(entered)?;
+    if ids_match(entered_login, listed) { Some(Closeness::Login) } else { None }
 }
 
 /// Returns whether two spellings can be the same ID.

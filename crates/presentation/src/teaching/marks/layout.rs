@@ -62,9 +62,13 @@ impl Layout {
             values: students.iter().map(|row| row[index]).filter(|cell| !cell.is_empty()).collect(),
         };
         let columns: Vec<Column> = (0..headings.len()).map(column).collect();
-        Layout::of_quiz(&columns)
-            .or_else(|| (0..columns.len()).rev().find_map(|grade| Layout::by_structure(&columns, grade)))
-            .or_else(|| Layout::by_headings(&columns))
+
+        if let Some(quiz) = Layout::of_quiz(&columns) {
+            return Some(quiz);
+        }
+        // The order of the columns is the same in every language, so try it before relying on headings.
+        let unedited = (0..columns.len()).rev().find_map(|grade| Layout::by_structure(&columns, grade));
+        unedited.or_else(|| Layout::by_headings(&columns))
     }
 
     /// Returns the layout with indexes into [`Table::columns`], which can lack some columns of the file.
@@ -97,20 +101,25 @@ impl Layout {
             column if column.has_constant_number() && columns[grade].has_points() => Maximum::Column(grade + 1),
             _ => return None,
         };
+
         // The maximum is followed by the optional workflow state and "Grade can be changed", and then by a time.
-        let label_columns = columns[grade + 2..].iter().take_while(|column| column.has_labels()).count();
-        let first_time = grade + 2 + label_columns;
+        let after_maximum = grade + 2;
+        let label_columns = columns[after_maximum..].iter().take_while(|column| column.has_labels()).count();
+        let first_time = after_maximum + label_columns;
         if !(1..=2).contains(&label_columns) || !columns.get(first_time)?.has_times() {
             return None;
         }
         let second_time = (first_time + 1..columns.len()).find(|index| columns[*index].has_times())?;
+
         // Headings that contradict the order show that someone has moved the columns.
         let is_swapped = columns[grade].has_maximum_heading() && !columns[grade + 1].has_maximum_heading();
         let grade_is_elsewhere = find_heading(columns, &["grade"]).is_some() && columns[grade].heading != "grade";
         if is_swapped || grade_is_elsewhere {
             return None;
         }
-        let changeable = (grade + 2..first_time).rfind(|index| columns[*index].has_yes_or_no());
+
+        // If its words for "yes" and "no" are unknown, assume that "Grade can be changed" directly precedes the time.
+        let changeable = (after_maximum..first_time).rfind(|index| columns[*index].has_yes_or_no());
         let times =
             times_by_heading(columns, grade).unwrap_or(TimeColumns { submitted: first_time, graded: second_time });
         let changeable = Some(changeable.unwrap_or(first_time - 1));
@@ -119,9 +128,13 @@ impl Layout {
 
     /// Infers the layout of an edited worksheet from its headings.
     fn by_headings(columns: &[Column]) -> Option<Layout> {
+        // If the heading is not English, recognise the grade by its maximum: preferably by a related heading, as in
+        // "Note" and "Note maximale", and otherwise by a maximum in the next column.
         let grade = find_heading(columns, &["grade"])
             .or_else(|| (0..columns.len()).find(|index| maximum_named_after(columns, *index).is_some()))
             .or_else(|| (0..columns.len()).find(|index| adjacent_maximum(columns, *index).is_some()))?;
+
+        // Look for the maximum in the same two ways, and as a last resort for a generic heading anywhere.
         let maximum = maximum_named_after(columns, grade)
             .or_else(|| adjacent_maximum(columns, grade))
             .or_else(|| find_heading(columns, &["max", "maximum", "max points"]));
@@ -155,16 +168,28 @@ fn adjacent_maximum(columns: &[Column], grade: usize) -> Option<usize> {
 
 /// Finds the column "Grade can be changed" in an edited worksheet.
 fn find_changeable(columns: &[Column], grade: usize, maximum: Option<usize>) -> Option<usize> {
-    let is_candidate = |index: usize| {
+    if let Some(index) = find_heading(columns, &["grade can be changed"]) {
+        return Some(index);
+    }
+
+    // The column follows the maximum, possibly after the workflow state, or its heading mentions the grade.
+    let mut candidates = Vec::new();
+    for (index, column) in columns.iter().enumerate() {
         let follows_maximum = maximum.is_some_and(|maximum| (maximum + 1..=maximum + 2).contains(&index));
-        follows_maximum || columns[index].extends_heading_of(&columns[grade])
-    };
-    // In English the heading is known. In another language, any pair of words could be "yes" and "no".
+        if follows_maximum || column.extends_heading_of(&columns[grade]) {
+            candidates.push(index);
+        }
+    }
+    if let Some(index) = candidates.iter().find(|index| columns[**index].has_yes_or_no()) {
+        return Some(*index);
+    }
+
+    // In a language other than English, any pair of words could be "yes" and "no".
     let is_english = columns[grade].heading == "grade";
-    let may_be_yes_or_no = |column: &Column| !is_english && column.has_labels() && column.values.len() <= 2;
-    find_heading(columns, &["grade can be changed"])
-        .or_else(|| (0..columns.len()).find(|&index| is_candidate(index) && columns[index].has_yes_or_no()))
-        .or_else(|| (0..columns.len()).find(|&index| is_candidate(index) && may_be_yes_or_no(&columns[index])))
+    if is_english {
+        return None;
+    }
+    candidates.into_iter().find(|index| columns[*index].has_labels() && columns[*index].values.len() <= 2)
 }
 
 fn find_heading(columns: &[Column], headings: &[&str]) -> Option<usize> {

@@ -25,14 +25,14 @@ impl Marker {
         Marker { assignment: assignment.clone(), instances: assignment.challenge().and_then(Instances::of) }
     }
 
-    /// Marks `link`, or the claim that the challenge is impossible if `link` is `None`. `is_own` tests whether an ID
-    /// belongs to the submitter.
+    /// Marks `link`, or the claim that the challenge is impossible if `link` is `None`. `is_submitter` tests whether
+    /// an ID belongs to the submitter.
     ///
     /// Returns the mark, and whether the link was made for this assignment and this student.
     pub fn mark(
         &self,
         link: Option<&Found>,
-        is_own: &dyn Fn(&Student) -> bool,
+        is_submitter: &dyn Fn(&Student) -> bool,
         judge_claim: JudgeClaim<'_>,
     ) -> (Mark, bool) {
         let (mut mark, belongs) = match (&self.assignment, link) {
@@ -41,8 +41,10 @@ impl Marker {
             (Assignment::Practice(set), Some(link)) => mark_sheet(set, link),
             (Assignment::Practice(_), None) => (foreign_mark(words::NO_SHEET.to_owned()), false),
         };
+
+        // A link that carries another person's ID does not count, even if it is correct.
         let author = mark.student.as_deref().and_then(|id| Student::try_new(id).ok());
-        let Some(other) = author.filter(|student| !is_own(student)) else { return (mark, belongs) };
+        let Some(other) = author.filter(|student| !is_submitter(student)) else { return (mark, belongs) };
         let is_correct = mark.status == Status::Met;
         reject(&mut mark, words::other_id(other.id(), is_correct));
         if is_correct {
@@ -64,11 +66,15 @@ impl Marker {
         };
         let student = student_of(&recording.scenario);
         let seed = recording.scenario.seed;
+
+        // If the challenge is not personal, an ID in the link only gets a note.
         let Some(instances) = &self.instances else {
             let (mut mark, belongs) = class::mark_link(challenge, link, judge_claim);
             mark.notes.extend(student.map(|student| words::not_personal(student.id())));
             return (mark, belongs);
         };
+
+        // A personal challenge requires an ID.
         let Some(student) = student else {
             let (mut mark, belongs) = class::mark_link(challenge, link, judge_claim);
             if belongs {
@@ -77,6 +83,8 @@ impl Marker {
             }
             return (mark, false);
         };
+
+        // Accept any seed that the student could have been given, for example by an earlier version of the file.
         let expected = instances.seed_of(&student);
         let accepted = if seed != expected && instances.could_be(&student, seed) { seed } else { expected };
         let (mut mark, belongs) = class::mark_link(&instance(challenge, &student, accepted), link, judge_claim);

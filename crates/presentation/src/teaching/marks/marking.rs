@@ -40,24 +40,14 @@ impl Marking {
     /// Marks the next row. Returns false if all rows have their marks.
     pub fn advance(&mut self, table: &Table, judge_claim: JudgeClaim<'_>) -> bool {
         let Some(row) = table.rows.get(self.marks.len()) else { return false };
-        let is_own = |student: &_| self.roster.rows_of(student).contains(&self.marks.len());
+        let is_submitter = |student: &_| self.roster.rows_of(student).contains(&self.marks.len());
         let mut mark = class::mark_row(row, &mut |link| {
-            let (mut mark, belongs) = self.marker.mark(link, &is_own, judge_claim);
+            let (mut mark, belongs) = self.marker.mark(link, &is_submitter, judge_claim);
             self.reject_if_copied(&mut mark, &table.rows);
             (mark, belongs)
         });
-        let student = mark.student.as_deref().and_then(|id| Student::try_new(id).ok());
-        let is_unknown = student.as_ref().is_some_and(|student| self.roster.rows_of(student).is_empty());
-        let has_unmatched_score = is_unknown && mark.other_score.is_some_and(|score| score.right > 0);
-        if mark.status == Status::OtherId || has_unmatched_score {
-            mark.flags.push(Flag::OtherId);
-        }
-        if let Some(student) = &student
-            && is_own(student)
-            && self.roster.lacks(student)
-        {
-            mark.notes.push(words::id_in_other_column(student.id()));
-        }
+        self.annotate_id_mismatch(&mut mark);
+
         let has_interventions = mark.grade.as_ref().is_ok_and(|grade| grade.interventions > 0);
         let run = if has_interventions { mark.link.as_deref().and_then(normalized_run) } else { None };
         self.runs.push(run.unwrap_or_default());
@@ -66,6 +56,23 @@ impl Marking {
             self.note_duplicates(&table.rows);
         }
         true
+    }
+
+    /// Adds a flag or a note to the current row's mark if the ID in its link is not in the table's ID column.
+    fn annotate_id_mismatch(&self, mark: &mut Mark) {
+        let current_row = self.marks.len();
+        let student = mark.student.as_deref().and_then(|id| Student::try_new(id).ok());
+        let is_unknown = student.as_ref().is_some_and(|student| self.roster.rows_of(student).is_empty());
+        let has_unmatched_score = is_unknown && mark.other_score.is_some_and(|score| score.right > 0);
+        if mark.status == Status::OtherId || has_unmatched_score {
+            mark.flags.push(Flag::OtherId);
+        }
+        if let Some(student) = &student
+            && self.roster.rows_of(student).contains(&current_row)
+            && self.roster.lacks(student)
+        {
+            mark.notes.push(words::id_in_other_column(student.id()));
+        }
     }
 
     /// Fails the mark of the current row if its link carries a classmate's ID.

@@ -109,6 +109,8 @@ impl Class {
         let sheets: Vec<Sheet> = links.iter().filter_map(|link| Sheet::try_from_link(link)?.ok()).collect();
         let votes = |sheet: &&Sheet| sheets.iter().filter(|other| other.set == sheet.set).count();
         let Some(most_common) = sheets.iter().rev().max_by_key(votes) else { return class };
+
+        // Prefer the lecturer's copy of the set, because a student can edit the copy in a link.
         let offered_set = offered.iter().find_map(|assignment| match assignment {
             Assignment::Practice(set) if sheets.iter().any(|sheet| sheet.belongs_to(set)) => Some(set),
             _ => None,
@@ -180,17 +182,17 @@ impl Class {
 
     /// Returns a warning for the lecturer unless the links clearly belong to the `chosen` assignment.
     pub fn doubt(&self, chosen: Option<usize>) -> Option<String> {
-        let others = self.likely.iter().filter(|index| Some(**index) != chosen);
-        let others: Vec<Assignment> = others.map(|index| self.assignment(*index)).collect();
-        let others: Vec<&str> = others.iter().map(Assignment::title).collect();
+        let other_indexes = self.likely.iter().filter(|index| Some(**index) != chosen);
+        let other_assignments: Vec<Assignment> = other_indexes.map(|index| self.assignment(*index)).collect();
+        let other_titles: Vec<&str> = other_assignments.iter().map(Assignment::title).collect();
         match chosen {
             None => Some(self.missing_file_message().unwrap_or_else(|| words::CHOOSE.to_owned())),
             Some(chosen) if self.set_from_links && chosen == self.challenges.len() => {
                 self.set.as_ref().map(|set| words::set_from_links(set.pass, set.questions.len()))
             }
-            Some(_) if others.is_empty() => None,
-            Some(chosen) if self.likely.contains(&chosen) => Some(words::fits_too(&others)),
-            Some(_) => Some(words::fits_better(&others)),
+            Some(_) if other_titles.is_empty() => None,
+            Some(chosen) if self.likely.contains(&chosen) => Some(words::fits_too(&other_titles)),
+            Some(_) => Some(words::fits_better(&other_titles)),
         }
     }
 }

@@ -33,6 +33,7 @@ impl ProgramMark {
             let mut trial = trial.map_err(|error| InputError::Refused(format!("{name}: {error}")))?;
             verdicts.extend(trial.advance(u64::MAX).cloned());
         }
+        // A program without a failure ranks above all stages.
         let stage = |verdict: &Verdict| verdict.failure.as_ref().map_or(u8::MAX, |failure| failure.stage as u8);
         let verdict = verdicts.into_iter().rev().max_by_key(stage);
         let mut notes = Vec::new();

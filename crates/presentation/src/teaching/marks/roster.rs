@@ -145,7 +145,13 @@ pub fn best_status_per_student(table: &Table, marks: &[Mark]) -> Vec<Status> {
         };
         attempts.entry(key.to_lowercase()).or_default().push(index);
     }
-    let rank = |status: &Status| (*status == Status::Met, *status == Status::OtherId);
+
+    // A right answer is best, followed by one that is right for an unmatched ID.
+    let rank = |status: &Status| match status {
+        Status::Met => 2,
+        Status::OtherId => 1,
+        _ => 0,
+    };
     attempts.values().filter_map(|indexes| indexes.iter().map(|index| marks[*index].status).max_by_key(rank)).collect()
 }
 

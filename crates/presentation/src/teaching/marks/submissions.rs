@@ -115,7 +115,7 @@ impl Submissions {
             return Err(InputError::Refused(words::NO_TIMES.to_owned()));
         }
         let zone = time::zone(text);
-        let has_other_zone = |row: &Submission| row.readings != [None; 2] && time::zone(&row.time) != zone;
+        let has_other_zone = |row: &Submission| row.has_readable_time() && time::zone(&row.time) != zone;
         if !zone.is_empty() && self.rows.iter().any(has_other_zone) {
             return Err(InputError::Refused(words::other_zone(&zone)));
         }
@@ -132,7 +132,7 @@ impl Submissions {
             if mark.status == Status::Missing {
                 if !submission.exists {
                     // A platform's export also lists students who submitted nothing. Their rows have no time.
-                    if self.have_times() && submission.readings == [None; 2] {
+                    if self.have_times() && !submission.has_readable_time() {
                         mark.grade = Err(words::NO_SUBMISSION.to_owned());
                     }
                     continue;
@@ -154,10 +154,18 @@ impl Submissions {
 
     /// Returns the notices to print on the command line about deadlines, unmatched IDs and mixed tasks.
     pub fn notices(&self, marks: &[Mark], deadline: Option<Time>) -> Vec<String> {
-        let times = self.time_column.as_ref().map(|column| words::time_column_notice(column, deadline.is_some()));
-        let tasks = self.have_several_tasks.then(|| words::internal::SEVERAL_TASKS.to_owned());
-        let unclear = deadline.and_then(|deadline| self.unclear_times(deadline));
-        times.into_iter().chain(unclear).chain(words::internal::ids_lacking(marks)).chain(tasks).collect()
+        let mut notices = Vec::new();
+        if let Some(column) = &self.time_column {
+            notices.push(words::time_column_notice(column, deadline.is_some()));
+        }
+        if let Some(deadline) = deadline {
+            notices.extend(self.unclear_times(deadline));
+        }
+        notices.extend(words::internal::ids_lacking(marks));
+        if self.have_several_tasks {
+            notices.push(words::internal::SEVERAL_TASKS.to_owned());
+        }
+        notices
     }
 
     /// Returns a notice if the times of some submissions cannot be compared with the deadline.
@@ -199,6 +207,10 @@ fn has_several_tasks(table: &Table) -> bool {
 }
 
 impl Submission {
+    fn has_readable_time(&self) -> bool {
+        self.readings.iter().any(Option::is_some)
+    }
+
     fn late_note(&self, deadline: Option<Time>) -> Option<String> {
         let Some(deadline) = deadline else { return self.late.as_deref().map(words::late_by_status) };
         match self.is_after(deadline) {
@@ -261,14 +273,18 @@ fn status_by_shape(table: &Table, layout: &Layout) -> Option<usize> {
             && !states.contains(&None)
             && unsubmitted_rows.all(|row| !states.contains(&state_of(row, Some(*column))))
     };
-    let is_annotated = |status: &str| status.contains(" -") || has_draft_shape(status);
-    let find = |predicate: &dyn Fn(&str) -> bool| {
-        (0..layout.grade)
-            .filter(has_states)
-            .find(|column| table.rows.iter().any(|row| predicate(cell(row, Some(*column)))))
-    };
+    let candidates: Vec<usize> = (0..layout.grade).filter(has_states).collect();
+
     // Recent versions of Moodle leave a dash at the end of a status, which a name or a group does not have.
-    find(&|status| status.trim_end().ends_with(" -")).or_else(|| find(&is_annotated))
+    if let Some(column) = first_column_with(table, &candidates, |status| status.trim_end().ends_with(" -")) {
+        return Some(column);
+    }
+    first_column_with(table, &candidates, |status| status.contains(" -") || has_draft_shape(status))
+}
+
+/// Returns the first of `columns` in which some cell satisfies `predicate`.
+fn first_column_with(table: &Table, columns: &[usize], predicate: impl Fn(&str) -> bool) -> Option<usize> {
+    columns.iter().copied().find(|column| table.rows.iter().any(|row| predicate(cell(row, Some(*column)))))
 }
 
 /// Returns the part of a status that reports a late submission. In other languages than English, this is the note with
@@ -303,12 +319,18 @@ fn time_column(table: &Table, layout: Option<&Layout>) -> Option<usize> {
     let columns = (0..table.columns.len())
         .filter(|column| !contains_keyword(&table.columns[*column], OTHER_TIME_KEYWORDS))
         .filter(is_mostly_times);
+    let columns: Vec<usize> = columns.collect();
+
+    if let Some(column) =
+        columns.iter().find(|column| contains_keyword(&table.columns[**column], SUBMISSION_TIME_KEYWORDS))
+    {
+        return Some(*column);
+    }
     // Without a known heading, use the first column of times. In a quiz, use the second: the first is the start time.
-    let candidates = if layout.is_some_and(Layout::is_quiz) { 2 } else { 1 };
-    columns
-        .clone()
-        .find(|column| contains_keyword(&table.columns[*column], SUBMISSION_TIME_KEYWORDS))
-        .or_else(|| columns.take(candidates).last())
+    if layout.is_some_and(Layout::is_quiz) && columns.len() > 1 {
+        return Some(columns[1]);
+    }
+    columns.first().copied()
 }
 
 #[cfg(test)]

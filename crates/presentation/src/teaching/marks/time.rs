@@ -55,7 +55,8 @@ impl Time {
             _ => return None,
         };
         let days = match month {
-            2 => 28 + u32::from(year.is_multiple_of(4)),
+            2 if year.is_multiple_of(4) => 29,
+            2 => 28,
             4 | 6 | 9 | 11 => 30,
             1..=12 => 31,
             _ => return None,
@@ -152,6 +153,7 @@ impl<'a> Tokens<'a> {
         } else {
             return None;
         };
+
         let time = |year: &Number, month: u32, day: &Number| Time::new(year.digits, month, day.value()?, minute);
         match &self.date[..] {
             // With only two numbers, the month must be a word.
@@ -163,8 +165,11 @@ impl<'a> Tokens<'a> {
                 }
                 Some(named_months(self.prefix, first.after)?.map(|month| time(year, month, day)))
             }
+            // "2026-10-13"
             [year, month, day] if year.digits.len() == 4 => Some([time(year, month.value()?, day); 2]),
+            // "13.10.26": with dots, the day always comes first.
             [day, month, year] if day.after.trim() == "." => Some([time(year, month.value()?, day); 2]),
+            // "3/4/2026": either the day or the month comes first.
             // A two-digit year requires slashes, because "27-01-15" could also start with the year.
             [first, second, year] if year.digits.len() == 4 || [first.after, second.after] == ["/"; 2] => {
                 Some([time(year, second.value()?, first), time(year, first.value()?, second)])
@@ -234,7 +239,7 @@ fn matches_marker(word: &str, marker: &str) -> bool {
 /// Returns whether a word abbreviates a time zone, as "CET" and "MESZ" do.
 fn is_zone(word: &str) -> bool {
     let is_acronym = word.bytes().all(|byte| byte.is_ascii_uppercase());
-    is_acronym && word.ends_with(['T', 'Z']) || ["utc", "gmt", "aoe"].contains(&word.to_lowercase().as_str())
+    (is_acronym && word.ends_with(['T', 'Z'])) || ["utc", "gmt", "aoe"].contains(&word.to_lowercase().as_str())
 }
 
 fn lowercase_words(text: &str) -> Vec<String> {

@@ -6,17 +6,15 @@
 //! changed feedback cell as new feedback. This module therefore replaces only the grade cells and preserves every other
 //! byte. A quiz export is patched in the same way, for import into the gradebook.
 
+mod notices;
+mod read;
+
 pub use super::points::Points;
 
-use super::csv_spans::{self, Record};
-use super::layout::{Layout, Maximum};
-use super::lock::Lock;
-use super::points::has_decimal_comma;
 use super::resubmission::Resubmission;
-use super::submissions::Submissions;
 use super::words;
 use consensus_engine::InputError;
-use consensus_engine::learning::class::{Flag, Mark, Role, Status, Table, claims};
+use consensus_engine::learning::class::{Flag, Mark, Status};
 use indexmap::IndexMap;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -41,8 +39,7 @@ struct GradeCell {
     email: String,
     /// The byte range of the cell in the file.
     span: Range<usize>,
-    /// The grade that is already in the file.
-    given: Option<Points>,
+    existing_grade: Option<Points>,
     maximum: Option<Points>,
     /// Whether the row writes its numbers with a decimal comma.
     uses_decimal_comma: bool,
@@ -51,6 +48,33 @@ struct GradeCell {
     /// Whether the student has submitted again since the grade was given.
     resubmission: Resubmission,
     is_locked: bool,
+}
+
+impl GradeCell {
+    /// Returns whether the lecturer may be asked for a new grade.
+    fn can_change(&self, policy: &Policy) -> bool {
+        if self.is_locked {
+            return false;
+        }
+        self.existing_grade.is_none() || self.resubmission == Resubmission::Confirmed || policy.regrade
+    }
+
+    /// Returns whether `earned` is written into the cell without asking the lecturer.
+    fn is_replaced_by(&self, earned: Points, policy: &Policy) -> bool {
+        if self.is_locked {
+            return false;
+        }
+        let Some(existing_grade) = self.existing_grade else { return true };
+        let is_regraded = policy.regrade && self.has_submission;
+        let is_better_resubmission = self.resubmission == Resubmission::Confirmed && earned > existing_grade;
+        is_regraded || is_better_resubmission
+    }
+
+    /// Formats a grade as a CSV cell. A number with a decimal comma needs quotes.
+    fn format_grade(&self, grade: Option<Points>) -> String {
+        let number = grade.map(|points| points.to_string()).unwrap_or_default();
+        if self.uses_decimal_comma { format!("\"{}\"", number.replace('.', ",")) } else { number }
+    }
 }
 
 /// The lecturer's choices for converting marks into grades.
@@ -143,64 +167,6 @@ impl From<WorksheetError> for InputError {
 }
 
 impl Worksheet {
-    /// Locates the grades in the `file` from which `table` was parsed.
-    pub fn read(file: &[u8], table: &Table) -> Result<Worksheet, InputError> {
-        Ok(Worksheet::parse(file, table)?)
-    }
-
-    /// Works like [`Worksheet::read`], for callers that need to tell the errors apart.
-    pub fn parse(file: &[u8], table: &Table) -> Result<Worksheet, WorksheetError> {
-        let text = str::from_utf8(file).ok().filter(|text| !text.contains('\0'));
-        let text = text.ok_or(WorksheetError::NotUtf8)?;
-        let records: Vec<Record> = csv_spans::records(text, table.separator()).collect();
-        let (heading, layout) = find_heading_row(text, &records, table).ok_or(WorksheetError::NoGrades)?;
-        let Layout { grade, changeable, times, .. } = layout;
-        let is_quiz = layout.is_quiz();
-        // Never overwrite a column of names, IDs or answers that was mistaken for the grades.
-        if !layout.is_complete && Role::ALL.iter().any(|role| table.taken(*role).contains(&grade)) {
-            return Err(WorksheetError::NoGrades);
-        }
-        let mut grades = Vec::new();
-        let mut unparsed_maximum = None;
-        for (row, submission) in table.rows.iter().zip(Submissions::of(table).rows) {
-            let record = record_at_line(&records, row.line).filter(|record| record.cells.len() == heading.cells.len());
-            let record = record.ok_or(WorksheetError::RaggedRow(row.line))?;
-            let given = record.cell(text, grade);
-            let maximum = match &layout.maximum {
-                Maximum::Column(column) => record.cell(text, *column),
-                Maximum::Quiz(maximum) => maximum,
-                Maximum::Scale => return Err(WorksheetError::Scale),
-                Maximum::Missing => "",
-            };
-            // In a quiz, text is allowed: the cell can say "Not yet graded" in the site's language.
-            if !is_quiz && !matches!(given, "" | "-") && Points::parse(given).is_none() {
-                return Err(WorksheetError::BadGrade(row.line));
-            }
-            if !matches!(maximum, "" | "-") && Points::parse(maximum).is_none() {
-                unparsed_maximum.get_or_insert_with(|| maximum.to_owned());
-            }
-            let is_email = |cell: &&str| cell.contains('@') && !cell.contains([' ', '/']);
-            let email = (0..record.cells.len()).map(|column| record.cell(text, column)).find(is_email);
-            let times = times.map(|times| [times.submitted, times.graded].map(|column| record.cell(text, column)));
-            let lock = match changeable.map(|column| record.cell(text, column)) {
-                None | Some("") => Lock::Unlocked,
-                Some(can_be_changed) => Lock::read(can_be_changed).ok_or(WorksheetError::UnknownLock(row.line))?,
-            };
-            grades.push(GradeCell {
-                name: row.name.clone(),
-                email: if is_quiz { email.unwrap_or_default().to_lowercase() } else { String::new() },
-                span: record.cells[grade].clone(),
-                given: Points::parse(given),
-                maximum: Points::parse(maximum),
-                uses_decimal_comma: has_decimal_comma(maximum),
-                has_submission: submission.exists,
-                resubmission: Resubmission::of(times, submission.states_resubmission),
-                is_locked: lock == Lock::Locked,
-            });
-        }
-        Ok(Worksheet { text: text.to_owned(), grades, unparsed_maximum, is_quiz })
-    }
-
     /// Returns the instructions for importing the saved file into Moodle.
     pub fn next_step(&self) -> &'static str {
         if self.is_quiz { words::IMPORT_QUIZ } else { words::UPLOAD_WORKSHEET }
@@ -235,42 +201,52 @@ impl Worksheet {
     pub fn outcomes(&self, marks: &[Mark], points: Points, policy: &Policy) -> Vec<Outcome> {
         let rows = marks.iter().take(self.grades.len()).enumerate();
         let mut outcomes: Vec<Outcome> = rows.map(|(row, mark)| self.outcome(row, mark, points, policy)).collect();
-        let mut best: IndexMap<&str, Option<Points>> = IndexMap::new();
-        for (cell, outcome) in self.grades.iter().zip(&outcomes).filter(|(cell, _)| !cell.email.is_empty()) {
-            let best = best.entry(&cell.email).or_insert(outcome.own);
-            *best = std::cmp::max_by_key(*best, outcome.own, |grade| (grade.unwrap_or(Points::ZERO), grade.is_none()));
+
+        let mut best_by_email: IndexMap<&str, Option<Points>> = IndexMap::new();
+        for (cell, outcome) in self.grades.iter().zip(&outcomes) {
+            if !cell.email.is_empty() {
+                let attempt_grade = outcome.own;
+                let best = best_by_email.entry(&cell.email).or_insert(attempt_grade);
+                *best = better_attempt(*best, attempt_grade);
+            }
         }
+
         for (cell, outcome) in self.grades.iter().zip(&mut outcomes) {
-            outcome.saved = best.get(cell.email.as_str()).copied().unwrap_or(outcome.own).or(outcome.given);
+            if let Some(&best) = best_by_email.get(cell.email.as_str()) {
+                outcome.saved = best.or(cell.existing_grade);
+            }
         }
         outcomes
     }
 
-    /// Computes the new grade of one row. An existing grade is kept, unless a resubmission earns more or the lecturer
-    /// wants it replaced. A locked grade is always kept, even if it is empty.
-    fn outcome(&self, row: usize, mark: &Mark, points: Points, policy: &Policy) -> Outcome {
-        let GradeCell { given, has_submission, resubmission, is_locked: is_protected, .. } = self.grades[row];
-        let is_resubmitted = resubmission == Resubmission::Confirmed;
-        let lacks_link = mark.status == Status::Missing && has_submission;
+    /// Computes the new grade of one row, ignoring the student's other quiz attempts.
+    fn outcome(&self, row: usize, mark: &Mark, full_points: Points, policy: &Policy) -> Outcome {
+        let cell = &self.grades[row];
+        let lacks_link = mark.status == Status::Missing && cell.has_submission;
         let is_undecided = mark.is_undecided(&policy.accepted) || lacks_link;
-        let is_open = is_undecided && !is_protected && (given.is_none() || is_resubmitted || policy.regrade);
-        let marked_points = points.earned_by(mark);
-        let decision = if is_open { policy.decision(row) } else { None };
-        let earned = match decision {
-            Some(true) if marked_points == Points::ZERO => Some(points),
-            Some(false) => Some(Points::ZERO),
-            None if is_undecided => None,
-            Some(true) | None => Some(marked_points),
-        };
-        let replaces = is_open || (policy.regrade && has_submission) || (is_resubmitted && earned > given);
-        let own = if is_protected {
-            given
-        } else if replaces {
-            earned.or(given)
+        let needs_decision = is_undecided && cell.can_change(policy);
+
+        let earned = if needs_decision {
+            policy.decision(row).map(|awards_points| decided_points(awards_points, mark, full_points))
+        } else if is_undecided {
+            None
         } else {
-            given.or(earned)
+            Some(full_points.earned_by(mark))
         };
-        Outcome { given, earned, own, saved: own, is_open, is_protected }
+
+        // The lecturer's decision always replaces the existing grade.
+        let new_grade = match earned {
+            Some(points) if needs_decision || cell.is_replaced_by(points, policy) => Some(points),
+            _ => cell.existing_grade,
+        };
+        Outcome {
+            given: cell.existing_grade,
+            earned,
+            own: new_grade,
+            saved: new_grade,
+            is_open: needs_decision,
+            is_protected: cell.is_locked,
+        }
     }
 
     /// Fills in the share of `points` that each mark earns. Fails if [`check_links`] rejects the marks.
@@ -296,92 +272,33 @@ impl Worksheet {
         let mut copied_up_to = 0;
         for (cell, &Outcome { saved, .. }) in self.grades.iter().zip(&outcomes) {
             // The gradebook rejects a file with text such as "Not yet graded" in place of a grade.
-            let may_contain_text = self.is_quiz && cell.given.is_none();
-            if saved != cell.given || may_contain_text {
+            let may_contain_text = self.is_quiz && cell.existing_grade.is_none();
+            if saved != cell.existing_grade || may_contain_text {
                 text += &self.text[copied_up_to..cell.span.start];
-                let number = saved.map(|saved| saved.to_string()).unwrap_or_default();
-                text += &if cell.uses_decimal_comma { format!("\"{}\"", number.replace('.', ",")) } else { number };
+                text += &cell.format_grade(saved);
                 copied_up_to = cell.span.end;
             }
         }
         Filled { text: text + &self.text[copied_up_to..], notices: self.notices(marks, &outcomes, policy) }
     }
-
-    fn notices(&self, marks: &[Mark], outcomes: &[Outcome], policy: &Policy) -> Vec<String> {
-        let mut notices = Vec::new();
-        // Adds a message that lists the students whose rows satisfy `predicate`, if there are any.
-        let mut add_notice = |predicate: &dyn Fn(&Mark, &Outcome) -> bool, message: &dyn Fn(&str) -> String| {
-            let rows = (0..outcomes.len()).filter(|row| predicate(&marks[*row], &outcomes[*row]));
-            let mut students = rows.map(|row| self.grades[row].name.as_str());
-            if let Some(names) = words::names(&mut students) {
-                notices.push(message(&names));
-            }
-        };
-        let awaits_decision = |outcome: &Outcome| outcome.is_open && outcome.earned.is_none();
-        let is_newly_graded = |outcome: &Outcome| !outcome.is_open && !outcome.is_protected && outcome.given.is_none();
-        add_notice(&|_, outcome| awaits_decision(outcome), &words::undecided_grades);
-        for flag in Flag::ALL.iter().filter(|flag| !policy.accepted.contains(flag)) {
-            add_notice(&|mark, outcome| awaits_decision(outcome) && mark.flags.contains(flag), &|names| {
-                words::flagged(*flag, names)
-            });
-        }
-        add_notice(
-            &|mark, outcome| is_newly_graded(outcome) && mark.status == Status::Missing,
-            &words::nothing_handed_in,
-        );
-        add_notice(&|mark, outcome| is_newly_graded(outcome) && mark.is_foreign, &words::foreign_links);
-        add_notice(&|_, outcome| outcome.is_protected, &words::grades_locked);
-        add_notice(
-            &|_, outcome| !outcome.is_protected && outcome.earned.is_some() && outcome.earned != outcome.own,
-            &words::grades_kept,
-        );
-        add_notice(&|_, outcome| outcome.given.is_some() && outcome.given != outcome.saved, &words::grades_replaced);
-        let mut possibly_resubmitted = self.grades.iter().zip(outcomes).filter_map(|(cell, outcome)| {
-            let is_unknown = cell.resubmission == Resubmission::Unknown && !self.is_quiz && !outcome.is_protected;
-            (is_unknown && outcome.earned > outcome.own).then_some(cell.name.as_str())
-        });
-        notices.extend(words::names(&mut possibly_resubmitted).map(|names| words::resubmission_unknown(&names)));
-        notices
-            .extend(words::names(&mut self.students_sharing_a_link(marks)).map(|names| words::identical_links(&names)));
-        if self.is_quiz {
-            notices.push(words::IMPORT_QUIZ.to_owned());
-        }
-        notices
-    }
-
-    /// Returns the students who passed with identical links that carry no ID, so the author is unknown. Ignores claims
-    /// that the challenge is impossible, because all correct claims are identical.
-    fn students_sharing_a_link(&self, marks: &[Mark]) -> impl Iterator<Item = &str> {
-        let mut by_link: IndexMap<&str, Vec<&str>> = IndexMap::new();
-        for (cell, mark) in self.grades.iter().zip(marks) {
-            if let (Status::Met, None, Some(link)) = (mark.status, &mark.student, &mark.link)
-                && !claims(link)
-            {
-                by_link.entry(link).or_default().push(&cell.name);
-            }
-        }
-        let names: Vec<&str> = by_link.into_values().filter(|names| names.len() > 1).flatten().collect();
-        names.into_iter()
-    }
 }
 
-/// Returns the record that starts on `line`.
-fn record_at_line(records: &[Record], line: usize) -> Option<&Record> {
-    let index = records.binary_search_by_key(&line, |record| record.line).ok()?;
-    Some(&records[index])
+/// Returns the points for an answer on which the lecturer has decided.
+fn decided_points(awards_points: bool, mark: &Mark, full_points: Points) -> Points {
+    if !awards_points {
+        return Points::ZERO;
+    }
+    // Keep a partial score. An answer that could not be scored, such as an uploaded file, gets full points.
+    let scored = full_points.earned_by(mark);
+    if scored == Points::ZERO { full_points } else { scored }
 }
 
-/// Finds the heading row and its layout. Searches upwards from the first student, because titles can precede the
-/// headings.
-fn find_heading_row<'a>(text: &str, records: &'a [Record], table: &Table) -> Option<(&'a Record, Layout)> {
-    let cells = |record: &Record| (0..record.cells.len()).map(|index| record.cell(text, index)).collect::<Vec<_>>();
-    let rows: Vec<Vec<&str>> =
-        table.rows.iter().filter_map(|row| record_at_line(records, row.line)).map(cells).collect();
-    let first_student = records.partition_point(|record| table.rows.first().is_none_or(|row| record.line < row.line));
-    records[..first_student].iter().rev().find_map(|record| {
-        let layout = Layout::find(&cells(record), &rows)?;
-        Some((record, layout))
-    })
+/// Returns the better grade of two quiz attempts. An undecided attempt (`None`) beats zero, as it may yet earn points.
+fn better_attempt(left: Option<Points>, right: Option<Points>) -> Option<Points> {
+    match (left, right) {
+        (None, Some(Points::ZERO)) | (Some(Points::ZERO), None) => None,
+        _ => left.max(right),
+    }
 }
 
 /// Fails if all links were made for different homework, which means that the lecturer has opened the wrong file.
