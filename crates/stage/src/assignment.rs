@@ -11,16 +11,18 @@ pub(crate) struct Assignment<'a> {
 impl<'a> Assignment<'a> {
     /// Parses a command. `x += 1` and `x = x + 1` mean `x + 1`. Returns `None` if the text is not an assignment.
     pub fn parse(text: &'a str) -> Option<Assignment<'a>> {
-        let (name, operator, rest) = split(text)?;
-        let (operator, operand) = match split(rest) {
-            Some((inner_name, inner_operator, operand))
-                if operator == '=' && inner_operator != '=' && inner_name == name =>
-            {
-                (inner_operator, operand)
-            }
-            _ if operator == '=' => (operator, rest),
-            _ => (operator, rest.strip_prefix('=').unwrap_or(rest)),
-        };
+        let (name, mut operator, mut operand) = split(text)?;
+        if operator != '=' {
+            // `x + 1` or `x += 1`
+            operand = operand.strip_prefix('=').unwrap_or(operand);
+        } else if let Some((inner_name, inner_operator, inner_operand)) = split(operand)
+            && inner_name == name
+            && inner_operator != '='
+        {
+            // `x = x + 1`
+            operator = inner_operator;
+            operand = inner_operand;
+        }
         Some(Assignment { name, operator, operand: operand.trim().parse().ok()? })
     }
 

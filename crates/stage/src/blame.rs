@@ -12,7 +12,9 @@ use crate::state::violation::BrokenGuarantee;
 use crate::state::{origin, safety};
 use consensus_engine::properties::Assumption::{self, CrashStop, DeltaIsTold, WithinItsRound};
 use consensus_engine::properties::{Property, Status};
+use consensus_engine::scenario::Recording;
 use consensus_engine::simulation::{TimingBreach, TooManyLiars, World};
+use std::cell::OnceCell;
 
 /// A cause of a violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,44 +32,19 @@ pub enum Culprit {
 impl Culprit {
     /// Returns the causes of the violations in a run.
     pub fn all(world: &World) -> Vec<Culprit> {
-        let is_violated = |status: &Status| matches!(status, Status::Violated { .. });
         let mut violated = world.properties(None);
-        violated.retain(|property| is_violated(&property.status));
+        violated.retain(is_violated);
         if violated.is_empty() {
             return Vec::new();
         }
         // Liveness counts as violated only while its assumptions hold, so only safety can be blamed on an assumption.
         let safety_properties: Vec<&str> =
             violated.iter().filter(|property| !property.liveness).map(|property| property.name).collect();
-        let mut blamed = suspects(world, &safety_properties);
-        let mut recording = None;
-        // Drop each suspect if removing only the others already prevents the violation.
-        for index in (0..blamed.len()).rev() {
-            let mut others = blamed.clone();
-            others.remove(index);
-            if others.is_empty() {
-                break;
-            }
-            let original = recording.get_or_insert_with(|| replay::recording(world));
-            let Some(replayed) = replay::without(original, &others) else { continue };
-            let mut properties = replayed.properties(None).into_iter();
-            if !properties
-                .any(|property| is_violated(&property.status) && violated.iter().any(|old| old.name == property.name))
-            {
-                blamed = others;
-            }
-        }
-        if let Some(index) = blamed.iter().position(|culprit| matches!(culprit, Culprit::MissingRule(_))) {
-            let original = recording.unwrap_or_else(|| replay::recording(world));
-            if let Some(mut correct) = replay::start_without(&original, &blamed[index..=index])
-                && !does_better(&mut correct, world, &violated)
-            {
-                blamed.remove(index);
-                if violated.iter().any(|property| property.liveness) {
-                    blamed.extend(correct.timing_breaches().into_iter().next().map(Culprit::Timing));
-                }
-            }
-        }
+        let suspects = suspects(world, &safety_properties);
+
+        let investigation = Investigation { world, violated, recording: OnceCell::new() };
+        let mut blamed = investigation.minimise(suspects);
+        investigation.drop_irrelevant_rule(&mut blamed);
         blamed
     }
 
@@ -104,49 +81,125 @@ impl Culprit {
     }
 }
 
-/// Plays the run of the `correct` protocol from its start. Returns whether it keeps one of the properties that are
-/// `violated` in `world` beyond the time of that violation.
-fn does_better(correct: &mut World, world: &World, violated: &[Property]) -> bool {
-    let time = |property: &Property| match property.status {
-        Status::Violated { event, .. } if !property.liveness => Some(world.trace().events.get(event as usize)?.at),
-        _ => None,
-    };
-    let mut violations: Vec<_> =
-        violated.iter().map(|property| (time(property).unwrap_or(world.now()), property.name)).collect();
-    violations.sort_unstable();
-    violations.into_iter().any(|(until, name)| {
-        while correct.next_at().is_some_and(|at| at <= until) && correct.step() {}
-        let fails = |property: &Property| {
-            matches!(property.status, Status::Violated { .. }) || correct.is_excused_by_timing(property)
-        };
-        !correct.properties(None).iter().any(|property| property.name == name && fails(property))
-    })
+fn is_violated(property: &Property) -> bool {
+    matches!(property.status, Status::Violated { .. })
+}
+
+/// Tests the suspected causes of a run's violations by replaying the run without them.
+struct Investigation<'a> {
+    world: &'a World,
+    violated: Vec<Property>,
+    /// Built on first use, because that can take a replay of its own.
+    recording: OnceCell<Recording>,
+}
+
+impl Investigation<'_> {
+    fn recording(&self) -> &Recording {
+        self.recording.get_or_init(|| replay::recording(self.world))
+    }
+
+    /// Drops each suspect, lowest priority first, if removing only the others already prevents the violations.
+    fn minimise(&self, mut suspects: Vec<Culprit>) -> Vec<Culprit> {
+        for index in (0..suspects.len()).rev() {
+            let mut others = suspects.clone();
+            others.remove(index);
+            if !others.is_empty() && self.passes_without(&others) {
+                suspects = others;
+            }
+        }
+        suspects
+    }
+
+    /// Returns whether a replay without `culprits` repeats none of the violations.
+    fn passes_without(&self, culprits: &[Culprit]) -> bool {
+        let Some(replayed) = replay::without(self.recording(), culprits) else { return false };
+        let was_violated = |property: &Property| self.violated.iter().any(|original| original.name == property.name);
+        !replayed.properties(None).iter().any(|property| is_violated(property) && was_violated(property))
+    }
+
+    /// Removes the missing rule from `blamed` if the correct protocol fails too. A liveness violation is then blamed
+    /// on the timing settings.
+    fn drop_irrelevant_rule(&self, blamed: &mut Vec<Culprit>) {
+        let Some(index) = blamed.iter().position(|culprit| matches!(culprit, Culprit::MissingRule(_))) else { return };
+        let Some(mut correct) = replay::start_without(self.recording(), &blamed[index..=index]) else { return };
+        if self.outlasts_a_violation(&mut correct) {
+            return;
+        }
+
+        blamed.remove(index);
+        if self.violated.iter().any(|property| property.liveness) {
+            let first_breach = correct.timing_breaches().into_iter().next();
+            blamed.extend(first_breach.map(Culprit::Timing));
+        }
+    }
+
+    /// Plays the `correct` protocol's run. Returns whether any property still holds at the time at which the original
+    /// run violated it.
+    fn outlasts_a_violation(&self, correct: &mut World) -> bool {
+        let mut violations: Vec<_> =
+            self.violated.iter().map(|property| (self.violation_time(property), property.name)).collect();
+        violations.sort_unstable();
+
+        for (violated_at, name) in violations {
+            while correct.next_at().is_some_and(|at| at <= violated_at) && correct.step() {}
+
+            let fails = |property: &Property| is_violated(property) || correct.is_excused_by_timing(property);
+            let also_fails = correct.properties(None).iter().any(|property| property.name == name && fails(property));
+            if !also_fails {
+                return true;
+            }
+        }
+        false
+    }
+
+    /// Returns the time of the violating event for a safety property, and the current time for a liveness property.
+    fn violation_time(&self, property: &Property) -> u64 {
+        if !property.liveness
+            && let Status::Violated { event: number, .. } = property.status
+            && let Some(event) = self.world.trace().events.get(number as usize)
+        {
+            return event.at;
+        }
+        self.world.now()
+    }
 }
 
 /// Returns every possible cause for a violation of these safety properties, in order of priority: if removing either of
 /// two causes prevents the violation, the earlier one is blamed.
 fn suspects(world: &World, properties: &[&str]) -> Vec<Culprit> {
-    let scenario = world.scenario();
-    let lapse = safety::first_breach(world);
-    let mut assumptions: Vec<Assumption> = Assumption::names().map(|(assumption, _)| assumption).collect();
-    // Sort the broad assumptions last, because they subsume others: any timing fault breaks synchrony and can make a
+    let mut suspects = Vec::new();
+    suspects.extend(origin::missing_rule(world.scenario()).map(Culprit::MissingRule));
+    suspects.extend(world.too_many_liars().map(Culprit::Liars));
+
+    // The broad assumptions come last, because they subsume others: any timing fault breaks synchrony and can make a
     // message late, and losing a disk involves a restart.
-    assumptions.sort_by_key(|assumption| {
-        [DeltaIsTold, CrashStop, WithinItsRound].iter().position(|broad| broad == assumption)
-    });
-    let broken = assumptions.into_iter().filter_map(|assumption| {
-        // A node that restarts before its first write has completed joins the rounds again, out of step.
-        let is_out_of_step = assumption == CrashStop && safety::rests_on_bounds(scenario.protocol);
-        let is_relevant = properties
-            .iter()
-            .any(|name| is_out_of_step || safety::depends_on(scenario.protocol, Some(name), assumption));
-        if !is_relevant {
-            return None;
+    let broad = [DeltaIsTold, CrashStop, WithinItsRound];
+    let specific = Assumption::names().map(|(assumption, _)| assumption).filter(|other| !broad.contains(other));
+    for assumption in specific.chain(broad) {
+        let is_relevant = properties.iter().any(|property| depends_on(world, property, assumption));
+        if is_relevant && let Some(fault) = breaking_fault(world, assumption) {
+            suspects.push(Culprit::Broken(assumption, fault));
         }
-        let recorded = world.ledger().broken().iter().find(|broken| broken.assumption == assumption);
-        let lapse = || lapse.filter(|(_, breached)| *breached == assumption).map(|(lapse, _)| lapse_label(lapse.cause));
-        Some(Culprit::Broken(assumption, recorded.map(|broken| broken.by.clone()).or_else(lapse)?))
-    });
-    let rule = origin::missing_rule(scenario).map(Culprit::MissingRule);
-    rule.into_iter().chain(world.too_many_liars().map(Culprit::Liars)).chain(broken).collect()
+    }
+    suspects
+}
+
+/// Returns whether breaking `assumption` can violate the safety property named `property`.
+fn depends_on(world: &World, property: &str, assumption: Assumption) -> bool {
+    let protocol = world.scenario().protocol;
+    // In a synchronous protocol, a node that restarts before its first write has completed rejoins in the wrong round.
+    if assumption == CrashStop && safety::rests_on_bounds(protocol) {
+        return true;
+    }
+    safety::depends_on(protocol, Some(property), assumption)
+}
+
+/// Names the fault that broke `assumption`, or returns `None` if the assumption holds.
+fn breaking_fault(world: &World, assumption: Assumption) -> Option<String> {
+    if let Some(recorded) = world.ledger().broken().iter().find(|broken| broken.assumption == assumption) {
+        return Some(recorded.by.clone());
+    }
+    // The simulation does not record every fault that suspends the timing bounds.
+    let (lapse, breached) = safety::first_breach(world)?;
+    if breached == assumption { Some(lapse_label(lapse.cause)) } else { None }
 }

@@ -26,29 +26,37 @@ impl Change {
             (Some(before), Some(after)) => abridge(before, after),
             (before, after) => (before.clone().unwrap_or_default(), after.clone().unwrap_or_default()),
         };
-        let shown = |value: String| if value.is_empty() { ABSENT.to_owned() } else { name_commands(&value, world) };
-        Change { name: identifier(world.scenario().protocol, change.name), before: shown(before), after: shown(after) }
+        let display = |value: String| if value.is_empty() { ABSENT.to_owned() } else { name_commands(&value, world) };
+        Change {
+            name: identifier(world.scenario().protocol, change.name),
+            before: display(before),
+            after: display(after),
+        }
     }
 }
 
 /// Shortens two long comma-separated lists by replacing their common prefix and suffix with an ellipsis.
 fn abridge(before: &str, after: &str) -> (String, String) {
-    if before.chars().count().max(after.chars().count()) <= MAX_UNABRIDGED_CHARS
-        || before.is_empty()
-        || after.is_empty()
-    {
+    let max_chars = before.chars().count().max(after.chars().count());
+    if max_chars <= MAX_UNABRIDGED_CHARS || before.is_empty() || after.is_empty() {
         return (before.to_owned(), after.to_owned());
     }
-    let (old, new) = (items(before), items(after));
-    // Only the end of a long log is printed. Skip the items that have scrolled out of the text but are still in the
-    // log.
-    let scrolled = if after.starts_with(ELLIPSIS) { old.iter().position(|item| *item == new[0]) } else { None };
-    let old = &old[scrolled.unwrap_or(0)..];
+
+    let mut old = items(before);
+    let new = items(after);
+    // Only the end of a long log is printed. In "… b, c" → "… c, d", the entry b is still in the log, so ignore it.
+    if after.starts_with(ELLIPSIS)
+        && let Some(first_shared) = old.iter().position(|item| *item == new[0])
+    {
+        old.drain(..first_shared);
+    }
+
     // Keep at least one item, so that neither side is empty.
     let max_omitted = old.len().min(new.len()) - 1;
     let prefix_len = old.iter().zip(&new).take_while(|(old, new)| old == new).count().min(max_omitted);
     let suffix_len = old.iter().rev().zip(new.iter().rev()).take_while(|(old, new)| old == new).count();
     let suffix_len = suffix_len.min(max_omitted - prefix_len);
+
     let join = |items: &[&str], original: &str| {
         let mut kept = items[prefix_len..items.len() - suffix_len].to_vec();
         if prefix_len > 0 || original.starts_with(ELLIPSIS) {
@@ -59,7 +67,7 @@ fn abridge(before: &str, after: &str) -> (String, String) {
         }
         kept.join(", ")
     };
-    (join(old, before), join(&new, after))
+    (join(&old, before), join(&new, after))
 }
 
 /// Splits a comma-separated list, ignoring a leading ellipsis. Always returns at least one item.

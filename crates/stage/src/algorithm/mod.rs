@@ -30,6 +30,8 @@ use consensus_engine::simulation::World;
 const MAX_SEARCHED_EVENTS: usize = 20_000;
 /// The maximum number of reasons listed for one event. A restart can replay thousands of messages.
 const MAX_REASONS: usize = 40;
+/// The width of one level of indentation in the pseudocode.
+const SPACES_PER_LEVEL: usize = 2;
 
 /// How much of the panel the user may see and change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,6 +69,17 @@ pub struct Block {
     pub lines: Vec<Line>,
 }
 
+impl Block {
+    fn highlighted_lines(&self) -> usize {
+        self.lines.iter().filter(|line| line.lit).count()
+    }
+
+    /// Returns whether the node reached a line that its broken variant omits.
+    fn has_deviation(&self) -> bool {
+        self.lines.iter().any(|line| line.lit && line.struck)
+    }
+}
+
 /// A line of pseudocode.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
@@ -94,7 +107,9 @@ impl Line {
     pub fn code_rows(&self) -> impl Iterator<Item = Row> {
         self.text.lines().map(|row| {
             let (code, comment) = row.split_once(" // ").unwrap_or((row, ""));
-            let depth = ((code.len() - code.trim_start().len()) / 2).max(self.indented.into());
+            let leading_spaces = code.len() - code.trim_start().len();
+            let min_depth = usize::from(self.indented);
+            let depth = (leading_spaces / SPACES_PER_LEVEL).max(min_depth);
             Row { depth, code: code.trim_start(), comment }
         })
     }
@@ -156,15 +171,18 @@ impl Algorithm {
         let is_executed = |line: &pseudocode::Line| {
             explanation.iter().flat_map(|explanation| &explanation.reasons).any(|reason| line.has(reason.rule))
         };
+
         let mut ordered = code.all_blocks();
-        ordered.sort_by_key(|block| (block.part == Part::Detail, block.part != Part::Core));
+        ordered.sort_by_key(|block| display_rank(&block.part));
+
         let mut blocks = Vec::new();
         let mut details = Vec::new();
         let mut number = 0;
         for block in ordered {
-            let build_line = |line: &'static pseudocode::Line| {
+            let mut lines = Vec::new();
+            for line in block.lines.iter().filter(|line| line.exists(block, &setup)) {
                 number += 1;
-                Line {
+                lines.push(Line {
                     id: line.id(),
                     number,
                     text: line.text.trim_start(),
@@ -172,23 +190,20 @@ impl Algorithm {
                     lit: is_executed(line),
                     struck: line.variants().any(|variant| variant == setup.variant),
                     variants: if access == Access::Full { other_variants(scenario, line) } else { Vec::new() },
-                }
-            };
-            let lines: Vec<Line> =
-                block.lines.iter().filter(|line| line.exists(block, &setup)).map(build_line).collect();
-            if !lines.is_empty() {
-                let extension = matches!(block.part, Part::Extension(_));
-                let shown = Block { heading: block.heading, section: block.section, extension, lines };
-                if block.part == Part::Detail {
-                    details.push(shown);
-                } else {
-                    blocks.push(shown);
-                }
+                });
             }
+            if lines.is_empty() {
+                continue;
+            }
+
+            let extension = matches!(block.part, Part::Extension(_));
+            let group = if block.part == Part::Detail { &mut details } else { &mut blocks };
+            group.push(Block { heading: block.heading, section: block.section, extension, lines });
         }
+
         let legend = words::legend(scenario.protocol);
         let mut algorithm = Algorithm { access, source: code.source, blocks, details, step: None, legend };
-        algorithm.step = explanation.map(|explanation| algorithm.step_of(session.head(), &explanation));
+        algorithm.step = explanation.map(|explanation| algorithm.describe_step(session.head(), &explanation));
         Some(algorithm)
     }
 
@@ -200,16 +215,21 @@ impl Algorithm {
     /// Returns the block most relevant to the last step: one with a line that the node deviated from, or else the last
     /// one with the most highlighted lines. `details` are considered only if no other block is highlighted.
     pub fn main_block(&self) -> Option<&Block> {
-        let lit_count = |block: &Block| block.lines.iter().filter(|line| line.lit).count();
-        let departs = |block: &Block| block.lines.iter().any(|line| line.lit && line.struck);
-        let blocks = if self.blocks.iter().any(|block| lit_count(block) > 0) { &self.blocks } else { &self.details };
+        let has_highlight = self.blocks.iter().any(|block| block.highlighted_lines() > 0);
+        let blocks = if has_highlight { &self.blocks } else { &self.details };
+
+        let mut candidates: Vec<(usize, &Block)> = blocks.iter().enumerate().collect();
+        candidates.retain(|(_, block)| block.highlighted_lines() > 0);
+        if candidates.iter().any(|(_, block)| block.has_deviation()) {
+            candidates.retain(|(_, block)| block.has_deviation());
+        }
+
         // The first block may hold lines for every role, so it counts as a single line.
-        let weight =
-            |(index, block): &(usize, &Block)| (departs(block), if *index == 0 { 1 } else { lit_count(block) });
-        blocks.iter().enumerate().filter(|(_, block)| lit_count(block) > 0).max_by_key(weight).map(|(_, block)| block)
+        let weight = |(index, block): &(usize, &Block)| if *index == 0 { 1 } else { block.highlighted_lines() };
+        candidates.into_iter().max_by_key(weight).map(|(_, block)| block)
     }
 
-    fn step_of(&self, world: &World, explanation: &Explanation) -> Step {
+    fn describe_step(&self, world: &World, explanation: &Explanation) -> Step {
         let reason = |reason: &session::Reason| Reason {
             line: self.lines().find(|line| line.id == reason.line.id()).map_or(0, |line| line.number),
             sentence: name_commands(&reason.sentence, world),
@@ -223,6 +243,15 @@ impl Algorithm {
             unlisted: explanation.reasons.len().saturating_sub(MAX_REASONS),
             changes: explanation.changes.iter().map(|change| Change::of(change, world)).collect(),
         }
+    }
+}
+
+/// Ranks the core algorithm first, then its extensions, and the implementation details last.
+fn display_rank(part: &Part) -> u8 {
+    match part {
+        Part::Core => 0,
+        Part::Extension(_) => 1,
+        Part::Detail => 2,
     }
 }
 

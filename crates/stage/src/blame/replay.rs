@@ -56,48 +56,80 @@ fn limit_byzantine_nodes(scenario: &mut Scenario) {
 
 /// Removes the settings and faults that break `assumption` from a recording.
 fn restore(recording: &mut Recording, assumption: Assumption) {
-    let Scenario { protocol, nodes, settings, network, disk, .. } = &mut recording.scenario;
-    let mut crashes_left = protocol.faults(usize::from(*nodes), settings).unwrap_or(0);
-    // Restoring synchrony also restores the assumptions about delays, clocks, processing time and message loss.
-    let is_synchrony = matches!(assumption, DeltaIsTold | WithinItsRound);
-    let restores = |part: Assumption| is_synchrony || assumption == part;
-    let removes_delays = restores(DelayWithinDelta) || assumption == FifoLinks;
-    let fixes_clocks = restores(PerfectClocks) || matches!(assumption, DriftWithinRho | LeaseClocks);
-    if is_synchrony || fixes_clocks && network.model == Model::Asynchronous {
+    let Scenario { protocol, nodes, settings, .. } = &recording.scenario;
+    let tolerated_crashes = protocol.faults(usize::from(*nodes), settings).unwrap_or(0);
+    restore_settings(&mut recording.scenario, assumption);
+    remove_faults(recording, assumption, tolerated_crashes);
+}
+
+fn requires_synchrony(assumption: Assumption) -> bool {
+    matches!(assumption, DeltaIsTold | WithinItsRound)
+}
+
+fn forbids_delays(assumption: Assumption) -> bool {
+    requires_synchrony(assumption) || matches!(assumption, DelayWithinDelta | FifoLinks)
+}
+
+fn forbids_clock_faults(assumption: Assumption) -> bool {
+    requires_synchrony(assumption) || matches!(assumption, PerfectClocks | DriftWithinRho | LeaseClocks)
+}
+
+fn forbids_slow_nodes(assumption: Assumption) -> bool {
+    requires_synchrony(assumption) || assumption == StepsWithinDelta
+}
+
+fn forbids_message_loss(assumption: Assumption) -> bool {
+    requires_synchrony(assumption) || assumption == ReliableLinks
+}
+
+/// Changes the network, disk and protocol settings so that they satisfy `assumption`.
+fn restore_settings(scenario: &mut Scenario, assumption: Assumption) {
+    let Scenario { settings, network, disk, .. } = scenario;
+
+    // The asynchronous model has no reliable clocks, so an assumption about clocks needs another model.
+    let lacks_clocks = forbids_clock_faults(assumption) && network.model == Model::Asynchronous;
+    if requires_synchrony(assumption) || lacks_clocks {
         let delta_us = if network.delta_us > 0 { network.delta_us } else { DELTA_US.max(network.min_us) };
         let defaults = Network::asynchronous(network.min_us, Scheduler::Random);
         *network = Network { model: Model::Synchronous, delta_us, links: network.links, ..defaults };
     }
+
     match assumption {
         // Reset the protocol's timing settings to their defaults.
         WithinItsRound => settings.retain(|(name, _)| !name.ends_with("_ms") || is_about_liars(name)),
         ReliableLinks => network.loss_ppm = 0,
-        _ if removes_delays => network.scheduler = Scheduler::Random,
-        _ if fixes_clocks => network.drift_ppm = 0,
+        _ if forbids_delays(assumption) => network.scheduler = Scheduler::Random,
+        _ if forbids_clock_faults(assumption) => network.drift_ppm = 0,
         _ => {}
     }
-    if restores(StepsWithinDelta) && disk.max_us > network.delta_us {
+    if forbids_slow_nodes(assumption) && disk.max_us > network.delta_us {
         *disk = Disk::default();
     }
+}
+
+/// Removes the script steps and user actions that break `assumption`.
+fn remove_faults(recording: &mut Recording, assumption: Assumption, tolerated_crashes: usize) {
+    let mut crashes = 0;
     retain_actions(recording, |action| match action {
         Action::Step(Verb::Restart { disk_lost, .. }) => {
-            *disk_lost &= assumption != StableStorage;
+            if assumption == StableStorage {
+                *disk_lost = false;
+            }
             assumption != CrashStop
         }
         Action::Step(Verb::Crash { .. }) if assumption == AtMostF => {
-            let is_tolerated = crashes_left > 0;
-            crashes_left -= usize::from(is_tolerated);
-            is_tolerated
+            crashes += 1;
+            crashes <= tolerated_crashes
         }
         Action::Step(Verb::Partition { .. } | Verb::Cut { .. } | Verb::Drop { .. }) | Action::DropMessage { .. } => {
-            !restores(ReliableLinks)
+            !forbids_message_loss(assumption)
         }
         Action::Step(Verb::Delay { .. } | Verb::Slow { .. } | Verb::SlowLink { .. } | Verb::Destabilize(_))
         | Action::DelayMessage { .. }
         | Action::HoldMessage { .. }
-        | Action::TakeOver { .. } => !removes_delays,
-        Action::Step(Verb::Pause { .. }) => !restores(StepsWithinDelta),
-        Action::Step(Verb::Skew { .. }) => !fixes_clocks,
+        | Action::TakeOver { .. } => !forbids_delays(assumption),
+        Action::Step(Verb::Pause { .. }) => !forbids_slow_nodes(assumption),
+        Action::Step(Verb::Skew { .. }) => !forbids_clock_faults(assumption),
         _ => true,
     });
 }
@@ -108,11 +140,14 @@ fn retain_actions(recording: &mut Recording, mut keep: impl FnMut(&mut Action) -
     let mut removed_step_time = None;
     for Step { at_us, verb, .. } in std::mem::take(&mut recording.scenario.script) {
         // A step without a time runs right after its predecessor, so it inherits the time of a removed one.
-        let at_us = at_us.or(removed_step_time.take());
+        let at_us = at_us.or(removed_step_time);
         let mut action = Action::Step(verb);
-        match (keep(&mut action), action) {
-            (true, Action::Step(verb)) => recording.scenario.script.push(Step { at_us, verb, optional: true }),
-            _ => removed_step_time = at_us,
+        let is_kept = keep(&mut action);
+        if is_kept && let Action::Step(verb) = action {
+            recording.scenario.script.push(Step { at_us, verb, optional: true });
+            removed_step_time = None;
+        } else {
+            removed_step_time = at_us;
         }
     }
     recording.interventions.retain_mut(|intervention| keep(&mut intervention.action));

@@ -57,12 +57,19 @@ pub fn with_options(text: &str, options: &Options) -> String {
     format!("{text}{OPTIONS_SEPARATOR}{}", serde_json::json!(options))
 }
 
+/// Reverses [`with_options`]. A text without valid options gets the defaults.
+fn split_options(text: &str) -> (&str, Options) {
+    if let Some((file, json)) = text.rsplit_once(OPTIONS_SEPARATOR)
+        && let Ok(options) = serde_json::from_str(json)
+    {
+        return (file, options);
+    }
+    (text, Options::default())
+}
+
 /// Parses a history file, and returns a linearizability search that has not started yet.
 pub fn try_read(text: &str) -> Result<Judge<History>, HistoryFileError> {
-    let split = text
-        .rsplit_once(OPTIONS_SEPARATOR)
-        .and_then(|(text, options)| Some((text, serde_json::from_str(options).ok()?)));
-    let (text, options) = split.unwrap_or((text, Options::default()));
+    let (text, options) = split_options(text);
     if text.len() > LARGEST {
         return Err(HistoryFileError::TooLarge { max_bytes: LARGEST });
     }
@@ -112,7 +119,7 @@ impl JudgedHistory {
         };
         let answers = match (judge.linearizable(), &conflict) {
             (Some(true), _) => Answers::Possible,
-            (Some(false), Some((conflict, order))) => {
+            (Some(false), Some(ExplainedConflict { conflict, order })) => {
                 let completed = look_up(&judge.completed(conflict));
                 Answers::Impossible(Conflict::of(&completed, look_up(order), &operations))
             }
@@ -130,7 +137,7 @@ impl JudgedHistory {
             nodes: 0,
             answers,
         };
-        JudgedHistory { clients, why: conflict.map(|(conflict, _)| conflict.why) }
+        JudgedHistory { clients, why: conflict.map(|explained| explained.conflict.why) }
     }
 }
 
@@ -139,17 +146,20 @@ pub(super) fn explain_conflict(judge: &Judge<History>, witness: Witness) -> Opti
     let Witness::Conflict(conflict) = witness else { return None };
     let mut order = judge.best_order(&conflict);
     order.drain(..order.len().saturating_sub(MAX_ORDER_LEN));
-    Some((conflict, order))
+    Some(ExplainedConflict { conflict, order })
 }
 
-/// A conflict, and the ids of the last operations in the best attempt at a linearization. The final id is the
-/// operation that does not fit.
-type ExplainedConflict = (linearizable::Conflict, Vec<u32>);
+/// Operations whose responses contradict each other, with the best attempt at a linearization.
+pub(super) struct ExplainedConflict {
+    pub conflict: linearizable::Conflict,
+    /// The ids of the last operations in that attempt. The final id is the operation that does not fit.
+    pub order: Vec<u32>,
+}
 
 /// Returns the sorted ids of the operations to show.
 fn ids_to_show(history: &History, conflict: Option<&ExplainedConflict>) -> Vec<u32> {
     let mut ids: Vec<u32> = match conflict {
-        Some((conflict, order)) if history.len() > MAX_SHOWN_IN_FULL => {
+        Some(ExplainedConflict { conflict, order }) if history.len() > MAX_SHOWN_IN_FULL => {
             let skipped = conflict.operations.len().saturating_sub(MAX_SHOWN_OPERATIONS);
             [&conflict.operations[skipped..], order.as_slice()].concat()
         }
@@ -163,7 +173,8 @@ fn ids_to_show(history: &History, conflict: Option<&ExplainedConflict>) -> Vec<u
 /// Returns the distinct process numbers of the operations, in numeric order.
 fn process_names(operations: &[Operation]) -> Vec<String> {
     let mut names: Vec<String> = operations.iter().map(|operation| operation.client.clone()).collect();
-    names.sort_by(|left, right| (left.len(), left).cmp(&(right.len(), right)));
+    // A number with fewer digits is smaller.
+    names.sort_by(|left, right| left.len().cmp(&right.len()).then(left.cmp(right)));
     names.dedup();
     names
 }

@@ -5,7 +5,7 @@ use crate::colour;
 use crate::state::requests::{self, RECENT_EVENTS};
 use crate::state::run;
 use consensus_engine::properties::Reply;
-use consensus_engine::protocol::{Command, NodeId};
+use consensus_engine::protocol::{ClientId, Command, NodeId};
 use consensus_engine::simulation::{ClientOperation, EventKind, FIRST_ONE_SHOT, World};
 
 /// The state of a command's client at one moment.
@@ -35,44 +35,57 @@ pub struct Client {
     pub elapsed: u64,
 }
 
+/// Who sent a command: the page's user, or the scenario's script.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Sender {
+    Visitor,
+    Script,
+}
+
 impl Client {
     /// Returns the state of an operation's client at the time `now_us`.
-    pub(super) fn of(world: &World, operation: &ClientOperation, now_us: u64, is_visitor: bool) -> Client {
+    pub(super) fn of(world: &World, operation: &ClientOperation, now_us: u64, sender: Sender) -> Client {
         let ClientOperation { command, invoked: (invoked_at, invoked), answered } = *operation;
         let events = &world.trace().events;
         let values = world.values();
-        let end = answered.map_or(world.events(), |(_, event, _)| event + 1);
+        let end_event = answered.map_or(world.events(), |(_, reply_event, _)| reply_event + 1);
+        let end_us = answered.map_or(now_us, |(answered_at, ..)| answered_at);
 
         let mut node = NodeId(0);
         let mut request_count = 0;
         let mut timeouts = 0;
         let mut is_stranded = false;
-        for event in events.from(invoked as usize).take((end - invoked) as usize) {
-            if event.kind == EventKind::Ask && event.data == command.client.0 {
+        for event in events.from(invoked as usize).take((end_event - invoked) as usize) {
+            let is_request = event.kind == EventKind::Ask && ClientId(event.data) == command.client;
+            if is_request {
                 node = event.node;
                 is_stranded = !event.runs_handler() && !world.up().contains(node);
                 request_count += 1;
-                timeouts += usize::from(requests::is_retry(event));
+                if requests::is_retry(event) {
+                    timeouts += 1;
+                }
+            } else if event.kind == EventKind::Crash && event.node == node {
+                is_stranded = true;
             }
-            is_stranded |= event.kind == EventKind::Crash && event.node == node;
         }
-        let reply_text = |reply: Reply| match reply {
-            Reply::Read(value) => value.map_or("empty".to_owned(), |value| colour::operand(value, values)),
-            Reply::Swapped(false) => "failed".to_owned(),
-            _ => "OK".to_owned(),
-        };
+        if let Some((_, reply_event, _)) = answered
+            && let Some(reply) = events.get(reply_event as usize)
+        {
+            node = reply.node;
+        }
+
         Client {
-            is_visitor,
+            is_visitor: sender == Sender::Visitor,
             command,
             name: colour::name(command, values),
             colour: colour::colour(command, values).unwrap_or(0),
             invoked,
-            node: answered.and_then(|(_, event, _)| events.get(event as usize)).map_or(node, |event| event.node),
+            node,
             requests: request_count,
             timeouts,
             is_stranded: is_stranded && answered.is_none(),
-            reply: answered.map(|(.., reply)| reply_text(reply)),
-            elapsed: answered.map_or(now_us, |(at, ..)| at).saturating_sub(invoked_at),
+            reply: answered.map(|(.., reply)| reply_text(world, reply)),
+            elapsed: end_us.saturating_sub(invoked_at),
         }
     }
 
@@ -95,6 +108,15 @@ impl Client {
         if !has_crashed || world.events() - request_event > RECENT_EVENTS {
             return None;
         }
-        Some(Client::of(world, operation, now_us, false))
+        Some(Client::of(world, operation, now_us, Sender::Script))
+    }
+}
+
+fn reply_text(world: &World, reply: Reply) -> String {
+    match reply {
+        Reply::Read(Some(value)) => colour::operand(value, world.values()),
+        Reply::Read(None) => "empty".to_owned(),
+        Reply::Swapped(false) => "failed".to_owned(),
+        _ => "OK".to_owned(),
     }
 }

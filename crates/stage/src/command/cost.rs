@@ -26,6 +26,21 @@ pub struct Cost {
     pub has_election: bool,
 }
 
+/// The messages of one kind from one node to another.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct KindOnLink {
+    kind: u8,
+    from: NodeId,
+    to: NodeId,
+}
+
+/// The `n`-th message of a kind on any link.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct NthOfKind {
+    kind: u8,
+    n: u32,
+}
+
 /// Adds up the cost of a command, event by event.
 pub(super) struct Meter {
     command: Command,
@@ -37,10 +52,10 @@ pub(super) struct Meter {
     in_flight: BTreeMap<u32, u32>,
     /// The highest round that each node has received.
     received_round: [u32; MAX_NODES],
-    /// The number of attributed messages so far. The key packs their kind, sender and receiver.
-    sent: BTreeMap<u32, u32>,
-    /// The round of the n-th message of a kind on any link. The key packs n and the kind.
-    rounds: BTreeMap<u32, u32>,
+    /// The number of attributed messages so far, for each kind and link.
+    sent: BTreeMap<KindOnLink, u32>,
+    /// The round that the n-th messages of a kind share on all links.
+    rounds: BTreeMap<NthOfKind, u32>,
     /// The sorted numbers of the events that handled the request or an attributed message.
     attributed_handlers: Vec<u32>,
     /// The sorted numbers of the events in which a node timed out.
@@ -83,6 +98,7 @@ impl Meter {
         if self.is_delivered_on_message(event) {
             self.received_round[node] = self.received_round[node].max(1);
         }
+
         if arrived_round.is_some() || event.request == Some(self.command) {
             self.attributed_handlers.push(event.number);
             if event.effects.iter().any(|effect| matches!(effect, Effect::Persist)) {
@@ -92,6 +108,7 @@ impl Meter {
         if event.times_out() {
             self.timeout_handlers.push(event.number);
         }
+
         let is_election = event.timer == Some(TimerPurpose::Election)
             || event.milestones.iter().any(|kind| matches!(kind, MilestoneKind::Elected { .. }));
         self.cost.has_election |= is_election && !self.is_answered;
@@ -181,12 +198,16 @@ impl Meter {
         let mut round = self.received_round[record.from.index()];
         if record.from != record.to {
             self.cost.messages += 1;
-            let link_key = u32::from_be_bytes([0, record.kind, record.from.0, record.to.0]);
+            let link_key = KindOnLink { kind: record.kind, from: record.from, to: record.to };
             let count_on_link = self.sent.entry(link_key).or_default();
             *count_on_link += 1;
-            let round_key = (*count_on_link << u8::BITS) | u32::from(record.kind);
+
+            round += 1;
             let follows_timeout = self.timeout_handlers.binary_search(&message.handler).is_ok();
-            round = if follows_timeout { round + 1 } else { *self.rounds.entry(round_key).or_insert(round + 1) };
+            if !follows_timeout {
+                let round_key = NthOfKind { kind: record.kind, n: *count_on_link };
+                round = *self.rounds.entry(round_key).or_insert(round);
+            }
         }
         if record.status == MessageStatus::InFlight {
             self.in_flight.insert(message.id, round);

@@ -51,13 +51,19 @@ pub fn example(world: &World) -> String {
     if !allowed_values.is_empty() {
         return allowed_values[sent_count % allowed_values.len()].to_owned();
     }
-    match (run::problem(world), world.clients().machine(), sent_count) {
-        (Problem::Consensus, ..) => ["green", "yellow", "orange"]
-            .get(sent_count)
-            .map_or_else(|| format!("v{sent_count}"), |name| (*name).to_owned()),
-        (_, StateMachine::Register, _) => format!("write {}", sent_count + FIRST_EXAMPLE_NUMBER),
-        (_, StateMachine::Kv, _) | (.., 0) => format!("x = {}", sent_count + FIRST_EXAMPLE_NUMBER),
-        _ => format!("x + {sent_count}"),
+    if run::problem(world) == Problem::Consensus {
+        return match ["green", "yellow", "orange"].get(sent_count) {
+            Some(colour) => (*colour).to_owned(),
+            None => format!("v{sent_count}"),
+        };
+    }
+
+    let number = sent_count + FIRST_EXAMPLE_NUMBER;
+    match world.clients().machine() {
+        StateMachine::Register => format!("write {number}"),
+        // Only a plain log does arithmetic. Its first example sets x, and the later ones add to it.
+        StateMachine::Log if sent_count > 0 => format!("x + {sent_count}"),
+        _ => format!("x = {number}"),
     }
 }
 

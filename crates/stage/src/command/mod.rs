@@ -23,7 +23,7 @@ pub mod words;
 use crate::headline::Headline;
 use crate::state::origin::is_script;
 use crate::state::run;
-use client::Client;
+use client::{Client, Sender};
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{StateMachine, Verb};
 use consensus_engine::session::Session;
@@ -64,16 +64,21 @@ impl CommandViewBuilder {
         }
         self.tracker = CommandTracker::update(self.tracker.take(), session);
         let tracker = self.tracker.as_ref().filter(|tracker| tracker.is_shown(world));
-        let visitor = tracker.map(|tracker| Client::of(world, &tracker.operation(world), now_us, true));
         let states = self.applied.states(session, tracker.map(CommandTracker::command));
-        let is_current = tracker.is_some_and(|tracker| tracker.is_current(world));
-        let active_visitor = if is_current { visitor.clone() } else { None };
-        CommandView {
-            progress: active_visitor.as_ref().map(|client| CommandProgress::of(world, client, &states)),
-            client: active_visitor.or_else(|| Client::stranded(world, now_us)),
-            cost: visitor.zip(tracker.map(|tracker| tracker.cost_at(world.events()))),
-            states,
+        let mut view = CommandView { states, ..CommandView::default() };
+
+        if let Some(tracker) = tracker {
+            let visitor = Client::of(world, &tracker.operation(world), now_us, Sender::Visitor);
+            if tracker.is_current(world) {
+                view.progress = Some(CommandProgress::of(world, &visitor, &view.states));
+                view.client = Some(visitor.clone());
+            }
+            view.cost = Some((visitor, tracker.cost_at(world.events())));
         }
+        if view.client.is_none() {
+            view.client = Client::stranded(world, now_us);
+        }
+        view
     }
 
     /// Returns whether the session's latest event completed the visitor's command.

@@ -72,46 +72,71 @@ impl AppliedCommands {
     pub fn states(&mut self, session: &Session, latest_command: Option<Command>) -> Vec<Option<NodeState>> {
         let world = session.world();
         let names = variable_names(world);
-        let machine = world.clients().machine();
-        let follows_visitor = input::sent(world).next().is_some() && super::is_followed(world);
-        let has_state = machine != StateMachine::Log || follows_visitor;
-        if names.is_empty() && (!has_state || is_script(world.scenario().protocol)) {
+        if names.is_empty() && !has_state_without_variables(world) {
             return Vec::new();
         }
+        self.catch_up(session);
 
+        let entries_by_node: Vec<Vec<String>> =
+            run::nodes(world).map(|node| self.entries(world, node, &names)).collect();
+        let mut states = vec![None; self.nodes.len()];
+        for node in world.up().difference(world.lying()).iter() {
+            states[node.index()] = Some(NodeState {
+                entries: entries_by_node[node.index()].clone(),
+                is_updated: latest_command.is_some_and(|command| world.application(node).knows(command)),
+                differs_from: self.diverging_peer(world, node, &entries_by_node),
+            });
+        }
+        states
+    }
+
+    /// Reads the new deliveries of all nodes.
+    fn catch_up(&mut self, session: &Session) {
         let cache_key = (session.branch(), session.interventions().len());
         if self.cache_key != cache_key {
             self.cache_key = cache_key;
             self.nodes.clear();
         }
+
+        let world = session.world();
         self.nodes.resize(world.scenario().nodes.into(), NodeCommands::default());
-        let mut entries_by_node: Vec<Vec<String>> = Vec::new();
         for (node, applied) in run::nodes(world).zip(&mut self.nodes) {
             applied.catch_up(world, node);
-            entries_by_node.push(if machine == StateMachine::Log {
-                evaluate(world, &names, &applied.commands)
-            } else {
-                engine_state(world, node)
-            });
         }
-        let honest_up = world.up().difference(world.lying());
+    }
+
+    /// Formats the contents of a node's state machine.
+    fn entries(&self, world: &World, node: NodeId, variable_names: &[&str]) -> Vec<String> {
+        match world.clients().machine() {
+            StateMachine::Log => evaluate(world, variable_names, &self.nodes[node.index()].commands),
+            _ => engine_state(world, node),
+        }
+    }
+
+    /// Finds a live, honest node that has applied the same commands as `node` but has a different state.
+    fn diverging_peer(&self, world: &World, node: NodeId, entries_by_node: &[Vec<String>]) -> Option<NodeId> {
         // Workload clients also write to a register or a key–value store. With them, equal one-shot commands need not
         // lead to equal states.
-        let is_comparable =
-            machine == StateMachine::Log || world.scenario().clients.is_none_or(|clients| clients.count == 0);
-        let state = |node: NodeId| {
-            let differs = |other: &NodeId| {
-                entries_by_node[other.index()] != entries_by_node[node.index()]
-                    && self.nodes[node.index()].has_same_commands(&self.nodes[other.index()])
-            };
-            NodeState {
-                entries: entries_by_node[node.index()].clone(),
-                is_updated: latest_command.is_some_and(|command| world.application(node).knows(command)),
-                differs_from: if is_comparable { honest_up.iter().find(differs) } else { None },
-            }
-        };
-        run::nodes(world).map(|node| honest_up.contains(node).then(|| state(node))).collect()
+        let has_workload = world.scenario().clients.is_some_and(|clients| clients.count > 0);
+        if has_workload && world.clients().machine() != StateMachine::Log {
+            return None;
+        }
+
+        world.up().difference(world.lying()).iter().find(|peer| {
+            entries_by_node[peer.index()] != entries_by_node[node.index()]
+                && self.nodes[node.index()].has_same_commands(&self.nodes[peer.index()])
+        })
     }
+}
+
+/// Returns whether there is a state to show even if no command names a variable: a register, a key–value store, or the
+/// visitor's free text. None of these is shown for a protocol written in JavaScript.
+fn has_state_without_variables(world: &World) -> bool {
+    if is_script(world.scenario().protocol) {
+        return false;
+    }
+    let follows_visitor = input::sent(world).next().is_some() && super::is_followed(world);
+    follows_visitor || world.clients().machine() != StateMachine::Log
 }
 
 /// Returns the variables that the visitor and the script name, the latest first.

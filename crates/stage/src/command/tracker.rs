@@ -39,29 +39,34 @@ impl CommandTracker {
     /// Returns `None` if there is no such command, or if it is a membership change.
     pub fn update(previous: Option<CommandTracker>, session: &Session) -> Option<CommandTracker> {
         let world = session.world();
-        let newest_first = || input::sent(world).rev().filter_map(|(event, _)| requests::invoked_in(world, event));
-        let request = *newest_first().next()?;
+        let request = *requests_newest_first(world).next()?;
         if request.command.value.membership().is_some() {
             return None;
         }
         let is_valid = |tracker: &CommandTracker| {
             tracker.request.invoked == request.invoked && tracker.interventions == session.interventions()
         };
-        let mut tracker = previous.filter(is_valid).unwrap_or_else(|| {
-            let (request_time, request_event) = request.invoked;
-            let simultaneous = newest_first().take_while(|operation| operation.invoked.0 == request_time);
-            CommandTracker {
-                interventions: session.interventions().to_vec(),
-                request,
-                commands: simultaneous.map(|operation| operation.command).collect(),
-                tracer: Some(Tracer::new(session.at(request_event))),
-                meter: Meter::new(request.command, world.scenario().protocol),
-                costs: Vec::new(),
-                completed_after: None,
-            }
-        });
+        let mut tracker = previous.filter(is_valid).unwrap_or_else(|| CommandTracker::new(session, request));
         tracker.advance(world.events());
         Some(tracker)
+    }
+
+    fn new(session: &Session, request: ClientOperation) -> CommandTracker {
+        let world = session.world();
+        let (request_time, request_event) = request.invoked;
+        let simultaneous = requests_newest_first(world).take_while(|operation| {
+            let (invoked_at, _) = operation.invoked;
+            invoked_at == request_time
+        });
+        CommandTracker {
+            interventions: session.interventions().to_vec(),
+            request,
+            commands: simultaneous.map(|operation| operation.command).collect(),
+            tracer: Some(Tracer::new(session.at(request_event))),
+            meter: Meter::new(request.command, world.scenario().protocol),
+            costs: Vec::new(),
+            completed_after: None,
+        }
     }
 
     /// Replays up to the session's current event, and returns whether that event completed the command.
@@ -81,6 +86,7 @@ impl CommandTracker {
             if self.costs.last().is_none_or(|(_, cost)| *cost != self.meter.cost) {
                 self.costs.push((world.events(), self.meter.cost));
             }
+
             let answered = requests::invoked_in(world, request_event).and_then(|operation| operation.answered);
             let Some((answered_at, ..)) = answered else { continue };
             let has_finished = are_applied_everywhere(world, &self.commands) && self.meter.is_settled();
@@ -98,7 +104,8 @@ impl CommandTracker {
     }
 
     fn request_event(&self) -> u32 {
-        self.request.invoked.1
+        let (_, event) = self.request.invoked;
+        event
     }
 
     /// Returns the operation as it is in `world`.
@@ -121,6 +128,11 @@ impl CommandTracker {
     pub fn cost_at(&self, events: u32) -> Cost {
         self.costs.iter().rfind(|(after, _)| *after <= events).map_or_else(Cost::default, |(_, cost)| *cost)
     }
+}
+
+/// Returns the client operations of the visitor's commands.
+fn requests_newest_first(world: &World) -> impl Iterator<Item = &ClientOperation> {
+    input::sent(world).rev().filter_map(move |(event, _)| requests::invoked_in(world, event))
 }
 
 /// Returns whether every honest running node has applied `commands`. Reads are exempt, because a leader can answer

@@ -93,10 +93,11 @@ pub fn cost_note(client: &Client, cost: Cost) -> Option<String> {
     is_early.then(|| format!("{} replied without waiting for the other nodes.", client.node))
 }
 
-/// Lists the nodes by name, or gives only their number if there are many.
-fn name_or_count(set: NodeSet) -> String {
+/// Returns the start of a sentence, such as "n0 has", "n0 and n1 have" or "7 nodes have".
+fn nodes_have(set: NodeSet) -> String {
     const MAX_NAMED_NODES: usize = 5;
-    if set.len() > MAX_NAMED_NODES { format!("{} nodes", set.len()) } else { nodes(set) }
+    let subject = if set.len() > MAX_NAMED_NODES { format!("{} nodes", set.len()) } else { nodes(set) };
+    format!("{subject} {}", have(set))
 }
 
 fn times(count: usize) -> String {
@@ -109,15 +110,6 @@ fn times(count: usize) -> String {
 
 /// Returns a title and an explanation that report a command's progress.
 pub(super) fn progress(progress: &CommandProgress, client: &Client, world: &World) -> (String, String) {
-    let CommandProgress { logged, applied, lacking, .. } = *progress;
-    let node = client.node;
-    let is_log = run::is_log(world);
-    let nodes_have = |set: NodeSet| format!("{} {}", name_or_count(set), have(set));
-    let so_far = match (applied.is_empty(), logged.is_empty()) {
-        (false, _) => format!("{} applied it.", nodes_have(applied)),
-        (true, false) => format!("{} it in the log. No node applies it before it is committed.", nodes_have(logged)),
-        (true, true) => "No node has applied it yet.".to_owned(),
-    };
     if let Some((one, other)) = progress.apart {
         let explanation = format!("{one} and {other} have applied the same commands in different orders.");
         let promise = if promises_total_order(world) { "" } else { " This protocol does not promise total order." };
@@ -126,13 +118,40 @@ pub(super) fn progress(progress: &CommandProgress, client: &Client, world: &Worl
     if progress.is_complete() {
         return completion(progress, client, world);
     }
-    let committed = format!("Your command is {}.", if is_log { "committed" } else { "delivered" });
-    if progress.is_answered && applied.is_empty() {
-        (format!("{node} has replied."), String::new())
-    } else if progress.is_answered {
-        let title = if is_log { committed } else { format!("{node} has delivered your command.") };
-        (title, format!("You have your reply from {node}. {} not applied it yet.", nodes_have(lacking)))
-    } else if client.timeouts > 0 {
+    if progress.is_answered { after_reply(progress, client.node, world) } else { before_reply(progress, client, world) }
+}
+
+/// Returns the title and the explanation once `replier` has replied, while some nodes have yet to apply the command.
+fn after_reply(progress: &CommandProgress, replier: NodeId, world: &World) -> (String, String) {
+    if progress.applied.is_empty() {
+        return (format!("{replier} has replied."), String::new());
+    }
+    let title = if run::is_log(world) {
+        "Your command is committed.".to_owned()
+    } else {
+        format!("{replier} has delivered your command.")
+    };
+    (title, format!("You have your reply from {replier}. {} not applied it yet.", nodes_have(progress.lacking)))
+}
+
+/// Says which nodes have applied the command, or else which have logged it.
+fn replication_status(progress: &CommandProgress) -> String {
+    if !progress.applied.is_empty() {
+        format!("{} applied it.", nodes_have(progress.applied))
+    } else if !progress.logged.is_empty() {
+        format!("{} it in the log. No node applies it before it is committed.", nodes_have(progress.logged))
+    } else {
+        "No node has applied it yet.".to_owned()
+    }
+}
+
+/// Returns the title and the explanation while the client waits for its reply.
+fn before_reply(progress: &CommandProgress, client: &Client, world: &World) -> (String, String) {
+    let node = client.node;
+    let is_log = run::is_log(world);
+    let so_far = replication_status(progress);
+
+    if client.timeouts > 0 {
         let title = "You have timed out, and sent your command again.".to_owned();
         (title, format!("Its serial number is unchanged, so the nodes can detect a duplicate. {so_far}"))
     } else if client.is_stranded {
@@ -142,8 +161,9 @@ pub(super) fn progress(progress: &CommandProgress, client: &Client, world: &Worl
             format!("{node} {fault}, and you have no reply."),
             format!("You cannot tell whether your command took effect{retry}. {so_far}"),
         )
-    } else if !applied.is_empty() {
-        (committed, format!("{so_far} You are still waiting for a reply."))
+    } else if !progress.applied.is_empty() {
+        let status = if is_log { "committed" } else { "delivered" };
+        (format!("Your command is {status}."), format!("{so_far} You are still waiting for a reply."))
     } else if client.requests > 1 {
         (format!("You were redirected, and have asked {node}."), so_far)
     } else {

@@ -19,38 +19,43 @@ pub(super) fn of_network(scenario: &Scenario, end: u64) -> Vec<Fault> {
         let verb = Verb::Destabilize(Lateness { share_ppm: 1_000_000, min_us: delta_us, max_us: gst_us });
         faults.push(Fault { from: 0, to: gst_us.min(end), verb });
     }
-    let mut is_in_period = false;
+
+    // Only a network with a delay bound can be unstable.
     let has_delay_bound = scenario.network.model != Model::Asynchronous;
+    let mut ongoing: Option<Fault> = None;
     for (at, Step { verb, .. }) in steps_with_times(&scenario.script) {
-        let (begins, ends) = match verb {
-            Verb::Destabilize(_) => (has_delay_bound, false),
-            Verb::Stabilize => (false, has_delay_bound),
-            _ => (*verb == Verb::StartAdversary, *verb == Verb::StopAdversary),
-        };
-        match faults.last_mut() {
-            Some(fault) if is_in_period && ends => fault.to = at.min(end),
-            _ if begins && !is_in_period => faults.push(Fault { from: at.min(end), to: end, verb: verb.clone() }),
-            _ => continue,
+        match verb {
+            Verb::Destabilize(_) | Verb::Stabilize if !has_delay_bound => {}
+            Verb::Destabilize(_) | Verb::StartAdversary if ongoing.is_none() => {
+                ongoing = Some(Fault { from: at.min(end), to: end, verb: verb.clone() });
+            }
+            Verb::Stabilize | Verb::StopAdversary => {
+                if let Some(fault) = ongoing.take() {
+                    faults.push(Fault { to: at.min(end), ..fault });
+                }
+            }
+            _ => {}
         }
-        is_in_period = begins;
     }
+    faults.extend(ongoing);
     faults
 }
 
 /// Returns the script's node, link and message faults. Each lasts until the step that repairs it, or is instantaneous.
 pub(super) fn of_script(scenario: &Scenario) -> Vec<Fault> {
     let steps: Vec<_> = steps_with_times(&scenario.script).map(|(at, step)| (at, &step.verb)).collect();
-    let fault = |(index, &(from, verb)): (usize, &(u64, &Verb))| {
+    let mut faults = Vec::new();
+    for (index, &(from, verb)) in steps.iter().enumerate() {
         let to = match verb {
-            Verb::Slow { by_us: 0, .. } | Verb::SlowLink { by_us: 0, .. } => return None,
+            Verb::Slow { by_us: 0, .. } | Verb::SlowLink { by_us: 0, .. } => continue,
             Verb::Crash { .. }
             | Verb::Pause { .. }
             | Verb::Partition { .. }
             | Verb::Cut { .. }
             | Verb::Slow { .. }
             | Verb::SlowLink { .. } => {
-                let mut later = steps[index + 1..].iter();
-                later.find(|(_, later)| ends_fault(later, verb, scenario.nodes)).map_or(NEVER, |(at, _)| *at)
+                let repair = steps[index + 1..].iter().find(|(_, later)| ends_fault(later, verb, scenario.nodes));
+                repair.map_or(NEVER, |(at, _)| *at)
             }
             // These faults are instantaneous. A restart counts as one, because the node has lost its memory.
             Verb::Restart { .. }
@@ -58,11 +63,11 @@ pub(super) fn of_script(scenario: &Scenario) -> Vec<Fault> {
             | Verb::Drop { .. }
             | Verb::Duplicate { .. }
             | Verb::Delay { .. } => from,
-            _ => return None,
+            _ => continue,
         };
-        Some(Fault { from, to, verb: verb.clone() })
-    };
-    steps.iter().enumerate().filter_map(fault).collect()
+        faults.push(Fault { from, to, verb: verb.clone() });
+    }
+    faults
 }
 
 /// Returns whether a run skipped a crash or pause of the leader because it had no leader then. The run must have a
@@ -121,17 +126,23 @@ const MIN_GAP: f64 = 10.0;
 pub(super) fn marks(faults: &[Fault], span: u64, width: f64) -> Vec<Mark> {
     let to_x = |at: u64| at as f64 / span as f64 * width;
     let mut row_ends: Vec<f64> = Vec::new();
-    let mark = |fault: &Fault| {
+    let mut marks = Vec::new();
+    for fault in faults.iter().filter(|fault| fault.from < span) {
+        let line_left = to_x(fault.from);
+        let line_right = to_x(fault.to).max(line_left + MIN_LINE_WIDTH);
+
+        // The label starts where the line does, but moves left if it would extend beyond the axis.
         let label = words::fault(&fault.verb);
-        let line = (to_x(fault.from), to_x(fault.to).max(to_x(fault.from) + MIN_LINE_WIDTH));
         let label_width = label.chars().count() as f64 * CHAR_WIDTH;
-        let left = line.0.min(width - label_width).max(0.0);
-        let row = row_ends.iter().position(|end| end + MIN_GAP <= left).unwrap_or(row_ends.len());
+        let label_left = line_left.min(width - label_width).max(0.0);
+        let label_right = label_left + label_width;
+
+        let row = row_ends.iter().position(|end| end + MIN_GAP <= label_left).unwrap_or(row_ends.len());
         if row == row_ends.len() {
             row_ends.push(0.0);
         }
-        row_ends[row] = line.1.max(left + label_width);
-        Mark { row, line, label, text: (left, left + label_width) }
-    };
-    faults.iter().filter(|fault| fault.from < span).map(mark).collect()
+        row_ends[row] = line_right.max(label_right);
+        marks.push(Mark { row, line: (line_left, line_right), label, text: (label_left, label_right) });
+    }
+    marks
 }

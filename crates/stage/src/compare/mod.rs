@@ -3,9 +3,11 @@
 //! Each of them gets a *bar* on a shared time axis, which shows when it commits and when it stalls. Each is simulated
 //! with [`SEEDS`] seeds: the first run is drawn, and the others contribute only their total stall time.
 
+mod active_run;
 mod byzantine;
 mod choice;
 mod faults;
+mod plan;
 mod protocols;
 mod stalls;
 pub mod words;
@@ -44,21 +46,17 @@ pub mod internal {
     }
 }
 
-use crate::setup::{self, LateMessages};
+use crate::setup;
 use crate::state::origin::{self, CORRECT};
+use active_run::ActiveRun;
 use consensus_engine::comparison::{self, ComparisonError};
 use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::{LeaderModel, NodeId, Problem};
-use consensus_engine::scenario::{Model, Recording, Scenario, Scheduler, Verb, default_clients};
+use consensus_engine::protocol::{NodeId, Problem};
+use consensus_engine::scenario::{Recording, Scenario, Scheduler, Verb};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Options, World};
-use stalls::{STALL_THRESHOLD_US, StallObserver};
+use consensus_engine::simulation::Options;
+use stalls::StallObserver;
 use std::rc::Rc;
-
-/// The time shown after the last fault if the scenario has an adversary.
-const ADVERSARY_RECOVERY_US: u64 = 10_000_000;
-/// The stall threshold of a leaderless protocol under an adversary, which slows it down without stopping it.
-const SLOWED_STALL_THRESHOLD_US: u64 = 4_000_000;
 
 /// What the runs differ in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -110,16 +108,6 @@ pub struct Comparison {
 
 /// The number of runs per bar. A single run could be unrepresentative.
 pub const SEEDS: u64 = 20;
-/// The longest pause of a client between two commands, µs.
-const MAX_THINK_US: u64 = 100_000;
-/// The minimum number of client operations, which keeps the clients busy for the whole run.
-const MIN_OPERATIONS: u32 = 1000;
-/// The time shown after the last fault, in which a run can recover.
-const RECOVERY_US: u64 = 3_000_000;
-/// The maximum length of the time axis.
-const MAX_SPAN_US: u64 = 15_000_000;
-/// The length of the time axis if there are no faults.
-const FAULT_FREE_SPAN_US: u64 = 5_000_000;
 
 impl Kind {
     /// Returns the identifier of this kind in a URL.
@@ -162,73 +150,26 @@ pub struct Comparing {
     left_out: Vec<&'static AnyProtocol>,
 }
 
-/// The run that is being simulated. Times are in µs.
-struct ActiveRun {
-    /// The index of the run's bar.
-    bar: usize,
-    world: World,
-    first_commit_at: Option<u64>,
-    last_commit_at: u64,
-    /// The highest log index committed so far.
-    committed: u64,
-    /// The start and end of each stall.
-    gaps: Vec<(u64, u64)>,
-    /// Records the reasons for stalls. `None` if the run is not drawn.
-    observer: Option<StallObserver>,
-}
-
-impl ActiveRun {
-    /// Ends the interval since the last commit, at a new commit or at the end of the run. Records a long interval as a
-    /// gap, and returns it as a stall if the run is drawn.
-    fn close_interval(&mut self, now: u64) -> Option<Stall> {
-        let committed = self.world.frontier();
-        // The time before the first commit is start-up rather than a stall, unless the run never commits.
-        let is_start_up = self.first_commit_at.is_none() && committed > 0;
-        self.first_commit_at.get_or_insert(now);
-
-        let mut stall = None;
-        if !is_start_up && now - self.last_commit_at > self.stall_threshold() {
-            let gap = (self.last_commit_at, now);
-            self.gaps.push(gap);
-            let recovers = committed > self.committed;
-            stall = self.observer.as_mut().map(|observer| observer.finish_stall(gap, &self.world, recovers));
-        }
-        self.last_commit_at = now;
-        self.committed = committed;
-        if let Some(observer) = &mut self.observer {
-            observer.restart(now);
-        }
-        stall
-    }
-
-    fn stall_threshold(&self) -> u64 {
-        let is_slowed =
-            self.world.is_held_up() && self.world.scenario().protocol.model().leadership == LeaderModel::None;
-        if is_slowed { SLOWED_STALL_THRESHOLD_US } else { STALL_THRESHOLD_US }
-    }
-}
-
 impl Comparing {
     /// Prepares a comparison that repeats the faults of `recording`.
     pub fn try_new(recording: Recording, kind: Kind) -> Result<Comparing, ComparisonError> {
         let mut scenario = comparison::try_with_faults(recording)?;
         let mut faults = faults::of_script(&scenario);
-        let span = time_span(&scenario, &faults, kind);
+        let span = plan::time_span(&scenario, &faults, kind);
         for fault in &mut faults {
             fault.to = fault.to.min(span).max(fault.from);
         }
+
         scenario.stop.at_us = Some(span);
         scenario.stop.quiescent = false;
         // The scenario's commentary describes only the original run.
         scenario.watch.clear();
         let byzantine_leader = byzantine::byzantine_leader(&scenario);
-        // Keep the clients busy throughout, so that a lack of requests is not mistaken for a stall.
-        let clients = scenario.clients.get_or_insert_with(default_clients);
-        clients.operations = clients.operations.max(MIN_OPERATIONS);
-        clients.think_us = clients.think_us.min(MAX_THINK_US);
+        plan::keep_clients_busy(&mut scenario);
+
         let scenarios = match kind {
             Kind::Protocols => protocols::scenarios(&scenario)?,
-            Kind::Networks => setup::MODELS.map(|model| in_network(&scenario, model)).to_vec(),
+            Kind::Networks => setup::MODELS.map(|model| plan::in_network(&scenario, model)).to_vec(),
             Kind::Rule => [scenario.variant, CORRECT].map(|variant| Scenario { variant, ..scenario.clone() }).to_vec(),
         };
         let left_out = if kind == Kind::Protocols { protocols::left_out(&scenario) } else { Vec::new() };
@@ -240,11 +181,7 @@ impl Comparing {
             violated: None,
             still: Vec::new(),
         };
-        let seeds = (0..SEEDS).map(|offset| scenario.seed.wrapping_add(offset));
-        let runs = seeds.flat_map(|seed| {
-            scenarios.iter().cloned().enumerate().map(move |(bar, scenario)| (bar, Scenario { seed, ..scenario }))
-        });
-        let mut queue: Vec<_> = runs.collect();
+        let mut queue = plan::runs(&scenarios, scenario.seed);
         queue.reverse();
         let comparison = Comparison { bars: scenarios.iter().map(empty_bar).collect(), faults, span };
         Ok(Comparing {
@@ -311,15 +248,8 @@ impl Comparing {
         }
         let options = Options { trace: is_drawn, properties: is_drawn };
         if let Ok(session) = Session::try_with(scenario, Vec::new(), options) {
-            self.active = Some(ActiveRun {
-                bar,
-                world: session.world().clone(),
-                first_commit_at: None,
-                last_commit_at: 0,
-                committed: 0,
-                gaps: Vec::new(),
-                observer: is_drawn.then(StallObserver::default),
-            });
+            let observer = if is_drawn { Some(StallObserver::default()) } else { None };
+            self.active = Some(ActiveRun::new(bar, session.world().clone(), observer));
         }
         true
     }
@@ -341,42 +271,6 @@ impl Comparing {
         let shown = self.comparison.faults.iter().filter(|fault| fault.from < span);
         self.missed[run.bar] = shown.filter(|fault| faults::is_missed(fault, &run.world)).cloned().collect();
     }
-}
-
-fn has_adversary(scenario: &Scenario) -> bool {
-    scenario.script.iter().any(|step| step.verb == Verb::StartAdversary)
-}
-
-/// Returns the length of the time axis, in µs: until the last fault ends, plus time to recover. A fault that never
-/// ends counts from its start.
-fn time_span(scenario: &Scenario, script_faults: &[Fault], kind: Kind) -> u64 {
-    let mut network_faults = faults::of_network(scenario, MAX_SPAN_US);
-    if kind == Kind::Networks {
-        let partially_synchronous = in_network(scenario, Model::PartiallySynchronous);
-        network_faults.extend(faults::of_network(&partially_synchronous, MAX_SPAN_US));
-    }
-    let network_ends = network_faults.iter().map(|fault| if fault.to < MAX_SPAN_US { fault.to } else { fault.from });
-    let script_ends = script_faults.iter().map(|fault| if fault.to == faults::NEVER { fault.from } else { fault.to });
-    let byzantine_start = byzantine::of(scenario).map(|byzantine| byzantine.from_us);
-    let last_end = script_ends.chain(network_ends).chain(byzantine_start).max();
-    let recovery = if has_adversary(scenario) { ADVERSARY_RECOVERY_US } else { RECOVERY_US };
-    last_end.map_or(FAULT_FREE_SPAN_US, |end| end + recovery).min(MAX_SPAN_US)
-}
-
-/// Adapts a scenario to a network model. If it already uses that model, it keeps its own delays.
-fn in_network(scenario: &Scenario, model: Model) -> Scenario {
-    let mut adapted = scenario.clone();
-    if scenario.network.model != model {
-        adapted.network = setup::scenario_in_model(scenario.protocol, model, scenario.nodes, scenario.seed).network;
-        // With different delays, there may be no leader when a step refers to one.
-        adapted.script.iter_mut().for_each(|step| step.optional = true);
-        adapted.script.retain(|step| !matches!(step.verb, Verb::Expect { .. }));
-    } else if LateMessages::of(scenario).is_some() || scenario.network.gst_us > 0 {
-        return adapted;
-    }
-    let late = LateMessages::usual(&adapted);
-    setup::set_late_messages(&mut adapted, late);
-    adapted
 }
 
 impl Bar {

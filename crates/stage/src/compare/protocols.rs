@@ -1,6 +1,7 @@
 //! Selects the protocols to compare under the same faults, and adapts the scenario to each of them.
 
-use super::{byzantine, has_adversary};
+use super::byzantine;
+use super::plan::has_adversary;
 use crate::setup::Family;
 use consensus_engine::comparison::{self, ComparisonError};
 use consensus_engine::erased::AnyProtocol;

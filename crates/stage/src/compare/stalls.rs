@@ -71,15 +71,31 @@ impl Reason {
         let summary = |node| Some((node, world.cluster().summary(node)?));
         let leaders = run::running(world).iter().filter_map(summary).filter(|(_, summary)| summary.leads);
         let has_quorum = |node| world.network().neighbors(node, run::taking_part(world)).len() >= world.quorum();
-        match leaders.max_by_key(|(_, summary)| summary.epoch) {
-            None if world.scenario().protocol.is_leaderless_log() => Reason::OpenEpoch,
-            None if world.scenario().protocol.liveness_condition == LivenessCondition::AllNodes => Reason::AwaitsAll,
-            None => Reason::NoLeader,
-            Some((leader, _)) if !has_quorum(leader) => Reason::NoQuorum(leader),
-            _ if world.is_unstable() => Reason::Unstable,
-            Some((leader, _)) if world.lying().contains(leader) => Reason::Lies(leader),
-            Some((leader, summary)) if summary.committed < summary.last => Reason::Uncommitted(leader),
-            Some((leader, _)) => Reason::NoRequest(leader),
+        let Some((leader, state)) = leaders.max_by_key(|(_, summary)| summary.epoch) else {
+            return Reason::without_leader(world);
+        };
+
+        if !has_quorum(leader) {
+            Reason::NoQuorum(leader)
+        } else if world.is_unstable() {
+            Reason::Unstable
+        } else if world.lying().contains(leader) {
+            Reason::Lies(leader)
+        } else if state.committed < state.last {
+            Reason::Uncommitted(leader)
+        } else {
+            Reason::NoRequest(leader)
+        }
+    }
+
+    fn without_leader(world: &World) -> Reason {
+        let protocol = world.scenario().protocol;
+        if protocol.is_leaderless_log() {
+            Reason::OpenEpoch
+        } else if protocol.liveness_condition == LivenessCondition::AllNodes {
+            Reason::AwaitsAll
+        } else {
+            Reason::NoLeader
         }
     }
 }
@@ -133,13 +149,17 @@ impl StallObserver {
         let mut spells = std::mem::take(&mut self.spells);
         let last = spells.len() - 1;
         spells[last].to = to;
+
         let length = |spell: &Spell| spell.to - spell.from;
         let longest = (0..=last).max_by_key(|index| length(&spells[*index])).unwrap_or(last);
         let longest_event = spells[longest].event;
         let main = if recovers { longest } else { last };
         let Spell { reason, event, .. } = spells[main].clone();
+
+        // Keep the main spell, the longest, and any that would be a stall on its own.
         spells
             .retain(|spell| spell.event == event || spell.event == longest_event || length(spell) > STALL_THRESHOLD_US);
+
         // An adversary can block a leader-based protocol forever, but can only slow down a leaderless one.
         let has_leader = world.scenario().protocol.model().leadership != LeaderModel::None;
         let is_blocked = matches!(reason, Reason::Stuck(_)) || (reason == Reason::Adversary && has_leader);

@@ -2,6 +2,7 @@
 //! faults. Each run is drawn as a *bar* that shows when it commits and when it stalls. Times are in µs, and `span` is
 //! the length of the time axis.
 
+use crate::compare::faults::NEVER;
 use crate::compare::{Bar, Comparison, Fault, FaultChoice, Kind, Reason, Stall, byzantine};
 use crate::details::words::guarantee;
 use crate::english::{are, count, joined, nodes, number, upper};
@@ -67,6 +68,11 @@ pub fn bar(bar: &Bar, kind: Kind) -> (String, String) {
     let late = if is_late { ", after the end of this comparison" } else { "" };
     let note = format!("{} {predicate} {since}{late}. {note}", nodes(byzantine.nodes));
     (name, note.trim_end().to_owned())
+}
+
+fn bar_name(bar: &Bar, kind: Kind) -> String {
+    let (name, _) = name_and_note(bar, kind);
+    name
 }
 
 fn name_and_note(bar: &Bar, kind: Kind) -> (String, String) {
@@ -165,7 +171,10 @@ fn outcomes<'a>(comparison: &'a Comparison, stalls: &[Vec<Stall>]) -> Vec<(&'a B
 /// Returns the indexes of the bars that the title names in a comparison of protocols: those with the worst outcome.
 pub(super) fn subjects(comparison: &Comparison, stalls: &[Vec<Stall>]) -> Vec<usize> {
     let outcomes = outcomes(comparison, stalls);
-    let indexes_with = |wanted| (0..outcomes.len()).filter(|index| outcomes[*index].1 == wanted).collect::<Vec<_>>();
+    let indexes_with = |wanted: Outcome| -> Vec<usize> {
+        let matching = outcomes.iter().enumerate().filter(|(_, (_, outcome))| *outcome == wanted);
+        matching.map(|(index, _)| index).collect()
+    };
     let worst_first = [Outcome::Violates, Outcome::StaysStalled, Outcome::EndsStalled];
     worst_first.into_iter().map(indexes_with).find(|indexes| !indexes.is_empty()).unwrap_or_default()
 }
@@ -198,7 +207,7 @@ pub(super) fn headline_with(comparison: &Comparison, stalls: &[Vec<Stall>], kind
 /// Says which runs stall, and whether they recover.
 fn stalls_title(outcomes: &[(&Bar, Outcome)], span: u64, kind: Kind) -> String {
     let names = |wanted: Outcome| -> Vec<String> {
-        outcomes.iter().filter(|(_, outcome)| *outcome == wanted).map(|(run, _)| bar(run, kind).0).collect()
+        outcomes.iter().filter(|(_, outcome)| *outcome == wanted).map(|(bar, _)| bar_name(bar, kind)).collect()
     };
     let lasting = names(Outcome::StaysStalled);
     let stalled_at_end = names(Outcome::EndsStalled);
@@ -223,15 +232,19 @@ fn stalls_title(outcomes: &[(&Bar, Outcome)], span: u64, kind: Kind) -> String {
 
 /// Says what goes wrong in which network. Adjacent networks with the same outcome share a clause.
 fn networks_title(outcomes: &[(&Bar, Outcome)]) -> String {
-    let clause = |group: &[(&Bar, Outcome)]| {
-        let name = |(bar, _): &(&Bar, _)| format!("the {}", crate::setup::words::model(bar.scenario.network.model));
-        let networks = match group.len() {
-            all if all == outcomes.len() => format!("all {} networks", number(all)),
-            _ => format!("{} network", joined(&Vec::from_iter(group.iter().map(name)))),
-        };
-        Some(format!("{} in {networks}", group[0].1.phrase()?))
-    };
-    let clauses: Vec<String> = outcomes.chunk_by(|(_, left), (_, right)| left == right).filter_map(clause).collect();
+    let mut clauses = Vec::new();
+    for group in outcomes.chunk_by(|(_, left), (_, right)| left == right) {
+        let (_, outcome) = group[0];
+        let Some(phrase) = outcome.phrase() else { continue };
+        if group.len() == outcomes.len() {
+            clauses.push(format!("{phrase} in all {} networks", number(group.len())));
+        } else {
+            let models = group.iter().map(|(bar, _)| crate::setup::words::model(bar.scenario.network.model));
+            let names: Vec<String> = models.map(|model| format!("the {model}")).collect();
+            clauses.push(format!("{phrase} in {} network", joined(&names)));
+        }
+    }
+
     let title = outcomes.first().map_or("", |(bar, _)| bar.scenario.protocol.title);
     match clauses[..] {
         [] => format!("{title} runs without stalling in all {} networks.", number(outcomes.len())),
@@ -241,13 +254,14 @@ fn networks_title(outcomes: &[(&Bar, Outcome)]) -> String {
 
 /// Says which runs violate a guarantee, if any does.
 fn violations_title(bars: &[Bar], kind: Kind) -> Option<String> {
-    let names = |violated: bool| {
-        let group = bars.iter().filter(|run| run.violated.is_some() == violated);
-        group.map(|run| bar(run, kind).0).collect::<Vec<_>>()
-    };
-    let first_violation = bars.iter().find_map(|run| run.violated)?;
-    let violating = names(true);
-    let safe = names(false);
+    let first_violation = bars.iter().find_map(|bar| bar.violated)?;
+    let mut violating = Vec::new();
+    let mut safe = Vec::new();
+    for bar in bars {
+        let group = if bar.violated.is_some() { &mut violating } else { &mut safe };
+        group.push(bar_name(bar, kind));
+    }
+
     if kind != Kind::Protocols || violating.len() == 1 {
         return Some(format!("{}: {} is violated.", violating[0], guarantee(first_violation)));
     }
@@ -260,14 +274,14 @@ fn violations_title(bars: &[Bar], kind: Kind) -> Option<String> {
 
 /// Returns when a run violates a guarantee, and which one. `at` is in µs.
 pub fn violation(bar: &Bar, at: u64) -> Option<(String, String)> {
-    Some((format!("{}:", upper(&period(at, at, u64::MAX))), format!("{} is violated.", guarantee(bar.violated?))))
+    Some((format!("{}:", upper(&instant(at))), format!("{} is violated.", guarantee(bar.violated?))))
 }
 
 /// Returns when a fault of the leader was due, and why it did not happen.
 #[doc(hidden)]
 pub fn missed_fault(fault: &Fault) -> (String, String) {
     let happens = if matches!(fault.verb, Verb::Crash { .. }) { "crashes" } else { "is paused" };
-    let when = upper(&period(fault.from, fault.from, u64::MAX));
+    let when = upper(&instant(fault.from));
     (format!("{when}:"), format!("No running node leads at this moment, so none {happens}."))
 }
 
@@ -333,7 +347,7 @@ pub fn stalls(stalls: &[Stall], span: u64) -> Vec<(String, String)> {
     for stall in stalls {
         for spell in &stall.spells {
             // Only a permanent stall gets an open-ended period such as "from 5.1 s on".
-            let when = period(spell.from, spell.to, if stall.is_lasting { span } else { u64::MAX });
+            let when = period(spell.from, spell.to, if stall.is_lasting { span } else { NEVER });
             let suffix = if spell.to >= span && !stall.is_lasting { " (end of the run)" } else { "" };
             times.entry(reason(&spell.reason)).or_default().push(when + suffix);
         }
@@ -363,6 +377,10 @@ fn period(from: u64, to: u64, span: u64) -> String {
     }
     let [from, to] = [from, to].map(rounded_seconds);
     if from == to { format!("at {from} s") } else { format!("from {from} to {to} s") }
+}
+
+fn instant(at: u64) -> String {
+    period(at, at, NEVER)
 }
 
 fn open_period(from: u64) -> String {

@@ -36,9 +36,17 @@ pub struct LastEvent {
 }
 
 /// Caches the simulation state before the inspected node's last event, because restoring it takes a replay.
-/// The cache key is the run's branch and the event number.
 #[derive(Default)]
-pub struct WorldBefore(Option<((usize, u32), Rc<World>)>);
+pub struct WorldBefore {
+    cached: Option<CachedWorld>,
+}
+
+struct CachedWorld {
+    /// The branch of the run's history that `event` belongs to.
+    branch: usize,
+    event: u32,
+    world: Rc<World>,
+}
 
 /// The state of a node.
 #[derive(Clone, Debug, PartialEq)]
@@ -189,10 +197,17 @@ fn last_event(world: &World, id: NodeId) -> Option<u32> {
 impl WorldBefore {
     /// Returns the world before an event.
     fn get(&mut self, session: &Session, event: u32) -> Rc<World> {
-        let key = (session.branch(), event);
-        self.0.take_if(|(cached_key, _)| *cached_key != key);
-        let (_, world) = self.0.get_or_insert_with(|| (key, Rc::new(session.at(event))));
-        Rc::clone(world)
+        let branch = session.branch();
+        if let Some(cached) = &self.cached
+            && cached.branch == branch
+            && cached.event == event
+        {
+            return Rc::clone(&cached.world);
+        }
+
+        let world = Rc::new(session.at(event));
+        self.cached = Some(CachedWorld { branch, event, world: Rc::clone(&world) });
+        world
     }
 }
 

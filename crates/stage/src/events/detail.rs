@@ -27,14 +27,15 @@ pub struct EventDetail {
 impl EventDetail {
     /// Returns the details of an event; `None` if there is no such event.
     pub fn of(session: &Session, number: u32) -> Option<EventDetail> {
-        let head = session.head();
         let cone = session.cone(number)?;
-        let count = |is_included: &dyn Fn(u32) -> bool| (0..head.events()).filter(|event| is_included(*event)).count();
-        // The causal past includes the event itself, which is not counted.
+        let event_count = session.head().events();
+        let past = (0..event_count).filter(|event| cone.past(*event)).count();
+        let future = (0..event_count).filter(|event| cone.future(*event)).count();
         Some(EventDetail {
             number,
             text: session.line(number)?,
-            cone: (count(&|event| cone.past(event)) - 1, count(&|event| cone.future(event))),
+            // The causal past includes the event itself, which is not counted.
+            cone: (past - 1, future),
             rule: algorithm::last_line(&session.at(number)),
             quorum: quorum(session, number),
         })
@@ -48,22 +49,18 @@ fn quorum(session: &Session, number: u32) -> Option<(NodeSet, Vec<u32>)> {
     if !protocol.liveness_condition.majority() || crate::state::origin::is_script(protocol) {
         return None;
     }
-    let trace = session.head().trace();
+
     // An event may commit several entries. The last one represents them all.
-    let milestones = trace.milestones.iter().rev().skip_while(|milestone| milestone.event > number);
-    let mut milestones = milestones.take_while(|milestone| milestone.event == number);
-    let (node, position) = milestones.find_map(|milestone| match milestone.kind {
-        MilestoneKind::Delivered { position } => Some((milestone.node, position)),
-        _ => None,
-    })?;
+    let (node, position) = last_commit_in(session, number)?;
     let entry_after = |event: u32, node| NodeLog::of(&session.at(event + 1), node)?.entry(position);
     let committed = entry_after(number, node)?;
     let identity = protocols::identity(protocol);
+
     let latest = latest_messages(session, node, number);
     let mut nodes = NodeSet::of(node);
     let mut arrivals = Vec::new();
     for peer in NodeId::all(latest.len()) {
-        let Some((sent, arrival)) = latest[peer.index()] else { continue };
+        let Some(MessageEvents { sent, arrival }) = latest[peer.index()] else { continue };
         if entry_after(sent, peer).is_some_and(|entry| identity.matches(entry, committed)) {
             nodes.insert(peer);
             arrivals.push(arrival);
@@ -72,11 +69,29 @@ fn quorum(session: &Session, number: u32) -> Option<(NodeSet, Vec<u32>)> {
     Some((nodes, arrivals))
 }
 
+/// Returns the node and the log index of the last commit in event `number`.
+fn last_commit_in(session: &Session, number: u32) -> Option<(NodeId, u64)> {
+    let trace = session.head().trace();
+    let milestones = trace.milestones.iter().rev().skip_while(|milestone| milestone.event > number);
+    let mut milestones = milestones.take_while(|milestone| milestone.event == number);
+    milestones.find_map(|milestone| match milestone.kind {
+        MilestoneKind::Delivered { position } => Some((milestone.node, position)),
+        _ => None,
+    })
+}
+
+/// The numbers of the events in which a message was sent and arrived.
+#[derive(Clone, Copy)]
+struct MessageEvents {
+    sent: u32,
+    arrival: u32,
+}
+
 /// Returns, for each peer, the send and arrival events of the newest message that `node` has received from it by
 /// event `until`. Messages are compared by their send event, because links may reorder them.
-fn latest_messages(session: &Session, node: NodeId, until: u32) -> Vec<Option<(u32, u32)>> {
+fn latest_messages(session: &Session, node: NodeId, until: u32) -> Vec<Option<MessageEvents>> {
     let trace = session.head().trace();
-    let mut latest: Vec<Option<(u32, u32)>> = vec![None; usize::from(session.scenario().nodes)];
+    let mut latest: Vec<Option<MessageEvents>> = vec![None; usize::from(session.scenario().nodes)];
     for number in until.saturating_sub(MAX_SEARCHED_EVENTS)..=until {
         let event = trace.events[number as usize];
         if event.kind != EventKind::Arrive || event.node != node || event.peer == node {
@@ -84,7 +99,9 @@ fn latest_messages(session: &Session, node: NodeId, until: u32) -> Vec<Option<(u
         }
         let Some(message) = trace.messages.get(event.data as usize) else { continue };
         let peer = event.peer.index();
-        latest[peer] = latest[peer].max(Some((message.sent, number)));
+        if latest[peer].is_none_or(|newest| newest.sent <= message.sent) {
+            latest[peer] = Some(MessageEvents { sent: message.sent, arrival: number });
+        }
     }
     latest
 }

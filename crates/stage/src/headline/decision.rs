@@ -36,21 +36,31 @@ pub(crate) fn decided(situation: Situation<'_>) -> Option<Summary> {
     if deciders.len() == node_count && node_count > 1 {
         return Some(Summary::titled(DecisionClaim::Unanimous { all: node_count, value }).with_body(finality));
     }
-    let running = run::running(situation.world);
-    let undecided = running.iter().filter(|node| decision(*node).is_none());
-    let (cut_off, connected): (NodeSet, NodeSet) =
-        undecided.partition(|node| situation.reachable(*node, running).is_disjoint(deciders));
+
+    let mut summary = Summary::titled(DecisionClaim::Decided { deciders, value }).with_body(finality);
     // In a synchronous protocol, each node decides when its last round ends, and does not announce the decision.
-    let announces_decision = world.scenario().protocol.timing != TimingModel::Synchronous;
+    if world.scenario().protocol.timing != TimingModel::Synchronous {
+        let undecided = run::running(world).iter().filter(|node| decision(*node).is_none()).collect();
+        summary = add_learners(situation, summary, deciders, undecided);
+    }
+    Some(summary.with_body(situation.unavailable_nodes()))
+}
+
+/// Adds which of the `undecided` nodes will learn the value from the `deciders`, and which are cut off from them.
+fn add_learners(situation: Situation<'_>, mut summary: Summary, deciders: NodeSet, undecided: NodeSet) -> Summary {
+    let world = situation.world;
+    let running = run::running(world);
+    let (cut_off, connected): (NodeSet, NodeSet) =
+        undecided.iter().partition(|node| situation.reachable(*node, running).is_disjoint(deciders));
+
     let keeps_running = !world.network().manual() && world.ended().is_none();
-    let will_learn = situation.is_safe() && announces_decision && !connected.is_empty() && keeps_running;
-    let cannot_learn = announces_decision && !cut_off.is_empty();
-    let summary = Summary::titled(DecisionClaim::Decided { deciders, value })
-        .with_body(finality)
-        .with_body(will_learn.then_some(DecisionClaim::WillLearn(connected)))
-        .with_body(cannot_learn.then_some(DecisionClaim::Apart(cut_off)))
-        .with_body(situation.unavailable_nodes());
-    Some(if cannot_learn { summary.with_suggestions(Suggestion::heal(world)) } else { summary })
+    if !connected.is_empty() && keeps_running && situation.is_safe() {
+        summary = summary.with_body([DecisionClaim::WillLearn(connected)]);
+    }
+    if !cut_off.is_empty() {
+        summary = summary.with_body([DecisionClaim::Apart(cut_off)]).with_suggestions(Suggestion::heal(world));
+    }
+    summary
 }
 
 /// Replaces `summary` with an explanation of the livelock if the run or its script ends with duelling proposers.
@@ -58,9 +68,9 @@ pub(crate) fn decided(situation: Situation<'_>) -> Option<Summary> {
 pub(super) fn explain_duel(situation: Situation<'_>, diagnosis: Option<&Diagnosis>, summary: Summary) -> Summary {
     let world = situation.world;
     let script_is_done = world.network().manual() && world.interventions().is_empty() && world.only_manual_steps_left();
-    let is_over =
-        (script_is_done || world.ended().is_some()) && !world.network().adversarial() && world.frontier() == 0;
-    if !is_over {
+    let is_over = script_is_done || world.ended().is_some();
+    let was_ever_decided = world.frontier() > 0;
+    if !is_over || was_ever_decided || world.network().adversarial() {
         return summary;
     }
     let Some(duel) = diagnosis.filter(|diagnosis| diagnosis.kind == Cause::Duel) else { return summary };

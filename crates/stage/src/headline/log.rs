@@ -4,63 +4,83 @@
 //! *Epoch* is the protocol-independent name for a term, a ballot or a view.
 
 mod elections;
+mod tour;
 
 use super::faults::Faults;
-use super::suggestion::{Suggestion, Try, restarts};
+use super::network;
+use super::suggestion::Suggestion;
 use super::summary::{Situation, Summary};
-use super::{network, words};
 use crate::claims::{LogClaim, NetworkClaim, NodeClaim, Statement};
 use crate::protocols::logs::{Logs, Look};
 use crate::state::cluster::{Node, Status};
 use crate::state::entry_status::is_chosen;
 use crate::state::{run, waiting};
-use crate::{colour, interventions, protocols};
+use crate::{colour, protocols};
 use consensus_engine::properties::Assumption;
 use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::scenario::Verb;
 use consensus_engine::simulation::{Event, EventKind, LeadershipInterval, World};
 
-/// The lesson on partitions, which is the last suggestion of the tour.
-const PARTITION_LESSON: &str = "two-leaders";
+/// Summarises the current state of the log.
+pub(super) fn summary(situation: Situation<'_>, logs: &Logs) -> Summary {
+    let lacks_quorum = run::taking_part(situation.world).len() < situation.quorum().need;
+    let unavailable = situation.unavailable_nodes();
+    if lacks_quorum && !unavailable.is_empty() {
+        // This is no stall: a recovering node is expected to complete the quorum.
+        return Summary::titled_all(unavailable);
+    }
+
+    let mut summary = leadership_summary(situation, logs);
+    if situation.follows_script() {
+        summary.suggestions.clear();
+    }
+    summary
+}
 
 /// Summarises the run according to which of its leaders reach a quorum.
-pub(super) fn summary(situation: Situation<'_>, logs: &Logs) -> Summary {
+fn leadership_summary(situation: Situation<'_>, logs: &Logs) -> Summary {
     let Situation { world, cluster } = situation;
     let faults = Faults::of(world);
+    let repair = Suggestion::heal(world).or(Suggestion::resume(world));
     let leaders = cluster.leaders();
-    let leading = leaders.iter().map(|leader| leader.id).collect();
     let has_quorum = |leader: &&Node| reachable_count(situation, leader.id) >= situation.quorum().need;
     let (with_quorum, without_quorum): (Vec<&Node>, Vec<&Node>) = leaders.iter().copied().partition(has_quorum);
-    let repair = Suggestion::heal(world).or(Suggestion::resume(world));
-    let summary = match (&with_quorum[..], &without_quorum[..]) {
-        // Too few nodes take part, but this is no stall: a recovering node is expected to complete the quorum.
-        _ if run::taking_part(situation.world).len() < situation.quorum().need
-            && !situation.unavailable_nodes().is_empty() =>
-        {
-            Summary::titled_all(situation.unavailable_nodes())
-        }
+
+    match (&with_quorum[..], &without_quorum[..]) {
         ([], []) => without_leader(situation, &faults).with_suggestions(repair),
-        ([], [isolated, ..]) => Summary::titled(LogClaim::CannotCommit(isolated.id))
-            .with_body([reachability(situation, isolated.id)])
-            .with_body(recovering(situation))
-            .with_suggestions(repair),
-        ([leader], [isolated, ..]) => Summary::titled(LogClaim::SeveralLead(leading))
-            .and_title(LogClaim::OnlyQuorum(leader.id))
-            .with_body([reachability(situation, isolated.id)])
-            .with_body(recovering(situation))
-            .with_body(entry_of_earlier_epoch(logs, leader.id))
-            .with_suggestions(repair),
-        ([leader, ..], ..) if cluster.divided() => {
-            let others = NodeSet::all(cluster.nodes.len()).difference(cluster.side(leader.id).nodes);
-            Summary::titled(LogClaim::LeadsWithout { leader: leader.id, others })
-                .with_body([entry_of_earlier_epoch(logs, leader.id).unwrap_or(reachability(situation, leader.id))])
-                .with_suggestions(repair)
+        ([], [isolated, ..]) => isolated_leader(situation, isolated.id).with_suggestions(repair),
+        ([leader], [isolated, ..]) => split_brain(situation, logs, leader.id, isolated.id).with_suggestions(repair),
+        ([leader, ..], _) if cluster.divided() => {
+            leader_in_partition(situation, logs, leader.id).with_suggestions(repair)
         }
-        ([leader, ..], ..) => with_leader(situation, logs, &faults, leader)
+        ([leader, ..], _) => with_leader(situation, logs, &faults, leader)
             .with_suggestions(repair)
-            .with_suggestions(tour_suggestions(situation, &faults, leader.id)),
-    };
-    if situation.follows_script() { Summary { suggestions: Vec::new(), ..summary } } else { summary }
+            .with_suggestions(tour::suggestions(situation, &faults, leader.id)),
+    }
+}
+
+/// Summarises a moment at which no leader reaches a quorum.
+fn isolated_leader(situation: Situation<'_>, leader: NodeId) -> Summary {
+    Summary::titled(LogClaim::CannotCommit(leader))
+        .with_body([reachability(situation, leader)])
+        .with_body(recovering(situation))
+}
+
+/// Summarises a moment with several leaders, of which only `leader` reaches a quorum.
+fn split_brain(situation: Situation<'_>, logs: &Logs, leader: NodeId, isolated: NodeId) -> Summary {
+    let all_leaders = situation.cluster.leaders().iter().map(|node| node.id).collect();
+    Summary::titled(LogClaim::SeveralLead(all_leaders))
+        .and_title(LogClaim::OnlyQuorum(leader))
+        .with_body([reachability(situation, isolated)])
+        .with_body(recovering(situation))
+        .with_body(entry_of_earlier_epoch(logs, leader))
+}
+
+/// Summarises a partition in which the side of `leader` has a quorum.
+fn leader_in_partition(situation: Situation<'_>, logs: &Logs, leader: NodeId) -> Summary {
+    let cluster = situation.cluster;
+    let others = NodeSet::all(cluster.nodes.len()).difference(cluster.side(leader).nodes);
+    let explanation = entry_of_earlier_epoch(logs, leader).unwrap_or(reachability(situation, leader));
+    Summary::titled(LogClaim::LeadsWithout { leader, others }).with_body([explanation])
 }
 
 /// Counts the participating nodes that `leader` can exchange messages with, including itself.
@@ -95,23 +115,30 @@ fn without_leader(situation: Situation<'_>, faults: &Faults) -> Summary {
         Status::Paused => NodeClaim::Paused(NodeSet::of(node)).into(),
         _ => LogClaim::NoLongerLeads(node).into(),
     });
-    let election_reason = elections::explain(situation, faults, None).into_iter().next();
-    let why = election_reason.or_else(|| stepped_down(situation).map(Statement::from));
     let rule = (protocols::view(world.scenario().protocol).election_rule)(world.scenario())
         .map(|election| LogClaim::ElectionRule(election, quorum));
-    // With bounded delays, a timeout reliably detects a crash.
-    let leader_crashed = last_leader.is_some_and(|node| cluster.crashed().contains(node));
-    let bound = network::model(world).filter(|claim| match claim {
-        NetworkClaim::Bounded { .. } => leader_crashed,
-        NetworkClaim::Stabilized { .. } => faults.last().is_none(),
-        _ => false,
-    });
-    let why = bound.map(Statement::from).or(why);
-    Summary::titled_all(last_leader_status).and_title(no_leader).with_emphasis(why).with_body(rule)
+    let reason = election_reason(situation, faults, last_leader);
+    Summary::titled_all(last_leader_status).and_title(no_leader).with_emphasis(reason).with_body(rule)
+}
+
+/// Explains why an election is taking place. The network's timing comes first, since it is the root cause.
+fn election_reason(situation: Situation<'_>, faults: &Faults, last_leader: Option<NodeId>) -> Option<Statement> {
+    let leader_crashed = last_leader.is_some_and(|node| situation.cluster.crashed().contains(node));
+    match network::model(situation.world) {
+        // With bounded delays, a timeout reliably detects a crash.
+        Some(bound @ NetworkClaim::Bounded { .. }) if leader_crashed => return Some(bound.into()),
+        // Without a fault, the election is the aftermath of an unstable period.
+        Some(gst @ NetworkClaim::Stabilized { .. }) if faults.last().is_none() => return Some(gst.into()),
+        _ => {}
+    }
+    if let Some(late_messages) = elections::explain(situation, faults, None).into_iter().next() {
+        return Some(late_messages);
+    }
+    stepped_down(situation).map(Statement::from)
 }
 
 /// Returns the leadership that ended last. It need not be the newest, since a deposed leader can outlast its
-/// successor. A paused leader's interval has no end, so its start is compared instead.
+/// successor. A paused leader's interval has no end, so its start is compared instead. The higher epoch wins a tie.
 fn last_leadership(world: &World) -> Option<&LeadershipInterval> {
     run::recent_leaderships(world).max_by_key(|leadership| (leadership.to.unwrap_or(leadership.from), leadership.epoch))
 }
@@ -140,6 +167,7 @@ fn with_leader(situation: Situation<'_>, logs: &Logs, faults: &Faults, leader: &
     if let Some(summary) = elections_since_cut(situation, faults, leader) {
         return summary;
     }
+
     let mut summary = title_after_fault(situation, faults, last_fault, leader.id);
     let discarded = if faults.last_cut().is_some() { discarded_commands(world) } else { None };
     if let Some(uncommitted) = entry_of_earlier_epoch(logs, leader.id) {
@@ -148,19 +176,35 @@ fn with_leader(situation: Situation<'_>, logs: &Logs, faults: &Faults, leader: &
     if world.frontier() > 0 && nothing_lost(situation, leader.id) {
         summary = summary.with_emphasis(Some(LogClaim::NothingLost));
     }
-    let mut cells = logs.lists.iter().flat_map(|list| list.cells.iter().flatten());
-    let overwrites = cells.any(|cell| cell.look == Look::Replaced);
-    let consequence = stale_leader(situation, leader)
-        .or(discarded)
-        .or_else(|| elections::challenger(situation, leader.epoch))
-        .or(overwrites.then_some(LogClaim::Overwrites));
-    if let Some(consequence) = consequence {
+
+    if let Some(consequence) = consequence_of_fault(situation, logs, leader, discarded) {
         return summary.with_body([consequence]);
     }
     if let Some(reason) = elections::explain(situation, faults, Some(leader.id)).into_iter().next() {
         return summary.with_body([reason]);
     }
     add_quorum_status(situation, summary, leader.id)
+}
+
+/// Returns the most serious remaining effect of a fault: a stale leader, `discarded` commands, a rival candidate, or
+/// entries that are being overwritten.
+fn consequence_of_fault(
+    situation: Situation<'_>,
+    logs: &Logs,
+    leader: &Node,
+    discarded: Option<LogClaim>,
+) -> Option<LogClaim> {
+    if let Some(stale) = stale_leader(situation, leader) {
+        return Some(stale);
+    }
+    if discarded.is_some() {
+        return discarded;
+    }
+    if let Some(rival) = elections::challenger(situation, leader.epoch) {
+        return Some(rival);
+    }
+    let mut cells = logs.lists.iter().flat_map(|list| list.cells.iter().flatten());
+    cells.any(|cell| cell.look == Look::Replaced).then_some(LogClaim::Overwrites)
 }
 
 /// Summarises a run that has a leader and has had no fault, although messages may have been late.
@@ -270,60 +314,25 @@ fn entry_of_earlier_epoch(logs: &Logs, leader: NodeId) -> Option<LogClaim> {
 fn discarded_commands(world: &World) -> Option<LogClaim> {
     let all = NodeSet::all(world.scenario().nodes.into());
     let logged = waiting::uncommitted(world, all);
-    // Reads, and commands that were sent after the last fault, cannot have been discarded.
-    let old = run::pending_operations(world).filter(|operation| operation.invoked.0 < world.stable_since());
-    let writes = old.map(|operation| operation.command).filter(|command| !world.values().reads(command.value));
-    let is_settled = |command| is_chosen(world, command) || waiting::is_committed(world, command);
-    let discarded = writes.filter(|command| !logged.contains(command) && !is_settled(*command));
-    let mut commands: Vec<String> = discarded.map(|command| colour::name(command, world.values())).collect();
+    let mut commands = Vec::new();
+    for operation in run::pending_operations(world) {
+        let command = operation.command;
+        let (invoked_at, _) = operation.invoked;
+        // Reads, and commands that were sent after the last fault, cannot have been discarded.
+        if invoked_at >= world.stable_since() || world.values().reads(command.value) {
+            continue;
+        }
+        let survives = logged.contains(&command) || is_chosen(world, command) || waiting::is_committed(world, command);
+        if !survives {
+            commands.push(colour::name(command, world.values()));
+        }
+    }
     commands.reverse();
+
     // After restarts, a command can be committed without any node knowing that.
     let commits_are_known = all.iter().any(|node| world.application(node).position == world.frontier());
     if !commits_are_known || commands.is_empty() {
         return None;
     }
     Some(LogClaim::Unlogged { commands, retried: world.scenario().clients.is_some() })
-}
-
-/// Suggests the next step of a new visitor's tour: crash the leader, partition the network, restart the crashed nodes,
-/// and finally open other scenarios or a lesson.
-fn tour_suggestions(situation: Situation<'_>, faults: &Faults, leader: NodeId) -> Vec<Suggestion> {
-    let Situation { world, cluster } = situation;
-    let node_count = cluster.nodes.len();
-    let crashed = cluster.crashed();
-    match (faults.last_crash(), faults.last_cut()) {
-        (None, _) if node_count > 1 => {
-            let label = interventions::crash_the(world.scenario().protocol.leader_word());
-            vec![Suggestion::act(label, [Verb::Crash { node: leader }])]
-        }
-        // The partition leaves the majority with a bare quorum, so every node must have recovered before it.
-        (Some(_), None) if crashed.iter().any(|node| world.cluster().would_recover(node)) => {
-            Vec::from_iter(Suggestion::restart(crashed))
-        }
-        (Some(_), None) if run::taking_part(situation.world) != world.up().intersection(world.members()) => Vec::new(),
-        (Some(_), None) if node_count >= 3 => vec![suggest_partition(situation, leader)],
-        _ if !crashed.is_empty() => Vec::from_iter(Suggestion::restart(crashed)),
-        (None, _) => Vec::new(),
-        (Some(_), _) => {
-            let mut suggestions = vec![Suggestion::new(words::MORE, Try::Scenarios)];
-            if world.scenario().clients.is_some() {
-                suggestions.push(Suggestion::new(words::LESSON, Try::Lesson(PARTITION_LESSON)));
-            }
-            suggestions
-        }
-    }
-}
-
-/// Suggests restarting the crashed nodes and isolating `leader` in the largest minority that leaves the rest a quorum.
-fn suggest_partition(situation: Situation<'_>, leader: NodeId) -> Suggestion {
-    let node_count = situation.cluster.nodes.len();
-    let crashed = situation.cluster.crashed();
-    // A client that gets no answer tries the next node. Taking the leader's predecessors puts that one in the majority.
-    let predecessors = (1..node_count).rev().map(|distance| NodeId(((leader.index() + distance) % node_count) as u8));
-    let live_predecessors = predecessors.filter(|node| !crashed.contains(*node));
-    let minority_size = (node_count - situation.quorum().need).max(1);
-    let minority: NodeSet = std::iter::once(leader).chain(live_predecessors).take(minority_size).collect();
-    let majority = NodeSet::all(node_count).difference(minority);
-    let partition = Verb::Partition { groups: vec![minority, majority] };
-    Suggestion::act(words::cut(crashed), restarts(crashed).chain([partition]))
 }

@@ -39,7 +39,7 @@ use consensus_engine::diagnosis::{Cause, Diagnosis};
 use consensus_engine::internal::stall::Stall;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::EndReason;
+use consensus_engine::simulation::{EndReason, World};
 use faults::Faults;
 use summary::{Situation, Summary};
 
@@ -87,6 +87,11 @@ impl Headline {
                 Statement::Broadcast(BroadcastClaim::Delivered { .. }) | Statement::Log(LogClaim::Committed(_))
             )
         };
+        let stall_diagnosis = match &summary.stall {
+            Some(stall) => Some(&stall.diagnosis),
+            None => diagnosis,
+        };
+
         Headline {
             title: render(&summary.title),
             lead: (render(summary.stress.as_slice()), render(&summary.body)),
@@ -94,12 +99,7 @@ impl Headline {
             suggestion: summary.suggestions.first().cloned(),
             second: summary.suggestions.get(1).cloned(),
             broken: broken.map(|guarantee| (guarantee.name, guarantee.event)),
-            stalled: summary
-                .stall
-                .as_ref()
-                .map(|stall| &stall.diagnosis)
-                .or(diagnosis)
-                .map(|diagnosis| diagnosis.cause),
+            stalled: stall_diagnosis.map(|diagnosis| diagnosis.cause),
             announcement: match broken {
                 Some(guarantee) => render(&[Verdict::Violated(guarantee.name).into()]),
                 None if summary.title.iter().any(is_counter) => String::new(),
@@ -164,15 +164,22 @@ fn violated(situation: Situation<'_>, guarantee: &BrokenGuarantee) -> Summary {
     let world = situation.world;
     let summary = match &guarantee.disagreement {
         Some(fork) => {
+            let [(_, first_command), _] = &fork.sides;
             let client_was_answered = fork.told && run::is_log(world);
             Summary::titled(Verdict::Disagree { position: fork.place, sides: fork.sides.clone() })
                 .with_emphasis(Some(Verdict::Violated(guarantee.name)))
-                .with_body(client_was_answered.then(|| Verdict::Answered(fork.sides[0].1.clone())))
+                .with_body(client_was_answered.then(|| Verdict::Answered(first_command.clone())))
                 .with_body(leaderless::divergence_reason(world))
         }
         None => Summary::titled(Verdict::Violated(guarantee.name))
             .with_body([Verdict::Because(name_commands(&guarantee.why, world))]),
     };
+    let suggestions = suggestions_after_violation(world, guarantee);
+    let summary = summary.with_body(guarantee.outside.map(Verdict::OutsideModel)).with_suggestions(suggestions);
+    byzantine::add_byzantine_cause(world, summary)
+}
+
+fn suggestions_after_violation(world: &World, guarantee: &BrokenGuarantee) -> Vec<Suggestion> {
     let mut suggestions = Vec::new();
     // If no two nodes disagree yet, the rest of the script shows the effect of the violation.
     if guarantee.disagreement.is_none() && world.scripted() {
@@ -184,8 +191,7 @@ fn violated(situation: Situation<'_>, guarantee: &BrokenGuarantee) -> Summary {
     let equivocation = guarantee.disagreement.as_ref().and_then(|fork| byzantine::rewind_to_equivocation(world, fork));
     suggestions.push(equivocation.unwrap_or(Suggestion::new(words::SEE_HOW, Try::Explain(guarantee.event))));
     suggestions.extend(leaderless::suggest_synchronous_run(world));
-    let summary = summary.with_body(guarantee.outside.map(Verdict::OutsideModel)).with_suggestions(suggestions);
-    byzantine::add_byzantine_cause(world, summary)
+    suggestions
 }
 
 /// Describes a run that has broken no guarantee.
@@ -206,8 +212,6 @@ fn ongoing(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnosis: 
 /// Describes a run that has no stall with a lasting cause.
 fn progressing(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnosis: Option<&Diagnosis>) -> Summary {
     let world = situation.world;
-    let decided = run::has_decided(world);
-    let disruption = network::disruption(world);
     let is_log = matches!(picture, Picture::Lists) && run::is_log(world);
     let mut summary = if let Picture::Orders(orders) = picture {
         broadcast::summary(situation, orders)
@@ -218,26 +222,41 @@ fn progressing(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnos
     } else {
         log::summary(situation, logs)
     };
+
     // While the network is disrupted, that is the cause to report, and the caller suggests its remedy.
-    if disruption.is_none()
+    if network::disruption(world).is_none()
         && let Some(diagnosis) = diagnosis
     {
-        if !diagnosis.stuck && !decided && needs_explanation(diagnosis.kind) {
-            summary = summary.with_emphasis(Some(Verdict::Because(name_commands(&diagnosis.why, world))));
-        }
-        if summary.suggestions.is_empty() {
-            summary = summary.with_suggestions(Suggestion::remedy(diagnosis));
-        }
+        summary = add_diagnosis(world, summary, diagnosis);
     }
-    let outside = violation::outside_model(world).map(Verdict::OutsideModel);
-    if is_log || decided {
-        return summary.with_body(outside);
+    // The summary of a log already covers the network, and after a decision the network no longer matters.
+    if !is_log && !run::has_decided(world) {
+        summary = add_network_status(situation, summary);
     }
-    if disruption.is_some() {
-        summary = summary.with_emphasis(disruption).with_body(network::late_messages(world));
+    summary.with_body(violation::outside_model(world).map(Verdict::OutsideModel))
+}
+
+/// Adds the engine's explanation of slow progress, and its remedy if nothing else is suggested.
+fn add_diagnosis(world: &World, mut summary: Summary, diagnosis: &Diagnosis) -> Summary {
+    if !diagnosis.stuck && !run::has_decided(world) && needs_explanation(diagnosis.kind) {
+        summary = summary.with_emphasis(Some(Verdict::Because(name_commands(&diagnosis.why, world))));
     }
-    let is_fault_free = outside.is_none() && situation.unavailable_nodes().is_empty() && situation.cut().is_none();
-    if is_fault_free { summary.with_body(network::model(world)) } else { summary.with_body(outside) }
+    if summary.suggestions.is_empty() {
+        summary = summary.with_suggestions(Suggestion::remedy(diagnosis));
+    }
+    summary
+}
+
+/// Adds what makes messages late or, in a run without faults, what the network model guarantees.
+fn add_network_status(situation: Situation<'_>, summary: Summary) -> Summary {
+    let world = situation.world;
+    if let Some(disruption) = network::disruption(world) {
+        return summary.with_emphasis(Some(disruption)).with_body(network::late_messages(world));
+    }
+    let is_fault_free = violation::outside_model(world).is_none()
+        && situation.unavailable_nodes().is_empty()
+        && situation.cut().is_none();
+    if is_fault_free { summary.with_body(network::model(world)) } else { summary }
 }
 
 /// Summarises a run of a protocol that decides a single value.

@@ -100,24 +100,34 @@ pub(super) fn suspicion(situation: Situation<'_>, faults: &Faults) -> Option<Net
     if !no_cut_or_pause || config.scheduler != Scheduler::Random || config.loss_ppm > 0 {
         return None;
     }
-    let mut leaderships = world.leaderships().iter().rev();
-    let last = leaderships.next()?;
-    let challenged = cluster.nodes.iter().any(|node| node.status == Status::Asks && node.epoch > last.epoch);
-    let leadership = if last.to.is_some() || challenged { last } else { leaderships.next()? };
+
+    let leadership = last_contested_leadership(situation)?;
     if faults.last().is_some_and(|(_, fault)| fault.at >= leadership.from) {
         return None;
     }
+
     let leader = leadership.node;
     let slowest = slowest_message(world, leadership).filter(|delay| *delay > world.network().late_after());
-    let suspected =
-        slowest.is_some() && cluster.nodes.iter().any(|node| node.id != leader && node.status == Status::Asks);
-    if !suspected && leadership.to.is_some_and(|to| last_event_at(world, leader, to) == Some(EventKind::Fire)) {
+    let has_rival = cluster.nodes.iter().any(|node| node.id != leader && node.status == Status::Asks);
+    let is_suspected = slowest.is_some() && has_rival;
+    let own_timer_fired_at = |at: u64| last_event_at(world, leader, at) == Some(EventKind::Fire);
+    if !is_suspected && leadership.to.is_some_and(own_timer_fired_at) {
         return Some(NetworkClaim::GaveUp { leader });
     }
+
     // If all its messages arrived within Δ, the timer that deposed this leader was already running on a node that had
     // never heard of it. That node did not suspect this leader.
     let delay_is_cause = slowest.is_some() || config.model == Model::Asynchronous;
     delay_is_cause.then_some(NetworkClaim::TakenForDead { leader, slowest })
+}
+
+/// Returns the latest leadership if it has ended or a candidate is challenging it, and otherwise its predecessor.
+fn last_contested_leadership(situation: Situation<'_>) -> Option<&LeadershipInterval> {
+    let Situation { world, cluster } = situation;
+    let mut leaderships = world.leaderships().iter().rev();
+    let last = leaderships.next()?;
+    let challenged = cluster.nodes.iter().any(|node| node.status == Status::Asks && node.epoch > last.epoch);
+    if last.to.is_some() || challenged { Some(last) } else { leaderships.next() }
 }
 
 /// Returns the kind of the last event of `node` at the time `at` (µs), or `None` if there is none or it is ambiguous.
@@ -169,12 +179,16 @@ pub(super) fn add_suggestion(world: &World, mut summary: Summary) -> Summary {
     let decided = run::has_decided(world);
     let is_stuck =
         summary.stall.is_some() || matches!(summary.title[..], [Statement::Decision(DecisionClaim::ProposersDown(_))]);
-    match disruption(world) {
-        Some(_) if summary.suggestions.contains(&step) => {}
-        Some(_) if !decided && !is_stuck => summary.suggestions.insert(0, step),
-        Some(_) => summary.suggestions.push(step),
-        None if !decided && !is_stuck && is_uneventful(world, &summary) => summary.suggestions.push(step),
-        None => {}
+    let network_matters = !decided && !is_stuck;
+
+    if disruption(world).is_none() {
+        if network_matters && is_uneventful(world, &summary) {
+            summary.suggestions.push(step);
+        }
+    } else if !summary.suggestions.contains(&step) {
+        // Ending the disruption ranks first if nothing else keeps the run from making progress.
+        let rank = if network_matters { 0 } else { summary.suggestions.len() };
+        summary.suggestions.insert(rank, step);
     }
     summary
 }

@@ -41,27 +41,52 @@ pub(crate) fn summary(situation: Situation<'_>, attempts: &Attempts, faultless: 
             (!world.network().manual()).then(|| Suggestion::new(words::NEVER, Try::Open(ADVERSARY_SCENARIO)));
         return decision::summary(situation).with_suggestions(try_adversary);
     };
+
+    let proposer = attempt.proposer;
+    let has_chosen_value = attempt.chosen && attempt.proposes.is_some();
+    let was_ever_decided = world.frontier() > 0;
+    if cluster.crashed().contains(proposer) && !has_chosen_value && !was_ever_decided {
+        return proposer_crashed(situation, proposer);
+    }
+
+    let suggestion = try_own_value.or_else(|| heal_or_crash(situation, proposer));
+    ballot_summary(situation, attempt).with_faults(situation).with_suggestions(suggestion)
+}
+
+/// Describes the phase of a ballot: collecting promises, collecting acceptances, or chosen.
+fn ballot_summary(situation: Situation<'_>, attempt: &Attempt) -> Summary {
     let Attempt { proposer, ballot, .. } = *attempt;
-    let summary = match attempt.proposes.as_ref().map(|value| value.text.to_string()) {
-        Some(value) if attempt.chosen => Summary::titled(PaxosClaim::Chosen { ballot, value: value.clone() })
-            .with_body(situation.is_safe().then_some(PaxosClaim::Binding { ballot, value })),
-        _ if cluster.crashed().contains(proposer) && world.frontier() == 0 => {
-            return proposer_crashed(situation, proposer);
-        }
-        Some(value) => match &attempt.wanted {
-            Some(wanted) if attempt.gave_up() && situation.is_correct_protocol() => {
-                Summary::titled(PaxosClaim::Yields { proposer, ballot, wanted: wanted.text.to_string(), value })
-                    .with_body(value_origin(situation, attempt))
-            }
-            _ => Summary::titled(PaxosClaim::Proposes { proposer, ballot, value })
-                .with_body([ignored_value(situation, attempt).unwrap_or(PaxosClaim::AcceptRule(situation.quorum()))]),
-        },
-        None => Summary::titled(PaxosClaim::Prepares { proposer, ballot })
-            .with_body([PaxosClaim::PromiseRule(situation.quorum())]),
+    let Some(proposed) = &attempt.proposes else {
+        return Summary::titled(PaxosClaim::Prepares { proposer, ballot })
+            .with_body([PaxosClaim::PromiseRule(situation.quorum())]);
     };
-    let crash = cluster.crashed().is_empty().then(|| Suggestion::verb(Verb::Crash { node: proposer }));
-    let heal = situation.cut().is_some().then(|| Suggestion::verb(Verb::Heal));
-    summary.with_faults(situation).with_suggestions(try_own_value.or(heal).or(crash))
+
+    let value = proposed.text.to_string();
+    if attempt.chosen {
+        return Summary::titled(PaxosClaim::Chosen { ballot, value: value.clone() })
+            .with_body(situation.is_safe().then_some(PaxosClaim::Binding { ballot, value }));
+    }
+    if let Some(wanted) = &attempt.wanted
+        && attempt.gave_up()
+        && situation.is_correct_protocol()
+    {
+        return Summary::titled(PaxosClaim::Yields { proposer, ballot, wanted: wanted.text.to_string(), value })
+            .with_body(value_origin(situation, attempt));
+    }
+
+    let explanation = ignored_value(situation, attempt).unwrap_or(PaxosClaim::AcceptRule(situation.quorum()));
+    Summary::titled(PaxosClaim::Proposes { proposer, ballot, value }).with_body([explanation])
+}
+
+/// Suggests healing any cut links, or else crashing the proposer if no node is down yet.
+fn heal_or_crash(situation: Situation<'_>, proposer: NodeId) -> Option<Suggestion> {
+    if situation.cut().is_some() {
+        Some(Suggestion::verb(Verb::Heal))
+    } else if situation.cluster.crashed().is_empty() {
+        Some(Suggestion::verb(Verb::Crash { node: proposer }))
+    } else {
+        None
+    }
 }
 
 /// Summarises an undecided run whose latest proposer has crashed.

@@ -33,12 +33,16 @@ pub enum Point {
 impl Cell {
     /// Returns the behaviour that this cell demonstrates without an adversary.
     pub fn point(self) -> Point {
-        self.trial(false).point()
+        self.trial_without_adversary().point()
     }
 
     /// Returns a scenario that demonstrates [`Cell::point`].
     pub fn example(self) -> Scenario {
-        self.trial(false).example()
+        self.trial_without_adversary().example()
+    }
+
+    fn trial_without_adversary(self) -> Trial {
+        Trial { cell: self, adversary: false, liar: false }
     }
 }
 
@@ -78,17 +82,19 @@ impl Trial {
     fn example_with_seed(self, seed: u64) -> Scenario {
         let mut scenario = self.scenario(seed);
         let has_fault = self.cell.crash || self.adversary || self.liar;
-        scenario.opens_at_us = if has_fault && self.cell.protocol.problem != Problem::Consensus {
-            Some(if self.liar { super::byzantine_from(&scenario) - BYZANTINE_LEAD_IN_US } else { setup::OPENING_US })
-        } else {
+        scenario.opens_at_us = if !has_fault || self.cell.protocol.problem == Problem::Consensus {
             setup::opens_at(&scenario)
+        } else if self.liar {
+            Some(super::byzantine_from(&scenario) - BYZANTINE_LEAD_IN_US)
+        } else {
+            Some(setup::OPENING_US)
         };
         scenario
     }
 
     /// Runs `scenario`, and returns whether it demonstrates the behaviour. Only what depends on the seed is checked.
     fn shows_point(self, scenario: &Scenario) -> bool {
-        let Some(mut world) = start(scenario.clone(), true) else { return false };
+        let Some(mut world) = start(scenario.clone()) else { return false };
         advance(&mut world, scenario.opens_at_us.unwrap_or(0));
         let initial_progress = measure_progress(&world);
         advance(&mut world, self.span());

@@ -209,27 +209,36 @@ impl Trial {
         if let Some(clients) = &mut scenario.clients {
             clients.operations = OPERATIONS;
         }
-        let mut world = start(scenario, true)?;
-        let sample = |step| {
-            advance(&mut world, self.span() * step / SAMPLES);
-            measure_progress(&world)
-        };
-        let curve = (0..=SAMPLES).map(sample).collect();
+        let mut world = start(scenario)?;
+
+        let mut curve = Vec::new();
+        for sample in 0..=SAMPLES {
+            advance(&mut world, self.span() * sample / SAMPLES);
+            curve.push(measure_progress(&world));
+        }
+
+        // The time limit can be later than the end of the curve.
         let is_slowed = self.adversary && self.cell.protocol.problem != Problem::Replication;
         advance(&mut world, if is_slowed { ADVERSARY_LIMIT_US } else { LIMIT_US });
         while self.needs_more_time(&world) && world.step() {}
+
         let properties = world.properties(None);
         let violated =
             properties.iter().find(|property| !property.liveness && matches!(property.status, Status::Violated { .. }));
+        let finished = self.has_finished(&world, &properties);
+        Some((Run { curve, violated: violated.map(|property| property.name), finished }, world))
+    }
+
+    /// Returns whether a run has made all required progress.
+    fn has_finished(self, world: &World, properties: &[Property]) -> bool {
         let is_unmet = |property: &Property| {
             property.liveness && !matches!(property.status, Status::Holds | Status::NotPromised { .. })
         };
-        let finished = match self.cell.protocol.problem {
-            Problem::Replication => measure_progress(&world) == self.cell.most(),
+        match self.cell.protocol.problem {
+            Problem::Replication => measure_progress(world) == self.cell.most(),
             // Counting would be wrong here: the others need not deliver every message of a crashed node.
             Problem::Consensus | Problem::Broadcast => !properties.iter().any(is_unmet),
-        };
-        Some((Run { curve, violated: violated.map(|property| property.name), finished }, world))
+        }
     }
 
     /// Returns whether an unfinished log may only be slow, and so should run on instead of counting as stalled.
@@ -286,14 +295,19 @@ fn leader_before(scenario: &Scenario, at: u64) -> Option<NodeId> {
     if scenario.protocol.problem != Problem::Replication {
         return None;
     }
-    let mut world = start(scenario.clone(), false)?;
+    let mut world = start_with(scenario.clone(), Options { trace: false, properties: false })?;
     advance(&mut world, at - 1);
     world.try_node_named(LEADER, NodeState::Up).ok()
 }
 
-/// Returns the initial state of a run that records no trace. `properties` turns on the checking of properties.
-fn start(scenario: Scenario, properties: bool) -> Option<World> {
-    Some(Session::try_with(scenario, Vec::new(), Options { trace: false, properties }).ok()?.world().clone())
+/// Returns the initial state of a run that checks its properties but records no trace.
+fn start(scenario: Scenario) -> Option<World> {
+    start_with(scenario, Options { trace: false, properties: true })
+}
+
+fn start_with(scenario: Scenario, options: Options) -> Option<World> {
+    let session = Session::try_with(scenario, Vec::new(), options).ok()?;
+    Some(session.world().clone())
 }
 
 /// Executes all events up to the time `at`, µs.

@@ -133,7 +133,7 @@ impl Square {
     /// Simulates the example run of the row's first protocol. The clients never stop, so a flat curve is a stall.
     pub fn outcome(self) -> Option<Outcome> {
         let trial = self.trial(self.row.first);
-        let mut world = start(trial.example(), true)?;
+        let mut world = start(trial.example())?;
         let mut curve = Vec::new();
         for step in 0..=SAMPLES {
             advance(&mut world, trial.span() * step / SAMPLES);
@@ -142,20 +142,32 @@ impl Square {
             }
             curve.push(measure_progress(&world));
         }
-        let last = *curve.last()?;
+
+        let final_progress = *curve.last()?;
         let is_single_decision = self.row.first.problem == Problem::Consensus;
-        let progresses =
-            if is_single_decision { last >= world.up().len() as u64 } else { last > curve[curve.len() / 2] };
-        let Promise { safety, progress, .. } = self.promise();
-        let verdict = match (world.monitor().violated(), progresses) {
-            (Some(_), _) => Verdict::Diverges,
-            (None, false) => Verdict::Stalls,
-            (None, true) if progress == Liveness::NotPromised || safety == Safety::NoAgreement => Verdict::Observed,
-            (None, true) => Verdict::Promised,
+        let progresses = if is_single_decision {
+            // At least as many nodes have decided as are up.
+            final_progress >= world.up().len() as u64
+        } else {
+            // The curve still rises in its second half.
+            final_progress > curve[curve.len() / 2]
         };
-        // The fixed workload that `most` counts takes half the time axis, so clients that never stop reach twice that.
-        let top = trial.cell.most() * if is_single_decision { 1 } else { 2 };
-        Some(Outcome { verdict, curve, top: top.max(last) })
+
+        let Promise { safety, progress, .. } = self.promise();
+        let verdict = if world.monitor().violated().is_some() {
+            Verdict::Diverges
+        } else if !progresses {
+            Verdict::Stalls
+        } else if progress == Liveness::NotPromised || safety == Safety::NoAgreement {
+            Verdict::Observed
+        } else {
+            Verdict::Promised
+        };
+
+        // The fixed workload takes half the time axis, so clients that never stop get twice as far.
+        let fixed_workload = trial.cell.most();
+        let expected_progress = if is_single_decision { fixed_workload } else { 2 * fixed_workload };
+        Some(Outcome { verdict, curve, top: expected_progress.max(final_progress) })
     }
 
     /// Returns a [`Map`] that will compute the runs of all seeds for each protocol of the row.

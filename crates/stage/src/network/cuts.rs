@@ -9,18 +9,23 @@ use std::iter::once;
 /// Returns the groups of the current partition, or a single group if there is none. The nodes that were never cut off
 /// come last.
 pub fn groups(world: &World) -> Vec<NodeSet> {
-    let all = run::nodes(world);
-    let group_of = |node| all.clone().filter(|other| !world.network().is_parted(node, *other)).collect::<NodeSet>();
-    let first_members = all.clone().filter(|node| group_of(*node).iter().next() == Some(*node));
-    let mut groups: Vec<NodeSet> = first_members.map(group_of).collect();
+    let mut groups = Vec::new();
+    for node in run::nodes(world) {
+        let group: NodeSet = run::nodes(world).filter(|other| !world.network().is_parted(node, *other)).collect();
+        // Add each group once, at its first member.
+        if group.iter().next() == Some(node) {
+            groups.push(group);
+        }
+    }
+
     // The network does not store the order of the groups, so take it from the visitor's last partition.
     let listed = world.interventions().iter().rev().find_map(|intervention| match &intervention.action {
         Action::Step(Verb::Partition { groups }) => Some(groups),
         _ => None,
     });
-    groups.sort_by_key(|group| {
-        listed.and_then(|listed| listed.iter().position(|other| other == group)).unwrap_or(usize::MAX)
-    });
+    if let Some(listed) = listed {
+        groups.sort_by_key(|group| listed.iter().position(|other| other == group).unwrap_or(usize::MAX));
+    }
     groups
 }
 
@@ -35,12 +40,15 @@ pub fn reconnect(world: &World, node: NodeId) -> Vec<Verb> {
     let all = run::nodes(world);
     let mut groups = without_node(groups(world), node);
     let Some(largest) = groups.iter_mut().max_by_key(|group| group.len()) else { return Vec::new() };
+
+    // Single cut links are independent of the partition, and each needs a step of its own.
     let links = largest.iter().flat_map(|other| [(node, other), (other, node)]);
     let joins: Vec<Verb> =
         links.filter(|(from, to)| network.is_cut(*from, *to)).map(|(from, to)| Verb::Join { from, to }).collect();
     if !largest.iter().any(|other| network.is_parted(node, other)) {
         return joins;
     }
+
     largest.insert(node);
     let cut_count = all.clone().flat_map(|from| all.clone().filter(move |to| network.is_cut(from, *to))).count();
     // If no partition and no cut link would remain, a single step is enough.

@@ -131,6 +131,7 @@ pub fn progress(world: &World, flight: &InFlight, shown: u64) -> f64 {
         return (age / flight.arrives_at.saturating_sub(flight.sent_at).max(1) as f64).min(1.0);
     }
     let late_after = world.network().late_after() as f64;
+    // This curve flattens towards the maximum, and is halfway there at the age `2 * late_after`.
     let crawled = MAX_CRAWL_FRACTION * age / (age + 2.0 * late_after);
     // The message covers the rest of its path in the last `late_after / 2` µs.
     let remaining_us = flight.arrives_at.saturating_sub(shown) as f64;

@@ -31,6 +31,8 @@ pub fn beyond_timeouts(scenario: &Scenario) -> Lateness {
     };
     let round_trip_ms = 2 * scenario.network.delta_us / 1000;
     let longest_ms = timeouts.fold(min_timeout_ms.max(round_trip_ms), u64::max);
+
+    // Each message takes 1.25 to 2 times the longest timeout.
     let capped_us = |ms: u64| ms.min(bounds::DELAY_MS) * 1000;
     Lateness {
         share_ppm: bounds::MILLION,

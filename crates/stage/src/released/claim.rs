@@ -17,7 +17,7 @@ macro_rules! claim {
         }
 
         impl Claim {
-/// Returns the claim as a sentence, in the protocol's terminology.
+            /// Returns the claim as a sentence, in the protocol's terminology.
             pub fn sentence(&self, protocol: &ProtocolInfo) -> String {
                 match self.clone() {
                     $(Claim::$variant(claim) => Statement::$variant(claim).sentence(protocol)),*

@@ -59,6 +59,7 @@ pub fn first_run(scenario: &Scenario, protocol: &'static AnyProtocol) -> Scenari
         next.network = scenario.network;
     }
     match protocol.problem {
+        // Keep only the first proposal.
         Problem::Consensus if protocol.timing == TimingModel::PartiallySynchronous => next.script.truncate(1),
         Problem::Consensus => {}
         Problem::Replication | Problem::Broadcast => next.opens_at_us = Some(OPENING_US),
@@ -73,7 +74,11 @@ pub fn with_model(scenario: &Scenario, model: Model) -> Scenario {
     next.settings = scenario.settings.clone();
     // Keep the clients only if they run the default number of operations: finishing early would leave the network idle.
     let default_operations = next.clients.map(|clients| clients.operations);
-    next.clients = scenario.clients.filter(|clients| Some(clients.operations) == default_operations).or(next.clients);
+    if let Some(clients) = scenario.clients
+        && Some(clients.operations) == default_operations
+    {
+        next.clients = Some(clients);
+    }
     with_default_delays(with_faults(&next, scenario).unwrap_or(next))
 }
 
@@ -125,10 +130,16 @@ fn with_default_delays(mut scenario: Scenario) -> Scenario {
     let late = LateMessages::usual(&scenario);
     set_late_messages(&mut scenario, late);
     provoke_disagreement(&mut scenario);
-    scenario.opens_at_us = match (scenario.opens_at_us, scenario.network.model) {
-        (Some(before_fault), Model::Synchronous | Model::Asynchronous) => Some(before_fault),
-        (before_fault, _) => before_fault.into_iter().chain(opens_at(&scenario)).min(),
-    };
+
+    match scenario.opens_at_us {
+        None => scenario.opens_at_us = opens_at(&scenario),
+        // Playback is set to start before the first fault, but the unstable period may begin even earlier.
+        Some(before_fault) if scenario.network.model == Model::PartiallySynchronous => {
+            let before_instability = opens_at(&scenario).unwrap_or(before_fault);
+            scenario.opens_at_us = Some(before_fault.min(before_instability));
+        }
+        Some(_) => {}
+    }
     scenario
 }
 

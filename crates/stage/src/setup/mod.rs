@@ -81,7 +81,7 @@ pub fn paced_for_viewing(mut scenario: Scenario) -> Scenario {
 fn switch_off(scenario: &mut Scenario, names: &[&str]) {
     for setting in scenario.protocol.settings {
         let is_flag = matches!(setting.kind, SettingKind::Flag { .. });
-        let is_explicit = scenario.settings.iter().any(|(name, _)| *name == setting.name);
+        let is_explicit = explicit_value(scenario, setting.name).is_some();
         if is_flag && names.contains(&setting.name) && !is_explicit {
             scenario.settings.push((setting.name, SettingValue::Flag(false)));
         }
@@ -90,23 +90,35 @@ fn switch_off(scenario: &mut Scenario, names: &[&str]) {
 
 /// Sets the value of a setting. Keeps the settings in the protocol's declaration order, with list-valued ones last.
 pub fn set(scenario: &mut Scenario, name: &'static str, value: SettingValue) {
-    let explicit_entry = |setting: &Setting| {
-        [(name, value)].iter().chain(&scenario.settings).find(|(key, _)| *key == setting.name).copied()
-    };
-    let lists = scenario.settings.iter().copied().filter(|(name, _)| scenario.protocol.model().is_list(name));
-    scenario.settings = scenario.protocol.settings.iter().filter_map(explicit_entry).chain(lists).collect();
+    let mut settings = Vec::new();
+    for setting in scenario.protocol.settings {
+        if setting.name == name {
+            settings.push((name, value));
+        } else if let Some(unchanged) = explicit_value(scenario, setting.name) {
+            settings.push((setting.name, unchanged));
+        }
+    }
+    let lists = scenario.settings.iter().copied().filter(|(key, _)| scenario.protocol.model().is_list(key));
+    settings.extend(lists);
+    scenario.settings = settings;
+}
+
+/// Returns the value that the scenario itself gives a setting.
+fn explicit_value(scenario: &Scenario, name: &str) -> Option<SettingValue> {
+    scenario.settings.iter().find(|(key, _)| *key == name).map(|(_, value)| *value)
+}
+
+/// Returns the explicit value of a setting, or else the protocol's default.
+fn effective_value(scenario: &Scenario, name: &str) -> Option<SettingValue> {
+    let declared = scenario.protocol.settings.iter().find(|setting| setting.name == name);
+    explicit_value(scenario, name).or(declared.map(Setting::default_value))
 }
 
 /// Returns the preset that matches the scenario's settings, if any.
 pub fn preset(scenario: &Scenario) -> Option<&'static Preset> {
-    let effective_value = |name: &str| {
-        let explicit = scenario.settings.iter().find(|(key, _)| *key == name).map(|(_, value)| *value);
-        explicit.or_else(|| {
-            scenario.protocol.settings.iter().find(|setting| setting.name == name).map(Setting::default_value)
-        })
-    };
-    Preset::of(scenario.protocol.id)
-        .find(|preset| preset.settings.iter().all(|(name, expected)| effective_value(name) == Some(*expected)))
+    Preset::of(scenario.protocol.id).find(|preset| {
+        preset.settings.iter().all(|(name, expected)| effective_value(scenario, name) == Some(*expected))
+    })
 }
 
 /// Applies a preset. `None` resets all settings that presets control to their defaults.

@@ -127,18 +127,29 @@ pub(super) fn provoke_disagreement(scenario: &mut Scenario) {
     if Promise::of(scenario.protocol, scenario.network.model).safety != Safety::NoAgreement || scenario.nodes == 1 {
         return;
     }
-    while let Some(mut late) = LateMessages::of(scenario).filter(|late| late.lateness.share_ppm < bounds::MILLION)
+    raise_share_until_violation(scenario);
+    // Logs diverge only if different nodes have commands in an epoch with late messages, so extend the period too.
+    if scenario.protocol.problem == Problem::Replication {
+        extend_period_until_violation(scenario);
+    }
+}
+
+/// Raises the share of late messages in steps of ten percentage points, up to 100%.
+fn raise_share_until_violation(scenario: &mut Scenario) {
+    while let Some(mut late) = LateMessages::of(scenario)
+        && late.lateness.share_ppm < bounds::MILLION
         && first_violation(scenario).is_none()
     {
         late.lateness.share_ppm = (late.lateness.share_ppm + bounds::MILLION / 10).min(bounds::MILLION);
         set_late_messages(scenario, Some(late));
     }
-    if scenario.protocol.problem != Problem::Replication {
-        return;
-    }
-    // Logs diverge only if different nodes have commands in an epoch with late messages, so extend the period too.
+}
+
+/// Lengthens the period of late messages in steps of [`UNSTABLE_US`], until it reaches [`LATEST_DISAGREEMENT_US`].
+fn extend_period_until_violation(scenario: &mut Scenario) {
     while let Some(late) = LateMessages::of(scenario)
-        && let Some(for_us) = late.for_us.filter(|us| late.from_us + us < LATEST_DISAGREEMENT_US)
+        && let Some(for_us) = late.for_us
+        && late.from_us + for_us < LATEST_DISAGREEMENT_US
         && first_violation(scenario).is_none()
     {
         set_late_messages(scenario, Some(LateMessages { for_us: Some(for_us + UNSTABLE_US), ..late }));

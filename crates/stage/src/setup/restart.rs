@@ -24,7 +24,7 @@ pub(crate) fn has_faults(scenario: &Scenario) -> bool {
 /// Returns whether a step is setup rather than a fault: it changes the network's stability, or gives a node its input.
 /// Proposals count as input only if there are no clients to supply commands.
 fn is_setup(scenario: &Scenario, verb: &Verb) -> bool {
-    verb.changes_stability() || is_proposal(verb) && scenario.clients.is_none()
+    verb.changes_stability() || (is_proposal(verb) && scenario.clients.is_none())
 }
 
 fn is_proposal(verb: &Verb) -> bool {
@@ -84,6 +84,7 @@ impl FaultSchedule {
         } else {
             comparison::try_with_faults(recording).ok()?
         };
+
         let is_fault = |(at_us, step): &(u64, &Step)| {
             let is_in_setup = steps_with_times(&setup)
                 .any(|(setup_us, setup_step)| setup_us == *at_us && setup_step.verb == step.verb);
@@ -91,6 +92,7 @@ impl FaultSchedule {
         };
         let faults = steps_with_times(&source.script).filter(is_fault);
         let steps: Vec<(u64, Verb)> = faults.map(|(at_us, step)| (at_us, step.verb.clone())).collect();
+
         let has_fault = steps.iter().any(|(_, verb)| !is_proposal(verb)) || source.setup().has_liars();
         has_fault.then_some(FaultSchedule { source, steps })
     }

@@ -1,0 +1,58 @@
+//! Tracks when one run of a comparison commits, and records each long interval without a commit as a stall.
+
+use super::stalls::{STALL_THRESHOLD_US, Stall, StallObserver};
+use consensus_engine::protocol::LeaderModel;
+use consensus_engine::simulation::World;
+
+/// The stall threshold of a leaderless protocol under an adversary, which slows it down without stopping it.
+const SLOWED_STALL_THRESHOLD_US: u64 = 4_000_000;
+
+/// The run that is being simulated. Times are in µs.
+pub(super) struct ActiveRun {
+    /// The index of the run's bar in the comparison chart.
+    pub bar: usize,
+    pub world: World,
+    pub first_commit_at: Option<u64>,
+    last_commit_at: u64,
+    /// The highest log index committed so far.
+    pub committed: u64,
+    /// The start and end of each stall.
+    pub gaps: Vec<(u64, u64)>,
+    /// Records the reasons for stalls. `None` if the run is not drawn.
+    pub observer: Option<StallObserver>,
+}
+
+impl ActiveRun {
+    pub fn new(bar: usize, world: World, observer: Option<StallObserver>) -> ActiveRun {
+        ActiveRun { bar, world, first_commit_at: None, last_commit_at: 0, committed: 0, gaps: Vec::new(), observer }
+    }
+
+    /// Ends the interval since the last commit, at a new commit or at the end of the run. Records a long interval as a
+    /// gap, and returns it as a stall if the run is drawn.
+    pub fn close_interval(&mut self, now: u64) -> Option<Stall> {
+        let committed = self.world.frontier();
+        // The time before the first commit is start-up rather than a stall, unless the run never commits.
+        let is_start_up = self.first_commit_at.is_none() && committed > 0;
+        self.first_commit_at.get_or_insert(now);
+
+        let mut stall = None;
+        if !is_start_up && now - self.last_commit_at > self.stall_threshold() {
+            let gap = (self.last_commit_at, now);
+            self.gaps.push(gap);
+            let recovers = committed > self.committed;
+            stall = self.observer.as_mut().map(|observer| observer.finish_stall(gap, &self.world, recovers));
+        }
+        self.last_commit_at = now;
+        self.committed = committed;
+        if let Some(observer) = &mut self.observer {
+            observer.restart(now);
+        }
+        stall
+    }
+
+    fn stall_threshold(&self) -> u64 {
+        let is_slowed =
+            self.world.is_held_up() && self.world.scenario().protocol.model().leadership == LeaderModel::None;
+        if is_slowed { SLOWED_STALL_THRESHOLD_US } else { STALL_THRESHOLD_US }
+    }
+}
