@@ -3,12 +3,12 @@
 //! An *item* is what one event contributes to the narration, and a *thread* is a chain of causally related items. An
 //! *attempt* is the thread of an election, a view change or a ballot.
 
-use super::claim::{BeatClaim, Fold, Reason};
+use super::claim::{BeatClaim, Fold};
 use super::faces::Face;
 use super::item::{Item, Thread, ThreadKind};
 use super::selection::Context;
 use consensus_engine::protocol::pseudocode::Operand;
-use consensus_engine::protocol::{NodeSet, Problem};
+use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use std::ops::Range;
 
 /// The minimum number of failed attempts, or of commands, that are worth a fold.
@@ -16,39 +16,62 @@ const MIN_REPETITIONS: usize = 2;
 /// The minimum number of commands for a fold that interrupts a narrated thread.
 const MIN_COMMANDS_TO_INTERRUPT: usize = 6;
 
+/// Where a fold would appear in the narration.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Placement {
+    BetweenThreads,
+    /// The fold would interrupt a narrated thread, or a series of narrated commands.
+    WithinThread,
+    /// No narrated item follows.
+    Last,
+}
+
 /// Summarises the `folded` items within `events`. Returns the events up to the last such item and the summary, or
-/// `None` if there is too little to mention. `events.end` is `u32::MAX` if no narrated item follows.
+/// `None` if there is too little to mention.
 pub fn fold(
     context: &Context<'_>,
     folded: &[&Item],
     events: Range<u32>,
-    interrupts_thread: bool,
+    placement: Placement,
 ) -> Option<(Range<u32>, Fold)> {
     let start = folded.partition_point(|item| item.event < events.start);
     let end = folded.partition_point(|item| item.event < events.end);
     let items = &folded[start..end];
     let mut fold = count_items(context, items);
-    if !is_worth_mentioning(&fold, interrupts_thread, events.end == u32::MAX) {
+    if !is_worth_mentioning(&fold, placement) {
         return None;
     }
     let last_event = items.last()?.event;
 
     if context.problem == Problem::Consensus && !fold.failed.is_empty() {
-        let is_folded = |first: &Item| folded.iter().any(|item| item.starts_thread && item.thread == first.thread);
-        let was_narrated = |first: &&Item| first.starts_thread && first.event < events.start && !is_folded(first);
-        let narrated = context.items.iter().filter(was_narrated);
-        fold.ended =
-            narrated.filter_map(|first| rejected_ballot(context, items.iter().copied(), first.thread)).collect();
+        fold.ended = narrated_attempts(context, folded, events.start)
+            .into_iter()
+            .filter_map(|first| rejected_ballot(context, items.iter().copied(), first.thread))
+            .collect();
     }
     record_duel(context, items, &mut fold);
-
-    // An attempt that is known to fail may not have failed yet when the fold ends.
-    let has_failed =
-        |item: &&Item| item.starts_thread && fold.failed.contains(&item.event) && fails(context, item, last_event);
-    fold.under_way = fold.ended.is_empty() && fold.preempted.is_empty() && !items.iter().any(has_failed);
-    let is_open = |item: &&Item| item.starts_thread && fold.failed.last() == Some(&item.event) && !has_failed(item);
-    fold.last_is_open = context.problem == Problem::Consensus && !fold.under_way && items.iter().any(is_open);
+    record_open_attempts(context, items, last_event, &mut fold);
     Some((events.start..last_event + 1, fold))
+}
+
+/// Returns the first item of each thread that began before `end_event` and was not folded.
+fn narrated_attempts<'a>(context: &Context<'a>, folded: &[&Item], end_event: u32) -> Vec<&'a Item> {
+    let is_folded = |first: &Item| folded.iter().any(|item| item.starts_thread && item.thread == first.thread);
+    context.items.iter().filter(|item| item.starts_thread && item.event < end_event && !is_folded(item)).collect()
+}
+
+/// Records in `fold` whether the attempts that will fail are still running at `last_event`, where the fold ends.
+fn record_open_attempts(context: &Context<'_>, items: &[&Item], last_event: u32, fold: &mut Fold) {
+    let attempts = items.iter().filter(|item| item.starts_thread && fold.failed.contains(&item.event));
+    let some_have_failed = !fold.ended.is_empty()
+        || !fold.preempted.is_empty()
+        || attempts.clone().any(|first| fails(context, first, last_event));
+    fold.under_way = !some_have_failed;
+
+    if some_have_failed && context.problem == Problem::Consensus {
+        let mut latest = attempts.filter(|first| fold.failed.last() == Some(&first.event));
+        fold.last_is_open = latest.any(|first| !fails(context, first, last_event));
+    }
 }
 
 /// Counts the new leaders, commits, failed attempts, broadcasts and rounds in `items`.
@@ -70,10 +93,10 @@ fn count_items(context: &Context<'_>, items: &[&Item]) -> Fold {
     fold
 }
 
-/// Returns whether a fold reports enough to get its own step. `is_last` is set if no narrated item follows it.
-fn is_worth_mentioning(fold: &Fold, interrupts_thread: bool, is_last: bool) -> bool {
-    let min_failures = if is_last { 1 } else { MIN_REPETITIONS };
-    let min_commands = if interrupts_thread { MIN_COMMANDS_TO_INTERRUPT } else { MIN_REPETITIONS };
+/// Returns whether a fold reports enough to get its own step.
+fn is_worth_mentioning(fold: &Fold, placement: Placement) -> bool {
+    let min_failures = if placement == Placement::Last { 1 } else { MIN_REPETITIONS };
+    let min_commands = if placement == Placement::WithinThread { MIN_COMMANDS_TO_INTERRUPT } else { MIN_REPETITIONS };
     !fold.leaders.is_empty()
         || fold.rounds > 0
         || fold.failed.len() >= min_failures
@@ -93,19 +116,25 @@ fn record_duel(context: &Context<'_>, items: &[&Item], fold: &mut Fold) {
 
 /// Returns whether the ballot that starts with `first` has an Accept rejected because of another node's higher ballot.
 fn is_preempted(context: &Context<'_>, first: &Item) -> bool {
-    let is_rival = |ballot: &Operand| {
-        let uses_ballot =
-            |item: &Item| matches!(item.claim, BeatClaim::Sent { epoch, .. } if *ballot == Operand::Number(epoch));
-        context.items.iter().any(|item| item.node != first.node && uses_ballot(item))
-    };
-    // The second operand of the preemption rule is the higher ballot.
-    let preempts = |reason: &Reason| context.preemption == Some(reason.rule) && is_rival(&reason.values[1]);
-    let has_preemption = |item: &Item| match &item.claim {
-        BeatClaim::Answered { answers, .. } => answers.iter().filter_map(|answer| answer.reason.as_ref()).any(preempts),
-        _ => false,
-    };
-    context.problem == Problem::Consensus
-        && context.items.iter().any(|item| item.thread == first.thread && has_preemption(item))
+    if context.problem != Problem::Consensus {
+        return false;
+    }
+    for item in context.items.iter().filter(|item| item.thread == first.thread) {
+        let BeatClaim::Answered { answers, .. } = &item.claim else { continue };
+        for reason in answers.iter().filter_map(|answer| answer.reason.as_ref()) {
+            // The second operand of the preemption rule is the higher ballot.
+            if context.preemption == Some(reason.rule) && is_rival_ballot(context, &reason.values[1], first.node) {
+                return true;
+            }
+        }
+    }
+    false
+}
+
+/// Returns whether a node other than `proposer` sends a request in `ballot`.
+fn is_rival_ballot(context: &Context<'_>, ballot: &Operand, proposer: NodeId) -> bool {
+    let mut rival_items = context.items.iter().filter(|item| item.node != proposer);
+    rival_items.any(|item| matches!(item.claim, BeatClaim::Sent { epoch, .. } if *ballot == Operand::Number(epoch)))
 }
 
 /// Returns the ballot of `thread` if a quorum rejects its Accept within `items`.
@@ -128,14 +157,15 @@ fn rejected_ballot<'a>(
 /// Returns whether the attempt that starts with `first` is known to fail. It must never win, and by `last_event` a
 /// quorum must have rejected it, its node must have retried, or another attempt must have won.
 fn fails(context: &Context<'_>, first: &Item, last_event: u32) -> bool {
-    let later = || context.items[context.items.partition_point(|item| item.event <= first.event)..].iter();
-    let supersedes = |item: &Item| {
-        let is_retry = item.starts_thread
-            && item.has_thread_kind(ThreadKind::Attempt)
-            && item.thread.is_some_and(|thread| thread.node == first.node);
-        is_retry || item.wins()
-    };
-    let so_far = || later().take_while(|item| item.event <= last_event);
-    (so_far().any(supersedes) || rejected_ballot(context, so_far(), first.thread).is_some())
-        && !later().any(|item| item.thread == first.thread && item.wins())
+    let next_index = context.items.partition_point(|item| item.event <= first.event);
+    let later = &context.items[next_index..];
+    let so_far = later.iter().take_while(|item| item.event <= last_event);
+
+    let is_superseded = so_far.clone().any(|item| starts_attempt_of(item, first.node) || item.wins());
+    let is_over = is_superseded || rejected_ballot(context, so_far, first.thread).is_some();
+    is_over && !later.iter().any(|item| item.thread == first.thread && item.wins())
+}
+
+fn starts_attempt_of(item: &Item, node: NodeId) -> bool {
+    item.starts_thread && item.thread.is_some_and(|thread| thread.kind == ThreadKind::Attempt && thread.node == node)
 }

@@ -55,9 +55,9 @@ pub enum Note {
     ToAll,
     /// The messages of other nodes that a node has counted for its decision.
     Counted(Vec<BeatMessage>),
-    /// The item's command comes after this one in the sender's log. `open` says that this one is not committed yet.
-    PrecededBy { command: Command, open: bool },
-    /// The item carries a command at `position` that the sender also has at the `earlier` one.
+    /// In the sender's log, `command` comes before the item's own command.
+    PrecededBy { command: Command, is_uncommitted: bool },
+    /// The item carries a command at `position` that the sender also has at the index `earlier`.
     Retry { command: Command, position: u64, earlier: u64 },
     /// The sender's other twin sent `command` for the same log index, in `thread`.
     OtherTwin { face: Face, position: u64, command: Command, differs: bool, thread: Thread },
@@ -79,7 +79,7 @@ pub enum Note {
     SentBefore { nodes: NodeSet, kind: u8 },
     /// The messages have waited for the disk of their sender.
     WaitedForDisk,
-    /// The node has acted in an earlier epoch, and is in this one by the end of the beat.
+    /// The node has acted in an earlier epoch, and is in `epoch` by the end of the beat.
     MovedOn { node: NodeId, epoch: u64 },
     /// By the end of the beat, the asker no longer leads the epoch of its request, nor campaigns for it.
     GivenUp,
@@ -185,9 +185,15 @@ impl Item {
         self.thread.is_some_and(|thread| thread.kind == kind)
     }
 
+    /// Returns the newest command in the item's first message.
+    pub fn sent_command(&self) -> Option<Command> {
+        self.messages.first()?.commands().next_back()
+    }
+
     /// Returns whether this item resets the limits on repetition, so that elections and commands are narrated again.
     pub fn is_turning_point(&self) -> bool {
         match &self.claim {
+            // A fault has messages if it only drops, delays or duplicates them, which changes little.
             BeatClaim::Faults(_) => self.messages.is_empty(),
             claim => matches!(claim, BeatClaim::Violated { .. } | BeatClaim::Lies { .. }),
         }

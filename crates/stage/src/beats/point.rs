@@ -25,6 +25,7 @@ pub fn point(session: &Session) -> Range<u32> {
     moment::open(&mut opened);
     let start = opened.world().events();
     let mut story = Story::new(&opened, start..u32::MAX);
+    // Beats are computed lazily, so request the last one that is needed.
     story.get(VIOLATION_SEARCH_BEATS);
     let is_log = session.scenario().protocol.problem == Problem::Replication;
     start..key_beat(story.known(), is_log).map_or(start, |beat| beat.events.end)
@@ -49,6 +50,7 @@ fn key_beat(beats: &[Beat], is_log: bool) -> Option<&Beat> {
         return Some(&beats[index]);
     }
 
+    // Search at least as far as the election.
     let limit = RESULT_SEARCH_BEATS.max(election.map_or(0, |index| index + 1));
     let beats = &beats[..beats.len().min(limit)];
     // For a replicated log, stop at the first summary of repetitions after the election or the first result.
@@ -56,8 +58,13 @@ fn key_beat(beats: &[Beat], is_log: bool) -> Option<&Beat> {
         Some(first) if is_log => first + beats[first..].iter().take_while(|beat| !beat.folded).count(),
         _ => beats.len(),
     };
-    let last_result = beats[..end].iter().rfind(|beat| is_result(beat));
-    last_result.or_else(|| beats.iter().rfind(|beat| !beat.folded && beat.claim != BeatClaim::Ended)).or(beats.last())
+    if let Some(last_result) = beats[..end].iter().rfind(|beat| is_result(beat)) {
+        return Some(last_result);
+    }
+
+    // Without any result, prefer a concrete step to a summary or the end of the run.
+    let last_step = beats.iter().rfind(|beat| !beat.folded && beat.claim != BeatClaim::Ended);
+    last_step.or(beats.last())
 }
 
 /// Returns whether a beat reports an outcome rather than an intermediate step.

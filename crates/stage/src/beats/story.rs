@@ -30,6 +30,12 @@ const MAX_EMPTY_SEGMENTS: u32 = 10;
 /// A script with more proposals and timeouts than this is not narrated in full.
 const MAX_NARRATED_SCRIPT_STEPS: usize = 16;
 
+/// The extent of a segment within the reader's items.
+struct Segment {
+    len: usize,
+    ends_at_turning_point: bool,
+}
+
 /// The beats of a run from one event on.
 pub struct Story {
     reader: Reader,
@@ -142,34 +148,39 @@ impl Story {
     /// Reads the next segment and appends its beats.
     fn read_segment(&mut self) {
         let from = self.beats.last().map_or(self.events.start, |last| last.events.end);
-        let (segment_len, has_conclusion) = self.read_items();
+        let Segment { len: segment_len, ends_at_turning_point } = self.read_items();
         let world = self.reader.world();
         let items = &self.reader.items;
         let next_event = items.get(segment_len).map_or(world.events(), |item| item.event);
         let is_last = (segment_len == items.len() && self.reader_finished) || next_event >= self.events.end;
         let run_ends = is_last && self.reader_finished && world.events() <= self.events.end;
+
+        let scripted_threads = world.scenario().script.iter().filter(|step| begins_thread(&step.verb)).count();
         let context = Context {
             problem: run::problem(world),
             preemption: self.reader.narration().preemption.map(|rule| rule.name),
             manual_delivery: self.reader.is_manual(),
             manual_timers: world.network().config().scheduler == Scheduler::Manual,
-            is_long_script: world.scenario().script.iter().filter(|step| begins_thread(&step.verb)).count()
-                > MAX_NARRATED_SCRIPT_STEPS,
+            is_long_script: scripted_threads > MAX_NARRATED_SCRIPT_STEPS,
             items,
             segment_len,
             epochs: &self.reader.epochs,
             earlier: &self.beats,
-            has_conclusion: has_conclusion || run_ends,
-            is_user_command: &|command| crate::command::input::is_visitors(world, command),
+            has_conclusion: ends_at_turning_point || run_ends,
+            world,
         };
         let choices = self.selection.choose(&context);
         let has_conclusion = context.has_conclusion;
-        for mut beat in assemble(world, &context, &choices, from, run_ends.then(|| world.events())) {
-            beat.repeats |= beat.folded && !has_conclusion && self.beats.last().is_some_and(|last| last.folded);
-            // The `Ended` beat exists only to show the final headline. A violation in the same event has shown that
-            // already.
-            let is_shown = self.beats.last().is_none_or(|last| matches!(last.claim, BeatClaim::Violated { .. }));
-            if beat.claim != BeatClaim::Ended || !(beat.events.is_empty() && is_shown) {
+        let final_event_count = run_ends.then(|| world.events());
+        let new_beats = assemble(world, &context, &choices, from, final_event_count);
+
+        for mut beat in new_beats {
+            // A second summary in a row says nothing new, unless it leads up to a turning point or the end.
+            let follows_summary = self.beats.last().is_some_and(|last| last.folded);
+            if beat.folded && follows_summary && !has_conclusion {
+                beat.repeats = true;
+            }
+            if !self.is_redundant_ending(&beat) {
                 self.beats.push(beat);
             }
         }
@@ -177,53 +188,79 @@ impl Story {
         self.is_complete = is_last;
     }
 
-    /// Reads the next segment and its lookahead. Returns the segment's number of items, and whether it ends with a
-    /// turning point.
-    fn read_items(&mut self) -> (usize, bool) {
+    /// Returns whether `beat` is an `Ended` beat without a purpose. Such a beat exists only to show the final headline,
+    /// which is already visible if the story starts at that event, or has just reported a violation there.
+    fn is_redundant_ending(&self, beat: &Beat) -> bool {
+        let is_headline_visible = self.beats.last().is_none_or(|last| matches!(last.claim, BeatClaim::Violated { .. }));
+        beat.claim == BeatClaim::Ended && beat.events.is_empty() && is_headline_visible
+    }
+
+    /// Reads the next segment and its lookahead.
+    fn read_items(&mut self) -> Segment {
         let world = self.reader.world();
-        let slow = world.network().adversarial() || world.scenario().protocol.source().is_some();
-        let first = world.events();
-        let default_limit = if slow { MAX_SLOW_SEGMENT_EVENTS } else { MAX_SEGMENT_EVENTS };
-        let mut searched = 0;
-        let turning_point = loop {
-            let world = self.reader.world();
-            let items = &self.reader.items;
-            if let Some(found) = items[searched..].iter().position(|item| item.is_turning_point()) {
-                break Some(searched + found);
-            }
-            searched = items.len();
-            let has_pending_actions = !slow && (world.scripted() || world.interventions().len() < self.interventions);
-            let limit = if has_pending_actions { MAX_SCRIPTED_SEGMENT_EVENTS } else { default_limit };
-            if world.events() >= self.events.end.min(first + limit) || !self.read_one() {
-                break None;
-            }
-        };
-        let until = self.reader.world().events() + default_limit / LOOKAHEAD_DIVISOR;
-        while self.reader.world().events() < until && self.read_one() {}
+        let is_slow = world.network().adversarial() || world.scenario().protocol.source().is_some();
+        let default_limit = if is_slow { MAX_SLOW_SEGMENT_EVENTS } else { MAX_SEGMENT_EVENTS };
+        let scripted_limit = if is_slow { MAX_SLOW_SEGMENT_EVENTS } else { MAX_SCRIPTED_SEGMENT_EVENTS };
+        let turning_point = self.read_to_turning_point(default_limit, scripted_limit);
+        let len_without_lookahead = self.reader.items.len();
+
+        let lookahead_end = self.reader.world().events() + default_limit / LOOKAHEAD_DIVISOR;
+        while self.reader.world().events() < lookahead_end && self.read_one() {}
+
         let items = &self.reader.items;
-        let segment_len = match turning_point {
-            // The faults of one instant stay together.
+        let len = match turning_point {
+            // The faults of one instant share a group, and stay together.
             Some(index) => {
-                let mut groups = items[index..].chunk_by(|a, b| a.group.is_some() && a.group == b.group);
-                index + groups.next().map_or(1, <[_]>::len)
+                let group = items[index].group;
+                let simultaneous = items[index + 1..].iter().take_while(|item| group.is_some() && item.group == group);
+                index + 1 + simultaneous.count()
             }
             None if self.reader_finished => return self.segment_near_end(),
-            None => searched,
+            None => len_without_lookahead,
         };
         let items_in_range = items.partition_point(|item| item.event < self.events.end);
-        (segment_len.min(items_in_range), turning_point.is_some_and(|index| index < items_in_range))
+        Segment {
+            len: len.min(items_in_range),
+            ends_at_turning_point: turning_point.is_some_and(|index| index < items_in_range),
+        }
+    }
+
+    /// Reads events until an item is a turning point, and returns that item's index. Gives up after `default_limit`
+    /// events, or after `scripted_limit` while a script step or a user action is still to come.
+    fn read_to_turning_point(&mut self, default_limit: u32, scripted_limit: u32) -> Option<usize> {
+        let first_event = self.reader.world().events();
+        let mut searched = 0;
+        loop {
+            let items = &self.reader.items;
+            if let Some(offset) = items[searched..].iter().position(|item| item.is_turning_point()) {
+                return Some(searched + offset);
+            }
+            searched = items.len();
+
+            let world = self.reader.world();
+            let has_pending_actions = world.scripted() || world.interventions().len() < self.interventions;
+            let limit = if has_pending_actions { scripted_limit } else { default_limit };
+            if world.events() >= self.events.end.min(first_event + limit) || !self.read_one() {
+                return None;
+            }
+        }
     }
 
     /// Returns the result of [`Story::read_items`] for a run that ends within the segment or its lookahead.
-    fn segment_near_end(&self) -> (usize, bool) {
+    fn segment_near_end(&self) -> Segment {
         let items_in_range = self.reader.items.partition_point(|item| item.event < self.events.end);
         let turning_point = self.reader.items[..items_in_range].iter().position(|item| item.is_turning_point());
-        (turning_point.map_or(items_in_range, |index| index + 1), turning_point.is_some())
+        Segment {
+            len: turning_point.map_or(items_in_range, |index| index + 1),
+            ends_at_turning_point: turning_point.is_some(),
+        }
     }
 
     /// Reads one event. Returns `false` at the end of the run.
     fn read_one(&mut self) -> bool {
-        self.reader_finished = self.reader_finished || !self.reader.read();
+        if !self.reader_finished {
+            self.reader_finished = !self.reader.read();
+        }
         !self.reader_finished
     }
 }

@@ -34,14 +34,18 @@ impl Reader {
         let commands = requested_commands(round, handler);
         let last_index = commands.last().map_or(0, |(index, _)| *index);
         // A Raft follower that acknowledges an older index has not stored these entries.
-        let lacks_entries = (commands.is_empty() && self.is_log()) || (1..last_index).contains(&reply.contents.stored);
+        let acknowledges_older_index = (1..last_index).contains(&reply.contents.stored);
+        let acknowledges_heartbeat = commands.is_empty() && self.is_log();
+        let lacks_entries = acknowledges_older_index || acknowledges_heartbeat;
         let is_partial = granted && round.part == Part::Command && lacks_entries;
         if is_partial || !self.handles_request(handler, round) {
             return;
         }
 
         let is_decided = self.is_round_decided(round, &commands);
-        let is_irrelevant = node == asker || round.settled || self.has_left_epoch(round) || (is_decided && granted);
+        let is_round_over = round.settled || self.has_left_epoch(round);
+        // A rejection is worth narrating even after the decision. A further grant is not.
+        let is_irrelevant = node == asker || is_round_over || (is_decided && granted);
         let counts_for_quorum = commands.last() == round.commands.last();
         let is_new = self.record_reply(round_index, &reply, counts_for_quorum);
         if !is_new || is_irrelevant {
@@ -85,11 +89,13 @@ impl Reader {
             }
         }
         // A node that granted a request may reject its retransmission. The grant still counts.
-        let has_granted = !is_log && round.answered.contains(&(node, true));
-        if has_granted || round.answered.contains(&(node, granted)) {
+        if !is_log && round.granted_by.contains(node) {
             return false;
         }
-        round.answered.push((node, granted));
+        let is_new = if granted { round.granted_by.insert(node) } else { round.rejected_by.insert(node) };
+        if !is_new {
+            return false;
+        }
         if is_counted && let Some(tally) = &mut round.tally {
             tally.have.insert(node);
         }
@@ -108,13 +114,18 @@ impl Reader {
     /// Returns whether what the round proposes is already committed, delivered or decided.
     fn is_round_decided(&self, round: &Round, commands: &[(u64, Command)]) -> bool {
         if self.is_log() {
-            round.part == Part::Command
-                && commands.last().is_some_and(|last| last.0 > 0 && self.is_already_committed(last))
+            round.part == Part::Command && self.is_last_committed(commands)
         } else if self.is_built_in_broadcast() {
             round.commands.iter().all(|(_, command)| self.world().application(round.from).knows(*command))
         } else {
             self.world().frontier() > 0
         }
+    }
+
+    /// Returns whether the last of `commands` is committed. Index 0 marks a command that has no log index.
+    pub(super) fn is_last_committed(&self, commands: &[(u64, Command)]) -> bool {
+        let Some(&(index, command)) = commands.last() else { return false };
+        index > 0 && self.is_already_committed(&(index, command))
     }
 
     /// Returns whether, in a replicated log, the requester is down or in a later epoch (term) than its request.

@@ -26,8 +26,8 @@ impl Reader {
     pub(super) fn read_first_equivocation(&mut self, event: u32, first_new_item: usize) {
         let mut messages = self.items[first_new_item..].iter().flat_map(|item| &item.messages);
         let Some(&BeatMessage { from: sender, .. }) = messages.find(|message| message.face.is_some()) else { return };
-        if !self.lies.has_begun {
-            self.lies.has_begun = true;
+        if !self.equivocations.has_begun {
+            self.equivocations.has_begun = true;
             let liars = self.world().liars();
             let claim = BeatClaim::Lies { nodes: liars.nodes, audiences: liars.audiences };
             self.items.insert(first_new_item, Item::new(event, sender, claim));
@@ -39,8 +39,8 @@ impl Reader {
         let face = message.face?;
         let &(position, sent_command) = message.contents.commands.last()?;
         let key = |face| (message.from, face, message.contents.epoch, position);
-        self.lies.sent.entry(key(face)).or_insert((sent_command, thread));
-        let &(command, thread) = self.lies.sent.get(&key(face.other()))?;
+        self.equivocations.sent.entry(key(face)).or_insert((sent_command, thread));
+        let &(command, thread) = self.equivocations.sent.get(&key(face.other()))?;
         Some(Note::OtherTwin { face: face.other(), position, command, differs: command != sent_command, thread })
     }
 

@@ -4,7 +4,6 @@
 //! request sent to several nodes, and a *thread* is a chain of causally related rounds.
 
 use super::Reader;
-use super::rounds::Round;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::{BeatClaim, Support};
 use crate::beats::entry::Entry;
@@ -12,7 +11,7 @@ use crate::beats::item::{CommitCause, Item, Note, ThreadKind};
 use crate::protocols::narration::{CommitRule, Counted};
 use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::pseudocode::{AppliedRule, Operand};
-use consensus_engine::protocol::{Command, Effect};
+use consensus_engine::protocol::{Command, Effect, NodeId};
 use consensus_engine::simulation::Delivery;
 use std::rc::Rc;
 
@@ -26,31 +25,39 @@ impl Reader {
         let node = traced.event.node;
         let handler = &*self.delivering_handler(traced, last.position);
         let commands: Vec<Command> = new_commits.iter().map(|delivery| delivery.command).collect();
-        // Without a leader, a commit ends the epoch whose messages the node has sent last.
         let is_leaderless = self.protocol().is_leaderless_log() && self.has_phrases();
-        let epoch_thread =
-            if is_leaderless { self.last_round(node).map(|round| self.rounds[round].thread) } else { None };
-        let thread = commands.iter().find_map(|command| self.index.by_command.get(command).copied()).or(epoch_thread);
-        // One commit can end several threads: those of later commands, and those in which a new leader has sent one
-        // again.
-        let carries_committed_command = |round: &&Round| {
-            let is_from_node = round.thread.kind == ThreadKind::Command && round.from == node;
-            is_from_node && round.commands.last().is_some_and(|(_, last)| commands.contains(last))
-        };
-        let recent = self.rounds.iter().rev().take(RECENT_ROUNDS);
-        let mut notes: Vec<Note> =
-            recent.filter(carries_committed_command).map(|round| Note::Completes(round.thread)).collect();
-        let stored = self.is_correct_protocol() && !is_leaderless && self.world().lying().is_empty();
+
+        let mut thread = commands.iter().find_map(|command| self.index.by_command.get(command).copied());
+        if thread.is_none() && is_leaderless {
+            // Without a leader, a commit ends the epoch whose messages the node has sent last.
+            thread = self.last_round(node).map(|round| self.rounds[round].thread);
+        }
+
+        let mut notes = self.completed_threads(node, &commands);
+        let quorum_has_stored = self.is_correct_protocol() && !is_leaderless && self.world().lying().is_empty();
         // With Byzantine nodes, a quorum is meaningful only in a protocol that tolerates them, such as PBFT.
-        if stored || (self.is_correct_protocol() && self.has_echoes()) {
+        if quorum_has_stored || (self.is_correct_protocol() && self.has_echoes()) {
             notes.extend(self.commit_notes(handler, new_commits).into_iter().flatten());
         }
         // A follower commits on its leader's word. If that leader is Byzantine, show the message.
         let is_from_byzantine_leader =
             |message: &BeatMessage| message.face.is_some() && !handler.has_led() && !self.has_echoes();
         let messages = Vec::from_iter(BeatMessage::about(handler).filter(is_from_byzantine_leader));
-        let item = Item::new(traced.number, node, BeatClaim::Committed { node, commands, stored });
+        let item = Item::new(traced.number, node, BeatClaim::Committed { node, commands, stored: quorum_has_stored });
         self.items.push(Item { thread, position: Some(last.position), messages, notes, ..item });
+    }
+
+    /// Returns a note for each thread in which `node` sent one of the committed `commands`. There can be several, since
+    /// each command has a thread, and gets another if a new leader sends it again.
+    fn completed_threads(&self, node: NodeId, commands: &[Command]) -> Vec<Note> {
+        let mut notes = Vec::new();
+        for round in self.rounds.iter().rev().take(RECENT_ROUNDS) {
+            let is_committed = round.commands.last().is_some_and(|(_, last)| commands.contains(last));
+            if round.thread.kind == ThreadKind::Command && round.from == node && is_committed {
+                notes.push(Note::Completes(round.thread));
+            }
+        }
+        notes
     }
 
     /// Returns the handler call that requested the delivery at `position`. A completed disk write can release the
@@ -71,20 +78,30 @@ impl Reader {
         let (lowest_index, _) = *delivered.first()?;
         let (rule, applied) = self.commit_rule(handler, lowest_index)?;
         let (position, command) = if rule.counted == Counted::FirstEntry { delivered[0] } else { *delivered.last()? };
+
+        // `earlier` entries were committed by previous handlers, and `further` ones along with the counted entry.
         let entries =
             new_commits.iter().map(|delivery| Entry::delivered(world, node, delivery.position, delivery.command));
         let (earlier, mut further): (Vec<Entry>, Vec<Entry>) = entries.partition(|entry| entry.position < lowest_index);
         further.retain(|entry| entry.position != position || rule.counted == Counted::WholeLog);
         let counted = Entry::delivered(world, node, position, command);
         let cause = CommitCause { rule, counted, epoch: handler.after.as_ref()?.summary.epoch, further, earlier };
-        let reported = applied.operands.iter().find_map(|operand| match *operand {
-            Operand::Nodes(from) => Some(Note::Support(Support { node, from, need: world.quorum() })),
-            _ => None,
-        });
+
+        let mut notes = vec![Note::Commit(cause)];
+        notes.extend(self.commit_quorum(handler, applied));
+        Some(notes)
+    }
+
+    /// Returns a note on the nodes that the commit rule lists, or else on the quorum that the handler was waiting for.
+    fn commit_quorum(&self, handler: &TraceEvent, applied: &AppliedRule) -> Option<Note> {
+        for operand in &applied.operands {
+            if let Operand::Nodes(from) = *operand {
+                return Some(Note::Support(Support { node: handler.event.node, from, need: self.world().quorum() }));
+            }
+        }
         // After a membership change, a handler can count again, with a different quorum from the one it waited for.
-        let counts_once = handler.rules.iter().filter(|other| other.rule.name == rule.rule.name).count() == 1;
-        let quorum = if reported.is_none() && counts_once { self.completed_quorum(handler) } else { reported };
-        Some([Note::Commit(cause)].into_iter().chain(quorum).collect())
+        let counts_once = handler.rules.iter().filter(|other| other.rule.name == applied.rule.name).count() == 1;
+        if counts_once { self.completed_quorum(handler) } else { None }
     }
 
     /// Returns the pseudocode rule by which `handler` committed the entries from `lowest_index` on.
@@ -94,6 +111,7 @@ impl Reader {
         lowest_index: u64,
     ) -> Option<(&'static CommitRule, &'a AppliedRule)> {
         self.narration().commit_rules.iter().find_map(|rule| {
+            // A `FirstEntry` rule runs once per log index, which is its second operand.
             let is_cause = |applied: &&AppliedRule| {
                 applied.rule.name == rule.rule.name
                     && (rule.counted != Counted::FirstEntry || applied.operands[1] == Operand::Number(lowest_index))

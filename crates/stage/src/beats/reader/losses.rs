@@ -27,10 +27,9 @@ impl Reader {
         let Some(&round_index) = self.index.by_message.get(&message.id) else { return };
         let round = &self.rounds[round_index];
         let is_grant = round.grants.contains(&message.id) && !round.received.contains(message.from);
-        let is_request = message.kind == round.kind && round.answered.iter().all(|(node, _)| *node != message.to);
-        let up = self.world().up();
-        let is_needed = (is_grant || is_request) && self.is_open(round) && up.contains(message.to);
-        let default_quorum = (round.part != Part::Round && self.is_log()).then(|| self.world().quorum());
+        let is_request = message.kind == round.kind && !round.responders().contains(message.to);
+        let is_needed = (is_grant || is_request) && self.is_open(round) && self.world().up().contains(message.to);
+
         let round = &mut self.rounds[round_index];
         if is_grant {
             round.lost_grants_from.insert(message.from);
@@ -42,11 +41,10 @@ impl Reader {
         let to = message.to;
         let position = message.position();
         round.lost.push(message);
+
         // A lost request matters only once the round can no longer reach a quorum.
-        let missed: NodeSet = round.lost.iter().map(|lost| lost.to).filter(|node| *node != round.from).collect();
-        let reachable = up.union(round.received).difference(missed);
-        let quorum = round.tally.map(|tally| tally.need).or(default_quorum);
-        if is_grant || quorum.is_none_or(|need| reachable.len() < need) {
+        if is_grant || !self.can_reach_quorum(&self.rounds[round_index]) {
+            let round = &mut self.rounds[round_index];
             let item = Item::new(traced.number, to, BeatClaim::Lost).within(Some(round.thread), Some(round.loss_group));
             let messages = round.lost[round.reported_losses..].to_vec();
             round.reported_losses = round.lost.len();
@@ -54,29 +52,41 @@ impl Reader {
         }
     }
 
+    /// Returns whether enough nodes can reply despite the lost requests. Returns `false` if the quorum size is unknown.
+    fn can_reach_quorum(&self, round: &Round) -> bool {
+        let quorum = match round.tally {
+            Some(tally) => tally.need,
+            None if self.is_log() && round.part != Part::Round => self.world().quorum(),
+            None => return false,
+        };
+        let missed: NodeSet = round.lost.iter().map(|lost| lost.to).filter(|node| *node != round.from).collect();
+        let reachable = self.world().up().union(round.received).difference(missed);
+        reachable.len() >= quorum
+    }
+
     /// Returns whether a round still needs its messages.
     fn is_open(&self, round: &Round) -> bool {
-        let is_already_committed =
-            round.commands.last().is_some_and(|last| last.0 > 0 && self.is_already_committed(last));
+        let is_already_committed = self.is_last_committed(&round.commands);
         let has_quorum = round.tally.is_some_and(|tally| round.received.len() >= tally.need);
         !(round.settled || is_already_committed || has_quorum || run::has_decided(self.world()))
     }
 
     /// Returns a note on the grants in flight that a cut link blocks, if the requester has no quorum without them.
     pub(super) fn blocked_replies(&self) -> Option<Note> {
+        self.rounds.iter().rev().take(RECENT_ROUNDS).find_map(|round| self.blocked_grants(round))
+    }
+
+    fn blocked_grants(&self, round: &Round) -> Option<Note> {
         let world = self.world();
-        let blocked_replies = |round: &Round| {
-            let is_blocked = |record: &MessageRecord| {
-                record.status == MessageStatus::InFlight && world.network().blocked(record.from, record.to)
-            };
-            let records = round.grants.iter().map(|id| world.trace().messages[*id as usize]);
-            let from: NodeSet = records.filter(is_blocked).map(|record| record.from).collect();
-            let from = from.difference(round.received);
-            let tally = round.tally?;
-            let matters = !from.is_empty() && tally.have.difference(from).len() < tally.need && self.is_open(round);
-            matters.then_some(Note::BlockedReplies { from, asker: round.from })
+        let is_blocked = |record: &MessageRecord| {
+            record.status == MessageStatus::InFlight && world.network().blocked(record.from, record.to)
         };
-        self.rounds.iter().rev().take(RECENT_ROUNDS).find_map(blocked_replies)
+        let records = round.grants.iter().map(|id| world.trace().messages[*id as usize]);
+        let from: NodeSet = records.filter(is_blocked).map(|record| record.from).collect();
+        let from = from.difference(round.received);
+        let tally = round.tally?;
+        let matters = !from.is_empty() && tally.have.difference(from).len() < tally.need && self.is_open(round);
+        matters.then_some(Note::BlockedReplies { from, asker: round.from })
     }
 
     /// Returns a note on the live receivers in `to` that `node` cannot reach. Except in a broadcast protocol, there is
@@ -116,7 +126,8 @@ impl Reader {
     pub(super) fn partial_broadcast(&mut self, node: NodeId) -> Option<Note> {
         let round = &self.rounds[self.index.unfinished.swap_remove(&node)?];
         let reached: NodeSet = round.links.iter().filter(|(from, _)| *from == node).map(|(_, to)| *to).collect();
-        let is_partial = (1..usize::from(self.world().scenario().nodes) - 1).contains(&reached.len());
+        let peer_count = usize::from(self.world().scenario().nodes) - 1;
+        let is_partial = !reached.is_empty() && reached.len() < peer_count;
         is_partial.then_some(Note::PartialBroadcast { node, kind: round.kind, reached })
     }
 }

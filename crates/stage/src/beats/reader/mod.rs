@@ -6,21 +6,25 @@
 //! | module | task |
 //! |---|---|
 //! | [`requests`], [`answers`], [`votes`] | find the items about messages |
-//! | [`commits`], [`estimates`], [`byzantine`], [`losses`], [`results`] | find all other items |
-//! | [`rounds`], [`threads`] | relate messages to each other |
+//! | [`deliveries`], [`commits`] | find the items about delivered commands |
+//! | [`changes`], [`estimates`], [`byzantine`], [`losses`], [`results`] | find all other items |
+//! | [`rounds`], [`threads`], [`retransmissions`] | relate messages to each other |
 //! | [`echoes`] | counts the votes that go to all nodes |
 //! | [`support`] | counts what a node has received towards a quorum |
 //! | [`notes`] | finds what has led to an item |
 
 mod answers;
 mod byzantine;
+mod changes;
 mod commits;
+mod deliveries;
 mod echoes;
 mod estimates;
 mod losses;
 mod notes;
 mod requests;
 mod results;
+mod retransmissions;
 mod rounds;
 mod support;
 mod threads;
@@ -92,14 +96,14 @@ pub struct Reader {
     index: rounds::Index,
     arrivals: notes::Arrivals,
     polls: echoes::Polls,
-    lies: byzantine::Equivocations,
+    equivocations: byzantine::Equivocations,
     results: results::Results,
 }
 
 impl Reader {
     /// Prepares to read the events that follow in `world`.
     pub fn new(world: World) -> Reader {
-        let lies = byzantine::Equivocations { has_begun: !world.lying().is_empty(), ..Default::default() };
+        let equivocations = byzantine::Equivocations { has_begun: !world.lying().is_empty(), ..Default::default() };
         let results = results::Results { lagging: results::lagging(&world), ..Default::default() };
         Reader {
             tracer: Tracer::new(world),
@@ -111,7 +115,7 @@ impl Reader {
             index: rounds::Index::default(),
             arrivals: notes::Arrivals::default(),
             polls: echoes::Polls::default(),
-            lies,
+            equivocations,
             results,
         }
     }

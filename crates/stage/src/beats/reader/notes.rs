@@ -11,6 +11,7 @@ use consensus_engine::protocol::pseudocode::Operand;
 use consensus_engine::protocol::{Command, NodeId, Problem, Purpose};
 use consensus_engine::simulation::EventKind;
 use indexmap::IndexMap;
+use std::ops::Range;
 
 /// How many log entries before a command are examined.
 const MAX_PRECEDING_ENTRIES: u64 = 16;
@@ -24,6 +25,11 @@ pub struct Arrivals {
     pub last_heard_us: IndexMap<(NodeId, NodeId), u64>,
     /// For single-value consensus, the messages keyed by receiver, kind and epoch, and then by sender.
     votes: IndexMap<(NodeId, u8, u64), IndexMap<NodeId, BeatMessage>>,
+}
+
+/// Returns the log indices just before `index`. A log starts at index 1.
+fn preceding_indices(index: u64) -> Range<u64> {
+    index.saturating_sub(MAX_PRECEDING_ENTRIES).max(1)..index
 }
 
 impl Reader {
@@ -71,9 +77,9 @@ impl Reader {
             && self.is_log()
             && let Some(&(last_index, _)) = first.contents.commands.last()
         {
-            for index in last_index.saturating_sub(MAX_PRECEDING_ENTRIES).max(1)..last_index {
+            for index in preceding_indices(last_index) {
                 if let Some(entry) = self.entry_of_sender(first, index) {
-                    notes.push(Note::PrecededBy { command: entry.command, open: index > world.frontier() });
+                    notes.push(Note::PrecededBy { command: entry.command, is_uncommitted: index > world.frontier() });
                 }
             }
         }
@@ -84,16 +90,19 @@ impl Reader {
     /// Returns a note for each command of a message that is also in an earlier entry of its sender's log.
     fn retries(&self, message: &BeatMessage) -> Vec<Note> {
         let appends = self.is_log() && self.has_phrases() && message.contents.purpose == Purpose::Store;
-        let retry = |&(position, command): &(u64, Command)| {
-            let has_command =
-                |index: &u64| self.entry_of_sender(message, *index).is_some_and(|entry| entry.command == command);
-            let earlier = (position.saturating_sub(MAX_PRECEDING_ENTRIES).max(1)..position).find(has_command)?;
-            Some(Note::Retry { command, position, earlier })
-        };
         if !appends || message.contents.commands.len() > MAX_RETRIED_COMMANDS {
             return Vec::new();
         }
-        message.contents.commands.iter().filter(|(_, command)| !command.is_noop()).filter_map(retry).collect()
+
+        let mut notes = Vec::new();
+        for &(position, command) in message.contents.commands.iter().filter(|(_, command)| !command.is_noop()) {
+            let has_command =
+                |index: &u64| self.entry_of_sender(message, *index).is_some_and(|entry| entry.command == command);
+            if let Some(earlier) = preceding_indices(position).find(has_command) {
+                notes.push(Note::Retry { command, position, earlier });
+            }
+        }
+        notes
     }
 
     /// Returns a note that the node was in `epoch`, the term or ballot of its messages, when `handler` ran. All-to-all

@@ -5,7 +5,8 @@
 //! related rounds, such as an election). [`Part`] is the role of a kind of message in its protocol.
 
 use super::Reader;
-use super::rounds::{Round, RoundKey};
+use super::retransmissions::RETRANSMISSION_LOOKBACK;
+use super::rounds::RoundKey;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::{BeatClaim, Silence, Vote};
 use crate::beats::faces::Face;
@@ -14,11 +15,7 @@ use crate::beats::reasons;
 use crate::protocols::narration::{Part, Use};
 use crate::state::run;
 use consensus_engine::internal::trace::TraceEvent;
-use consensus_engine::protocol::{Contents, LeaderModel, NodeId, NodeRole, NodeSet, Problem, Purpose, Wait};
-use consensus_engine::simulation::{EventKind, MessageStatus};
-
-/// The number of recent rounds or log entries that are searched to recognise a retransmission.
-const RETRANSMISSION_LOOKBACK: usize = 16;
+use consensus_engine::protocol::{NodeId, NodeRole, NodeSet, Problem, Wait};
 
 /// A request that has been assigned to its round.
 struct Request<'a> {
@@ -103,12 +100,15 @@ impl Reader {
         if !thread.kind.spreads_commands() {
             self.index.by_node.insert(first.from, round_index);
         }
+
         let starts_thread = match thread.kind {
+            // All nodes share the thread of an all-to-all round, and the first to send starts it.
             ThreadKind::Round => self.rounds[..known_rounds]
                 .iter()
                 .rev()
                 .take(RETRANSMISSION_LOOKBACK)
                 .all(|round| round.thread != thread),
+            // Other threads are identified by the event and the node that start them.
             _ => is_new_round && thread.number == event && thread.node == first.from && parent.is_none(),
         };
         let parent_group = parent.filter(|parent| *parent != round_index).map(|parent| self.rounds[parent].reply_group);
@@ -258,80 +258,14 @@ impl Reader {
         if thread.kind != ThreadKind::Repair {
             return if part == Part::Command { parent.map_or(0, |parent| self.rounds[parent].depth + 1) } else { 0 };
         }
-        let count = |message: &BeatMessage| {
-            let sends = self.index.repairs.entry((message.contents.epoch, message.to)).or_default();
-            *sends += 1;
-            *sends
-        };
-        sent.iter().map(count).max().unwrap_or(0)
-    }
 
-    /// Assigns a retransmission of commands to the round that first carried one of them, so that its answer counts
-    /// there. The message is narrated only if that round omitted its receiver and it can arrive. It is grouped with the
-    /// round's other requests only while none has arrived, because a group is shown at the time of its last event.
-    fn read_retransmission(&mut self, event: u32, message: &BeatMessage) {
-        let Contents { epoch, commands, .. } = &message.contents;
-        let is_original = |round: &Round| {
-            (round.from, round.kind, round.epoch) == (message.from, message.kind, *epoch)
-                && round.face.is_none_or(|face| message.face == Some(face))
-                && round.commands.last().is_some_and(|last| commands.contains(last))
-        };
-        let first_recent = self.rounds.len().saturating_sub(RETRANSMISSION_LOOKBACK);
-        let Some(offset) = self.rounds[first_recent..].iter().position(is_original) else { return };
-        let round_index = first_recent + offset;
-        self.index.by_message.insert(message.id, round_index);
-        let is_open = self.rounds[round_index].commands.last().is_some_and(|last| !self.is_already_committed(last));
-        let can_arrive =
-            self.world().up().contains(message.to) && !self.world().network().blocked(message.from, message.to);
-        let has_arrived = |id: &u32| self.world().trace().messages[*id as usize].status == MessageStatus::Arrived;
-        let is_late = self.rounds[round_index].request_ids.iter().any(has_arrived);
-        let round = &mut self.rounds[round_index];
-        if is_open && can_arrive && round.thread.kind == ThreadKind::Command && round.receivers.insert(message.to) {
-            let (from, to) = (NodeSet::of(message.from), NodeSet::of(message.to));
-            let claim = BeatClaim::Sent { kind: message.kind, from, to, epoch: *epoch, joins: false, reason: None };
-            if is_late {
-                round.request_group = self.groups.create();
-                round.request_ids.clear();
-            }
-            round.request_ids.push(message.id);
-            let item = Item::new(event, message.from, claim).within(Some(round.thread), Some(round.request_group));
-            self.items.push(Item { position: message.position(), messages: vec![message.clone()], ..item });
+        let mut depth = 0;
+        for message in sent {
+            let repair_count = self.index.repairs.entry((message.contents.epoch, message.to)).or_default();
+            *repair_count += 1;
+            depth = u32::max(depth, *repair_count);
         }
-    }
-
-    /// Returns `false` for a heartbeat or a retransmission.
-    fn is_new_request(&self, handler: &TraceEvent, part: Part, message: &BeatMessage) -> bool {
-        let Contents { purpose, commands, .. } = &message.contents;
-        let cluster = self.world().cluster();
-        let answers_heartbeat =
-            BeatMessage::about(handler).is_some_and(|message| message.contents.purpose == Purpose::Alive);
-        match (part, commands.last()) {
-            // In a leaderless protocol, a reply to the `Status` heartbeat is always a retransmission.
-            _ if answers_heartbeat && self.has_phrases() && self.protocol().model().leadership == LeaderModel::None => {
-                false
-            }
-            _ if self.has_echoes() => !answers_heartbeat,
-            (Part::Call, _) => *purpose != Purpose::Alive,
-            (Part::Command, None) => *purpose == Purpose::Store && !self.has_phrases(),
-            (Part::Command, Some((position, command)))
-                if self.index.by_command.contains_key(command) || command.is_noop() =>
-            {
-                let receiver_has_entry =
-                    cluster.log_entry(message.to, *position).is_some_and(|entry| entry.command == *command);
-                let earlier = (1..*position)
-                    .rev()
-                    .take(RETRANSMISSION_LOOKBACK)
-                    .filter_map(|index| self.entry_of_sender(message, index));
-                let is_retry = self.world().application(message.from).knows(*command)
-                    || earlier.into_iter().any(|entry| entry.command == *command);
-                match self.protocol().problem {
-                    Problem::Replication if self.has_phrases() && self.is_manual() => !receiver_has_entry,
-                    Problem::Replication if self.has_phrases() => handler.event.kind == EventKind::Ask && !is_retry,
-                    _ => handler.event.kind != EventKind::Fire,
-                }
-            }
-            _ => true,
-        }
+        depth
     }
 
     /// Returns what the node was waiting for when its timer fired.
@@ -341,9 +275,14 @@ impl Reader {
         let Some(before) = &handler.before else { return Silence::Unknown };
         let synchronizes =
             |wait: &Wait| matches!(wait, Wait::Node { what, .. } if narration.synchronization.contains(what));
+        if before.summary.leads {
+            return Silence::OwnQuorum;
+        }
+        if before.role.in_election() || before.role == NodeRole::ProspectiveLeader {
+            return Silence::Election;
+        }
+
         match before.summary.leader.filter(|leader| *leader != node) {
-            _ if before.summary.leads => Silence::OwnQuorum,
-            _ if before.role.in_election() || before.role == NodeRole::ProspectiveLeader => Silence::Election,
             Some(leader) if before.waits.iter().any(synchronizes) => Silence::Unsynchronized { leader },
             Some(leader) if narration.timeout.is_some() => Silence::Unexecuted { leader },
             Some(leader) if self.is_log() => {

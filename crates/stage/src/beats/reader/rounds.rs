@@ -5,6 +5,7 @@
 //! items in the same *group* merge into one step. A *grant* is a positive reply.
 
 use super::Reader;
+use super::results::Election;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::Tally;
 use crate::beats::faces::Face;
@@ -78,8 +79,8 @@ pub struct Round {
     pub lost: Vec<BeatMessage>,
     /// How many messages in `lost` already have an item.
     pub reported_losses: usize,
-    /// The nodes that have replied, each with whether it granted the request.
-    pub answered: Vec<(NodeId, bool)>,
+    pub granted_by: NodeSet,
+    pub rejected_by: NodeSet,
     /// The progress towards a quorum, if the quorum size is known.
     pub tally: Option<Tally>,
     /// The ids of the replies that count towards `tally`.
@@ -92,10 +93,15 @@ pub struct Round {
     pub settled: bool,
 }
 
+impl Round {
+    pub fn responders(&self) -> NodeSet {
+        self.granted_by.union(self.rejected_by)
+    }
+}
+
 impl Reader {
     /// Splits the messages sent in an event into batches of one kind, and reads each as a request or a reply.
     pub(super) fn read_messages(&mut self, traced: &Rc<TraceEvent>) {
-        let event = traced.number;
         if let Some(round) = self.causing_round(traced).filter(|round| self.is_election(*round)) {
             self.index.by_node.insert(traced.event.node, round);
         }
@@ -108,35 +114,45 @@ impl Reader {
                 && (a.contents.epoch == b.contents.epoch || !lying.contains(a.record.from))
                 && (a.contents.commands == b.contents.commands || !has_echoes)
         };
+
+        // Leave out the duplicates that the network makes.
         let originals: Vec<&TraceMessage> =
             traced.sent.iter().map(Rc::as_ref).filter(|sent| sent.original == sent.id).collect();
         for sent in originals.chunk_by(is_same_batch) {
-            let handler = &*self.handler(traced, sent[0].handler);
-            let messages: Vec<BeatMessage> = sent.iter().copied().map(BeatMessage::of).collect();
-            let vote = self.vote(handler, sent[sent.len() - 1]);
-            if let Some(vote) = vote {
-                self.record_vote(handler, vote);
-            }
-            let part = phrases::of(self.protocol(), messages[0].kind, messages[0].contents.purpose).part;
-            let announces_leader = part != Part::Answer && self.attach_to_election(event, handler, &messages);
-            if part == Part::Echo {
-                messages.iter().for_each(|message| self.count_echo(message));
-            }
-            match part {
-                Part::Routine => {}
-                Part::Answer => self.read_answers(event, handler, messages),
-                _ => self.read_request(event, handler, part, messages, announces_leader, vote),
-            }
+            self.read_batch(traced, sent);
+        }
+    }
+
+    /// Reads messages of one kind that one handler sent. `sent` is not empty.
+    fn read_batch(&mut self, traced: &Rc<TraceEvent>, sent: &[&TraceMessage]) {
+        let event = traced.number;
+        let handler = &*self.handler(traced, sent[0].handler);
+        let messages: Vec<BeatMessage> = sent.iter().copied().map(BeatMessage::of).collect();
+        let vote = self.vote(handler, sent[sent.len() - 1]);
+        if let Some(vote) = vote {
+            self.record_vote(handler, vote);
+        }
+
+        let part = phrases::of(self.protocol(), messages[0].kind, messages[0].contents.purpose).part;
+        let announces_leader = part != Part::Answer && self.attach_to_election(event, handler, &messages);
+        if part == Part::Echo {
+            messages.iter().for_each(|message| self.count_echo(message));
+        }
+        match part {
+            Part::Routine => {}
+            Part::Answer => self.read_answers(event, handler, messages),
+            _ => self.read_request(event, handler, part, messages, announces_leader, vote),
         }
     }
 
     /// Adds the messages to the item of an election, if they come from the handler that won it. Returns whether they
     /// do.
     fn attach_to_election(&mut self, event: u32, handler: &TraceEvent, messages: &[BeatMessage]) -> bool {
-        let Some((_, group)) = self.results.election.filter(|(winning_event, _)| *winning_event == handler.number)
-        else {
+        let Some(Election { winning_event, group }) = self.results.last_election else { return false };
+        if winning_event != handler.number {
             return false;
-        };
+        }
+
         // The messages may have waited for the disk. If another item was added meanwhile, the election is narrated
         // without them.
         let Some(election) = self.items.last_mut().filter(|last| last.group == Some(group)) else { return true };
@@ -158,7 +174,8 @@ impl Reader {
             if !is_request(round) {
                 return true;
             }
-            round.receivers = round.answered.iter().map(|(node, _)| *node).collect();
+            // An open election keeps its round, but the nodes that have not replied count as not yet asked.
+            round.receivers = round.responders();
             !round.settled && round.thread.kind == ThreadKind::Attempt
         });
     }
@@ -225,7 +242,8 @@ impl Reader {
             lost: Vec::new(),
             reported_losses: 0,
             links: IndexSet::new(),
-            answered: Vec::new(),
+            granted_by: NodeSet::default(),
+            rejected_by: NodeSet::default(),
             tally,
             grants: Vec::new(),
             received: tally.map_or(NodeSet::default(), |tally| tally.have),
@@ -245,19 +263,7 @@ fn initial_tally(world: &World, part: Part, sent: &[BeatMessage]) -> Option<Tall
         sent.iter().all(|message| message.to != node) && !cluster.recovering(node) && world.members().contains(node);
     let own_vote = NodeSet::from_iter(counts_itself.then_some(node));
     if part == Part::Command {
-        let last_index = |message: &BeatMessage| message.contents.commands.last().map(|(position, _)| *position);
-        let position = last_index(&sent[0])
-            .filter(|position| sent.iter().all(|message| last_index(message) == Some(*position)))?;
-        // The engine does not report what a Byzantine node waits for. Each of its copies needs the usual quorum.
-        if sent[0].face.is_some() && sent.iter().all(|other| other.face == sent[0].face) {
-            return (!is_broken_variant(world.scenario())).then(|| Tally { have: own_vote, need: world.quorum() });
-        }
-        let quorum = cluster.holders(node, position).filter(|quorum| quorum.suffices)?;
-        // A Raft leader does not commit entries of earlier terms by counting replicas, so a tally would mislead.
-        if cluster.counted_index(node, position) != position {
-            return None;
-        }
-        return Some(Tally { have: quorum.have.union(own_vote), need: quorum.need });
+        return replication_tally(world, sent, own_vote);
     }
     if part == Part::Echo {
         return None;
@@ -267,4 +273,25 @@ fn initial_tally(world: &World, part: Part, sent: &[BeatMessage]) -> Option<Tall
         Wait::Quorum { need, .. } if !is_leader => Some(Tally { have: own_vote, need }),
         _ => None,
     })
+}
+
+/// Returns the initial tally for the last entry in `sent`, if all the messages end at the same index.
+fn replication_tally(world: &World, sent: &[BeatMessage], own_vote: NodeSet) -> Option<Tally> {
+    let cluster = world.cluster();
+    let node = sent[0].from;
+    let last_index = |message: &BeatMessage| message.contents.commands.last().map(|(position, _)| *position);
+    let position =
+        last_index(&sent[0]).filter(|position| sent.iter().all(|message| last_index(message) == Some(*position)))?;
+
+    // The engine does not report what a Byzantine node waits for. Each of its copies needs the usual quorum.
+    if sent[0].face.is_some() && sent.iter().all(|other| other.face == sent[0].face) {
+        return (!is_broken_variant(world.scenario())).then(|| Tally { have: own_vote, need: world.quorum() });
+    }
+
+    let quorum = cluster.holders(node, position).filter(|quorum| quorum.suffices)?;
+    // A Raft leader does not commit entries of earlier terms by counting replicas, so a tally would mislead.
+    if cluster.counted_index(node, position) != position {
+        return None;
+    }
+    Some(Tally { have: quorum.have.union(own_vote), need: quorum.need })
 }

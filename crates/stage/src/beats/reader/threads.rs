@@ -13,6 +13,22 @@ use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::EventKind;
 
+/// How a request relates to the earlier messages. Rounds are identified by their indices.
+enum Origin {
+    /// The request starts a thread of this kind.
+    Starts(ThreadKind),
+    /// The request follows from this round, and continues the round's thread.
+    Follows(usize),
+    /// The request's contents determine its thread. `parent` is the round that triggered it.
+    Joins { thread: Thread, parent: Option<usize> },
+}
+
+impl Origin {
+    fn follow_or_start(parent: Option<usize>, kind: ThreadKind) -> Origin {
+        parent.map_or(Origin::Starts(kind), Origin::Follows)
+    }
+}
+
 impl Reader {
     /// Returns the thread of the request that starts with the message `first`, and the index of the round that
     /// triggered it. Returns `None` for a retransmission of a request from before the reader started.
@@ -23,61 +39,81 @@ impl Reader {
         part: Part,
         first: &BeatMessage,
     ) -> Option<(Thread, Option<usize>)> {
-        let BeatMessage { from: node, face, .. } = *first;
-        let start_thread = |kind| Some((Thread { kind, number: event, node, face }, None));
-        let continue_after = |round: usize| Some((self.rounds[round].thread, Some(round)));
-        let continue_or_start = |parent: Option<usize>, kind: ThreadKind| match parent {
-            Some(round) => continue_after(round),
-            None => start_thread(kind),
-        };
+        Some(match self.origin(handler, part, first)? {
+            Origin::Starts(kind) => (Thread { kind, number: event, node: first.from, face: first.face }, None),
+            Origin::Follows(round) => (self.rounds[round].thread, Some(round)),
+            Origin::Joins { thread, parent } => (thread, parent),
+        })
+    }
+
+    fn origin(&self, handler: &TraceEvent, part: Part, first: &BeatMessage) -> Option<Origin> {
+        let node = first.from;
         let cause = self.causing_round(handler);
-        let epoch = first.contents.epoch as u32;
-        let is_client_request = handler.event.kind == EventKind::Ask;
         let is_retransmission = handler.event.kind == EventKind::Fire && !handler.times_out();
         match part {
-            // All nodes share this thread, so its `node` is only a placeholder.
             Part::Round => {
-                Some((Thread { kind: ThreadKind::Round, number: epoch, node: NodeId(0), face }, self.last_round(node)))
+                // All nodes share this thread, so its `node` is only a placeholder.
+                let number = first.contents.epoch as u32;
+                let thread = Thread { kind: ThreadKind::Round, number, node: NodeId(0), face: first.face };
+                Some(Origin::Joins { thread, parent: self.last_round(node) })
             }
-            Part::Echo => {
-                if let Some(poll) = self.poll(first) {
-                    return Some((poll.thread, cause));
-                }
-                let command = first.commands().next()?;
-                Some((*self.index.by_command.get(&command)?, cause))
-            }
-            Part::Command => {
-                // Both copies of a Byzantine node can propose the same command for a log index.
-                if let Some(poll) = self.poll(first) {
-                    return Some((poll.thread, None));
-                }
-                if self.has_echoes() {
-                    return start_thread(ThreadKind::Command);
-                }
-                // Under manual scheduling, log repair is narrated too: entries sent without a new client request.
-                if self.is_log() && self.has_phrases() && self.is_manual() && !is_client_request {
-                    return Some((Thread { kind: ThreadKind::Repair, number: epoch, node, face }, cause));
-                }
-                continue_or_start(cause.filter(|round| self.command_continues(*round, first)), ThreadKind::Command)
-            }
+            Part::Echo => Some(Origin::Joins { thread: self.proposal_thread(first)?, parent: cause }),
+            Part::Command => Some(self.command_origin(handler, first)),
             Part::Call => match self.election_to_join(handler, first, is_retransmission) {
                 None if is_retransmission => None,
-                election => continue_or_start(election, ThreadKind::Attempt),
+                election => Some(Origin::follow_or_start(election, ThreadKind::Attempt)),
             },
-            Part::Election | Part::Request if is_retransmission => continue_after(self.last_round_like(first)?),
+            Part::Election | Part::Request if is_retransmission => self.last_round_like(first).map(Origin::Follows),
             Part::Election => {
-                continue_or_start(cause.filter(|round| self.has_won_round(*round, node)), ThreadKind::Attempt)
+                let won_round = cause.filter(|round| self.has_won_round(*round, node));
+                Some(Origin::follow_or_start(won_round, ThreadKind::Attempt))
             }
-            _ if handler.event.kind == EventKind::Start => start_thread(ThreadKind::Other),
-            _ if !self.has_phrases() => continue_or_start(cause, ThreadKind::Other),
+            // A request at startup begins a recovery.
+            _ if handler.event.kind == EventKind::Start => Some(Origin::Starts(ThreadKind::Other)),
+            // In a user-written protocol, only the triggering message is known.
+            _ if !self.has_phrases() => Some(Origin::follow_or_start(cause, ThreadKind::Other)),
             _ => {
-                let earlier = if self.is_unelected(node) { self.earlier_request(part, first) } else { None };
-                match earlier.or(cause).or(self.last_round(node)) {
+                // The request is a later phase of an election. Use the most specific link: the request that it repeats,
+                // then the message that triggered it, then the sender's latest election.
+                let repeated = if self.is_unelected(node) { self.earlier_request(part, first) } else { None };
+                match repeated.or(cause).or(self.last_round(node)) {
                     None if is_retransmission => None,
-                    parent => continue_or_start(parent, ThreadKind::Attempt),
+                    parent => Some(Origin::follow_or_start(parent, ThreadKind::Attempt)),
                 }
             }
         }
+    }
+
+    /// Returns the thread of the proposal that an all-to-all vote, as in PBFT, is about.
+    fn proposal_thread(&self, vote: &BeatMessage) -> Option<Thread> {
+        if let Some(poll) = self.poll(vote) {
+            return Some(poll.thread);
+        }
+        let command = vote.commands().next()?;
+        self.index.by_command.get(&command).copied()
+    }
+
+    /// Returns the origin of a message that replicates commands.
+    fn command_origin(&self, handler: &TraceEvent, message: &BeatMessage) -> Origin {
+        // Both copies of a Byzantine node can propose the same command for a log index.
+        if let Some(poll) = self.poll(message) {
+            return Origin::Joins { thread: poll.thread, parent: None };
+        }
+        if self.has_echoes() {
+            return Origin::Starts(ThreadKind::Command);
+        }
+
+        // Under manual scheduling, log repair is narrated too: entries sent without a new client request.
+        let cause = self.causing_round(handler);
+        let is_client_request = handler.event.kind == EventKind::Ask;
+        if self.is_log() && self.has_phrases() && self.is_manual() && !is_client_request {
+            let number = message.contents.epoch as u32;
+            let thread = Thread { kind: ThreadKind::Repair, number, node: message.from, face: message.face };
+            return Origin::Joins { thread, parent: cause };
+        }
+
+        let parent = cause.filter(|round| self.command_continues(*round, message));
+        Origin::follow_or_start(parent, ThreadKind::Command)
     }
 
     /// Returns whether a message with commands continues the thread of the `round` that triggered it.

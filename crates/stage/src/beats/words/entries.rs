@@ -32,6 +32,8 @@ impl Narrator<'_> {
         let them = if commands.len() == 1 { "it" } else { "them" };
         let cause = self.notes.iter().find_map(|note| if let Note::Commit(cause) = note { Some(cause) } else { None });
         let template = if is_broken_variant(self.world.scenario()) { None } else { self.narration().commit };
+
+        // Use the most specific explanation that is available.
         let sentence = match (cause, template, self.messages) {
             (Some(cause), ..) => self.commit_cause(node, cause),
             (_, Some(template), _) => {
@@ -77,7 +79,7 @@ impl Narrator<'_> {
     /// Returns the title and the text for nodes that remove entries from their logs.
     pub(super) fn removal(&self, nodes: NodeSet) -> (String, String) {
         let mut by_node: IndexMap<NodeId, IndexSet<Entry>> = IndexMap::new();
-        let mut fates = &[][..];
+        let mut fates: &[(Entry, EntryFate)] = &[];
         for note in self.notes {
             if let Note::Removed { node, entries, fates: latest } = note {
                 by_node.entry(*node).or_default().extend(entries);
@@ -85,6 +87,7 @@ impl Narrator<'_> {
             }
         }
         let removed = Vec::from_iter(IndexSet::<Entry>::from_iter(by_node.values().flatten().copied()));
+
         // Nodes share a sentence only if they remove the same entries.
         let mut groups: IndexMap<Vec<Entry>, NodeSet> = IndexMap::new();
         for (node, entries) in by_node {
@@ -95,16 +98,16 @@ impl Narrator<'_> {
         } else {
             vec![format!("Between them, {}", lower(&self.removal_sentence(nodes, &removed)))]
         };
-        for (fate, one, many) in FATE_TEXTS {
+
+        for (fate, singular, plural) in FATE_TEXTS {
             let entries: Vec<Entry> = removed.iter().copied().filter(|entry| fates.contains(&(*entry, fate))).collect();
-            let is_all = entries.len() == removed.len() && groups.len() == 1;
-            sentences.push(match entries.len() {
-                0 => continue,
-                1 if is_all => format!("The removed entry {one}."),
-                _ if is_all => format!("The removed entries {many}."),
-                1 => format!("{} {one}.", upper(&self.entries(&entries))),
-                _ => format!("{} {many}.", upper(&self.entries(&entries))),
-            });
+            if entries.is_empty() {
+                continue;
+            }
+            let (noun, predicate) = if entries.len() == 1 { ("entry", singular) } else { ("entries", plural) };
+            let were_just_listed = entries.len() == removed.len() && groups.len() == 1;
+            let subject = if were_just_listed { format!("The removed {noun}") } else { upper(&self.entries(&entries)) };
+            sentences.push(format!("{subject} {predicate}."));
         }
         (Placeholders::of(nodes).fill("{from} remove{s} entries"), sentences.join(" "))
     }

@@ -16,37 +16,53 @@ impl Narrator<'_> {
         let name = count(self.messages.len(), "message is lost", "messages are lost");
         let mut sorted: Vec<&BeatMessage> = self.messages.iter().collect();
         sorted.sort_by_key(|message| message.kind);
-        let sentence = |lost: &[&BeatMessage]| {
-            let from: NodeSet = lost.iter().map(|message| message.from).collect();
-            let to: NodeSet = lost.iter().map(|message| message.to).collect();
-            let commands: Vec<Command> = lost.iter().flat_map(|message| message.commands()).collect();
-            let with = if commands.is_empty() { String::new() } else { format!(" with {}", self.commands(&commands)) };
-            let kind = phrases::kind_name(self.protocol, lost[0].kind);
-            let why = if from.is_subset(self.crashed_senders(lost)) { ", because of the crash" } else { "" };
-            match (from.len(), to.len()) {
-                (1, _) | (_, 1) => {
-                    format!("{kind}{with} from {} is lost on its way to {}{why}.", nodes(from), nodes(to))
-                }
-                _ => format!("Some {kind} messages{with} from {} are lost on their way to {}.", nodes(from), nodes(to)),
-            }
-        };
-        (name, sorted.chunk_by(|a, b| a.kind == b.kind).map(sentence).collect::<Vec<_>>().join(" "))
+        let by_kind = sorted.chunk_by(|a, b| a.kind == b.kind);
+        let sentences: Vec<String> = by_kind.map(|lost| self.loss_sentence(lost)).collect();
+        (name, sentences.join(" "))
     }
 
-    /// Returns the senders whose crash caused one of these losses. Such losses directly follow the crash in the trace,
-    /// at the same simulated time.
-    fn crashed_senders(&self, lost: &[&BeatMessage]) -> NodeSet {
+    /// Describes lost messages of one kind.
+    fn loss_sentence(&self, lost: &[&BeatMessage]) -> String {
+        let from: NodeSet = lost.iter().map(|message| message.from).collect();
+        let to: NodeSet = lost.iter().map(|message| message.to).collect();
+        let commands: Vec<Command> = lost.iter().flat_map(|message| message.commands()).collect();
+        let with = if commands.is_empty() { String::new() } else { format!(" with {}", self.commands(&commands)) };
+        let kind = phrases::kind_name(self.protocol, lost[0].kind);
+        let crashed: NodeSet =
+            lost.iter().filter(|message| self.is_lost_in_sender_crash(message)).map(|message| message.from).collect();
+        let why = if from.is_subset(crashed) { ", because of the crash" } else { "" };
+        match (from.len(), to.len()) {
+            (1, _) | (_, 1) => {
+                format!("{kind}{with} from {} is lost on its way to {}{why}.", nodes(from), nodes(to))
+            }
+            _ => format!("Some {kind} messages{with} from {} are lost on their way to {}.", nodes(from), nodes(to)),
+        }
+    }
+
+    /// Returns whether the sender's crash caused the loss of `message`. Such losses directly follow the crash in the
+    /// trace, at the same simulated time.
+    fn is_lost_in_sender_crash(&self, message: &BeatMessage) -> bool {
         let trace = self.world.trace();
-        let has_crashed = |message: &&&BeatMessage| {
-            let ended = trace.messages[message.id as usize].ended;
-            let mut earlier = (0..ended).rev().map(|number| trace.events[number as usize]);
-            let cause = earlier.find(|event| event.kind != EventKind::Lose);
-            cause.is_some_and(|event| {
-                (event.kind, event.node) == (EventKind::Crash, message.from)
-                    && event.at == trace.events[ended as usize].at
-            })
-        };
-        lost.iter().filter(has_crashed).map(|message| message.from).collect()
+        let loss_event = trace.messages[message.id as usize].ended as usize;
+        let mut earlier = (0..loss_event).rev().map(|number| trace.events[number]);
+        let Some(cause) = earlier.find(|event| event.kind != EventKind::Lose) else { return false };
+        cause.kind == EventKind::Crash && cause.node == message.from && cause.at == trace.events[loss_event].at
+    }
+
+    /// Returns whether the receiver had crashed, and not restarted, when `message` was lost.
+    fn was_receiver_down(&self, message: &BeatMessage) -> bool {
+        let trace = self.world.trace();
+        let loss_event = trace.messages[message.id as usize].ended;
+        let newest_first = trace.milestones.iter().rev();
+        for milestone in newest_first.filter(|milestone| milestone.event <= loss_event && milestone.node == message.to)
+        {
+            match trace.events[milestone.event as usize].kind {
+                EventKind::Crash => return true,
+                EventKind::Start => return false,
+                _ => {}
+            }
+        }
+        false
     }
 
     /// Names the replies that a cut link blocks.
@@ -85,21 +101,11 @@ impl Narrator<'_> {
 
     /// Says which of the beat's messages the network has already lost. Messages to a crashed node are not mentioned.
     pub(super) fn loss_remark(&self) -> String {
-        let trace = self.world.trace();
-        let is_lost = |message: &&BeatMessage| {
-            let ended = trace.messages[message.id as usize].ended;
-            let is_down = || {
-                let faults = trace
-                    .milestones
-                    .iter()
-                    .rev()
-                    .filter(|milestone| milestone.event <= ended && milestone.node == message.to);
-                let mut kinds = faults.map(|milestone| trace.events[milestone.event as usize].kind);
-                kinds.find(|kind| matches!(kind, EventKind::Crash | EventKind::Start)) == Some(EventKind::Crash)
-            };
-            message.fate == Fate::Lost && !is_down()
-        };
-        let lost: Vec<&BeatMessage> = self.messages.iter().filter(is_lost).collect();
+        let lost: Vec<&BeatMessage> = self
+            .messages
+            .iter()
+            .filter(|message| message.fate == Fate::Lost && !self.was_receiver_down(message))
+            .collect();
         let from: NodeSet = lost.iter().map(|message| message.from).collect();
         let to: NodeSet = lost.iter().map(|message| message.to).collect();
         match lost.len() {

@@ -2,7 +2,7 @@
 //! a quorum.
 
 use super::{MAX_NAMED, Narrator};
-use crate::beats::beat::{BeatMessage, Fate};
+use crate::beats::beat::Fate;
 use crate::beats::claim::{Answer, BeatClaim, Reason, Tally};
 use crate::beats::item::Note;
 use crate::beats::phrases;
@@ -12,17 +12,20 @@ use crate::protocols::narration::{Part, Phrase};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem, Purpose};
 use indexmap::IndexMap;
 
+/// How a node replies to a request.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Verdict {
+    Granted,
+    Rejected,
+}
+
 impl Narrator<'_> {
     /// Returns the title and the text for a [`BeatClaim::Sent`] with these fields.
     pub(super) fn sent(&self, kind: u8, from: NodeSet, to: NodeSet, epoch: u64, joins: bool) -> (String, String) {
         let first = &self.messages[0].contents;
         let phrase = phrases::of(self.protocol, kind, first.purpose);
-        let commands = |message: &BeatMessage| self.commands(&Vec::from_iter(message.commands()));
-        let has_same_commands = self.messages.iter().all(|message| message.contents.commands == first.commands);
-        // Receivers that lag behind get earlier entries as well.
         let last = first.commands.last();
-        let shares_last = self.messages.iter().all(|message| message.contents.commands.last() == last);
-        let size = u64::from(self.world.scenario().nodes);
+        let node_count = u64::from(self.world.scenario().nodes);
         let others = usize::from(self.world.scenario().nodes) - 1;
         let is_to_all = to.len() == others && others > 1 && phrase.part != Part::Report && !joins;
         let placeholders = Placeholders {
@@ -31,13 +34,9 @@ impl Narrator<'_> {
             to: if is_to_all { "all others".to_owned() } else { nodes(to) },
             epoch: self.epoch(epoch).unwrap_or_default(),
             number: epoch,
-            turn: format!("n{0}, because {epoch} mod {size} = {0}", epoch % size),
+            turn: format!("n{0}, because {epoch} mod {node_count} = {0}", epoch % node_count),
             position: last.map_or(0, |(position, _)| *position),
-            what: match last {
-                _ if has_same_commands => commands(&self.messages[0]),
-                Some((_, command)) if shares_last => self.commands(&[*command]),
-                _ => "entries".to_owned(),
-            },
+            what: self.sent_commands(),
             kind: phrases::kind_name(self.protocol, kind),
             fields: &self.messages[0].fields,
             ..Placeholders::default()
@@ -49,6 +48,22 @@ impl Narrator<'_> {
             return (placeholders.fill(phrase.name), placeholders.fill(phrase.sentence));
         }
         (placeholders.fill(phrase.name), self.round_sentence(phrase, &placeholders))
+    }
+
+    /// Names the commands that the beat's messages have in common.
+    fn sent_commands(&self) -> String {
+        let first = &self.messages[0];
+        if self.messages.iter().all(|message| message.contents.commands == first.contents.commands) {
+            return self.commands(&Vec::from_iter(first.commands()));
+        }
+
+        // Receivers that lag behind get earlier entries as well, so the messages may share only the last command.
+        let last = first.contents.commands.last();
+        let share_last = self.messages.iter().all(|message| message.contents.commands.last() == last);
+        match last {
+            Some((_, command)) if share_last => self.commands(&[*command]),
+            _ => "entries".to_owned(),
+        }
     }
 
     /// Describes a round in which every node sends to all. Nodes that received and sent the same values share a clause.
@@ -82,6 +97,7 @@ impl Narrator<'_> {
         let first = &self.messages[0];
         let leader_vote = phrases::of(self.protocol, first.kind, first.contents.purpose).reply;
         let earlier: NodeSet = have.difference(from).difference(NodeSet::from_iter(leader));
+
         let mut also_counted = Vec::new();
         if let Some(leader) = leader {
             also_counted.push(Placeholders { to: leader.to_string(), ..Placeholders::default() }.fill(leader_vote));
@@ -91,29 +107,35 @@ impl Narrator<'_> {
         }
         let subject =
             if also_counted.is_empty() { "That".to_owned() } else { format!("With {}, that", joined(&also_counted)) };
+
         let only = if have.len() < need { "only " } else { "" };
-        // A Byzantine node runs as two copies, each of which is heard only by its own audience.
-        let byzantine = self.world.lying();
-        let audiences = self.world.liars().audiences;
-        let needs_byzantine_vote = have.len() >= need && have.difference(byzantine).len() < need;
-        let spans_both_audiences = audiences.iter().all(|audience| !audience.is_disjoint(have));
-        let caveat = if needs_byzantine_vote && spans_both_audiences {
-            " But a copy’s vote reaches only the nodes that hear that copy."
-        } else {
-            ""
-        };
+        let caveat = self.byzantine_caveat(have, need);
         let is_in_flight = have.len() >= need && self.all_messages.iter().any(|message| message.fate == Fate::InFlight);
         let condition = if is_in_flight { " once the votes arrive" } else { "" };
         format!("{subject} makes {only}{}{condition}; a quorum is {}.{caveat}", number(have.len()), number(need))
     }
 
+    /// Returns a warning if the voters in `have` form a quorum only with a Byzantine vote that some do not receive.
+    fn byzantine_caveat(&self, have: NodeSet, need: usize) -> &'static str {
+        // A Byzantine node runs as two copies, each of which is heard only by its own audience.
+        let byzantine = self.world.lying();
+        let audiences = self.world.liars().audiences;
+        let needs_byzantine_vote = have.len() >= need && have.difference(byzantine).len() < need;
+        let spans_both_audiences = audiences.iter().all(|audience| !audience.is_disjoint(have));
+        if needs_byzantine_vote && spans_both_audiences {
+            " But a copy’s vote reaches only the nodes that hear that copy."
+        } else {
+            ""
+        }
+    }
+
     /// Returns what some nodes answer, as in "n0 and n2 vote for n1".
-    pub(super) fn answer(&self, claim: &BeatClaim, from: NodeSet, yes: bool) -> String {
+    pub(super) fn answer(&self, claim: &BeatClaim, from: NodeSet, verdict: Verdict) -> String {
         let BeatClaim::Answered { kind, asker, epoch, commands, .. } = claim else { return String::new() };
         let reply = self.messages.iter().find(|message| from.contains(message.from));
         let placeholders = Placeholders {
             from,
-            past: yes && self.has_moved_on(),
+            past: verdict == Verdict::Granted && self.has_moved_on(),
             faces: self.faces,
             to: asker.to_string(),
             epoch: self.epoch(*epoch).unwrap_or_default(),
@@ -122,7 +144,7 @@ impl Narrator<'_> {
             ..Placeholders::default()
         };
         let template = match phrases::of(self.protocol, *kind, Purpose::Store).reply {
-            _ if !yes && phrases::are_defined(self.protocol) => "refuse{s}",
+            _ if verdict == Verdict::Rejected && phrases::are_defined(self.protocol) => "refuse{s}",
             "" => "answer{s}",
             template => template,
         };
@@ -137,8 +159,8 @@ impl Narrator<'_> {
         answers: &[Answer],
         tally: Option<Tally>,
     ) -> (String, String) {
-        let mut sentences = self.reply_sentences(claim, asker, answers, true);
-        let rejections = self.reply_sentences(claim, asker, answers, false);
+        let mut sentences = self.reply_sentences(claim, asker, answers, Verdict::Granted);
+        let rejections = self.reply_sentences(claim, asker, answers, Verdict::Rejected);
         let has_grants = !sentences.is_empty();
         let has_rejections = !rejections.is_empty();
 
@@ -174,9 +196,9 @@ impl Narrator<'_> {
         (self.replies_title(claim, asker, answers), sentences.join(" "))
     }
 
-    /// Describes the positive replies if `granted` is set, and the rejections otherwise. Nodes with the same reason and
-    /// the same kind of message share a sentence.
-    fn reply_sentences(&self, claim: &BeatClaim, asker: NodeId, answers: &[Answer], granted: bool) -> Vec<String> {
+    /// Describes the replies with this verdict. Nodes with the same reason and kind of message share a sentence.
+    fn reply_sentences(&self, claim: &BeatClaim, asker: NodeId, answers: &[Answer], verdict: Verdict) -> Vec<String> {
+        let granted = verdict == Verdict::Granted;
         let mut groups: IndexMap<(String, u8), (NodeSet, &Option<Reason>)> = IndexMap::new();
         for (answer, message) in answers.iter().zip(self.messages).filter(|(answer, _)| answer.yes == granted) {
             let key = (self.reason(&answer.reason, NodeSet::default(), Some(asker)), message.kind);
@@ -186,7 +208,7 @@ impl Narrator<'_> {
         let conjunction = if granted { "and" } else { "because" };
         let mut sentences = Vec::new();
         for (senders, reason) in groups.into_values() {
-            let answer = self.answer(claim, senders, granted);
+            let answer = self.answer(claim, senders, verdict);
             let reason = self.reason(reason, senders, Some(asker));
             let sentence =
                 if reason.is_empty() { format!("{answer}.") } else { format!("{answer}, {conjunction} {reason}.") };
@@ -199,7 +221,7 @@ impl Narrator<'_> {
         let granting: NodeSet = answers.iter().filter(|answer| answer.yes).map(|answer| answer.from).collect();
         let rejecting: NodeSet = answers.iter().filter(|answer| !answer.yes).map(|answer| answer.from).collect();
         if rejecting.is_empty() && self.messages.iter().all(|message| message.kind == self.messages[0].kind) {
-            self.answer(claim, granting, true)
+            self.answer(claim, granting, Verdict::Granted)
         } else if granting.is_empty() && phrases::are_defined(self.protocol) {
             Placeholders { to: asker.to_string(), ..Placeholders::of(rejecting) }.fill("{from} say{s} no to {to}")
         } else {
@@ -212,6 +234,7 @@ impl Narrator<'_> {
         let agreed: NodeSet = answers.iter().filter(|answer| answer.yes).map(|answer| answer.from).collect();
         let earlier = have.difference(agreed).difference(NodeSet::of(asker));
         let lost = agreed.difference(have);
+
         let mut also_counted = Vec::new();
         if have.contains(asker) {
             also_counted.push(format!("{asker} itself"));
@@ -226,6 +249,7 @@ impl Narrator<'_> {
         if !lost.is_empty() {
             qualifiers.push(Placeholders::of(lost).fill("without the lost answer{plural} of {from}"));
         }
+
         let only = if have.len() < need { "only " } else { "" };
         let is_in_flight = Note::support(self.notes).is_some_and(|support| !have.is_subset(support.from));
         let makes =

@@ -7,29 +7,28 @@
 mod byzantine;
 mod entries;
 mod faults;
+mod folds;
+mod leaders;
 mod losses;
 mod messages;
 mod notes;
 mod votes;
 
 use super::beat::{Beat, BeatMessage};
-use super::claim::{BeatClaim, Fold, Reason, Silence};
+use super::claim::{BeatClaim, Reason};
 use super::faces::Face;
 use super::item::Note;
 use super::phrases;
 use super::template::{self, Placeholders};
-use crate::claims::decision::DuelClaim;
 use crate::colour;
-use crate::english::{self, count, joined, number, short_seconds, upper};
-use crate::protocols::narration::{Narration, Succession, Use};
+use crate::english::{self, count, joined, number, upper};
+use crate::protocols::narration::{Narration, Use};
 use crate::state::origin::is_broken_variant;
-use crate::state::safety::rests_on_bounds;
 use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::pseudocode::Operand;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose};
-use consensus_engine::scenario::Model;
-use consensus_engine::simulation::{MessageRecord, MilestoneKind, World};
+use consensus_engine::simulation::World;
 use indexmap::IndexSet;
+use messages::Verdict;
 use std::ops::Range;
 
 pub const NEXT: &str = "Next";
@@ -71,10 +70,12 @@ pub(super) fn beat(
         faces: &faces,
         on_stage: true,
     };
+
     let (mut name, sentence) = narrator.describe(&claim);
     if !faces.is_empty() && name.chars().count() > MAX_NAME_CHARS {
-        name = Narrator { faces: &[], ..narrator }.describe(&claim).0;
+        (name, _) = Narrator { faces: &[], ..narrator }.describe(&claim);
     }
+
     // The text for diagrams differs only in the remark about hidden messages.
     let mut diagram_sentence = None;
     if !all_messages.is_empty() {
@@ -83,6 +84,7 @@ pub(super) fn beat(
             diagram_sentence = Some(tidy(&text));
         }
     }
+
     let labels: Vec<String> = messages.iter().map(|message| narrator.label(&claim, &name, message)).collect();
     for (message, label) in messages.iter_mut().zip(labels) {
         message.label = label;
@@ -158,12 +160,21 @@ impl Narrator<'_> {
             BeatClaim::Sent { kind, from, to, epoch, joins, reason } => {
                 let (name, sentence) = self.sent(*kind, *from, *to, *epoch, *joins);
                 let sentence = if self.quorum().is_empty() { sentence } else { self.with_quorum() + &sentence };
-                let remark = self.reason(reason, *from, None);
-                let meaning =
-                    [sentence, self.retries(), self.other_twin(), self.echoes(*from), remark, self.omitted_messages()]
-                        .join(" ");
-                let history = [self.vote_changes(true), self.sent_before(), self.moved_on("took this step")].join(" ");
-                (name, [meaning, history, self.cut_off(*from), self.loss_remark()].join(" "))
+                let sentences = [
+                    sentence,
+                    self.retries(),
+                    self.other_twin(),
+                    self.echoes(*from),
+                    self.reason(reason, *from, None),
+                    self.omitted_messages(),
+                    self.withdrawn_votes(),
+                    self.new_votes(),
+                    self.sent_before(),
+                    self.moved_on("took this step"),
+                    self.cut_off(*from),
+                    self.loss_remark(),
+                ];
+                (name, sentences.join(" "))
             }
             BeatClaim::Answered { asker, answers, tally, .. } => self.answers(claim, *asker, answers, *tally),
             BeatClaim::Voted { votes } => self.votes(votes),
@@ -173,13 +184,7 @@ impl Narrator<'_> {
             BeatClaim::StepsDown { node, reason } => self.step_down(*node, reason),
             BeatClaim::Committed { node, commands, .. } => self.commit(*node, commands),
             BeatClaim::Delivered { nodes, command, before, reason } => self.delivery(*nodes, *command, *before, reason),
-            BeatClaim::Applied { nodes, reason } => {
-                let placeholders = Placeholders { operands: &reason.operands, ..Placeholders::of(*nodes) };
-                let entry = self.narration().reason(reason.rule);
-                let words = entry
-                    .and_then(|entry| Some((placeholders.fill(entry.used.name()?), placeholders.fill(entry.words))));
-                words.unwrap_or_default()
-            }
+            BeatClaim::Applied { nodes, reason } => self.executed_rule(*nodes, reason).unwrap_or_default(),
             BeatClaim::Removed { nodes, .. } => self.removal(*nodes),
             BeatClaim::CaughtUp { nodes } => {
                 let fill = |template| Placeholders::of(*nodes).fill(template);
@@ -200,54 +205,6 @@ impl Narrator<'_> {
         }
     }
 
-    /// Returns the title and the text for a [`BeatClaim::Leads`] with these fields.
-    fn new_leader(
-        &self,
-        node: NodeId,
-        epoch: u64,
-        elected: bool,
-        ended: bool,
-        reason: &Option<Reason>,
-    ) -> (String, String) {
-        let leader = self.protocol.leader_word();
-        let role = match self.epoch(epoch) {
-            Some(epoch) => format!("{leader} of {epoch}"),
-            None => leader.to_owned(),
-        };
-        let why = if elected { self.with_quorum() } else { String::new() };
-        if ended {
-            let sentence = format!("{why}{node} became the {role}, but it stepped down while its disk was writing.");
-            return (format!("{node} led only briefly"), sentence);
-        }
-        let kind = self.messages.first().map(|first| phrases::kind_name(self.protocol, first.kind));
-        let announces = kind.map_or(String::new(), |kind| format!(", and announces it with {kind}"));
-        let quorum = self.quorum();
-        let sentence = if elected && self.narration().succession == Succession::Views {
-            format!(
-                "It is {node}’s turn as the {role}. \
-                With the reports of a quorum{quorum}, it begins that view{announces}."
-            )
-        } else {
-            format!("{why}{node} becomes the {role}{announces}.")
-        };
-        // A remark that only names the quorum adds nothing to the first sentence.
-        let names_quorum = reason.as_ref().is_some_and(|reason| matches!(reason.values[..], [_, Operand::Nodes(_)]));
-        let is_redundant = names_quorum && elected && !quorum.is_empty();
-        let remark = if is_redundant { String::new() } else { self.reason(reason, NodeSet::of(node), None) };
-        (format!("{node} leads"), format!("{sentence} {remark}"))
-    }
-
-    fn step_down(&self, node: NodeId, reason: &Option<Reason>) -> (String, String) {
-        let leader = self.protocol.leader_word();
-        let mut cause = self.reason(reason, NodeSet::of(node), None);
-        if cause.is_empty() {
-            cause = self.later_epoch();
-        }
-        let why = if cause.is_empty() { String::new() } else { format!(", because {cause}") };
-        let twin = if self.notes.iter().any(|note| matches!(note, Note::FirstTwin)) { "’s first copy" } else { "" };
-        (format!("{node}{twin} steps down"), format!("{node}{twin} no longer acts as the {leader}{why}."))
-    }
-
     /// Returns the label drawn on a message. `name` is the beat's title.
     fn label(&self, claim: &BeatClaim, name: &str, message: &BeatMessage) -> String {
         match claim {
@@ -259,172 +216,65 @@ impl Narrator<'_> {
                 votes.iter().find(|vote| vote.from == message.from).map(votes::label).unwrap_or_default()
             }
             BeatClaim::Answered { .. } => {
-                let yes = message.contents.purpose != Purpose::Refuse;
-                self.answer(claim, NodeSet::of(message.from), yes)
+                let verdict =
+                    if message.contents.purpose == Purpose::Refuse { Verdict::Rejected } else { Verdict::Granted };
+                self.answer(claim, NodeSet::of(message.from), verdict)
             }
             _ => format!("{} from {}", phrases::kind_name(self.protocol, message.kind), message.from),
         }
     }
 
-    fn timeout(&self, node: NodeId, silence: Silence) -> String {
-        match silence {
-            Silence::Leader { leader, for_us, up } => {
-                let heard = match for_us {
-                    Some(us) => format!("{node} has heard nothing from {leader} for {}", short_seconds(us)),
-                    None => format!("When its timer runs out, {node} is still waiting to hear from {leader}"),
-                };
-                match (up, self.world.scenario().network.model) {
-                    (true, _) => format!("{heard}. {leader} is alive, but {node} cannot know that."),
-                    // With bounded delays, a long silence does distinguish a crash from a delay.
-                    (false, Model::Synchronous) => format!("{heard}, and suspects that it has crashed."),
-                    (false, _) => format!("{heard}. It cannot tell a crash from a delay."),
-                }
-            }
-            Silence::Unsynchronized { leader } => {
-                format!("{node} has chosen {leader}, but times out before it has joined {leader}’s epoch.")
-            }
-            Silence::Unexecuted { leader } => {
-                let placeholders = Placeholders { to: leader.to_string(), ..Placeholders::of(NodeSet::of(node)) };
-                placeholders.fill(self.narration().timeout.unwrap_or_default())
-            }
-            Silence::SecondFace => format!("A timer of {node}’s second copy runs out."),
-            Silence::Election => {
-                let election = self.narration().succession.election();
-                format!("The {election} in which {node} took part has not ended in time, so {node} tries again.")
-            }
-            Silence::OwnQuorum => format!("{node} has not heard from a quorum in time, and gives up."),
-            // A custom protocol need not expose which node it considers the leader.
-            Silence::Unknown if !phrases::are_defined(self.protocol) => format!("A timer of {node} runs out."),
-            Silence::Unknown if self.protocol.problem == Problem::Replication => {
-                format!("{node} follows no {}, and its timer runs out.", self.protocol.leader_word())
-            }
-            Silence::Unknown => format!("{node} knows no decision yet, and its timer runs out."),
-        }
+    /// Returns the title and the text for a pseudocode rule that has a beat of its own.
+    fn executed_rule(&self, nodes: NodeSet, reason: &Reason) -> Option<(String, String)> {
+        let templates = self.narration().reason(reason.rule)?;
+        let title_template = templates.used.name()?;
+        let placeholders = Placeholders { operands: &reason.operands, ..Placeholders::of(nodes) };
+        Some((placeholders.fill(title_template), placeholders.fill(templates.words)))
     }
 
-    fn delivery(&self, nodes: NodeSet, command: Command, before: bool, reason: &Option<Reason>) -> (String, String) {
+    /// Returns the title and the text for nodes that decide a value or deliver a broadcast message.
+    fn delivery(
+        &self,
+        nodes: NodeSet,
+        command: Command,
+        others_were_first: bool,
+        reason: &Option<Reason>,
+    ) -> (String, String) {
         let decides = self.protocol.problem == Problem::Consensus;
         let placeholders = Placeholders { what: self.commands(&[command]), ..Placeholders::of(nodes) };
         let name = placeholders.fill(if decides { "{from} decide{s} {what}" } else { "{from} deliver{s} {what}" });
+
+        let cause = self.reason(reason, nodes, None);
         let senders: NodeSet = self.messages.iter().map(|message| message.from).collect();
-        let earlier = self
-            .notes
-            .iter()
-            .find_map(|note| if let Note::DeliveredAfter(previous) = note { Some(*previous) } else { None });
-        let after = earlier.map_or(String::new(), |earlier| format!(" right after {}", self.commands(&[earlier])));
-        let sentence = match (self.reason(reason, nodes, None), self.messages.len()) {
-            (why, _) if !why.is_empty() => format!("{name}{after}, because {why}."),
-            _ if decides => {
-                let rule = if is_broken_variant(self.world.scenario()) { None } else { self.narration().decision };
-                format!(
-                    "{name}{}. {}",
-                    if before { ", too" } else { "" },
-                    upper(&placeholders.fill(rule.unwrap_or_default()))
-                )
-            }
-            (_, arrived) if arrived == nodes.len() && senders.len() == 1 => {
-                let placeholders = Placeholders { to: template::nodes(senders), ..placeholders };
-                placeholders.fill("{from} receive{s} {what} from {to}, and deliver{s} it.")
-            }
-            _ => placeholders.fill("{from} deliver{s} {what} to {its} application{plural}."),
+        let sentence = if !cause.is_empty() {
+            format!("{name}{}, because {cause}.", self.previous_delivery())
+        } else if decides {
+            let too = if others_were_first { ", too" } else { "" };
+            let rule = if is_broken_variant(self.world.scenario()) { None } else { self.narration().decision };
+            format!("{name}{too}. {}", upper(&placeholders.fill(rule.unwrap_or_default())))
+        } else if self.messages.len() == nodes.len() && senders.len() == 1 {
+            let placeholders = Placeholders { to: template::nodes(senders), ..placeholders };
+            placeholders.fill("{from} receive{s} {what} from {to}, and deliver{s} it.")
+        } else {
+            placeholders.fill("{from} deliver{s} {what} to {its} application{plural}.")
         };
-        let sentence = format!("{sentence} {}", self.relays());
+
+        let mut text = format!("{sentence} {}", self.relays());
         let crashes = self.partial_broadcast();
-        (name, if crashes.is_empty() { sentence } else { format!("{sentence} Earlier, {crashes}") })
+        if !crashes.is_empty() {
+            text += &format!(" Earlier, {crashes}");
+        }
+        (name, text)
     }
 
-    /// Returns a clause for each kind of repetition in `fold`, most important first: "three more elections fail".
-    fn fold_clauses(&self, fold: &Fold) -> Vec<String> {
-        let count_more = |amount: usize, one: &str, many: &str| {
-            (amount > 0).then(|| count(amount, &format!("more {one}"), &format!("more {many}")))
-        };
-        let is_pre_vote = |message: &MessageRecord| {
-            Some(phrases::kind_name(self.protocol, message.kind)) == self.narration().pre_vote
-                && fold.failed.first() <= Some(&message.sent)
-        };
-        let (attempt, attempts) = match self.protocol.problem {
-            // A node that fails in a pre-vote starts no election.
-            Problem::Replication if self.world.trace().messages.iter().any(is_pre_vote) => {
-                ("attempt to lead", "attempts to lead")
+    /// Names the message that was delivered just before, in the same event: " right after A1".
+    fn previous_delivery(&self) -> String {
+        for note in self.notes {
+            if let Note::DeliveredAfter(previous) = *note {
+                return format!(" right after {}", self.commands(&[previous]));
             }
-            Problem::Replication => self.narration().succession.attempt(),
-            _ => ("attempt", "attempts"),
-        };
-        let (singular, plural) =
-            if fold.under_way { ("begins, and will fail", "begin, and will fail") } else { ("fails", "fail") };
-        let failures = fold.failed.len() + fold.ended.len();
-        let failed = count_more(failures, &format!("{attempt} {singular}"), &format!("{attempts} {plural}"));
-        let takes_turns = self.narration().succession == Succession::Views;
-        let leader = self.protocol.leader_word();
-        let clauses = [
-            match fold.leaders[..] {
-                [node] if takes_turns => Some(format!("{node} takes its turn as the {leader}")),
-                _ if takes_turns => count_more(fold.leaders.len(), "view begins", "views begin"),
-                [node] => Some(format!("{node} wins another election")),
-                _ => count_more(fold.leaders.len(), "election is won", "elections are won"),
-            },
-            failed,
-            match self.protocol.problem {
-                // In a synchronous protocol, an epoch without commands sends no messages, so it is not counted.
-                Problem::Replication if rests_on_bounds(self.protocol) => {
-                    count_more(fold.rounds, "epoch with commands begins", "epochs with commands begin")
-                }
-                Problem::Replication => count_more(fold.rounds, "epoch begins", "epochs begin"),
-                _ => count_more(fold.rounds, "round begins", "rounds begin"),
-            },
-            count_more(fold.committed, "command is committed", "commands are committed"),
-            count_more(fold.broadcast, "message is broadcast", "messages are broadcast"),
-        ];
-        clauses.into_iter().flatten().collect()
-    }
-
-    /// Returns the title and the text for a summary of repetitions.
-    fn fold(&self, fold: &Fold) -> (String, String) {
-        let clauses = self.fold_clauses(fold);
-        let mut text = format!("{}.", clauses[0]);
-        let ended: Vec<String> = fold.ended.iter().filter_map(|ballot| self.epoch(*ballot)).collect();
-        if !ended.is_empty() {
-            text += &format!(" That counts {}.", joined(&ended));
         }
-        if fold.last_is_open {
-            text += " The last one fails a little later.";
-        }
-        if let [_, .., node] = fold.leaders[..] {
-            text += &format!(" The last {} is {node}.", self.protocol.leader_word());
-        }
-        if clauses.len() > 1 {
-            text += &format!(" Meanwhile, {}.", joined(&clauses[1..]));
-        }
-        let decision = self
-            .world
-            .trace()
-            .milestones
-            .iter()
-            .find(|milestone| matches!(milestone.kind, MilestoneKind::Delivered { .. }));
-        let is_undecided =
-            fold.failed.last().is_some_and(|last| decision.is_none_or(|decision| decision.event > *last));
-        text += match self.protocol.problem {
-            Problem::Replication if fold.committed == 0 => " No command is committed in this time.",
-            Problem::Consensus if is_undecided => " No node has decided yet.",
-            _ => "",
-        };
-        (clauses[0].clone(), format!("{text} {}", self.duel(fold, is_undecided)))
-    }
-
-    /// Describes proposers that keep preempting each other, if `fold` has any.
-    fn duel(&self, fold: &Fold, is_undecided: bool) -> String {
-        let subject = match fold.preempted.len() {
-            0 => return String::new(),
-            all if all == fold.failed.len() => "each Accept is",
-            _ => "most Accepts are",
-        };
-        let is_livelock = is_undecided && self.world.monitor().violated().is_none();
-        let livelock = if is_livelock { DuelClaim::Livelock.sentence() } else { String::new() };
-        let rivals = template::nodes(fold.rivals);
-        format!(
-            "{rivals} preempt each other: {subject} refused, because a rival’s Prepare has begun a higher ballot. \
-            {livelock}"
-        )
+        String::new()
     }
 
     /// Fills in the protocol's template for a pseudocode rule that the nodes in `from` executed.

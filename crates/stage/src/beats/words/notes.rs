@@ -32,26 +32,34 @@ impl Narrator<'_> {
     /// Returns the title and the text for nodes that call for an election that another node has already called. `joins`
     /// is the verb phrase for those that react to a message; the others have timed out on their own.
     pub(super) fn joined_election(&self, placeholders: &Placeholders<'_>, joins: &str) -> (String, String) {
-        let triggered_by = |matches_sender: &dyn Fn(Option<NodeId>) -> bool| {
-            let node = |note: &Note| match note {
-                Note::Prompted { node, by } if matches_sender(*by) => Some(*node),
-                _ => None,
-            };
-            Placeholders { from: self.notes.iter().filter_map(node).collect::<NodeSet>(), ..placeholders.clone() }
-        };
-        let timed_out = triggered_by(&|sender| sender.is_none());
-        let joiners = triggered_by(&|sender| sender.is_some());
+        let first_caller = self.messages[0].to;
+        let mut timed_out = Placeholders { from: NodeSet::default(), ..placeholders.clone() };
+        let mut joiners = timed_out.clone();
+        let mut heard_first_caller = NodeSet::default();
+        for note in self.notes {
+            let Note::Prompted { node, by: sender } = *note else { continue };
+            if sender.is_some() {
+                joiners.from.insert(node);
+            } else {
+                timed_out.from.insert(node);
+            }
+            if sender == Some(first_caller) {
+                heard_first_caller.insert(node);
+            }
+        }
+
         let joined = joiners.fill(&format!("{{from}} {joins}"));
         // Each of the two copies of a Byzantine sender is heard by only some nodes.
         let (qualifier, receivers) =
             if self.faces.is_empty() { ("", "all others") } else { (" that hears {them}", "all that hear it") };
-        if triggered_by(&|by| by == Some(self.messages[0].to)).from == placeholders.from {
+        if heard_first_caller == placeholders.from {
             let sends = upper(
                 &placeholders
                     .fill(&["{it} send{s} {kind} back to {to}, and to every other node", qualifier, "."].concat()),
             );
             return (joined.clone(), format!("{joined}. {sends}"));
         }
+
         let timers = timed_out.fill("{from} act{s} on {its} own timer{plural}, not on a message.");
         let sends = upper(&placeholders.fill(&["{each} sends {kind} to ", receivers, "."].concat()));
         let sends = format!("{sends} {}", self.stage_shows(&format!("to {}", placeholders.to)));
@@ -112,7 +120,9 @@ impl Narrator<'_> {
     /// Says that the answers of a beat come too late for their asker. Returns `None` if it still waits for them.
     pub(super) fn given_up(&self, claim: &BeatClaim) -> Option<String> {
         let BeatClaim::Answered { kind, asker, epoch, commands, tally, .. } = claim else { return None };
-        self.notes.iter().find(|note| matches!(note, Note::GivenUp))?;
+        if !self.notes.iter().any(|note| matches!(note, Note::GivenUp)) {
+            return None;
+        }
         let epoch = self.epoch(*epoch)?;
         let sentence = match phrases::part(self.protocol, *kind, Purpose::Store) {
             Part::Command => format!("But {asker} no longer leads {epoch}."),

@@ -6,6 +6,7 @@ use crate::beats::claim::{Merit, Vote};
 use crate::beats::item::Note;
 use crate::beats::template::Placeholders;
 use crate::english::{count, upper};
+use crate::protocols::narration::Voting;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use indexmap::IndexMap;
 
@@ -13,32 +14,9 @@ impl Narrator<'_> {
     /// Returns the title and the text for votes that are narrated together.
     pub(super) fn votes(&self, votes: &[Vote]) -> (String, String) {
         let Some(voting) = &self.narration().voting else { return Default::default() };
-        let why = |merit: Merit| format!(", {}", voting.merits[merit as usize]);
-        let votes_for_others = || votes.iter().filter(|vote| !vote.is_for_itself());
-        let chosen: NodeSet = votes_for_others().map(|vote| vote.candidate).collect();
-        let name = match votes_for_others().next() {
-            Some(vote) if chosen.len() == 1 => {
-                vote_clause(votes_for_others().map(|vote| vote.from).collect(), Some(vote.candidate))
-            }
-            Some(_) => "the votes differ".to_owned(),
-            None => vote_clause(votes.iter().map(|vote| vote.from).collect(), None),
-        };
-        // Nodes with the same candidate and the same reason share a sentence. Those that vote for themselves come last.
-        let mut groups: IndexMap<(Option<NodeId>, Option<Merit>), NodeSet> = IndexMap::new();
-        for vote in votes_for_others().chain(votes.iter().filter(|vote| vote.is_for_itself())) {
-            let candidate = Some(vote.candidate).filter(|node| *node != vote.from);
-            groups.entry((candidate, vote.merit)).or_default().insert(vote.from);
-        }
-        let sentence = |((candidate, merit), from): (&(Option<NodeId>, Option<Merit>), &NodeSet)| {
-            format!("{}{}.", upper(&vote_clause(*from, *candidate)), merit.map(why).unwrap_or_default())
-        };
-        let mut sentences: Vec<String> = groups.iter().map(sentence).collect();
-        if sentences.len() > MAX_NAMED + 1 {
-            let candidates: NodeSet = votes.iter().map(|vote| vote.candidate).collect();
-            sentences = vec![format!("The votes go to {}.", count(candidates.len(), "candidate", "candidates"))];
-        }
-        sentences.push(self.vote_changes(false));
-        if chosen.is_empty() {
+        let mut sentences = vote_sentences(votes, voting);
+        sentences.push(self.withdrawn_votes());
+        if votes.iter().all(Vote::is_for_itself) {
             sentences.push(
                 "A node that looks for a leader votes for itself until it hears of a better candidate.".to_owned(),
             );
@@ -49,25 +27,19 @@ impl Narrator<'_> {
             sentences.push(voting.order.to_owned());
         }
         sentences.push(self.loss_remark());
-        (name, sentences.join(" "))
+        (title(votes), sentences.join(" "))
     }
 
-    /// Explains why nodes withdrew votes that were narrated earlier. `with_merits` adds why they prefer the new
-    /// candidate.
-    pub(super) fn vote_changes(&self, with_merits: bool) -> String {
-        let Some(voting) = &self.narration().voting else { return String::new() };
+    /// Explains why nodes withdrew votes that were narrated earlier.
+    pub(super) fn withdrawn_votes(&self) -> String {
         // Nodes with the same former candidate and the same reason share a sentence. `None` stands for the node itself.
         let mut groups = IndexMap::new();
-        let mut merits: IndexMap<(NodeId, Merit), NodeSet> = IndexMap::new();
         for note in self.notes {
             let Note::VoteChanged { vote, former, reason } = note else { continue };
             let former = Some(*former).filter(|former| *former != vote.from);
             let (nodes, _) =
                 groups.entry((former, reason.rule, &reason.operands)).or_insert((NodeSet::default(), reason));
             nodes.insert(vote.from);
-            if let Some(merit) = vote.merit {
-                merits.entry((vote.candidate, merit)).or_default().insert(vote.from);
-            }
         }
         let mut sentences = Vec::new();
         for ((former, ..), (from, reason)) in groups.into_iter().take(MAX_NAMED) {
@@ -75,13 +47,62 @@ impl Narrator<'_> {
             let why = self.reason(&Some(reason.clone()), from, None);
             sentences.push(format!("{}, but {why}.", upper(&placeholders.fill("{from} had voted for {to}"))));
         }
-        if with_merits {
-            for ((chosen, merit), from) in merits.into_iter().take(MAX_NAMED) {
-                sentences.push(format!("Now {}, {}.", vote_clause(from, Some(chosen)), voting.merits[merit as usize]));
+        sentences.join(" ")
+    }
+
+    /// Explains why the nodes that changed their votes prefer their new candidates.
+    pub(super) fn new_votes(&self) -> String {
+        let Some(voting) = &self.narration().voting else { return String::new() };
+        let mut merits: IndexMap<(NodeId, Merit), NodeSet> = IndexMap::new();
+        for note in self.notes {
+            if let Note::VoteChanged { vote, .. } = note
+                && let Some(merit) = vote.merit
+            {
+                merits.entry((vote.candidate, merit)).or_default().insert(vote.from);
             }
+        }
+
+        let mut sentences = Vec::new();
+        for ((chosen, merit), voters) in merits.into_iter().take(MAX_NAMED) {
+            sentences.push(format!("Now {}, {}.", vote_clause(voters, Some(chosen)), voting.merits[merit as usize]));
         }
         sentences.join(" ")
     }
+}
+
+/// Sums up `votes` in a few words. Nodes that vote for themselves are left out, unless all do.
+fn title(votes: &[Vote]) -> String {
+    let for_others: Vec<&Vote> = votes.iter().filter(|vote| !vote.is_for_itself()).collect();
+    let Some(first) = for_others.first() else {
+        return vote_clause(votes.iter().map(|vote| vote.from).collect(), None);
+    };
+    if for_others.iter().any(|vote| vote.candidate != first.candidate) {
+        return "the votes differ".to_owned();
+    }
+    vote_clause(for_others.iter().map(|vote| vote.from).collect(), Some(first.candidate))
+}
+
+/// Returns a sentence for each group of nodes with the same candidate and reason, or a count if there are too many.
+fn vote_sentences(votes: &[Vote], voting: &Voting) -> Vec<String> {
+    // The nodes that vote for themselves come last, with `None` as their candidate.
+    let mut groups: IndexMap<(Option<NodeId>, Option<Merit>), NodeSet> = IndexMap::new();
+    for vote in votes.iter().filter(|vote| !vote.is_for_itself()) {
+        groups.entry((Some(vote.candidate), vote.merit)).or_default().insert(vote.from);
+    }
+    for vote in votes.iter().filter(|vote| vote.is_for_itself()) {
+        groups.entry((None, vote.merit)).or_default().insert(vote.from);
+    }
+    if groups.len() > MAX_NAMED + 1 {
+        let candidates: NodeSet = votes.iter().map(|vote| vote.candidate).collect();
+        return vec![format!("The votes go to {}.", count(candidates.len(), "candidate", "candidates"))];
+    }
+
+    let mut sentences = Vec::new();
+    for ((candidate, merit), voters) in groups {
+        let reason = merit.map(|merit| format!(", {}", voting.merits[merit as usize])).unwrap_or_default();
+        sentences.push(format!("{}{reason}.", upper(&vote_clause(voters, candidate))));
+    }
+    sentences
 }
 
 /// Returns the label of the message that carries a vote.

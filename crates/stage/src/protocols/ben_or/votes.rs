@@ -69,13 +69,52 @@ struct Estimate {
     next: Option<(Value, Reason)>,
 }
 
+impl Estimate {
+    fn to_vote(&self, world: &World) -> Vote {
+        Vote {
+            value: Label::value(self.value, world.values()),
+            next: self.next.map(|(_, reason)| reason),
+            becomes: self.next.map(|(value, _)| Label::value(value, world.values())),
+        }
+    }
+}
+
 impl Votes {
     /// Builds the table from the nodes' recorded states. `capacity` is the available width, in log cells.
     pub fn of(perspective: &Perspective<'_>, cluster: &Cluster, past: &Past, capacity: u64) -> Votes {
         let world = perspective.world();
-        let node_count = cluster.nodes.len();
-        let label = |value: Value| Label::value(value, world.values());
-        // For each node, its estimates by round.
+        let History { estimates, decisions, coins } = History::replay(perspective, past, cluster.nodes.len());
+
+        let newest = estimates.iter().flat_map(IndexMap::keys).copied().max().unwrap_or(0);
+        let max_columns = (capacity / CELLS_PER_ROUND).clamp(MIN_ROUNDS, MAX_ROUNDS);
+        let shown_rounds = (newest + 1).saturating_sub(max_columns).max(1)..=newest;
+
+        let mut rounds = Vec::new();
+        let mut votes = vec![Vec::new(); estimates.len()];
+        for round in shown_rounds {
+            let reported = estimates.iter().filter_map(|by_round| by_round.get(&round));
+            let count = |value: Value| reported.clone().filter(|estimate| estimate.value == value).count();
+            rounds.push((round, [count(Value(0)), count(Value(1))]));
+
+            for (row, by_round) in votes.iter_mut().zip(&estimates) {
+                row.push(by_round.get(&round).map(|estimate| estimate.to_vote(world)));
+            }
+        }
+        Votes { rounds, votes, decisions, coins }
+    }
+}
+
+/// What the nodes have done in all rounds so far.
+struct History {
+    /// For each node, its estimates by round.
+    estimates: Vec<IndexMap<u64, Estimate>>,
+    decisions: Vec<Option<Label>>,
+    coins: usize,
+}
+
+impl History {
+    fn replay(perspective: &Perspective<'_>, past: &Past, node_count: usize) -> History {
+        let world = perspective.world();
         let mut estimates: Vec<IndexMap<u64, Estimate>> = vec![IndexMap::new(); node_count];
         let mut proposals: IndexMap<(NodeId, u64), Option<Value>> = IndexMap::new();
         let mut decisions = vec![None; node_count];
@@ -85,9 +124,11 @@ impl Votes {
             let node = state.node.index();
             let round = state.number(ROUND);
             if let Some(decided) = state.datum(DECIDED).value() {
-                decisions[node] = Some(label(decided));
+                decisions[node] = Some(Label::value(decided, world.values()));
             }
             proposals.insert((state.node, round), state.datum(PROPOSAL).values().first().copied());
+
+            // Only the first state of each round brings a new estimate.
             let previous = previous_states[node].replace(state);
             let Some(value) = state.datum(ESTIMATE).value() else { continue };
             if previous.is_some_and(|previous| previous.number(ROUND) == round) {
@@ -95,31 +136,14 @@ impl Votes {
             }
             // A node that has lost its disk may report again in a round that it has been in.
             estimates[node].insert(round, Estimate { value, next: None });
+
             let Some(previous) = previous else { continue };
             let Some(previous_estimate) = estimates[node].get_mut(&previous.number(ROUND)) else { continue };
             let reason = reason_for_estimate(world, previous, state, &proposals);
             coins += usize::from(reason == Reason::Coin);
             previous_estimate.next = Some((value, reason));
         }
-        let newest = estimates.iter().flat_map(IndexMap::keys).copied().max().unwrap_or(0);
-        let max_columns = (capacity / CELLS_PER_ROUND).clamp(MIN_ROUNDS, MAX_ROUNDS);
-        let shown_rounds = (newest + 1).saturating_sub(max_columns).max(1)..=newest;
-        let tally = |round: u64| {
-            let reported = estimates.iter().filter_map(|estimates| estimates.get(&round));
-            let count = |value: Value| reported.clone().filter(|estimate| estimate.value == value).count();
-            (round, [count(Value(0)), count(Value(1))])
-        };
-        let vote = |Estimate { value, next }: &Estimate| Vote {
-            value: label(*value),
-            next: next.map(|(_, reason)| reason),
-            becomes: next.map(|(value, _)| label(value)),
-        };
-        let row = |by_round: &IndexMap<u64, Estimate>| {
-            shown_rounds.clone().map(|round| by_round.get(&round).map(vote)).collect()
-        };
-        let rounds = shown_rounds.clone().map(tally).collect();
-        let votes = estimates.iter().map(row).collect();
-        Votes { rounds, votes, decisions, coins }
+        History { estimates, decisions, coins }
     }
 }
 

@@ -28,7 +28,11 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ],
     work: batches::of,
     all_to_all: &["Batch", "Echo", "Union", "Votes", "Proposals", "Decided"],
-    claims: |world| OrderClaim::of_log(world, OrderClaim::Voting, true),
+    claims: |world| {
+        // Progress does not depend on any timing assumption.
+        let is_live = true;
+        OrderClaim::of_log(world, OrderClaim::Voting, is_live)
+    },
     ..neutral::VIEW
 };
 

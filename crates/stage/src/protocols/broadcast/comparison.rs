@@ -60,25 +60,51 @@ impl Deliveries {
     /// all pairs).
     pub fn pairs(&self, nodes: &[NodeId]) -> (usize, usize) {
         let common = self.common_orders(nodes).into_iter().next().unwrap_or_default();
-        let pairs = (0..common.len()).flat_map(|later| (0..later).map(move |earlier| (earlier, later)));
-        let is_inverted = |(earlier, later): &(usize, usize)| {
-            let mut ranks = nodes.iter().map(|node| &self.ranks[node.index()]);
-            ranks.any(|ranks| ranks[common[*earlier]] > ranks[common[*later]])
-        };
-        (pairs.clone().filter(is_inverted).count(), pairs.count())
+        let mut inverted = 0;
+        let mut total = 0;
+        for (index, &later) in common.iter().enumerate() {
+            for &earlier in &common[..index] {
+                total += 1;
+                if nodes.iter().any(|node| self.delivers_before(*node, later, earlier)) {
+                    inverted += 1;
+                }
+            }
+        }
+        (inverted, total)
     }
 
     /// Returns the latest inversion between the first two nodes that have one.
     pub fn inversion(&self, label: impl Fn(Command) -> Label) -> Option<Inversion> {
         let all = NodeId::all(self.orders.len());
-        let mut pairs = all.clone().flat_map(|one| all.clone().skip(one.index() + 1).map(move |other| (one, other)));
-        pairs.find_map(|(one, other)| {
-            let ranks = &self.ranks[other.index()];
-            let newest_first = self.orders[one.index()].iter().rev().filter(|message| ranks[**message].is_some());
-            let mut consecutive = newest_first.clone().skip(1).zip(newest_first);
-            let (earlier, later) = consecutive.find(|(earlier, later)| ranks[**earlier] > ranks[**later])?;
-            Some(Inversion { nodes: [one, other], messages: [earlier, later].map(|id| label(self.messages[*id])) })
-        })
+        for node in all.clone() {
+            for other in all.clone().skip(node.index() + 1) {
+                if let Some(ids) = self.latest_inverted_pair(node, other) {
+                    return Some(Inversion { nodes: [node, other], messages: ids.map(|id| label(self.messages[id])) });
+                }
+            }
+        }
+        None
+    }
+
+    /// Returns the last two consecutive messages of `node` that `other` delivered in the opposite order. Messages that
+    /// `other` has not delivered are ignored.
+    fn latest_inverted_pair(&self, node: NodeId, other: NodeId) -> Option<[usize; 2]> {
+        let newest_first = self.orders[node.index()].iter().rev().copied();
+        let mut shared = newest_first.filter(|message| self.ranks[other.index()][*message].is_some());
+        let mut later = shared.next()?;
+        for earlier in shared {
+            if self.delivers_before(other, later, earlier) {
+                return Some([earlier, later]);
+            }
+            later = earlier;
+        }
+        None
+    }
+
+    /// Returns whether `node`, which has delivered both messages, delivered `first` before `second`.
+    fn delivers_before(&self, node: NodeId, first: usize, second: usize) -> bool {
+        let ranks = &self.ranks[node.index()];
+        ranks[first] < ranks[second]
     }
 }
 

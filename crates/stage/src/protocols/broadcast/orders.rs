@@ -7,7 +7,7 @@ use crate::colour::{Label, Names};
 use crate::perspective::Perspective;
 use crate::state::cluster::Cluster;
 use consensus_engine::protocol::{Command, NodeId};
-use consensus_engine::simulation::World;
+use consensus_engine::simulation::Application;
 use std::rc::Rc;
 
 /// A line from the message in column `from` to the same message in column `to` of the next row.
@@ -68,41 +68,45 @@ impl Orders {
     pub fn of(perspective: &Perspective<'_>, cluster: &Cluster, capacity: u64) -> Orders {
         let world = perspective.world();
         let capacity = usize::try_from(capacity).unwrap_or(usize::MAX).max(SCROLL_STEP + 1);
-        let worlds: Vec<Option<&World>> = cluster.nodes.iter().map(|node| perspective.at(node.id)).collect();
-        let delivered = |node: usize| worlds[node].map(|world| &world.application(NodeId(node as u8)).delivered);
-        let longest = (0..worlds.len()).filter_map(|node| Some(delivered(node)?.len())).max().unwrap_or(0);
+        let applications: Vec<Option<&Application>> =
+            cluster.nodes.iter().map(|node| perspective.at(node.id).map(|known| known.application(node.id))).collect();
+        let whole_run = Deliveries::new(applications.iter().map(|application| delivered_from(*application, 0)));
+
+        // Scroll far enough to keep one column free for the next delivery.
+        let longest = applications.iter().flatten().map(|application| application.delivered.len()).max().unwrap_or(0);
         let first_visible = (longest + 1).saturating_sub(capacity).next_multiple_of(SCROLL_STEP);
         let columns = longest.saturating_sub(first_visible);
-        let visible_commands =
-            |node| (first_visible..longest).filter_map(move |index| Some(delivered(node)?.get(index)?.command));
-        let rows: Vec<Vec<Command>> = (0..worlds.len()).map(|node| visible_commands(node).collect()).collect();
+        let rows: Vec<Vec<Command>> =
+            applications.iter().map(|application| delivered_from(*application, first_visible).collect()).collect();
+
         let names = Names::new(world.values());
-        let label = |command: &Command| names.label(*command);
-        let all_commands = |node| {
-            delivered(node).into_iter().flat_map(|deliveries| deliveries.iter()).map(|delivery| delivery.command)
-        };
-        let whole_run = Deliveries::new((0..worlds.len()).map(all_commands));
-        let sequence = |node: NodeId| {
-            let mut messages: Vec<Option<Label>> =
-                rows[node.index()].iter().map(|command| Some(label(command))).collect();
+        let mut sequences = Vec::new();
+        for (node, row) in cluster.nodes.iter().zip(&rows) {
+            let mut messages: Vec<Option<Label>> = row.iter().map(|command| Some(names.label(*command))).collect();
             messages.resize(columns, None);
-            let delivered = whole_run.count(node);
-            let joins = joins_to_next_row(node, cluster, &rows, &names);
-            Rc::new(Sequence { messages, joins, delivered, missing: whole_run.total() - delivered })
-        };
+            let delivered = whole_run.count(node.id);
+            let joins = joins_to_next_row(node.id, cluster, &rows, &names);
+            sequences.push(Rc::new(Sequence { messages, joins, delivered, missing: whole_run.total() - delivered }));
+        }
+
         let up: Vec<NodeId> = cluster.nodes.iter().filter(|node| node.up()).map(|node| node.id).collect();
         let orders = whole_run.common_orders(&up);
         Orders {
-            sequences: cluster.nodes.iter().map(|node| sequence(node.id)).collect(),
+            sequences,
             earlier: first_visible > 0,
             total: whole_run.total(),
             common: orders.first().map_or(0, Vec::len),
             orders: orders.len(),
-            inversion: whole_run.inversion(|command| label(&command)),
+            inversion: whole_run.inversion(|command| names.label(command)),
             pairs: Deliveries::new(rows.iter().map(|deliveries| deliveries.iter().copied())).pairs(&up),
             sequencer: world.needed_node(),
         }
     }
+}
+
+/// Returns a node's deliveries from index `start` on. `application` is `None` if the viewer knows nothing of the node.
+fn delivered_from(application: Option<&Application>, start: usize) -> impl Iterator<Item = Command> {
+    (start..).map_while(move |index| Some(application?.delivered.get(index)?.command))
 }
 
 /// Returns the lines from the row of `node` to the next row on the same side of the network.

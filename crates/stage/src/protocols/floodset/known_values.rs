@@ -66,22 +66,21 @@ impl Knowledge {
         let world = perspective.world();
         let label = |value: Value| Label::value(value, world.values());
         let nodes = node_histories(perspective, cluster, past);
-        let mut decisions = vec![None; nodes.len()];
+        let mut decisions: Vec<Option<Label>> = vec![None; nodes.len()];
         for state in past.settled(perspective) {
             let decision = &mut decisions[state.node.index()];
-            *decision = decision.take().or(state.datum(DECIDED).value().map(label));
+            if decision.is_none() {
+                *decision = state.datum(DECIDED).value().map(label);
+            }
         }
-        let in_sets = nodes
-            .iter()
-            .flat_map(|node| node.learned.iter().map(|learned| learned.value).chain(node.pending_proposal()));
-        let mut values: Vec<Value> = in_sets.collect();
-        values.sort();
-        values.dedup();
+        let values = all_values(&nodes);
+
         let newest_round = nodes.iter().map(Flooding::rounds_begun).max().unwrap_or(0);
         // A value is at least two thirds as wide as a log cell.
         let values_per_row = capacity * 3 / 2 + 1;
         let max_columns = (values_per_row / values.len().max(1) as u64).clamp(MIN_ROUNDS, MAX_ROUNDS);
         let shown_rounds = (newest_round + 1).saturating_sub(max_columns)..=newest_round;
+
         let crashed = nodes_where(&nodes, |node| node.crashed);
         let first_instance_with_value =
             nodes.iter().filter(|node| !node.learned.is_empty()).map(|node| node.instance).min();
@@ -134,6 +133,16 @@ fn node_histories(perspective: &Perspective<'_>, cluster: &Cluster, past: &Past)
     histories
 }
 
+/// Returns the distinct values in the sets of all nodes, in ascending order.
+fn all_values(nodes: &[Flooding]) -> Vec<Value> {
+    let in_sets =
+        nodes.iter().flat_map(|node| node.learned.iter().map(|learned| learned.value).chain(node.pending_proposal()));
+    let mut values: Vec<Value> = in_sets.collect();
+    values.sort();
+    values.dedup();
+    values
+}
+
 fn nodes_where(nodes: &[Flooding], predicate: impl Fn(&Flooding) -> bool) -> NodeSet {
     NodeId::all(nodes.len()).filter(|node| predicate(&nodes[node.index()])).collect()
 }
@@ -155,6 +164,7 @@ fn round_column(number: u64, nodes: &[Flooding], values: &[Value]) -> Round {
 fn longest_path(cluster: &Cluster, nodes: &[Flooding], values: &[Value]) -> Option<(usize, Vec<Step>)> {
     let rows: Vec<NodeId> = cluster.rows().collect();
     let pairs = (0..values.len()).flat_map(|index| rows.iter().map(move |node| (index, *node)));
+    // If paths are equally long, prefer the first value.
     pairs
         .map(|(index, node)| (index, path(values[index], node, nodes, &rows)))
         .filter(|(_, path)| path.len() > 1)

@@ -34,13 +34,9 @@ pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
     let is_visible = |node| viewer.is_none_or(|viewer| viewer == node);
     let pending_number = |node| twin_state::<Pbft>(world, node, FIRST_TWIN)?.open().map(|(number, _)| number);
     let min_pending = run::nodes(world).filter(|node| is_visible(*node)).filter_map(pending_number).min();
-    let node_progress = |node| {
-        if !is_visible(node) {
-            return Work::default();
-        }
-        let votes = collected_votes(world, &config, node, FIRST_TWIN);
-        votes.or_else(|| executed_note(world, node, min_pending?)).unwrap_or_default()
-    };
+    let node_progress =
+        |node| if is_visible(node) { replica_progress(world, &config, node, min_pending) } else { Work::default() };
+
     let second_twin_progress = |node| Some((node, collected_votes(world, &config, node, SECOND_TWIN)?));
     let byzantine = if viewer.is_none() { world.lying() } else { NodeSet::default() };
     Some(OpenWork {
@@ -52,6 +48,15 @@ pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
         nodes: run::nodes(world).map(node_progress).collect(),
         second_faces: byzantine.iter().filter_map(second_twin_progress).collect(),
     })
+}
+
+/// Returns the votes that a replica is collecting. An idle replica shows its last executed command instead, if it has
+/// executed `min_pending`, the lowest sequence number that any replica still votes on.
+fn replica_progress(world: &World, config: &Config, node: NodeId, min_pending: Option<u64>) -> Work {
+    if let Some(votes) = collected_votes(world, config, node, FIRST_TWIN) {
+        return votes;
+    }
+    min_pending.and_then(|number| executed_note(world, node, number)).unwrap_or_default()
 }
 
 fn command_name(world: &World, command: Command) -> Rc<str> {
