@@ -35,11 +35,11 @@ pub struct Slides {
 }
 
 impl Slides {
-    /// Draws the beats of `session` without moving its cursor. `shown` is the simulated time on the page, µs.
+    /// Draws the beats of `session` without moving its cursor. `now_us` is the simulated time on the page, µs.
     ///
     /// By default, the slides cover the run from its start to the cursor, or to the end of what the scenario
     /// demonstrates if that is later. Fails if an option does not apply to slides, or if the range has no beats.
-    pub fn try_of(session: &Session, shown: u64, request: &Request, options: &Options) -> Result<Slides, FigureError> {
+    pub fn try_of(session: &Session, now_us: u64, request: &Request, options: &Options) -> Result<Slides, FigureError> {
         if request.kind == Some(Kind::Spacetime)
             || request.steps.is_some()
             || options.ask_for_spacetime()
@@ -54,7 +54,7 @@ impl Slides {
         // Resolve the range as for a space–time diagram, the only kind of figure that accepts one.
         let with_range = Request { kind: Some(Kind::Spacetime), ..request.clone() };
         let figure =
-            Figure::try_with(session, shown, &with_range, &Options { whole_point: true, ..Options::default() })?;
+            Figure::try_with(session, now_us, &with_range, &Options { whole_point: true, ..Options::default() })?;
         let mut story = Story::new(figure.session(), event_range(&figure));
         let is_truncated = story.get(MAX_SLIDES).is_some();
         let beats = &story.known()[..story.known().len().min(MAX_SLIDES)];

@@ -73,9 +73,15 @@ struct Selection {
 
 /// A part of an episode that is left out.
 struct Omission {
-    /// The event, node and label of each box that is drawn instead.
-    placeholders: Vec<(u32, NodeId, String)>,
+    placeholders: Vec<Placeholder>,
     sentence: String,
+}
+
+/// A box that is drawn in place of omitted messages.
+struct Placeholder {
+    event: u32,
+    node: NodeId,
+    label: String,
 }
 
 impl Episodes {
@@ -99,22 +105,9 @@ impl Episodes {
         let stall = session.diagnosis().filter(|diagnosis| diagnosis.stuck).map(|diagnosis| diagnosis.why);
         let recent = present.trace().events.partition_point(|event| event.at + RECENT_FAULT_US < present.now()) as u32;
         let since = if has_explicit_end { recent.max(start) } else { start };
-        let is_too_long = |script: &&Episode| {
-            let ids: BTreeSet<u32> = script.messages().collect();
-            let exchange = Exchange::exactly(&source, script.events.clone(), |message| ids.contains(&message.id));
-            rounds::strips_within(world, exchange, FULL_DETAIL_LIMIT).is_none()
-        };
-        let long_script = all.last().filter(|last| all.len() > 1 && last.topic == Topic::Script).filter(is_too_long);
-        let candidates = if long_script.is_some() { &all[..all.len() - 1] } else { &all[..] };
-        let default = episodes::choose(candidates, world, since, present, stall.is_some());
-        if let (Some(index), Some((fault, _))) = (default, run::faults(present).next_back()) {
-            // Extend the default episode to the last fault, if that fault starts no episode or has caused the stall.
-            let is_last = all.iter().all(|episode| episode.first() < all[index].events.end);
-            let episode = &mut all[index];
-            if fault >= episode.events.end && (is_last || stall.is_some() && episode.result.is_none()) {
-                episode.events.end = fault + 1;
-                episode.cutoff = None;
-            }
+        let default = episodes::choose(default_candidates(&source, &all), world, since, present, stall.is_some());
+        if let Some(index) = default {
+            extend_to_last_fault(&mut all, index, present, stall.is_some());
         }
         Episodes { transcript, milestones, events, all, default, stall }
     }
@@ -130,11 +123,14 @@ impl Episodes {
         let world = self.world();
         let bare = filter.options.bare;
         let mut source = self.source(episode);
+
+        // Lend the marks to the excerpt, which adds the violation. Its time range is empty until `set_content`.
         let marks = std::mem::take(&mut source.marks);
         let content = Content { events: episode.events.clone(), marks, ..Content::default() };
         let mut excerpt = Excerpt { content, times: (u64::MAX, 0), ..Excerpt::default() };
         excerpt.mark_broken_guarantee(session.world());
         source.marks = std::mem::take(&mut excerpt.content.marks);
+
         // The selection ignores the options, so that an exam figure (`bare`) shows the same parts as its solution.
         let selection = self.fit(&source, episode);
         let mut exchange = self.exchange(&source, episode, &selection, |message| filter.wants_kind(message));
@@ -175,6 +171,7 @@ impl Episodes {
         let end = episode.cutoff.unwrap_or(self.events.end);
         let mut source = Source::of(self.world(), &self.transcript, &self.milestones, start..end);
         let last_id = episode.messages().chain(episode.announcement.iter().copied()).max();
+        // Drop messages that are sent long after the episode, unless the episode has an even later one.
         source.messages.retain(|message| {
             Some(message.id) <= last_id || message.record.sent < episode.events.end + MAX_LOOKAHEAD_EVENTS
         });
@@ -207,44 +204,28 @@ impl Episodes {
         if episode.topic == Topic::Script {
             return selection;
         }
-        let has_fault = |attempt: &Attempt| {
-            source.marks.iter().any(|mark| mark.kind.is_fault() && (attempt.first..attempt.last).contains(&mark.event))
-        };
-        let mut others: Vec<usize> = (0..episode.attempts.len()).filter(|index| *index != episode.main).collect();
-        others.sort_by_key(|index| (!has_fault(&episode.attempts[*index]), index.abs_diff(episode.main)));
+        let mut others = other_attempts_by_importance(source, episode);
         let main_messages = &episode.attempts[episode.main].messages;
-        let max_attempts =
-            if episode.is_election() && episode.result.is_none() { MAX_ATTEMPTS_WITHOUT_WINNER } else { MAX_ATTEMPTS };
         let mut announcement = Some(&episode.announcement).filter(|ids| !ids.is_empty());
         loop {
-            // Returns the number of strips (lines) into which the diagram wraps, or `None` if it does not fit.
-            let count_strips = |candidate: &Selection| {
-                if others.len() >= max_attempts {
-                    return None;
-                }
-                let exchange = self.exchange(source, episode, candidate, |_| true);
-                let limit = if episode.topic == Topic::Violation {
-                    FULL_DETAIL_LIMIT
-                } else if others.is_empty() {
-                    SINGLE_ATTEMPT_LIMIT
-                } else {
-                    MULTI_ATTEMPT_LIMIT
-                };
-                rounds::strips_within(source.world, exchange, limit)
-            };
-            let strips = count_strips(&selection);
+            let strips = self.count_strips(source, episode, &selection);
+
             // A new leader's first entry is not worth another strip, and matters less than the competing candidates.
             let is_entry = |id: &u32| source.message(*id).is_some_and(|message| message.part == Part::Command);
             if let Some(ids) = announcement.filter(|ids| is_entry(&ids[0])) {
                 let mut without_announcement = selection.clone();
                 without_announcement.drawn.retain(|id| !ids.contains(id) || main_messages.contains(id));
-                if count_strips(&without_announcement).is_some_and(|without| strips.is_none_or(|with| without < with)) {
+                let strips_without = self.count_strips(source, episode, &without_announcement);
+                if let Some(strips_without) = strips_without
+                    && strips.is_none_or(|strips| strips_without < strips)
+                {
                     return without_announcement;
                 }
             }
             if strips.is_some() {
                 return selection;
             }
+
             if let Some(index) = others.pop() {
                 let is_shared = |id: &u32| others.iter().any(|other| episode.attempts[*other].messages.contains(id));
                 let omitted = &episode.attempts[index].messages;
@@ -261,6 +242,24 @@ impl Episodes {
         }
     }
 
+    /// Returns the number of page-wide strips into which the diagram wraps, or `None` if the selection is too large.
+    fn count_strips(&self, source: &Source<'_>, episode: &Episode, selection: &Selection) -> Option<usize> {
+        let attempt_count = episode.attempts.len() - selection.omitted_attempts.len();
+        let max_attempts =
+            if episode.is_election() && episode.result.is_none() { MAX_ATTEMPTS_WITHOUT_WINNER } else { MAX_ATTEMPTS };
+        if attempt_count > max_attempts {
+            return None;
+        }
+        let limit = if episode.topic == Topic::Violation {
+            FULL_DETAIL_LIMIT
+        } else if attempt_count == 1 {
+            SINGLE_ATTEMPT_LIMIT
+        } else {
+            MULTI_ATTEMPT_LIMIT
+        };
+        rounds::strips_within(source.world, self.exchange(source, episode, selection, |_| true), limit)
+    }
+
     /// Returns the selected messages that are `wanted`, with a placeholder for each omitted part.
     fn exchange(
         &self,
@@ -271,7 +270,7 @@ impl Episodes {
     ) -> Exchange {
         let is_drawn = |message: &Message| selection.drawn.contains(&message.id) && wanted(message);
         let mut exchange = Exchange::exactly(source, episode.events.clone(), is_drawn);
-        for (event, node, label) in
+        for Placeholder { event, node, label } in
             omissions(source, episode, selection).into_iter().flat_map(|omission| omission.placeholders)
         {
             exchange.note(event, node, NoteKind::Omitted, label);
@@ -299,7 +298,7 @@ impl Episodes {
     /// Returns the notes on omitted attempts, phases, retransmissions and results, and on a stall.
     fn remarks(&self, source: &Source<'_>, episode: &Episode, selection: &Selection, drawn: &Exchange) -> Vec<Remark> {
         let remark = |omission: Omission| {
-            let (event, node, _) = omission.placeholders[0];
+            let Placeholder { event, node, .. } = omission.placeholders[0];
             Remark { event, node, sentence: omission.sentence }
         };
         let mut remarks: Vec<Remark> = omissions(source, episode, selection).into_iter().map(remark).collect();
@@ -314,22 +313,7 @@ impl Episodes {
             remarks.push(Remark { event: record.sent, node: record.from, sentence });
         }
 
-        let is_important = |mark: &Mark| match mark.kind {
-            MarkKind::Elected => run::is_log(source.world),
-            kind => kind == MarkKind::Delivery,
-        };
-        let mut results = self.milestones.marks(drawn.events.clone()).to_vec();
-        results.extend(self.transcript.marks(drawn.events.clone()));
-        results.retain(|mark| is_important(mark) && !drawn.has_result(mark.event));
-        results.sort_by_key(|mark| mark.event);
-        for kind in [MarkKind::Elected, MarkKind::Delivery] {
-            let marks: Vec<&Mark> = results.iter().filter(|mark| mark.kind == kind).collect();
-            let sentence = match run::problem(source.world) {
-                Problem::Broadcast => episode_text::deliveries_left_out(source.world, &self.delivered(drawn, &marks)),
-                _ => episode_text::results_left_out(&Vec::from_iter(marks.iter().map(|mark| mark.sentence()))),
-            };
-            remarks.extend(marks.first().map(|first| Remark { event: first.event, node: first.node, sentence }));
-        }
+        remarks.extend(self.remarks_on_omitted_results(source, drawn));
 
         let event = drawn.events.end - 1;
         let node = episode.attempts[episode.main].node;
@@ -338,6 +322,29 @@ impl Episodes {
             node,
             sentence: episode_text::stall(why),
         }));
+        remarks
+    }
+
+    /// Returns one note on the elections and one on the deliveries that happen in the range but are not drawn.
+    fn remarks_on_omitted_results(&self, source: &Source<'_>, drawn: &Exchange) -> Vec<Remark> {
+        let is_important = |mark: &Mark| match mark.kind {
+            MarkKind::Elected => run::is_log(source.world),
+            kind => kind == MarkKind::Delivery,
+        };
+        let mut results = self.milestones.marks(drawn.events.clone()).to_vec();
+        results.extend(self.transcript.marks(drawn.events.clone()));
+        results.retain(|mark| is_important(mark) && !drawn.has_result(mark.event));
+        results.sort_by_key(|mark| mark.event);
+
+        let mut remarks = Vec::new();
+        for kind in [MarkKind::Elected, MarkKind::Delivery] {
+            let marks: Vec<&Mark> = results.iter().filter(|mark| mark.kind == kind).collect();
+            let sentence = match run::problem(source.world) {
+                Problem::Broadcast => episode_text::deliveries_left_out(source.world, &self.delivered(drawn, &marks)),
+                _ => episode_text::results_left_out(&Vec::from_iter(marks.iter().map(|mark| mark.sentence()))),
+            };
+            remarks.extend(marks.first().map(|first| Remark { event: first.event, node: first.node, sentence }));
+        }
         remarks
     }
 
@@ -365,6 +372,40 @@ impl Episodes {
         let notable: Vec<String> = notable.map(Mark::sentence).collect();
         (!notable.is_empty()).then(|| episode_text::later(&notable))
     }
+}
+
+/// Returns the episodes that may be the default. A whole script that is too dense is excluded if there are others.
+fn default_candidates<'a>(source: &Source<'_>, all: &'a [Episode]) -> &'a [Episode] {
+    let [earlier @ .., last] = all else { return all };
+    if earlier.is_empty() || last.topic != Topic::Script {
+        return all;
+    }
+    let ids: BTreeSet<u32> = last.messages().collect();
+    let exchange = Exchange::exactly(source, last.events.clone(), |message| ids.contains(&message.id));
+    if rounds::strips_within(source.world, exchange, FULL_DETAIL_LIMIT).is_some() { all } else { earlier }
+}
+
+/// Extends the episode at `index` to the run's last fault, if that fault starts no episode or has caused the stall.
+fn extend_to_last_fault(all: &mut [Episode], index: usize, present: &World, is_stalled: bool) {
+    let Some((fault, _)) = run::faults(present).next_back() else { return };
+    let is_last = all.iter().all(|episode| episode.first() < all[index].events.end);
+    let episode = &mut all[index];
+    let ends_in_stall = is_stalled && episode.result.is_none();
+    if fault >= episode.events.end && (is_last || ends_in_stall) {
+        episode.events.end = fault + 1;
+        episode.cutoff = None;
+    }
+}
+
+/// Returns the indices of all attempts but the main one: first those that a fault interrupts, and then the rest. Each
+/// group is ordered by distance from the main attempt.
+fn other_attempts_by_importance(source: &Source<'_>, episode: &Episode) -> Vec<usize> {
+    let has_fault = |attempt: &Attempt| {
+        source.marks.iter().any(|mark| mark.kind.is_fault() && (attempt.first..attempt.last).contains(&mark.event))
+    };
+    let mut others: Vec<usize> = (0..episode.attempts.len()).filter(|index| *index != episode.main).collect();
+    others.sort_by_key(|index| (!has_fault(&episode.attempts[*index]), index.abs_diff(episode.main)));
+    others
 }
 
 /// Returns the message ids of the next phase to omit. A phase is the requests of one kind and round, with their
@@ -402,8 +443,11 @@ fn omissions(source: &Source<'_>, episode: &Episode, selection: &Selection) -> V
     let mut omissions = Vec::new();
     for consecutive in indices.chunk_by(|earlier, later| earlier + 1 == *later) {
         let attempts: Vec<&Attempt> = consecutive.iter().map(|index| &episode.attempts[*index]).collect();
-        let placeholder =
-            |attempt: &Attempt, more: usize| (attempt.first, attempt.node, episode_text::omitted(&attempt.name, more));
+        let placeholder = |attempt: &Attempt, more: usize| Placeholder {
+            event: attempt.first,
+            node: attempt.node,
+            label: episode_text::omitted(&attempt.name, more),
+        };
         let placeholders = match attempts.len() {
             ..=MAX_PLACEHOLDERS => attempts.iter().map(|attempt| placeholder(attempt, 0)).collect(),
             count => vec![placeholder(attempts[0], count - 1)],
@@ -419,8 +463,11 @@ fn omissions(source: &Source<'_>, episode: &Episode, selection: &Selection) -> V
         let messages: Vec<&Message> = phase.iter().filter_map(|id| source.message(*id)).collect();
         let kinds =
             Vec::from_iter(IndexSet::<String>::from_iter(messages.iter().map(|message| message.kind.name.to_owned())));
-        let placeholders =
-            vec![(messages[0].record.sent, messages[0].record.from, episode_text::omitted(&kinds[0], 0))];
+        let placeholders = vec![Placeholder {
+            event: messages[0].record.sent,
+            node: messages[0].record.from,
+            label: episode_text::omitted(&kinds[0], 0),
+        }];
         omissions.push(Omission { placeholders, sentence: episode_text::phase_left_out(&kinds, messages.len()) });
     }
     omissions

@@ -28,17 +28,18 @@ impl Figure<'_> {
     /// heartbeats, or shows the events that its scenario was written to demonstrate.
     pub(super) fn episode(&self) -> Option<usize> {
         let world = self.session().world();
-        match self.options.episode {
-            Some(number) => Some(number - 1),
-            None if self.request.from.is_some() || self.options.heartbeats == Some(true) => None,
-            // An untitled run is the user's own, so it was not written to demonstrate anything.
-            None if (!world.scenario().title.is_empty() || world.ended().is_some())
-                && self.demonstrated_events().is_some() =>
-            {
-                None
-            }
-            None => self.episodes().default,
+        if let Some(number) = self.options.episode {
+            return Some(number - 1);
         }
+        if self.request.from.is_some() || self.options.heartbeats == Some(true) {
+            return None;
+        }
+        // An untitled run that is still going is the user's own, so it was not written to demonstrate anything.
+        let is_user_run = world.scenario().title.is_empty() && world.ended().is_none();
+        if !is_user_run && self.demonstrated_events().is_some() {
+            return None;
+        }
+        self.episodes().default
     }
 
     /// Returns a title that names the episode, unless the figure has another title or must hide the outcome.
@@ -75,7 +76,7 @@ impl Figure<'_> {
         let (sheet, mut advice) = match in_rounds {
             Some(drawn) => (drawn.sheet, drawn.advice),
             None => {
-                let mut excerpt = self.excerpt_of(index).0;
+                let (mut excerpt, _) = self.excerpt_of(index);
                 excerpt.limit_messages();
                 if self.options.rounds {
                     excerpt.advice.push(words::NO_ROUNDS.to_owned());
@@ -91,20 +92,20 @@ impl Figure<'_> {
     #[doc(hidden)]
     pub fn advice_beside_menu(&self) -> String {
         let advice = self.advice().join(" ");
-        let Some(shown) = self.episode() else { return advice };
-        let Some(list) = self.advice_on_episodes(shown) else { return advice };
-        advice.replace(&list, &words::this_episode(shown + 1, self.episodes().all.len()))
+        let Some(selected) = self.episode() else { return advice };
+        let Some(list) = self.advice_on_episodes(selected) else { return advice };
+        advice.replace(&list, &words::this_episode(selected + 1, self.episodes().all.len()))
     }
 
     /// Lists other episodes. If there are too many, it prefers elections to commands, and then those nearest to
-    /// `shown`.
-    fn advice_on_episodes(&self, shown: usize) -> Option<String> {
+    /// `selected`.
+    fn advice_on_episodes(&self, selected: usize) -> Option<String> {
         let all = &self.episodes().all;
-        let mut others: Vec<usize> = (0..all.len()).filter(|index| *index != shown).collect();
-        others.sort_by_key(|index| (matches!(all[*index].topic, Topic::Command(_)), index.abs_diff(shown)));
+        let mut others: Vec<usize> = (0..all.len()).filter(|index| *index != selected).collect();
+        others.sort_by_key(|index| (matches!(all[*index].topic, Topic::Command(_)), index.abs_diff(selected)));
         others.truncate(MAX_LISTED_EPISODES);
         others.sort();
         let others = Vec::from_iter(others.into_iter().map(|index| (index + 1, all[index].name.as_str())));
-        (!others.is_empty()).then(|| words::other_episodes(shown + 1, all.len(), &others))
+        (!others.is_empty()).then(|| words::other_episodes(selected + 1, all.len(), &others))
     }
 }

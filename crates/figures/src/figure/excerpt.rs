@@ -38,19 +38,27 @@ pub struct Filter<'a> {
 
 impl Filter<'_> {
     fn wants(&self, message: &Message) -> bool {
-        let heartbeats = if self.kinds.is_some() { message.kind.heartbeat } else { self.heartbeats };
-        self.wants_kind(message) && (self.options.heartbeats.unwrap_or(heartbeats) || !message.heartbeat)
+        let wants_heartbeat = match self.options.heartbeats {
+            Some(choice) => choice,
+            // Selecting a dedicated heartbeat kind by name implies that heartbeats are wanted.
+            None if self.kinds.is_some() => message.kind.heartbeat,
+            None => self.heartbeats,
+        };
+        self.wants_kind(message) && (wants_heartbeat || !message.heartbeat)
     }
 
     pub fn wants_kind(&self, message: &Message) -> bool {
-        let chosen = self.kinds.map(|kinds| kinds.contains(&message.record.kind));
+        if let Some(kinds) = self.kinds {
+            return kinds.contains(&message.record.kind);
+        }
         // An exam figure (`bare`) hides messages such as Decided, which reveal the outcome.
         let reveals_outcome = self.options.bare && message.purpose == Purpose::Confirm;
-        chosen.unwrap_or(!reveals_outcome)
+        !reveals_outcome
     }
 }
 
-/// A numbered sentence about what is left out, or about a stall.
+/// A sentence about one event, which is yet to be numbered.
+#[derive(Clone)]
 pub struct Remark {
     pub event: u32,
     pub node: NodeId,
@@ -65,6 +73,7 @@ pub struct Excerpt {
     pub times: (u64, u64),
     /// The numbered sentences. The headings in `content` attach their numbers to events.
     pub sentences: Vec<String>,
+    /// Sentences about what is left out, or about a stall.
     pub remarks: Vec<Remark>,
     /// Whether the sentences are only the beats' titles.
     pub brief: bool,
@@ -78,8 +87,8 @@ pub struct Excerpt {
 }
 
 impl Excerpt {
-    /// Reads a range of `session`. `shown` is the time of the cursor, µs.
-    pub fn of(session: &Session, extent: &Extent, shown: u64, filter: &Filter<'_>) -> Excerpt {
+    /// Reads a range of `session`. `now_us` is the time of the cursor, µs.
+    pub fn of(session: &Session, extent: &Extent, now_us: u64, filter: &Filter<'_>) -> Excerpt {
         let world = session.world();
         let bare = filter.options.bare;
         let Extent { events, beats, .. } = extent;
@@ -88,10 +97,11 @@ impl Excerpt {
         milestones.read(world);
         let content = Content {
             marks: milestones.marks(events.clone()).to_vec(),
-            spans: milestones.spans(world, events.clone(), shown),
+            spans: milestones.spans(world, events.clone(), now_us),
             events: events.clone(),
             ..Content::default()
         };
+
         let mut transcript = Transcript::new(session, events.start);
         let notes = describe_initial_state(transcript.world()).into_iter().collect();
         let mut excerpt =
@@ -101,6 +111,7 @@ impl Excerpt {
             excerpt.content.messages = transcript.messages(world.trace(), events.clone()).collect();
             excerpt.content.marks.extend(transcript.marks(events.clone()));
         }
+
         let wants_all = filter.options.heartbeats == Some(true)
             || excerpt.content.messages.iter().any(|message| message.heartbeat && filter.wants(message));
         excerpt.choose_messages(world, beats, filter, wants_all || extent.has_explicit_start);
@@ -114,6 +125,7 @@ impl Excerpt {
         excerpt.content.marks.sort_by_key(|mark| (mark.event, mark.kind == MarkKind::Violation));
         // The range may end before the cursor.
         excerpt.content.messages.iter_mut().for_each(|message| message.truncate_at(events.end));
+
         let is_narrated = !bare && !excerpt.is_crowded && beats.len() <= MAX_SENTENCES;
         excerpt.number_sentences(world, if is_narrated { beats } else { &[] });
         excerpt
@@ -131,6 +143,7 @@ impl Excerpt {
         for message in messages.iter_mut() {
             message.heartbeat &= message.kind.heartbeat || !narrated.contains(&message.id);
         }
+
         let candidates = messages.clone();
         messages.retain(|message| filter.wants(message));
         let wanted = messages.len();
@@ -143,17 +156,23 @@ impl Excerpt {
         }
         self.limit_messages();
         let drawn = self.content.messages.len();
-        if !self.is_crowded {
-            self.notes.extend(filter.kinds.map(|kinds| words::only_kinds(protocol, kinds)));
-            let omits_ignored = crate::spacetime::tosses_coins(world) && drawn < remaining;
-            let ids: IndexSet<u32> = self.content.messages.iter().map(|message| message.id).collect();
-            let is_omitted =
-                |message: &&Message| !ids.contains(&message.id) && (message.heartbeat || filter.wants(message));
-            let omitted = Vec::from_iter(candidates.iter().filter(is_omitted));
-            let left_out = describe_omitted(world, &omitted, &self.content.messages, words::ROUTINE);
-            self.notes.extend(if omits_ignored { Some(words::IGNORED_MESSAGES_OMITTED.to_owned()) } else { left_out });
+        if self.is_crowded {
+            return;
         }
-        if !self.is_crowded && wants_all && drawn < wanted {
+
+        // Tell the reader and the author what is left out.
+        self.notes.extend(filter.kinds.map(|kinds| words::only_kinds(protocol, kinds)));
+        let omits_ignored = crate::spacetime::tosses_coins(world) && drawn < remaining;
+        let ids: IndexSet<u32> = self.content.messages.iter().map(|message| message.id).collect();
+        let is_omitted =
+            |message: &&Message| !ids.contains(&message.id) && (message.heartbeat || filter.wants(message));
+        let omitted = Vec::from_iter(candidates.iter().filter(is_omitted));
+        if omits_ignored {
+            self.notes.push(words::IGNORED_MESSAGES_OMITTED.to_owned());
+        } else {
+            self.notes.extend(describe_omitted(world, &omitted, &self.content.messages, words::ROUTINE));
+        }
+        if wants_all && drawn < wanted {
             self.advice.push(words::partly_drawn(drawn, wanted));
         }
     }
@@ -191,7 +210,6 @@ impl Excerpt {
         self.sentences.clear();
         self.content.headings.clear();
         let trace = world.trace();
-        let time = |mark: &Mark| trace.events[mark.event as usize].at;
         self.brief = beats.len() > MAX_FULL_BEATS;
         // The title of a fault does not say which nodes it affects, so a fault always gets its full sentence.
         let text_of = |beat: &Beat| match beat.claim {
@@ -199,35 +217,24 @@ impl Excerpt {
             _ if self.brief => beat.title(),
             _ => beat.sentence_for_diagrams(),
         };
-        let heading = |beat: &Beat| Heading::of(beat, trace, &self.content.marks, Title::Number(0));
-        let mut items: Vec<_> = beats.iter().map(|beat| (heading(beat), text_of(beat))).collect();
-
-        // Simultaneous faults share one sentence.
-        let is_fault = |mark: &&Mark| matches!(mark.kind, MarkKind::NodeFault | MarkKind::Network);
-        let faults: Vec<&Mark> = self.content.marks.iter().filter(is_fault).collect();
-        let mut unlisted = 0;
-        for group in faults.chunk_by(|a, b| time(a) == time(b)) {
-            if group.iter().any(|mark| beats.iter().any(|beat| beat.events.end == mark.event + 1)) {
-                continue;
-            }
-            let listed = if items.len() < MAX_SENTENCES { group.len().min(MAX_FAULTS_PER_SENTENCE) } else { 0 };
-            unlisted += group.len() - listed;
-            if let [first, ..] = group[..listed] {
-                let texts: Vec<&str> = group[..listed].iter().map(|mark| mark.text.as_str()).collect();
-                let heading = Heading { event: first.event, node: first.node, title: Title::Number(0) };
-                items.push((heading, format!("{}.", upper(&texts.join("; ")))));
-            }
+        let mut remarks = Vec::new();
+        for beat in beats {
+            // Only the heading's location is needed here. Numbers are assigned below.
+            let Heading { event, node, .. } = Heading::of(beat, trace, &self.content.marks, Title::Number(0));
+            remarks.push(Remark { event, node, sentence: text_of(beat) });
         }
-        for Remark { event, node, sentence } in &self.remarks {
-            items.push((Heading { event: *event, node: *node, title: Title::Number(0) }, sentence.clone()));
-        }
+        let unlisted = self.append_fault_remarks(&mut remarks, world, beats);
+        remarks.extend(self.remarks.iter().cloned());
 
         // The sentences of one event share one number.
-        items.sort_by_key(|(heading, _)| heading.event);
-        for group in items.chunk_by(|a, b| a.0.event == b.0.event) {
-            self.sentences.push(group.iter().map(|(_, sentence)| sentence.as_str()).collect::<Vec<_>>().join(" "));
-            self.content.headings.push(Heading { title: Title::Number(self.sentences.len()), ..group[0].0 });
+        remarks.sort_by_key(|remark| remark.event);
+        for group in remarks.chunk_by(|a, b| a.event == b.event) {
+            let sentences: Vec<&str> = group.iter().map(|remark| remark.sentence.as_str()).collect();
+            self.sentences.push(sentences.join(" "));
+            let Remark { event, node, .. } = group[0];
+            self.content.headings.push(Heading { event, node, title: Title::Number(self.sentences.len()) });
         }
+
         // Do not repeat the reason for a violation if a beat already gives it.
         if let Some(broken) = &mut self.broken
             && !self.brief
@@ -239,12 +246,37 @@ impl Excerpt {
             self.notes.push(words::unnumbered_faults(unlisted));
         }
     }
+
+    /// Appends a remark for each group of simultaneous faults that no beat mentions. Returns how many faults are left
+    /// out for lack of space.
+    fn append_fault_remarks(&self, remarks: &mut Vec<Remark>, world: &World, beats: &[Beat]) -> usize {
+        let time = |mark: &Mark| world.trace().events[mark.event as usize].at;
+        let is_fault = |mark: &&Mark| matches!(mark.kind, MarkKind::NodeFault | MarkKind::Network);
+        let faults: Vec<&Mark> = self.content.marks.iter().filter(is_fault).collect();
+        let mut unlisted = 0;
+        for group in faults.chunk_by(|a, b| time(a) == time(b)) {
+            let is_narrated = group.iter().any(|mark| beats.iter().any(|beat| beat.events.end == mark.event + 1));
+            if is_narrated {
+                continue;
+            }
+            if remarks.len() >= MAX_SENTENCES {
+                unlisted += group.len();
+                continue;
+            }
+            let texts: Vec<&str> = group.iter().take(MAX_FAULTS_PER_SENTENCE).map(|mark| mark.text.as_str()).collect();
+            unlisted += group.len() - texts.len();
+            let sentence = format!("{}.", upper(&texts.join("; ")));
+            remarks.push(Remark { event: group[0].event, node: group[0].node, sentence });
+        }
+        unlisted
+    }
 }
 
 /// Describes the messages that are `left_out`. `others` names those that are not heartbeats, in the forms for the start
 /// and for the middle of a sentence.
 pub fn describe_omitted(world: &World, left_out: &[&Message], drawn: &[Message], others: [&str; 2]) -> Option<String> {
     let heartbeats = || left_out.iter().filter(|message| message.heartbeat);
+    // In a broadcast, link-level acknowledgements are classified as heartbeats, but need their own name.
     let are_link_acks =
         world.scenario().protocol.problem == Problem::Broadcast && heartbeats().all(|message| message.kind.reply);
     let resembles_omitted = |message: &Message| {

@@ -38,22 +38,22 @@ pub struct Extent {
 }
 
 impl Extent {
-    /// Returns the range from `beginning` to the cursor. `shown` is the time of the cursor, µs.
-    pub fn of(session: &Session, beginning: Beginning, shown: u64) -> Extent {
+    /// Returns the range from `beginning` to the cursor. `now_us` is the time of the cursor, µs.
+    pub fn of(session: &Session, beginning: Beginning, now_us: u64) -> Extent {
         let events = &session.world().trace().events;
         let (start, start_time) = match beginning {
             Beginning::Chosen(Moment::Time(at)) => (events.partition_point(|event| event.at < at) as u32, at),
             Beginning::Chosen(Moment::Event(event)) | Beginning::Point(event) => {
-                (event, event_time(session, event).unwrap_or(shown))
+                (event, event_time(session, event).unwrap_or(now_us))
             }
-            Beginning::Recent { has_explicit_end } => return Extent::recent(session, has_explicit_end, shown),
+            Beginning::Recent { has_explicit_end } => return Extent::recent(session, has_explicit_end, now_us),
         };
         let range = start..session.world().events();
         let beats = if range.len() > MAX_REPLAYED_EVENTS { Vec::new() } else { beats::between(session, range.clone()) };
         let has_explicit_start = matches!(beginning, Beginning::Chosen(_));
         Extent {
             events: range,
-            times: (start_time, shown),
+            times: (start_time, now_us),
             beats,
             has_explicit_start,
             adds_causes: !has_explicit_start,
@@ -61,9 +61,9 @@ impl Extent {
     }
 
     /// Returns the range of the last few beats before the cursor.
-    fn recent(session: &Session, has_explicit_end: bool, shown: u64) -> Extent {
+    fn recent(session: &Session, has_explicit_end: bool, now_us: u64) -> Extent {
         let cursor = session.world().events();
-        let time_of = |event: u32| event_time(session, event).unwrap_or(shown);
+        let time_of = |event: u32| event_time(session, event).unwrap_or(now_us);
         let mut beats = beats::between(session, cursor.saturating_sub(SEARCHED_EVENTS)..cursor);
         beats.drain(..beats.len().saturating_sub(RECENT_BEATS));
         let start = match beats.first() {
@@ -72,7 +72,7 @@ impl Extent {
         };
         let (end, end_time) = match beats.last() {
             Some(last) if !has_explicit_end => (last.events.end, time_of(last.events.end.saturating_sub(1))),
-            _ => (cursor, shown),
+            _ => (cursor, now_us),
         };
         Extent {
             events: start..end,

@@ -40,32 +40,32 @@ pub fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Resul
     for note in &excerpt.notes {
         add_line(&format!("{note_over_all}wrap:"), note);
     }
+
     // Mermaid's arrows are horizontal. Ordering them by the event in which they end preserves each node's order of
     // receipt.
-    let mut by_end: IndexMap<u32, Vec<usize>> = IndexMap::new();
-    for (index, message) in content.messages.iter().enumerate() {
-        by_end.entry(message.record.ended).or_default().push(index);
+    let mut by_end: IndexMap<u32, Vec<&Message>> = IndexMap::new();
+    for message in &content.messages {
+        by_end.entry(message.record.ended).or_default().push(message);
     }
     let mut marks = content.marks.iter().peekable();
+    // Messages that are still in flight come last.
     for event in content.events.clone().chain([MessageRecord::IN_FLIGHT]) {
-        let ending = || by_end.get(&event).into_iter().flatten().map(|index| &content.messages[*index]);
+        let ending = by_end.get(&event).into_iter().flatten().copied();
+        let (arrived, undelivered): (Vec<&Message>, Vec<&Message>) =
+            ending.partition(|message| message.record.status == MessageStatus::Arrived);
         // Within an event, write the arriving messages, then the notes on what the node does, then the other messages.
-        for arrived in [true, false] {
-            for message in ending().filter(|message| (message.record.status == MessageStatus::Arrived) == arrived) {
-                let (arrow, suffix) = arrow_and_suffix(message);
-                let MessageRecord { from, to, .. } = message.record;
-                add_line(
-                    &format!("{from}{arrow}{to}:"),
-                    &format!("{}{}{suffix}", message.kind.name, message.details()),
-                );
+        for (statement, label) in arrived.into_iter().map(statement_and_label) {
+            add_line(&statement, &label);
+        }
+        while let Some(mark) = marks.next_if(|mark| mark.event <= event) {
+            match mark.kind {
+                MarkKind::Network | MarkKind::Violation => add_line(&note_over_all, mark.text.as_str()),
+                MarkKind::Folded => add_line(&note_over_all, words::FOLDED),
+                _ => add_line(&format!("Note over {}:", mark.node), &mark.sentence()),
             }
-            while let Some(mark) = marks.next_if(|mark| mark.event <= event) {
-                match mark.kind {
-                    MarkKind::Network | MarkKind::Violation => add_line(&note_over_all, mark.text.as_str()),
-                    MarkKind::Folded => add_line(&note_over_all, words::FOLDED),
-                    _ => add_line(&format!("Note over {}:", mark.node), &mark.sentence()),
-                }
-            }
+        }
+        for (statement, label) in undelivered.into_iter().map(statement_and_label) {
+            add_line(&statement, &label);
         }
         for remark in excerpt.remarks.iter().filter(|remark| remark.event == event) {
             add_line(&format!("{note_over_all}wrap:"), &remark.sentence);
@@ -75,6 +75,13 @@ pub fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Resul
         return Err(FigureError::TooLongForMermaid);
     }
     Ok(diagram)
+}
+
+/// Returns the two parts of a message's line, such as `n0->>n1:` and `Prepare`.
+fn statement_and_label(message: &Message) -> (String, String) {
+    let (arrow, suffix) = arrow_and_suffix(message);
+    let MessageRecord { from, to, .. } = message.record;
+    (format!("{from}{arrow}{to}:"), format!("{}{}{suffix}", message.kind.name, message.details()))
 }
 
 /// Returns Mermaid's arrow for a message, and a suffix for its label if it has not arrived.
@@ -94,6 +101,7 @@ fn escaped(text: &str) -> String {
     let mut characters = text.chars().map(printable).peekable();
     while let Some(character) = characters.next() {
         let is_safe = match character {
+            // A colon is safe as punctuation before a space, except in Mermaid's `wrap:` directive.
             ':' => characters.peek() == Some(&' ') && !escaped.to_ascii_lowercase().ends_with("wrap"),
             // Mermaid's parser uses these characters internally to delimit entity codes.
             'ﬂ' | '¶' => false,

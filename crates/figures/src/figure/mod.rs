@@ -168,7 +168,7 @@ pub struct Figure<'a> {
     /// The same run, if the figure needs another cursor or a trace that `original` does not keep.
     replayed: Option<Session>,
     /// The time of the figure, µs.
-    shown: u64,
+    now_us: u64,
     request: Request,
     options: Options,
     /// Whether the figure names the rule that a deliberately broken protocol variant skips.
@@ -195,16 +195,16 @@ struct DiagramRange {
 }
 
 impl<'a> Figure<'a> {
-    /// Prepares a figure of `session` without moving its cursor. `shown` is the simulated time on the page, µs. Fails
+    /// Prepares a figure of `session` without moving its cursor. `now_us` is the simulated time on the page, µs. Fails
     /// if the request is invalid.
-    pub fn try_of(session: &'a Session, shown: u64, request: &Request) -> Result<Figure<'a>, FigureError> {
-        Figure::try_with(session, shown, request, &Options::default())
+    pub fn try_of(session: &'a Session, now_us: u64, request: &Request) -> Result<Figure<'a>, FigureError> {
+        Figure::try_with(session, now_us, request, &Options::default())
     }
 
     /// Does the same as [`Figure::try_of`], with further choices. Any of them makes the space–time diagram the default.
     pub fn try_with(
         session: &'a Session,
-        shown: u64,
+        now_us: u64,
         request: &Request,
         options: &Options,
     ) -> Result<Figure<'a>, FigureError> {
@@ -215,28 +215,10 @@ impl<'a> Figure<'a> {
         };
         let script_end = end_of_script(session.world(), request);
         let request = Request { kind, to: request.to.or(script_end), ..request.clone() };
-        if request.kind() == Kind::Rows && options.ask_for_spacetime() {
-            return Err(FigureError::RowsWithDiagramOptions);
-        }
-        if options.episode.is_some() && request.from.is_some() {
-            return Err(FigureError::EpisodeWithStart);
-        }
-        if options.rounds && request.steps.is_some() {
-            return Err(FigureError::ConflictingAxes);
-        }
-        if options.width_mm.is_some_and(|width| !(WIDTH_MM.0..=WIDTH_MM.1).contains(&width)) {
-            return Err(FigureError::WidthOutOfRange { min_mm: WIDTH_MM.0, max_mm: WIDTH_MM.1 });
-        }
-        if options.slide && options.width_mm.is_some() {
-            return Err(FigureError::SlideWithWidth);
-        }
+        check_options(&request, options)?;
         let kinds = options.kinds(session.scenario().protocol)?;
-        if request.kind() == Kind::Rows && request.from.is_some() {
-            return Err(FigureError::RowsWithStart);
-        }
-        if request.columns.is_some_and(|columns| !(COLUMNS.0..=COLUMNS.1).contains(&columns)) {
-            return Err(FigureError::ColumnsOutOfRange { min: COLUMNS.0, max: COLUMNS.1 });
-        }
+        check_request(&request)?;
+
         let world = session.world();
         let lacks_trace = world.trace().events.len() < world.events() as usize;
         let Request { from, to, .. } = request;
@@ -244,7 +226,7 @@ impl<'a> Figure<'a> {
         let mut figure = Figure {
             original: session,
             replayed: None,
-            shown,
+            now_us,
             request,
             options,
             names_rule: true,
@@ -255,75 +237,87 @@ impl<'a> Figure<'a> {
             episodes: OnceCell::new(),
             drawn: OnceCell::new(),
         };
-        if let Some(to) = to.or(lacks_trace.then_some(Moment::Event(world.events()))) {
-            let (replayed, shown) = replay(session, to)?;
+
+        if to.is_some() || lacks_trace {
+            let (replayed, now_us) = replay(session, to.unwrap_or(Moment::Event(world.events())))?;
             figure.replayed = Some(replayed);
-            figure.shown = shown;
+            figure.now_us = now_us;
         }
-        if figure.options.episode.is_some_and(|number| !(1..=figure.episodes().all.len()).contains(&number)) {
-            return Err(match figure.episodes().all.len() {
-                0 => FigureError::NoEpisodes,
-                count => FigureError::EpisodeOutOfRange { count },
-            });
-        }
+        figure.check_episode_number()?;
+
         let world = figure.session().world();
-        let shown = figure.shown.max(world.now());
+        let now_us = figure.now_us.max(world.now());
         let starts_after_end = match from {
-            Some(Moment::Time(from)) => from > shown,
+            Some(Moment::Time(from)) => from > now_us,
             Some(Moment::Event(from)) => from >= world.events(),
             None => false,
         };
         if starts_after_end {
-            return Err(FigureError::StartAfterEnd { end_us: shown, end_events: world.events() });
+            return Err(FigureError::StartAfterEnd { end_us: now_us, end_events: world.events() });
         }
-        Figure { shown, ..figure }.with_storyboard()
+        Figure { now_us, ..figure }.with_storyboard()
+    }
+
+    fn check_episode_number(&self) -> Result<(), FigureError> {
+        let Some(number) = self.options.episode else { return Ok(()) };
+        match self.episodes().all.len() {
+            0 => Err(FigureError::NoEpisodes),
+            count if (1..=count).contains(&number) => Ok(()),
+            count => Err(FigureError::EpisodeOutOfRange { count }),
+        }
     }
 
     /// Returns the figure as a complete SVG document. It has no style sheet, no ids and no references.
     pub fn svg(&self) -> String {
-        svg::write(&self.drawn().0)
+        let (document, _) = self.drawn();
+        svg::write(document)
     }
 
     /// Returns warnings and hints for the author. They do not appear in the figure.
     pub fn advice(&self) -> &[String] {
-        &self.drawn().1
+        let (_, advice) = self.drawn();
+        advice
     }
 
     fn drawn(&self) -> &(Document, Vec<String>) {
         self.drawn.get_or_init(|| {
-            let Request { columns, perspective, .. } = &self.request;
-            let session = self.session();
-            // Alternative layouts, each with its advice. Only a slide tries more than the first.
-            let drafts: Box<dyn Iterator<Item = (Sheet, Vec<String>)>> = match self.request.kind() {
-                _ if let Some(storyboard) = &self.storyboard => {
-                    Box::new(self.options.widths_mm().map(|width| (storyboard.draw(width), Vec::new())))
-                }
-                Kind::Rows => {
-                    let usual = match columns {
-                        Some(columns) => rows::draw(session, self.shown, *columns, *perspective),
-                        None => rows::draw_legibly(session, self.shown, *perspective),
-                    };
-                    let compact = once_with(|| rows::series::drafts(session, self.shown, *columns, *perspective));
-                    Box::new(once(usual).chain(compact.flatten()).map(|sheet| (sheet, self.advice_on_rows())))
-                }
-                Kind::Spacetime => Box::new(self.options.widths_mm().map(|width| self.spacetime(width))),
-            };
-            let drafts = drafts.map(|(sheet, mut advice)| {
+            let drafts = self.drafts().map(|(sheet, mut advice)| {
                 if self.ends_with_script && (self.request.kind() == Kind::Rows || self.demonstrated_events().is_none())
                 {
                     advice.push(words::ENDS_WITH_SCRIPT.to_owned());
                 }
                 (Sheet { bare: self.options.bare, ..sheet }, advice)
             });
-            let title = match self.other_opening_time() {
-                Some(_) => words::moment_title(session.world(), self.shown, self.title()),
-                None => self
-                    .title_of_storyboard()
-                    .or_else(|| self.title_of_episode())
-                    .unwrap_or_else(|| self.title().to_owned()),
-            };
-            self.finish(drafts, &title).expect("every figure has a draft")
+            self.finish(drafts, &self.printed_title()).expect("every figure has a draft")
         })
+    }
+
+    /// Returns alternative layouts, each with its advice. They are drawn lazily: only a slide tries more than one.
+    fn drafts(&self) -> Box<dyn Iterator<Item = (Sheet, Vec<String>)> + '_> {
+        if let Some(storyboard) = &self.storyboard {
+            return Box::new(self.options.widths_mm().map(move |width| (storyboard.draw(width), Vec::new())));
+        }
+        if self.request.kind() == Kind::Spacetime {
+            return Box::new(self.options.widths_mm().map(move |width| self.spacetime(width)));
+        }
+
+        let Request { columns, perspective, .. } = self.request;
+        let session = self.session();
+        let usual = match columns {
+            Some(columns) => rows::draw(session, self.now_us, columns, perspective),
+            None => rows::draw_legibly(session, self.now_us, perspective),
+        };
+        let compact = once_with(move || rows::series::drafts(session, self.now_us, columns, perspective));
+        Box::new(once(usual).chain(compact.flatten()).map(move |sheet| (sheet, self.advice_on_rows())))
+    }
+
+    /// Returns the title above the figure. Each kind of figure may refine the title of the request or the scenario.
+    fn printed_title(&self) -> String {
+        if self.other_opening_time().is_some() {
+            return words::moment_title(self.session().world(), self.now_us, self.title());
+        }
+        let refined = if self.storyboard.is_some() { self.title_of_storyboard() } else { self.title_of_episode() };
+        refined.unwrap_or_else(|| self.title().to_owned())
     }
 
     /// Returns the document of the first draft, or of the one that suits a slide best, with the advice.
@@ -349,7 +343,7 @@ impl<'a> Figure<'a> {
         if !uses_scenario_title {
             return None;
         }
-        self.session().scenario().opens_at_us.filter(|at| *at != self.shown)
+        self.session().scenario().opens_at_us.filter(|at| *at != self.now_us)
     }
 
     /// Explains how to show the scenario's opening, if the rows show the end of the run only because no moment was
@@ -367,7 +361,7 @@ impl<'a> Figure<'a> {
         if let Some(index) = self.episode() {
             return self.draw_episode(index, width);
         }
-        if let Some(drawn) = self.draw_in_rounds(width) {
+        if let Some(drawn) = self.try_rounds_layout(width) {
             return (drawn.sheet, drawn.advice);
         }
         let Options { messages, heartbeats, bare, rounds, .. } = &self.options;
@@ -385,34 +379,46 @@ impl<'a> Figure<'a> {
 
     /// Draws the diagram with one column per round of messages, if the options ask for that, or if they allow it and
     /// the result is clear.
-    fn draw_in_rounds(&self, width: u64) -> Option<Drawn> {
-        let Request { from, to, steps, .. } = &self.request;
+    fn try_rounds_layout(&self, width: u64) -> Option<Drawn> {
+        let Request { from, steps, .. } = &self.request;
         let options = &self.options;
         let allows_rounds = from.is_none() && steps.is_none() && options.heartbeats != Some(true);
         if !options.rounds && (!allows_rounds || self.session().scenario().nodes > MAX_NODES) {
             return None;
         }
+
+        // Try everything that the scenario demonstrates first, and then the range that was chosen to fit on a page.
+        if let Some(point) = self.demonstrated_events()
+            && let Ok((session, _)) = replay(self.original, Moment::Event(point.end))
+            && let Some(drawn) =
+                self.draw_rounds_if_clear(&session, &scenario_range::whole(&session, point.start), width)
+        {
+            return Some(drawn);
+        }
+        let DiagramRange { extent, demonstration_end, .. } = self.range();
+        let session = demonstration_end.as_ref().unwrap_or(self.session());
+        if options.rounds {
+            self.draw_rounds(session, extent, width)
+        } else {
+            self.draw_rounds_if_clear(session, extent, width)
+        }
+    }
+
+    /// Draws `extent` in rounds if the result is clear. That is judged with the default options, so that an exam figure
+    /// covers the same range as its solution.
+    fn draw_rounds_if_clear(&self, session: &Session, extent: &Extent, width: u64) -> Option<Drawn> {
         let default_options = Options::default();
-        let draw = |session: &Session, extent: &Extent, is_forced: bool| {
-            // Choose the range with the default options, so that an exam figure covers the same range as its solution.
-            let default_filter = Filter { options: &default_options, kinds: None, heartbeats: false };
-            let fits = |drawn: &Drawn| is_forced || drawn.is_clear;
-            let drawn =
-                spacetime::rounds::draw(session, extent, &default_filter, to.is_none(), DEFAULT_WIDTH_MM).filter(fits);
-            if *options == default_options || drawn.is_none() && !is_forced {
-                return drawn;
-            }
-            let filter = Filter { options, kinds: self.kinds.as_deref(), heartbeats: false };
-            spacetime::rounds::draw(session, extent, &filter, to.is_none(), width)
-        };
-        let whole_point = self.demonstrated_events().and_then(|point| {
-            let (session, _) = replay(self.original, Moment::Event(point.end)).ok()?;
-            draw(&session, &scenario_range::whole(&session, point.start), false)
-        });
-        whole_point.or_else(|| {
-            let DiagramRange { extent, demonstration_end, .. } = self.range();
-            draw(demonstration_end.as_ref().unwrap_or(self.session()), extent, options.rounds)
-        })
+        let filter = Filter { options: &default_options, kinds: None, heartbeats: false };
+        let drawn = spacetime::rounds::draw(session, extent, &filter, self.request.to.is_none(), DEFAULT_WIDTH_MM)?;
+        if !drawn.is_clear {
+            return None;
+        }
+        if self.options == default_options { Some(drawn) } else { self.draw_rounds(session, extent, width) }
+    }
+
+    fn draw_rounds(&self, session: &Session, extent: &Extent, width: u64) -> Option<Drawn> {
+        let filter = Filter { options: &self.options, kinds: self.kinds.as_deref(), heartbeats: false };
+        spacetime::rounds::draw(session, extent, &filter, self.request.to.is_none(), width)
     }
 
     /// Returns the range as a Mermaid sequence diagram. Fails for the rows, a storyboard or too long a range.
@@ -458,7 +464,7 @@ impl<'a> Figure<'a> {
                 return DiagramRange { extent, demonstration_end: Some(session), default };
             }
             let recent = Beginning::Recent { has_explicit_end: self.request.to.is_some() };
-            let extent = Extent::of(self.session(), self.request.from.map_or(recent, Beginning::Chosen), self.shown);
+            let extent = Extent::of(self.session(), self.request.from.map_or(recent, Beginning::Chosen), self.now_us);
             DiagramRange { extent, demonstration_end: None, default: None }
         })
     }
@@ -469,16 +475,48 @@ impl<'a> Figure<'a> {
             return write(self.episodes().world(), &self.excerpt_of(index).0);
         }
         let DiagramRange { extent, demonstration_end, .. } = self.range();
-        let (session, shown) =
-            demonstration_end.as_ref().map_or((self.session(), self.shown), |point| (point, point.world().now()));
+        let (session, now_us) =
+            demonstration_end.as_ref().map_or((self.session(), self.now_us), |point| (point, point.world().now()));
         let filter = Filter { options: &self.options, kinds: self.kinds.as_deref(), heartbeats };
-        let mut excerpt = Excerpt::of(session, extent, shown, &filter);
+        let mut excerpt = Excerpt::of(session, extent, now_us, &filter);
         if !extent.adds_causes || excerpt.is_crowded || self.options.heartbeats == Some(true) {
             return write(session.world(), &excerpt);
         }
         let (world, _) = excerpt.close(session, &extent.beats, &filter, self.request.to.is_none());
         write(&world, &excerpt)
     }
+}
+
+/// Rejects options that are out of range, or that conflict with each other or with the request.
+fn check_options(request: &Request, options: &Options) -> Result<(), FigureError> {
+    let (min_mm, max_mm, _) = WIDTH_MM;
+    if request.kind() == Kind::Rows && options.ask_for_spacetime() {
+        return Err(FigureError::RowsWithDiagramOptions);
+    }
+    if options.episode.is_some() && request.from.is_some() {
+        return Err(FigureError::EpisodeWithStart);
+    }
+    if options.rounds && request.steps.is_some() {
+        return Err(FigureError::ConflictingAxes);
+    }
+    if options.width_mm.is_some_and(|width| !(min_mm..=max_mm).contains(&width)) {
+        return Err(FigureError::WidthOutOfRange { min_mm, max_mm });
+    }
+    if options.slide && options.width_mm.is_some() {
+        return Err(FigureError::SlideWithWidth);
+    }
+    Ok(())
+}
+
+fn check_request(request: &Request) -> Result<(), FigureError> {
+    let (min, max, _) = COLUMNS;
+    if request.kind() == Kind::Rows && request.from.is_some() {
+        return Err(FigureError::RowsWithStart);
+    }
+    if request.columns.is_some_and(|columns| !(min..=max).contains(&columns)) {
+        return Err(FigureError::ColumnsOutOfRange { min, max });
+    }
+    Ok(())
 }
 
 /// Returns the end of a manual script, if only retries of clients follow it and `request` does not ask for them.
@@ -498,7 +536,7 @@ fn end_of_script(world: &World, request: &Request) -> Option<Moment> {
 /// Plays the run of `session` again up to `to`, or to its end if that is earlier. Returns it with its time, µs.
 fn replay(session: &Session, to: Moment) -> Result<(Session, u64), SettingsError> {
     let mut replayed = Session::try_open(Recording { cursor: Some(0), ..session.recording() })?;
-    let mut shown = 0;
+    let mut now_us = 0;
     match to {
         Moment::Event(event) => replayed.seek(event),
         Moment::Time(at) => {
@@ -506,9 +544,9 @@ fn replay(session: &Session, to: Moment) -> Result<(Session, u64), SettingsError
             // Under a manual scheduler, the last event can be later than announced.
             replayed.seek_time(at);
             if replayed.next_at().is_some() {
-                shown = at;
+                now_us = at;
             }
         }
     }
-    Ok((replayed, shown))
+    Ok((replayed, now_us))
 }

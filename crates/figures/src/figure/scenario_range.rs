@@ -55,10 +55,14 @@ fn longest_fitting(session: &Session, opening: u32) -> Option<(Extent, Sheet)> {
         // everything that follows.
         let first_byzantine = longest.beats.iter().position(|beat| matches!(beat.claim, BeatClaim::Lies { .. }));
         let beats = &longest.beats[..first_byzantine.map_or(longest.beats.len(), |index| index + 1)];
-        let starts =
-            beats.iter().map(|beat| beat.events.start).filter(|first| !starts_before_opening || *first < opening);
-        let starts: Vec<u32> = starts.collect();
-        for first in starts.iter().step_by(starts.len().div_ceil(MAX_CANDIDATE_STARTS).max(1)).skip(1) {
+        let mut starts: Vec<u32> = beats.iter().map(|beat| beat.events.start).collect();
+        if starts_before_opening {
+            starts.retain(|start| *start < opening);
+        }
+
+        // Drawing is slow, so sample the starts evenly. Skip the first beat, with which `longest` already begins.
+        let stride = starts.len().div_ceil(MAX_CANDIDATE_STARTS).max(1);
+        for first in starts.iter().step_by(stride).skip(1) {
             let shorter = extent_from(session, *first);
             if let Some(sheet) = draw_on_one_page(session, &shorter) {
                 return Some((shorter, sheet));
@@ -67,6 +71,7 @@ fn longest_fitting(session: &Session, opening: u32) -> Option<(Extent, Sheet)> {
         if !starts_before_opening {
             return None;
         }
+        // Nothing before the opening fits, so search once more from the opening.
         longest = extent_from(session, opening);
     }
 }
@@ -83,7 +88,9 @@ fn draw_on_one_page(session: &Session, extent: &Extent) -> Option<Sheet> {
     let filter = Filter { options: &options, kinds: None, heartbeats: false };
     let mut excerpt = Excerpt::of(session, extent, world.now(), &filter);
     let extended_world = if extent.adds_causes && !excerpt.is_crowded {
-        Some(excerpt.close(session, &extent.beats, &filter, true).0)
+        let may_extend_end = true;
+        let (extended_world, _) = excerpt.close(session, &extent.beats, &filter, may_extend_end);
+        Some(extended_world)
     } else {
         None
     };

@@ -149,7 +149,7 @@ pub fn name(title: &str, caption: &str) -> String {
 }
 
 /// Returns `text` with closing punctuation and a space, ready to be appended to a description.
-pub fn said(text: &str) -> String {
+pub fn as_sentence(text: &str) -> String {
     [text, if text.ends_with(['.', '?', '!']) { " " } else { ". " }].concat()
 }
 
@@ -178,7 +178,7 @@ impl Page {
             self.y += font.0 + 4;
         }
         self.y += 4;
-        self.description += &said(text);
+        self.description += &as_sentence(text);
     }
 
     /// Draws the legend, wrapping it into rows. `half_cell` is half the height of a sample cell.

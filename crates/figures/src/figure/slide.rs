@@ -1,10 +1,10 @@
 //! Lays out figures on 16:9 slides. The input is a [`Sheet`]: a drawing with its legend and notes.
 //!
 //! ```text
-//! title, and lead paragraphs
+//! title, and introductory paragraphs (the lead)
 //!             the drawing
 //! legend
-//! numbered sentences, broken guarantee, notes
+//! numbered sentences, violated property, notes
 //! caption                              page
 //! ```
 //!
@@ -27,29 +27,38 @@ pub const MAX_HEIGHT_TO_FONT_RATIO: i32 = 40;
 /// The figure widths to try, mm. The first is the largest that is legible.
 pub const WIDTHS_MM: [u64; 8] = [170, 190, 215, 240, 270, 305, 350, 400];
 /// The maximum width of a drawing on a legible slide.
-pub const WIDTH: i32 = 16 * MAX_LEGIBLE_UNIT - 2 * MARGIN;
+pub const WIDTH: i32 = UNITS_WIDE * MAX_LEGIBLE_UNIT - 2 * MARGIN;
 /// The width of a drawing on a slide with the largest text.
-pub const MIN_CONTENT_WIDTH: i32 = 16 * MIN_UNIT - 2 * MARGIN;
+pub const MIN_CONTENT_WIDTH: i32 = UNITS_WIDE * MIN_UNIT - 2 * MARGIN;
 
-/// A slide measures 16 by 9 *units*. This is the smallest unit, px.
+// A slide measures 16 by 9 *units*, so the length of one unit in pixels determines its size.
+const UNITS_WIDE: i32 = 16;
+const UNITS_HIGH: i32 = 9;
+const SMALLEST_FONT_SIZE: i32 = SMALL.0;
 const MIN_UNIT: i32 = 40;
-const MAX_LEGIBLE_UNIT: i32 = SMALL.0 * MAX_HEIGHT_TO_FONT_RATIO / 9;
+const MAX_LEGIBLE_UNIT: i32 = SMALLEST_FONT_SIZE * MAX_HEIGHT_TO_FONT_RATIO / UNITS_HIGH;
+/// The search for a size grows the unit by 1/32 (about 3%) at a time, but at least by [`MIN_UNIT_STEP`].
+const UNIT_STEP_DIVISOR: i32 = 32;
 const MIN_UNIT_STEP: i32 = 2;
 const MARGIN: i32 = 10;
 /// The space above and below the drawing.
 const GAP: i32 = 4;
 const CAPTION_HEIGHT: i32 = 12;
+/// The distance from the bottom of the slide to the middle of the caption.
+const CAPTION_OFFSET: i32 = MARGIN + CAPTION_HEIGHT / 2 - 2;
 const LEAD_FONT: Font = Font(14, false);
-/// On a [whole](Slide::whole) slide, a lead with more lines than this gets a smaller font.
+/// On a slide that keeps all its text, a lead with more lines than this gets a smaller font.
 const MAX_LEAD_LINES: usize = 5;
 const LEGEND_ROW_HEIGHT: i32 = 22;
 const LEGEND_HALF_CELL: i32 = 9;
 /// This many lines of notes are always kept, because the first notes say what the drawing omits.
 const MIN_NOTE_LINES: usize = 2;
-const LINE_HEIGHT: i32 = SMALL.0 + 4;
+const LINE_HEIGHT: i32 = SMALLEST_FONT_SIZE + 4;
 /// The space for the circled number before a sentence.
 const NUMBER_WIDTH: i32 = 22;
 const NUMBER_RADIUS: i32 = 8;
+const NUMBER_STROKE_WIDTH: f64 = 0.9;
+const SENTENCE_GAP: i32 = 3;
 const MAX_TEXT_COLUMNS: usize = 3;
 
 /// The content of one slide.
@@ -61,8 +70,8 @@ pub struct Slide {
     /// The page number, as in "3 / 12".
     pub page: String,
     sheet: Sheet,
-    /// The name of the broken guarantee.
-    broken: String,
+    /// Empty if no property is violated.
+    violation_heading: String,
     /// The sentences of the notes, the most important one first.
     notes: Vec<String>,
     /// Whether no note may be omitted. A long lead then gets a smaller font.
@@ -75,25 +84,26 @@ pub struct Slide {
 #[derive(Clone, Copy)]
 struct TextAmount {
     /// Whether each numbered item is cut to its first sentence.
-    brief: bool,
-    /// The number of notes that are shown.
-    notes: usize,
+    first_sentences_only: bool,
+    note_count: usize,
 }
 
 impl Slide {
-    /// Returns the slide of a figure. With `names_rule`, it names the rule that a broken variant skips.
+    /// Returns the slide of a figure. With `names_rule`, it names the protocol rule that a deliberately broken
+    /// variant of the protocol skips.
     pub fn of(mut sheet: Sheet, world: &World, title: &str, names_rule: bool) -> Slide {
+        // Cut the numbered sentences off the drawing, because the slide lays them out again.
         if let Some(numbered) = &sheet.numbered {
             sheet.drawing.shapes.truncate(numbered.first_shape);
             sheet.height = numbered.top;
         }
-        let (broken, why) = sheet
-            .broken
-            .as_ref()
-            .map(|broken| words::broken(broken, sheet.has_too_many_byzantine_nodes))
-            .unwrap_or_default();
+
+        let (violation_heading, violation_reason) = match &sheet.broken {
+            Some(violation) => words::broken(violation, sheet.has_too_many_byzantine_nodes),
+            None => (String::new(), String::new()),
+        };
         let rule = sheet.rule(world, names_rule);
-        let paragraphs = sheet.notes.iter().chain([&why, &rule]);
+        let paragraphs = sheet.notes.iter().chain([&violation_reason, &rule]);
         let notes = paragraphs.flat_map(|paragraph| sentences(paragraph)).map(str::to_owned).collect();
         let title = title.to_owned();
         let caption = sheet.caption(world);
@@ -104,7 +114,7 @@ impl Slide {
             caption,
             page: String::new(),
             sheet,
-            broken,
+            violation_heading,
             notes,
             keeps_all_text: false,
             remedy,
@@ -120,34 +130,43 @@ impl Slide {
             caption: String::new(),
             page: String::new(),
             sheet,
-            broken: String::new(),
+            violation_heading: String::new(),
             notes,
             keeps_all_text: true,
             remedy,
         }
     }
 
-    fn numbered(&self) -> &[String] {
+    fn numbered_sentences(&self) -> &[String] {
         self.sheet.numbered.as_ref().map_or(&[], |numbered| &numbered.sentences)
     }
 
     fn all_text(&self) -> TextAmount {
-        TextAmount { brief: false, notes: self.notes.len() }
+        TextAmount { first_sentences_only: false, note_count: self.notes.len() }
     }
 
     fn min_text(&self, width: i32) -> TextAmount {
         if self.keeps_all_text {
             return self.all_text();
         }
-        let is_kept = |count: &usize| SMALL.wrap(&self.notes[..*count].join(" "), width).len() <= MIN_NOTE_LINES;
-        TextAmount { brief: true, notes: (1..=self.notes.len()).take_while(is_kept).count() }
+        let line_count = |note_count: usize| SMALL.wrap(&self.notes[..note_count].join(" "), width).len();
+        let note_count = (1..=self.notes.len()).take_while(|count| line_count(*count) <= MIN_NOTE_LINES).count();
+        TextAmount { first_sentences_only: true, note_count }
     }
 
     /// Returns the largest amount of text that fits into `width` and `height`, but at least the minimum.
     fn fitting_text(&self, width: i32, height: i32) -> TextAmount {
         let minimum = self.min_text(width);
-        let amounts = |brief| (minimum.notes..=self.notes.len()).rev().map(move |notes| TextAmount { brief, notes });
-        amounts(false).chain(amounts(true)).find(|amount| self.text(width, *amount).y <= height).unwrap_or(minimum)
+        // Prefer omitting notes to shortening the numbered sentences.
+        for first_sentences_only in [false, true] {
+            for note_count in (minimum.note_count..=self.notes.len()).rev() {
+                let amount = TextAmount { first_sentences_only, note_count };
+                if self.footer(width, amount).y <= height {
+                    return amount;
+                }
+            }
+        }
+        minimum
     }
 
     fn header(&self, width: i32) -> Page {
@@ -167,22 +186,23 @@ impl Slide {
         page
     }
 
-    /// Lays out the text below the legend, with the numbered sentences in as many columns as take the least height.
-    fn text(&self, width: i32, amount: TextAmount) -> Page {
-        let shorten = |item| if amount.brief { sentences(item).next().unwrap_or(item) } else { item };
-        let numbered: Vec<&str> = self.numbered().iter().map(String::as_str).map(shorten).collect();
-        let layouts = (1..=MAX_TEXT_COLUMNS).map(|columns| in_columns(&numbered, columns, width));
+    /// Lays out the text below the legend. The numbered sentences use the column count that needs the least height.
+    fn footer(&self, width: i32, amount: TextAmount) -> Page {
+        let shorten = |item| if amount.first_sentences_only { sentences(item).next().unwrap_or(item) } else { item };
+        let numbered: Vec<&str> = self.numbered_sentences().iter().map(String::as_str).map(shorten).collect();
+        let layouts = (1..=MAX_TEXT_COLUMNS).map(|columns| lay_out_in_columns(&numbered, columns, width));
         let mut page = layouts.min_by_key(|page| page.y).unwrap_or_else(|| Page::new(0, width));
-        page.paragraph(&self.broken, BOLD, Ink::Alarm);
-        page.paragraph(&self.notes[..amount.notes].join(" "), SMALL, Ink::Text);
+        page.paragraph(&self.violation_heading, BOLD, Ink::Alarm);
+        page.paragraph(&self.notes[..amount.note_count].join(" "), SMALL, Ink::Text);
         page
     }
 
     /// Returns all text for screen readers, including what does not fit on the slide.
     fn description(&self) -> String {
-        let above = [&self.title, &self.lead.join(" "), &self.caption, &self.sheet.description, &self.broken];
+        let above =
+            [&self.title, &self.lead.join(" "), &self.caption, &self.sheet.description, &self.violation_heading];
         let parts = above.into_iter().chain(&self.notes).map(|part| part.trim()).filter(|part| !part.is_empty());
-        parts.map(sheet::said).collect::<String>().trim_end().to_owned()
+        parts.map(sheet::as_sentence).collect::<String>().trim_end().to_owned()
     }
 }
 
@@ -191,7 +211,7 @@ fn sentences(paragraph: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Writes numbered sentences in this many columns.
-fn in_columns(numbered: &[&str], columns: usize, width: i32) -> Page {
+fn lay_out_in_columns(numbered: &[&str], columns: usize, width: i32) -> Page {
     let mut page = Page::new(0, width);
     let column_width = width / columns as i32;
     let rows = numbered.len().div_ceil(columns);
@@ -202,16 +222,25 @@ fn in_columns(numbered: &[&str], columns: usize, width: i32) -> Page {
         }
         let x = (index / rows) as i32 * column_width;
         let centre = (x + NUMBER_RADIUS, y + NUMBER_RADIUS);
-        pixels::circle(&mut page.drawing, centre, NUMBER_RADIUS, Style::hollow(Ink::Text, 0.9));
+        pixels::circle(&mut page.drawing, centre, NUMBER_RADIUS, Style::hollow(Ink::Text, NUMBER_STROKE_WIDTH));
         pixels::centred(&mut page.drawing, centre, &(index + 1).to_string(), SMALL, Ink::Text);
         for line in SMALL.wrap(sentence, column_width - NUMBER_WIDTH - GAP) {
             pixels::text(&mut page.drawing, (x + NUMBER_WIDTH, y + NUMBER_RADIUS), &line, SMALL, Ink::Text);
             y += LINE_HEIGHT;
         }
-        y += 3;
+        y += SENTENCE_GAP;
         page.y = page.y.max(y);
     }
     page
+}
+
+/// The compromises that a frame requires. Costs are compared by `oversize` first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Cost {
+    /// The number of pixels by which the unit exceeds [`MAX_LEGIBLE_UNIT`].
+    oversize: i32,
+    /// The number of omitted notes, plus the number of slides with shortened sentences.
+    text_cuts: usize,
 }
 
 /// A slide size, with the dimensions of the parts that cannot be shortened.
@@ -227,7 +256,7 @@ struct Frame {
 
 impl Frame {
     fn new(slides: &[Slide], unit: i32) -> Frame {
-        let width = 16 * unit - 2 * MARGIN;
+        let width = UNITS_WIDE * unit - 2 * MARGIN;
         let header_height = max_over(slides, |slide| slide.header(width).y);
         let legend_height = max_over(slides, |slide| slide.legend(width).y);
         let (drawing_width, drawing_height) = drawing_size(slides);
@@ -235,26 +264,29 @@ impl Frame {
     }
 
     /// Returns the smallest frame that holds `slides`, which is the one with the largest text.
-    fn of(slides: &[Slide]) -> Frame {
+    fn smallest_for(slides: &[Slide]) -> Frame {
         let (width, height) = drawing_size(slides);
         let mut unit = MIN_UNIT;
         loop {
-            if width + 2 * MARGIN <= 16 * unit && height <= 9 * unit {
+            if width + 2 * MARGIN <= UNITS_WIDE * unit && height <= UNITS_HIGH * unit {
                 let frame = Frame::new(slides, unit);
-                let amount = |slide: &Slide| {
-                    if unit < MAX_LEGIBLE_UNIT { slide.all_text() } else { slide.min_text(frame.width) }
-                };
-                if slides.iter().all(|slide| slide.text(frame.width, amount(slide)).y <= frame.text_height()) {
+                if slides.iter().all(|slide| frame.has_room_for_footer(slide)) {
                     return frame;
                 }
             }
-            unit += MIN_UNIT_STEP.max(unit / 32);
+            unit += MIN_UNIT_STEP.max(unit / UNIT_STEP_DIVISOR);
         }
     }
 
+    /// Returns whether the footer fits. Its text may be cut only if a larger frame would be illegible.
+    fn has_room_for_footer(&self, slide: &Slide) -> bool {
+        let amount = if self.unit < MAX_LEGIBLE_UNIT { slide.all_text() } else { slide.min_text(self.width) };
+        slide.footer(self.width, amount).y <= self.footer_height()
+    }
+
     /// Returns the height that remains for the text below the legend.
-    fn text_height(&self) -> i32 {
-        9 * self.unit
+    fn footer_height(&self) -> i32 {
+        UNITS_HIGH * self.unit
             - 2 * MARGIN
             - self.header_height
             - self.drawing_height
@@ -263,33 +295,40 @@ impl Frame {
             - CAPTION_HEIGHT
     }
 
-    /// Returns a cost that compares frames first by legibility (all legible units are equal), and then by the number of
-    /// cuts in the text.
-    fn cost(&self, slides: &[Slide]) -> (i32, usize) {
-        let cuts = |slide: &Slide| {
-            let amount = slide.fitting_text(self.width, self.text_height());
-            usize::from(amount.brief) + slide.notes.len() - amount.notes
-        };
-        (self.unit.max(MAX_LEGIBLE_UNIT), slides.iter().map(cuts).sum())
+    fn cost(&self, slides: &[Slide]) -> Cost {
+        let mut text_cuts = 0;
+        for slide in slides {
+            let amount = slide.fitting_text(self.width, self.footer_height());
+            text_cuts += slide.notes.len() - amount.note_count;
+            if amount.first_sentences_only {
+                text_cuts += 1;
+            }
+        }
+        Cost { oversize: (self.unit - MAX_LEGIBLE_UNIT).max(0), text_cuts }
     }
 
     /// Returns the finished slides, and the advice.
     fn render(&self, slides: Vec<Slide>) -> (Vec<Document>, Vec<String>) {
         let amounts: Vec<TextAmount> =
-            slides.iter().map(|slide| slide.fitting_text(self.width, self.text_height())).collect();
+            slides.iter().map(|slide| slide.fitting_text(self.width, self.footer_height())).collect();
         let advice = self.advice(&slides, &amounts);
-        let texts: Vec<Page> =
-            slides.iter().zip(amounts).map(|(slide, amount)| slide.text(self.width, amount)).collect();
-        let spare_height = self.text_height() - texts.iter().map(|text| text.y).max().unwrap_or(0);
-        (slides.into_iter().zip(texts).map(|(slide, text)| self.document(slide, text, spare_height)).collect(), advice)
+
+        let footers: Vec<Page> =
+            slides.iter().zip(amounts).map(|(slide, amount)| slide.footer(self.width, amount)).collect();
+        let tallest_footer = footers.iter().map(|footer| footer.y).max().unwrap_or(0);
+        let spare_height = self.footer_height() - tallest_footer;
+        let documents =
+            slides.into_iter().zip(footers).map(|(slide, footer)| self.document(slide, footer, spare_height));
+        (documents.collect(), advice)
     }
 
     /// Renders one slide, dividing `spare_height` evenly above and below the drawing.
-    fn document(&self, slide: Slide, text: Page, spare_height: i32) -> Document {
-        let (width, height) = (16 * self.unit, 9 * self.unit);
+    fn document(&self, slide: Slide, footer: Page, spare_height: i32) -> Document {
+        let (width, height) = (UNITS_WIDE * self.unit, UNITS_HIGH * self.unit);
         let description = slide.description();
         let top = MARGIN + self.header_height + GAP + spare_height / 2;
         let legend_top = MARGIN + self.header_height + self.drawing_height + 2 * GAP + spare_height;
+
         let mut drawing = Drawing::default();
         pixels::rect(&mut drawing, (0, 0), (width, height), 0, Style::filled(Ink::Paper));
         let header = slide.header(self.width);
@@ -297,11 +336,13 @@ impl Frame {
         drawing.append_group(header.drawing, pixels::point((MARGIN, MARGIN)));
         drawing.append_group(slide.sheet.drawing, pixels::point(((width - self.drawing_width) / 2, top)));
         drawing.append_group(legend.drawing, pixels::point((MARGIN, legend_top)));
-        drawing.append_group(text.drawing, pixels::point((MARGIN, legend_top + self.legend_height)));
-        let y = height - MARGIN - CAPTION_HEIGHT / 2 + 2;
+        drawing.append_group(footer.drawing, pixels::point((MARGIN, legend_top + self.legend_height)));
+
+        let y = height - CAPTION_OFFSET;
         let page_number_width = SMALL.width(&slide.page);
-        let caption =
-            text::truncated(&slide.caption, SMALL.0.into(), false, (self.width - page_number_width - MARGIN).into());
+        let caption_width = self.width - page_number_width - MARGIN;
+        let Font(font_size, is_bold) = SMALL;
+        let caption = text::truncated(&slide.caption, font_size.into(), is_bold, caption_width.into());
         pixels::text(&mut drawing, (MARGIN, y), &caption, SMALL, Ink::Soft);
         pixels::text(&mut drawing, (width - MARGIN - page_number_width, y), &slide.page, SMALL, Ink::Soft);
         let title = sheet::name(&slide.title, &slide.caption);
@@ -313,27 +354,28 @@ impl Frame {
         if self.unit > MAX_LEGIBLE_UNIT
             && let Some(Slide { remedy, .. }) = slides.first()
         {
-            advice.push(words::small_font_warning(
-                (9 * self.unit + SMALL.0 - 1) / SMALL.0,
-                MAX_HEIGHT_TO_FONT_RATIO,
-                remedy,
-            ));
+            let height = UNITS_HIGH * self.unit;
+            let ratio_rounded_up = (height + SMALLEST_FONT_SIZE - 1) / SMALLEST_FONT_SIZE;
+            advice.push(words::small_font_warning(ratio_rounded_up, MAX_HEIGHT_TO_FONT_RATIO, remedy));
         }
-        if amounts.iter().any(|amount| amount.brief) {
+        if amounts.iter().any(|amount| amount.first_sentences_only) {
             advice.push(words::SHORTENED.to_owned());
         }
-        let mut omitted_notes: Vec<(usize, &[String])> = Vec::new();
-        for (index, (slide, amount)) in slides.iter().zip(amounts).enumerate() {
-            if amount.notes < slide.notes.len() {
-                omitted_notes.push((index + 1, &slide.notes[amount.notes..]));
-            }
-        }
-        advice.extend(match omitted_notes[..] {
-            [] => None,
-            [(_, notes)] if slides.len() == 1 => Some(words::omitted_notes_warning(notes)),
-            _ => Some(words::shortened_slides_warning(omitted_notes.iter().map(|(number, _)| *number))),
-        });
+        advice.extend(omitted_notes_warning(slides, amounts));
         advice
+    }
+}
+
+/// Quotes the omitted notes of a single slide. For a series, only lists the slides that omit notes.
+fn omitted_notes_warning(slides: &[Slide], amounts: &[TextAmount]) -> Option<String> {
+    let omitted_notes = |index: usize| &slides[index].notes[amounts[index].note_count..];
+    let affected: Vec<usize> = (0..slides.len()).filter(|index| !omitted_notes(*index).is_empty()).collect();
+    if affected.is_empty() {
+        None
+    } else if slides.len() == 1 {
+        Some(words::omitted_notes_warning(omitted_notes(0)))
+    } else {
+        Some(words::shortened_slides_warning(affected.iter().map(|index| index + 1)))
     }
 }
 
@@ -345,25 +387,40 @@ fn drawing_size(slides: &[Slide]) -> (i32, i32) {
     (max_over(slides, |slide| slide.sheet.width), max_over(slides, |slide| slide.sheet.height))
 }
 
+/// A draft, with the frame that it needs.
+struct Candidate {
+    slides: Vec<Slide>,
+    advice: Vec<String>,
+    frame: Frame,
+    cost: Cost,
+}
+
 /// Renders the first of `drafts` that is legible with all its text, or else the one that comes closest. A draft is one
 /// way to draw the slides, with the advice about it. Returns the finished slides, and all advice.
 pub fn fit(drafts: impl Iterator<Item = (Vec<Slide>, Vec<String>)>) -> (Vec<Document>, Vec<String>) {
-    let mut best: Option<(Frame, Vec<Slide>, Vec<String>)> = None;
+    let mut best: Option<Candidate> = None;
     for (slides, advice) in drafts {
-        let frame = Frame::of(&slides);
-        let cost = frame.cost(&slides);
-        match &best {
-            // From here on, more width only makes the text smaller.
-            Some((best, ..)) if frame.unit > best.unit && frame.drawing_width > best.width => break,
-            Some((best, best_slides, _)) if cost >= best.cost(best_slides) => {}
-            _ => best = Some((frame, slides, advice)),
+        let frame = Frame::smallest_for(&slides);
+        // Once the drawing's width forces a larger frame, the remaining, wider drafts only make the text smaller.
+        if let Some(best) = &best
+            && frame.unit > best.frame.unit
+            && frame.drawing_width > best.frame.width
+        {
+            break;
         }
-        if cost == (MAX_LEGIBLE_UNIT, 0) {
+
+        let cost = frame.cost(&slides);
+        if best.as_ref().is_none_or(|best| cost < best.cost) {
+            best = Some(Candidate { slides, advice, frame, cost });
+        }
+        if cost.oversize == 0 && cost.text_cuts == 0 {
             break;
         }
     }
-    let Some((frame, slides, mut advice)) = best else { return Default::default() };
+
+    let Some(Candidate { frame, slides, mut advice, .. }) = best else { return Default::default() };
     let (documents, layout_advice) = frame.render(slides);
+    // The height of a printed page does not matter for a slide.
     advice.retain(|sentence| sentence != words::TALLER_THAN_PAGE);
     advice.extend(layout_advice);
     (documents, advice)

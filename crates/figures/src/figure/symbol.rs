@@ -17,6 +17,10 @@ const SMALL_TICK: &[Segment] = &[Segment::LineBy(3.0, 3.0), Segment::LineBy(5.0,
 const TICK: &[Segment] = &[Segment::LineBy(4.0, 5.0), Segment::LineBy(8.0, -10.0)];
 /// The space for [`TICK`], including the gap after it.
 const TICK_WIDTH: i32 = 18;
+/// The distance between a cell and its second frame.
+const FRAME_GAP: i32 = 4;
+const FRAME_RADIUS: i32 = 8;
+const CELL_RADIUS: i32 = 5;
 const COIN_RADIUS: i32 = 11;
 /// The total horizontal padding in a cell.
 const CELL_PADDING: i32 = 12;
@@ -61,24 +65,22 @@ impl Cell {
             Look::Unheard => Style::hollow(ink, 1.2),
             Look::Waiting | Look::Replaced => Style::outlined(Stroke::dashed(ink, 1.4)),
         };
+        let (top, height) = (y - half_height, 2 * half_height);
         if let Some(frame) = self.frame {
-            pixels::rect(
-                drawing,
-                (x - 4, y - half_height - 4),
-                (width + 8, 2 * half_height + 8),
-                8,
-                Style::hollow(frame, 2.0),
-            );
+            let size = (width + 2 * FRAME_GAP, height + 2 * FRAME_GAP);
+            pixels::rect(drawing, (x - FRAME_GAP, top - FRAME_GAP), size, FRAME_RADIUS, Style::hollow(frame, 2.0));
         }
-        pixels::rect(drawing, (x, y - half_height), (width, 2 * half_height), 5, style);
+        pixels::rect(drawing, (x, top), (width, height), CELL_RADIUS, style);
+
         let corner_width = self.corner_width();
         pixels::centred(drawing, (x + (width - corner_width) / 2, y), &self.text, BOLD, Ink::Text);
-        pixels::text(drawing, (x + width - corner_width - 3, y - half_height + 8), &self.corner, SMALL, Ink::Text);
+        pixels::text(drawing, (x + width - corner_width - 3, top + 8), &self.corner, SMALL, Ink::Text);
         if self.look == Look::Replaced {
+            // Strike the cell through diagonally.
             pixels::line(
                 drawing,
                 (x + 2, y + half_height - 2),
-                (x + width - 2, y - half_height + 2),
+                (x + width - 2, top + 2),
                 Stroke::solid(Ink::Alarm, 1.4),
             );
         }
@@ -151,7 +153,8 @@ impl Symbol {
 
     /// Draws the symbol with the middle of its left edge at `(x, y)`. Cells, arrows and lines fill `width`.
     pub fn draw(&self, drawing: &mut Drawing, (x, y): At, width: i32, half_height: i32) {
-        let centre = (x + width / 2, y);
+        let centre_x = x + width / 2;
+        let centre = (centre_x, y);
         match self {
             Symbol::Empty => {}
             Symbol::Cell(cell) => cell.draw(drawing, (x, y), width, half_height),
@@ -175,7 +178,7 @@ impl Symbol {
             }
             Symbol::Line(stroke) => pixels::line(drawing, (x, y), (x + width, y), *stroke),
             Symbol::Bar(stroke) => {
-                pixels::line(drawing, (centre.0, y - half_height), (centre.0, y + half_height), *stroke)
+                pixels::line(drawing, (centre_x, y - half_height), (centre_x, y + half_height), *stroke)
             }
             Symbol::Sign(glyph) => draw_glyph(drawing, *glyph, centre),
             Symbol::Shapes(shapes, _) => drawing.append_group(shapes.clone(), pixels::point((x, y))),

@@ -53,7 +53,7 @@ pub fn rise(board: &Board, table: &Table) -> i32 {
 
 /// Draws the notes, commit lines and walls. The first band is moved up by `rise`.
 pub fn draw(sheet: &mut Sheet, board: &Board, table: &Table, logs: &Logs, rise: i32, crop: i32) {
-    let shifted_y = |y: f64| y as i32 - if y < board.rows[0].area.y { rise } else { 0 };
+    let shifted_y = |y: f64| if y < board.rows[0].area.y { y as i32 - rise } else { y as i32 };
     for note in side_notes(board) {
         // Here the title is not bold, so it always needs a colon.
         let with_colon = |(title, rest): &(String, String)| format!("{}:{rest}", title.trim_end_matches(':'));
@@ -62,34 +62,46 @@ pub fn draw(sheet: &mut Sheet, board: &Board, table: &Table, logs: &Logs, rise: 
         pixels::text(&mut sheet.drawing, (left, shifted_y(note.area.middle().y)), &text, BODY, Ink::Text);
         sheet.width = sheet.width.max(right);
     }
+
     for line in commit_lines(board, table) {
         let first_uncommitted = line.after.checked_sub(1).map_or(0, |last| logs::table_column(logs, last) + 1);
         let x = table.columns[first_uncommitted].x - table.gap() / 2;
         let y = shifted_y(line.area.y);
         let mut top = y + 2;
         // Interrupt the line where it would cross a title.
-        if let Some((above, below)) = table.title_span_at(x, board.rows[0].area.y as i32).filter(|gap| top < gap.0) {
+        if let Some((above, below)) = table.title_span_at(x, board.rows[0].area.y as i32)
+            && top < above
+        {
             pixels::line(&mut sheet.drawing, (x, top), (x, above), COMMIT_LINE);
             top = below;
         }
         pixels::line(&mut sheet.drawing, (x, top), (x, line.area.bottom() as i32 - 2), COMMIT_LINE);
-        let Some(label) = line.labelled.map(|side| logs::line_label(logs, side)) else { continue };
-        // To the right of the line, the label is above uncommitted entries, so an arrow points back to the committed
-        // ones.
-        let right_label = format!("← {label}");
-        let left_x = x - LABEL_GAP - BODY.width(&label);
-        let overflows_right = x + LABEL_GAP + BODY.width(&right_label) > LEGIBLE_WIDTH;
-        let goes_left = overflows_right && left_x >= right_edge_of_notes(board, crop) + GAP;
-        let (x, label) = if goes_left { (left_x, label) } else { (x + LABEL_GAP, right_label) };
-        pixels::text(&mut sheet.drawing, (x, y + LINE_HEIGHT / 2), &label, BODY, Ink::Text);
-        sheet.width = sheet.width.max(x + BODY.width(&label));
+        if let Some(side) = line.labelled {
+            let min_x = right_edge_of_notes(board, crop) + GAP;
+            draw_commit_label(sheet, logs::line_label(logs, side), (x, y), min_x);
+        }
     }
     draw_walls(sheet, board);
+}
+
+/// Labels the commit line whose top is at `(x, y)`. The label goes to the right of the line, unless it would make the
+/// figure too wide and there is space between `min_x` and the line.
+fn draw_commit_label(sheet: &mut Sheet, label: String, (x, y): pixels::At, min_x: i32) {
+    // To the right of the line, the label is above uncommitted entries, so an arrow points back to the committed
+    // ones.
+    let right_label = format!("← {label}");
+    let left_x = x - LABEL_GAP - BODY.width(&label);
+    let overflows_right = x + LABEL_GAP + BODY.width(&right_label) > LEGIBLE_WIDTH;
+    let goes_left = overflows_right && left_x >= min_x;
+    let (x, label) = if goes_left { (left_x, label) } else { (x + LABEL_GAP, right_label) };
+    pixels::text(&mut sheet.drawing, (x, y + LINE_HEIGHT / 2), &label, BODY, Ink::Text);
+    sheet.width = sheet.width.max(x + BODY.width(&label));
 }
 
 fn draw_walls(sheet: &mut Sheet, board: &Board) {
     let label_width = SMALL.width(stage::NO_MESSAGE_PASSES);
     for y in board.walls.iter().map(|wall| wall.middle().y as i32) {
+        // The label takes at most a third of the width.
         sheet.width = sheet.width.max(3 * label_width);
         pixels::line(&mut sheet.drawing, (0, y), (sheet.width - label_width - GAP, y), WALL);
         pixels::text(&mut sheet.drawing, (sheet.width - label_width, y), stage::NO_MESSAGE_PASSES, SMALL, Ink::Alarm);

@@ -37,11 +37,14 @@ impl Fit {
     /// tried only after the gutter has been removed.
     pub fn all(is_enough: impl Fn(u64) -> bool) -> Vec<Fit> {
         let harmless_reductions = COLUMNS[1..].iter().take_while(|columns| is_enough(**columns)).count();
-        let (enough, too_few) = COLUMNS.split_at(1 + harmless_reductions);
-        let tight = |gutter: Gutter| move |&columns: &u64| Fit { columns, gutter, is_tight: true };
-        let wide = enough.iter().take(2).map(tight(Gutter::Wide));
-        let narrow = enough.iter().take(4).map(tight(Gutter::Narrow));
-        let without_gutter = enough.iter().chain(too_few).map(tight(Gutter::None));
-        [Fit::loose(COLUMNS[0])].into_iter().chain(wide).chain(narrow).chain(without_gutter).collect()
+        let enough = &COLUMNS[..=harmless_reductions];
+        let tight = |columns: u64, gutter: Gutter| Fit { columns, gutter, is_tight: true };
+
+        // Give up columns once to keep a wide gutter, and up to three times to keep a narrow one.
+        let mut layouts = vec![Fit::loose(COLUMNS[0])];
+        layouts.extend(enough.iter().take(2).map(|&columns| tight(columns, Gutter::Wide)));
+        layouts.extend(enough.iter().take(4).map(|&columns| tight(columns, Gutter::Narrow)));
+        layouts.extend(COLUMNS.map(|columns| tight(columns, Gutter::None)));
+        layouts
     }
 }

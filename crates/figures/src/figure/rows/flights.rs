@@ -22,6 +22,7 @@ use consensus_stage::state::flights::flights;
 use consensus_stage::text::{Font, LINE};
 
 const MAX_LISTED_GROUPS: usize = 6;
+const HALF_ARROWHEAD_LENGTH: i32 = 4;
 const CORNER_RADIUS: i32 = 5;
 /// The radius of the hexagon that marks a no-op.
 const NO_OP_RADIUS: i32 = 5;
@@ -73,7 +74,8 @@ pub fn draw(sheet: &mut Sheet, world: &World, work: Option<&OpenWork>, traffic: 
     cards().for_each(|card| draw_card(&mut sheet.drawing, card, board.sizes.card));
     for arrow in inboxes.iter().filter_map(|inbox| inbox.arrow) {
         let [from, to] = [arrow.x, arrow.right()].map(|x| nearest(Point { x, y: arrow.middle().y }));
-        pixels::line(&mut sheet.drawing, from, (to.0 - 4, to.1), Stroke::solid(Ink::Text, 1.4));
+        let (tip_x, y) = to;
+        pixels::line(&mut sheet.drawing, from, (tip_x - HALF_ARROWHEAD_LENGTH, y), Stroke::solid(Ink::Text, 1.4));
         pixels::head(&mut sheet.drawing, from, to, Ink::Text);
     }
 
@@ -98,7 +100,7 @@ fn draw_countdowns(drawing: &mut Drawing, flow: &Flow, font: f64) {
         let label_area = Rect { height: LINE * font, ..countdown.area };
         draw_box(drawing, label_area, Style::filled(Ink::Paper));
         let at = nearest(Point { x: label_area.x, y: label_area.middle().y });
-        pixels::text(drawing, at, &countdown.words, Font(font as i32, false), Ink::Text);
+        pixels::text(drawing, at, &countdown.words, regular(font), Ink::Text);
         let corner = nearest(Point { x: label_area.x, y: countdown.bar.y });
         let size = nearest(Point { x: countdown.bar.width, y: countdown.bar.height });
         pixels::rect(drawing, corner, size, 3, Style::filled(Ink::Vote));
@@ -112,7 +114,8 @@ fn draw_moving_signs(drawing: &mut Drawing, flow: &Flow) {
             let centre = mark.area.middle();
             let Point { x, y } = mark.direction;
             let ahead = |distance: f64| nearest(Point { x: centre.x + distance * x, y: centre.y + distance * y });
-            pixels::head(drawing, ahead(-40.0), ahead(4.0), Ink::Soft);
+            // The first point only gives the direction. It is far away, so that rounding hardly changes the angle.
+            pixels::head(drawing, ahead(-40.0), ahead(HALF_ARROWHEAD_LENGTH.into()), Ink::Soft);
         } else {
             draw_sign(drawing, &mark.sign, mark.area, mark.font);
         }
@@ -125,7 +128,7 @@ fn draw_labels(drawing: &mut Drawing, flow: &Flow, font: f64) {
         draw_box(drawing, label.area, Style::filled(Ink::Paper));
         for (index, line) in label.lines.iter().enumerate() {
             let centre = Point { x: label.area.middle().x, y: label.area.y + (index as f64 + 0.5) * line_height };
-            pixels::centred(drawing, nearest(centre), line, Font(font as i32, false), Ink::Text);
+            pixels::centred(drawing, nearest(centre), line, regular(font), Ink::Text);
         }
     }
 }
@@ -154,7 +157,11 @@ fn draw_way(drawing: &mut Drawing, way: &Way) {
     draw_arc(drawing, &way.arc, end, if end < 1.0 { Stroke::dotted(ink, 1.2) } else { Stroke::solid(ink, 1.2) });
     match way.end {
         End::Stop(fraction) => pixels::cross(drawing, nearest(way.arc.at(fraction)), 4, Stroke::solid(Ink::Alarm, 2.0)),
-        _ => pixels::head(drawing, nearest(way.arc.at(1.0 - 10.0 / way.arc.length())), nearest(way.arc.at(1.0)), ink),
+        _ => {
+            // Point the arrowhead along the last 10 pixels of the arc.
+            let near_end = way.arc.at(1.0 - 10.0 / way.arc.length());
+            pixels::head(drawing, nearest(near_end), nearest(way.arc.at(1.0)), ink);
+        }
     }
 }
 
@@ -165,7 +172,7 @@ fn draw_sign(drawing: &mut Drawing, sign: &Sign, area: Rect, font: f64) {
     draw_box(drawing, area, Style::hollow(Ink::of_command(sign.colour), 1.4));
     let middle = nearest(area.middle());
     match &sign.name {
-        Some(name) => pixels::centred(drawing, middle, name, Font(font as i32, true), Ink::Text),
+        Some(name) => pixels::centred(drawing, middle, name, bold(font), Ink::Text),
         None => pixels::hexagon(drawing, middle, NO_OP_RADIUS, Style::filled(Ink::Text)),
     }
 }
@@ -185,13 +192,16 @@ fn draw_card(drawing: &mut Drawing, card: &Card, font: f64) {
     if let Some(sign) = &card.face.sign {
         draw_sign(drawing, sign, sign_area, font);
     }
-    pixels::centred(
-        drawing,
-        nearest(title.middle()),
-        &card.face.title,
-        Font(font as i32, card.face.sign.is_none()),
-        Ink::Text,
-    );
-    pixels::centred(drawing, nearest(kinds.middle()), &card.face.kinds, Font(font as i32, false), Ink::Text);
-    pixels::centred(drawing, nearest(sender.middle()), &card.face.sender, Font(font as i32, false), Ink::Soft);
+    let title_font = if card.face.sign.is_none() { bold(font) } else { regular(font) };
+    pixels::centred(drawing, nearest(title.middle()), &card.face.title, title_font, Ink::Text);
+    pixels::centred(drawing, nearest(kinds.middle()), &card.face.kinds, regular(font), Ink::Text);
+    pixels::centred(drawing, nearest(sender.middle()), &card.face.sender, regular(font), Ink::Soft);
+}
+
+fn regular(size: f64) -> Font {
+    Font(size as i32, false)
+}
+
+fn bold(size: f64) -> Font {
+    Font(size as i32, true)
 }

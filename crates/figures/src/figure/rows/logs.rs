@@ -45,13 +45,13 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
             let first_omitted = logs.columns[column - 1] + 1;
             let has_omitted = |list: &List| list.before.is_some() || list.cells[column..].iter().any(Option::is_some);
             let mark = |node| if has_omitted(log_of(node)) { Symbol::Words(OMITTED.to_owned()) } else { Symbol::Empty };
-            table.column(OMITTED, &mark);
+            table.column(OMITTED, mark);
             sheet.notes.push(omitted_note(first_omitted, index - 1));
         }
-        table.column(&index.to_string(), &|node| symbol(&log_of(node).cells[column]));
+        table.column(&index.to_string(), |node| symbol(&log_of(node).cells[column]));
     }
     // A log that ends before the visible columns gets a label that says how far it lags.
-    table.column("", &|node| log_of(node).before.map_or(Symbol::Empty, |count| Symbol::Words(stage::behind(count))));
+    table.column("", |node| log_of(node).before.map_or(Symbol::Empty, |count| Symbol::Words(stage::behind(count))));
     table.has_commit_lines = protocol.problem == Problem::Replication && !logs.columns.is_empty();
     if let Some(first @ 2..) = logs.columns.first() {
         sheet.notes.push(format!("Entries before {} {first} are not shown.", protocol.position_word));

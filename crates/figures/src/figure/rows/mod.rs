@@ -61,13 +61,13 @@ const TABLE_LEFT_MARGIN: i32 = 16;
 const TABLE_RIGHT_MARGIN: i32 = 6;
 
 /// Draws the rows at the cursor, with space for `columns` entries, as far as `viewer` knows them.
-pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>) -> Sheet {
-    with_run(session, shown, viewer, |run| draw_with(run, Fit::loose(columns)))
+pub fn draw(session: &Session, now_us: u64, columns: u64, viewer: Option<NodeId>) -> Sheet {
+    with_run(session, now_us, viewer, |run| draw_with(run, Fit::loose(columns)))
 }
 
 /// Like [`draw`], but picks the most detailed layout that is legible in print, or else the narrowest one.
-pub fn draw_legibly(session: &Session, shown: u64, viewer: Option<NodeId>) -> Sheet {
-    with_run(session, shown, viewer, |run| {
+pub fn draw_legibly(session: &Session, now_us: u64, viewer: Option<NodeId>) -> Sheet {
+    with_run(session, now_us, viewer, |run| {
         let mut narrowest: Option<Sheet> = None;
         for fit in Fit::all(|columns| run.has_enough_columns(columns)) {
             let sheet = draw_with(run, fit);
@@ -86,7 +86,7 @@ pub fn draw_legibly(session: &Session, shown: u64, viewer: Option<NodeId>) -> Sh
 struct Run<'a> {
     session: &'a Session,
     /// The simulated time of the figure, µs.
-    shown: u64,
+    now_us: u64,
     perspective: Perspective<'a>,
     cluster: Cluster,
     past: Past,
@@ -114,14 +114,14 @@ impl Run<'_> {
     }
 }
 
-fn with_run<T>(session: &Session, shown: u64, viewer: Option<NodeId>, draw: impl FnOnce(&Run<'_>) -> T) -> T {
+fn with_run<T>(session: &Session, now_us: u64, viewer: Option<NodeId>, draw: impl FnOnce(&Run<'_>) -> T) -> T {
     let viewer = viewer.filter(|viewer| viewer.0 < session.scenario().nodes);
     let mut known = KnownWorlds::default();
     let mut past = Past::default();
     past.follow(session);
     let perspective = Perspective::of(session, viewer, &mut known);
-    let cluster = Cluster::of(&perspective, shown);
-    draw(&Run { session, shown, perspective, cluster, past })
+    let cluster = Cluster::of(&perspective, now_us);
+    draw(&Run { session, now_us, perspective, cluster, past })
 }
 
 /// What the rows show, before it is laid out.
@@ -168,24 +168,27 @@ impl Rows {
 
 /// Collects the content of the rows. The returned sheet has their legend and notes, but no drawing yet.
 fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
-    let Run { session, shown, .. } = *run;
+    let Run { session, now_us, .. } = *run;
     let cluster = &run.cluster;
     let world = session.world();
     let viewer = cluster.perspective;
     let protocol = world.scenario().protocol;
     let mut sheet = Sheet {
-        when: words::moment(world.events(), shown) + &viewer.map(words::known_to).unwrap_or_default(),
+        when: words::moment(world.events(), now_us) + &viewer.map(words::known_to).unwrap_or_default(),
         broken: if viewer.is_none() { BrokenGuarantee::of(world) } else { None },
         ..Sheet::default()
     };
     if viewer.is_none() {
         sheet.add_byzantine_note(world);
     }
+
+    // If nodes have committed conflicting entries, make sure that their index is visible.
     let mut logs = run.logs(columns, None);
-    let disputed = sheet.broken.as_ref().and_then(|broken| broken.disagreement.as_ref()).map(|fork| fork.place);
+    let disputed = sheet.broken.as_ref().and_then(|broken| broken.disagreement.as_ref()).map(|conflict| conflict.place);
     if disputed.is_some_and(|position| !logs.columns.contains(&position)) {
         logs = run.logs(columns, disputed);
     }
+
     let picture = run.picture(columns);
     let faces = Faces::of(world, cluster, &logs);
     let second_twins = faces.as_ref().map_or(&[][..], |faces| &faces.second);
@@ -201,6 +204,7 @@ fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
         Picture::Votes(votes) => pictures::fill_ben_or(&mut table, &mut sheet, votes),
         Picture::Orders(orders) => pictures::fill_broadcast(&mut table, &mut sheet, orders, cluster),
     }
+
     // For protocols that are drawn as rounds, the stage shows pending work only as quorum tallies, which a figure does
     // not have.
     let shows_work = matches!(picture, Picture::Lists | Picture::Orders(_));
@@ -213,13 +217,13 @@ fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
         work.nodes.extend(work_of_twins.into_iter().map(Option::unwrap_or_default));
         pictures::add_pending_work(&mut table, &mut sheet, &work);
     }
-    let evidence = Evidence::of(world, cluster, shown.max(world.now()));
+    let evidence = Evidence::of(world, cluster, now_us.max(world.now()));
     let problem = run.session.scenario().protocol.problem;
     (sheet, Rows { problem, cluster: cluster.clone(), logs, picture, faces, table, work, evidence })
 }
 
 fn draw_with(run: &Run<'_>, Fit { columns, gutter, is_tight }: Fit) -> Sheet {
-    let Run { session, shown, .. } = *run;
+    let Run { session, now_us, .. } = *run;
     let viewer = run.cluster.perspective;
     let world = session.world();
     let protocol = session.scenario().protocol;
@@ -228,7 +232,7 @@ fn draw_with(run: &Run<'_>, Fit { columns, gutter, is_tight }: Fit) -> Sheet {
     // Lay out the nodes and messages as on the stage.
     let Rows { cluster, logs, picture, faces, table, evidence, .. } = &rows;
     let flights = if viewer.is_none() { flights::groups(world) } else { Vec::new() };
-    let scene = Scene::paused(session, shown.max(world.now()));
+    let scene = Scene::paused(session, now_us.max(world.now()));
     let draws_flights = !flights.is_empty() && gutter != Gutter::None;
     let traffic = if draws_flights { Traffic::of(&scene, Telling::default()) } else { Traffic::default() };
     let mut content = Content::new(cluster, logs, picture, protocol.problem, traffic.inboxes());
@@ -306,6 +310,7 @@ fn draw_nodes(
     let nodes = content.nodes();
     let epoch_word = content.epoch_word();
     let second_twins = content.faces.as_ref().map_or(&[][..], |faces| &faces.second);
+    let is_large_cluster = board.sizes.many;
     let radius = radius(board);
     let mut rows: Vec<&Row> = board.rows.iter().chain(&board.second_faces).collect();
     rows.sort_by(|one, other| one.area.y.total_cmp(&other.area.y));
@@ -323,12 +328,16 @@ fn draw_nodes(
                 Stroke::solid(Ink::Alarm, 6.0),
             );
         }
-        draw_node(&mut sheet.drawing, node, (x, y), radius, !board.sizes.many);
+        draw_node_shape(&mut sheet.drawing, node, (x, y), radius);
+        if !is_large_cluster {
+            draw_node_name(&mut sheet.drawing, node, (x, y), radius);
+        }
         roles[index].draw(&mut sheet.drawing, (role_x, y), node.status);
         for column in &table.columns {
             column.symbols[index].draw(&mut sheet.drawing, (column.x, y), column.width, half_cell);
         }
-        let symbols = table.describe(index, &describe_symbol);
+
+        let symbols = table.describe(index, describe_symbol);
         let name = if row.face == 0 { evidence.describe(node, |_| true) } else { stage::node(node, epoch_word) };
         let name = name + &content.twin_label(index).map(|label| format!(", {label}")).unwrap_or_default();
         sheet.description += format!("{name}. {symbols}").trim_end_matches(['.', ' ']);
@@ -341,14 +350,18 @@ fn draw_nodes(
 
 /// Lays out a stage whose rows are as close to `row_height` as possible.
 fn lay_out(content: &Content<'_>, traffic: &Traffic, row_height: f64, wanted: Gutter) -> Layout {
-    let Sizes { many, gutter, .. } = Board::of(content, Room::new(MIN_STAGE_WIDTH, 0.0, FONT_SIZE)).sizes;
-    let font = if many { LARGE_CLUSTER_FONT_SIZE } else { FONT_SIZE };
-    let (min_width, wanted) = if wanted == Gutter::Wide {
+    let Sizes { many: is_large_cluster, gutter, .. } =
+        Board::of(content, Room::new(MIN_STAGE_WIDTH, 0.0, FONT_SIZE)).sizes;
+    let font = if is_large_cluster { LARGE_CLUSTER_FONT_SIZE } else { FONT_SIZE };
+    let (min_width, gutter_width) = if wanted == Gutter::Wide {
         (MIN_STAGE_WIDTH, WIDE_GUTTER)
     } else {
         (MIN_NARROW_STAGE_EM * font, NARROW_GUTTER)
     };
-    let width = (MIN_STAGE_WIDTH * wanted / gutter).clamp(min_width, MAX_STAGE_WIDTH);
+    // The gutter grows with the stage, so scale the stage until the gutter has the desired width.
+    let width = (MIN_STAGE_WIDTH * gutter_width / gutter).clamp(min_width, MAX_STAGE_WIDTH);
+
+    // Measure the stage at its minimum height, and then add the height that each row lacks.
     let room = |height: f64| Room::new(width, height, font);
     let smallest = Board::of(content, room(0.0));
     let rows = (smallest.rows.len() + smallest.second_faces.len()) as f64;
@@ -370,7 +383,7 @@ pub(super) fn name_ink(status: Status) -> Ink {
 }
 
 /// Draws a node in the shape that it has on the stage. A crashed node is also crossed out, to stand out in grey print.
-pub(super) fn draw_node(drawing: &mut Drawing, node: &Node, at: At, radius: i32, shows_name: bool) {
+pub(super) fn draw_node_shape(drawing: &mut Drawing, node: &Node, at: At, radius: i32) {
     match node.status {
         Status::Leads => pixels::hexagon(drawing, at, radius + 2, Style::filled(Ink::Text)),
         Status::Follows => pixels::circle(drawing, at, radius, Style::hollow(Ink::Text, 2.0)),
@@ -386,12 +399,14 @@ pub(super) fn draw_node(drawing: &mut Drawing, node: &Node, at: At, radius: i32,
     if node.status == Status::Crashed {
         pixels::cross(drawing, at, radius - 2, Stroke::solid(Ink::Alarm, 2.0));
     }
-    if shows_name {
-        if node.status == Status::Crashed {
-            pixels::circle(drawing, at, radius - 5, Style::filled(Ink::Paper));
-        }
-        pixels::centred(drawing, at, &node.id.to_string(), BOLD, name_ink(node.status));
+}
+
+fn draw_node_name(drawing: &mut Drawing, node: &Node, at: At, radius: i32) {
+    if node.status == Status::Crashed {
+        // Cover the middle of the cross, to keep the name legible.
+        pixels::circle(drawing, at, radius - 5, Style::filled(Ink::Paper));
     }
+    pixels::centred(drawing, at, &node.id.to_string(), BOLD, name_ink(node.status));
 }
 
 fn draw_link(drawing: &mut Drawing, link: &Link, table: &Table, board: &Board, half_cell: i32) {
@@ -406,7 +421,8 @@ fn draw_link(drawing: &mut Drawing, link: &Link, table: &Table, board: &Board, h
         return pixels::line(drawing, (x0, y0), (x1, y1), Stroke::solid(Ink::of_command(link.colour), 1.6));
     }
     // Route the arrow around the cells: between the rows, and to the left of its target's column group.
-    let group = table.columns[..=link.to.1].iter().rev().find(|column| column.group.is_some());
+    let (_, target_column) = link.to;
+    let group = table.columns[..=target_column].iter().rev().find(|column| column.group.is_some());
     let gap_x = group.map_or(x1, |column| column.x - GAP);
     let turn = direction * (board.sizes.row as i32 / 2 - half_cell);
     let segments = [

@@ -31,7 +31,7 @@ fn value_cell(label: Option<&Label>) -> Symbol {
 
 fn add_decisions(table: &mut Table, decisions: &[Option<Label>]) {
     table.group(DECIDES, "");
-    table.column("", &|node| value_cell(decisions[node.index()].as_ref()));
+    table.column("", |node| value_cell(decisions[node.index()].as_ref()));
 }
 
 /// Adds a column group for each Paxos ballot.
@@ -40,26 +40,26 @@ pub fn fill_paxos(table: &mut Table, sheet: &mut Sheet, attempts: &Attempts) {
     if attempts.wants.iter().any(Option::is_some) {
         // Show the value that a proposer wants as plain text, because a cell means that a value is accepted.
         let wanted = |label: &Label| Symbol::Words(shortened(&label.text));
-        table.column(text::WANTS, &|node| attempts.wants[node.index()].as_ref().map_or(Symbol::Empty, wanted));
+        table.column(text::WANTS, |node| attempts.wants[node.index()].as_ref().map_or(Symbol::Empty, wanted));
     }
     for column in &attempts.columns {
         let attempt = match column {
             Column::Attempt(attempt) => attempt,
             Column::Folded(count) => {
                 table.group(&format!("{} {}", thousands(*count), text::AGAIN[0]), text::AGAIN[1]);
-                table.column("", &|_| Symbol::Words("…".to_owned()));
+                table.column("", |_| Symbol::Words("…".to_owned()));
                 continue;
             }
         };
         let acceptor = |node: NodeId| &attempt.acceptors[node.index()];
         table.group(&text::title(attempt), &proposal(attempt, attempts.detailed));
         if attempts.detailed {
-            table.column(text::PROMISED, &|node| match acceptor(node) {
+            table.column(text::PROMISED, |node| match acceptor(node) {
                 acceptor if acceptor.promised => Symbol::Yes(shortened(&text::has(acceptor))),
                 _ => Symbol::Empty,
             });
         }
-        table.column(text::ACCEPTED, &|node| acceptance(node, attempt, attempts));
+        table.column(text::ACCEPTED, |node| acceptance(node, attempt, attempts));
         NodeId::all(attempt.acceptors.len())
             .for_each(|node| add_to_legend(sheet, &acceptance(node, attempt, attempts)));
         if attempt.proposes.is_some() && (attempts.detailed || attempt.chosen) {
@@ -126,11 +126,11 @@ pub fn fill_floodset(table: &mut Table, sheet: &mut Sheet, knowledge: &Knowledge
         table.group(&text::round(round.number, round.over), "");
         for (index, label) in knowledge.values.iter().enumerate() {
             let knows = |node: NodeId| round.known[node.index()].as_ref().is_some_and(|known| known[index]);
-            table.column("", &|node| value_cell(knows(node).then_some(label)));
+            table.column("", |node| value_cell(knows(node).then_some(label)));
         }
         if !round.behind.is_empty() || knowledge.values.is_empty() {
             let note = |node| if round.behind.contains(node) { text::NOT_BEGUN } else { "" };
-            table.column("", &|node| Symbol::Words(note(node).to_owned()));
+            table.column("", |node| Symbol::Words(note(node).to_owned()));
         }
     }
     add_decisions(table, &knowledge.decisions);
@@ -158,8 +158,8 @@ pub fn fill_ben_or(table: &mut Table, sheet: &mut Sheet, votes: &Votes) {
     for (index, (round, tally)) in votes.rounds.iter().enumerate() {
         let vote = |node: NodeId| votes.votes[node.index()][index].as_ref();
         table.group(&text::vote(*round), &text::tally(*tally));
-        table.column("", &|node| value_cell(vote(node).map(|vote| &vote.value)));
-        table.column("", &|node| match vote(node).and_then(|vote| vote.next.zip(vote.becomes.as_ref())) {
+        table.column("", |node| value_cell(vote(node).map(|vote| &vote.value)));
+        table.column("", |node| match vote(node).and_then(|vote| vote.next.zip(vote.becomes.as_ref())) {
             Some((Reason::Coin, next)) => Symbol::Coin(next.text.to_string()),
             Some((Reason::Majority, next)) => Symbol::Words(text::hears(&next.text)),
             Some((Reason::Joined, next)) => Symbol::Words(format!("{}{}", text::COPIES, next.text)),
@@ -179,9 +179,9 @@ pub fn fill_broadcast(table: &mut Table, sheet: &mut Sheet, orders: &Orders, clu
     let sequence = |node: NodeId| &orders.sequences[node.index()];
     table.group(words::DELIVERED, if orders.earlier { stage::EARLIER } else { "" });
     for index in 0..sequence(NodeId(0)).messages.len() {
-        table.column("", &|node| value_cell(sequence(node).messages[index].as_ref()));
+        table.column("", |node| value_cell(sequence(node).messages[index].as_ref()));
     }
-    table.column("", &|node| match sequence(node) {
+    table.column("", |node| match sequence(node) {
         sequence if sequence.is_out_of_sight() => Symbol::Words(text::behind(sequence)),
         _ => Symbol::Empty,
     });
@@ -219,9 +219,9 @@ pub fn add_pending_work(table: &mut Table, sheet: &mut Sheet, work: &OpenWork) {
         table.group(work.title, "");
     }
     for index in 0..max_chips.min(MAX_CHIPS) {
-        table.column("", &|node| work_of(node).chips.get(index).map_or(Symbol::Empty, cell));
+        table.column("", |node| work_of(node).chips.get(index).map_or(Symbol::Empty, cell));
     }
-    table.column("", &|node| {
+    table.column("", |node| {
         let mut parts = Vec::new();
         let more = work_of(node).chips.len().saturating_sub(MAX_CHIPS);
         if more > 0 {

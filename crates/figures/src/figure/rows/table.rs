@@ -83,7 +83,7 @@ impl Table {
     }
 
     /// Appends a column, calling `symbol` for each node.
-    pub fn column(&mut self, label: &str, symbol: &dyn Fn(NodeId) -> Symbol) {
+    pub fn column(&mut self, label: &str, symbol: impl Fn(NodeId) -> Symbol) {
         let symbols = (0..self.nodes as u8).map(NodeId).map(symbol).collect();
         self.columns.push(Column { group: self.next_group.take(), label: label.to_owned(), symbols, x: 0, width: 0 });
     }
@@ -101,9 +101,10 @@ impl Table {
         let mut heading_right = left;
         for column in &mut self.columns {
             if let Some([title, subtitle]) = &column.group {
-                x = x.max(heading_right) + if x > left { GROUP_GAP } else { 0 };
-                heading_right =
-                    x + subtitle.lines().map(|line| BODY.width(line)).fold(BOLD.width(title), i32::max) + GAP;
+                let group_gap = if x > left { GROUP_GAP } else { 0 };
+                x = x.max(heading_right) + group_gap;
+                let heading_width = subtitle.lines().map(|line| BODY.width(line)).fold(BOLD.width(title), i32::max);
+                heading_right = x + heading_width + GAP;
             }
             let width = column.symbols.iter().map(Symbol::width).fold(SMALL.width(&column.label), i32::max);
             column.x = x;
@@ -149,7 +150,7 @@ impl Table {
     }
 
     /// Describes a row for screen readers. Each group's title is mentioned only once.
-    pub fn describe(&self, row: usize, describe_symbol: &dyn Fn(&Symbol) -> String) -> String {
+    pub fn describe(&self, row: usize, describe_symbol: impl Fn(&Symbol) -> String) -> String {
         let mut parts = Vec::new();
         let mut title = "";
         for column in &self.columns {

@@ -30,6 +30,8 @@ const OUTER_MARGIN: f64 = 32.0;
 const AXIS_HEIGHT: f64 = 26.0;
 /// The free space at each end of a time axis.
 const TIME_AXIS_INSET: f64 = 20.0;
+/// The maximum width of an arrow, as a fraction of a strip.
+const MAX_ARROW_SHARE: f64 = 0.9;
 const MIN_DURATION_US: u64 = 1000;
 /// With more events than this, the diagram uses a time axis.
 const MAX_STEP_EVENTS: usize = 900;
@@ -85,7 +87,7 @@ pub fn draw(world: &World, excerpt: &Excerpt, steps: Option<bool>, width_mm: u64
     diagram.write(&strips, &mut sheet);
 
     let mut advice = excerpt.advice.clone();
-    let unlabelled = cramped(&strips).filter(|label| label.flaws.is_none()).count();
+    let unlabelled = cramped(&strips).filter(|label| is_missing(label)).count();
     let missing = unlabelled + strips.iter().map(|strip| strip.left_out).sum::<usize>();
     if missing > 0 {
         advice.push(words::missing_labels(missing, !wants_steps));
@@ -121,13 +123,18 @@ fn cramped(strips: &[Layout]) -> impl Iterator<Item = &CrampedLabel> {
     strips.iter().flat_map(|strip| &strip.cramped)
 }
 
+/// Returns whether no space was found for the label at all.
+fn is_missing(label: &CrampedLabel) -> bool {
+    label.flaws.is_none()
+}
+
 impl Diagram<'_> {
     fn bottom(&self) -> f64 {
         self.rows.last().unwrap_or(&0.0) + OUTER_MARGIN
     }
 
     /// Lays out the strip whose lines end at `right`.
-    fn strip(&self, axis: Axis<'_>, right: f64) -> Layout {
+    fn lay_out_strip(&self, axis: Axis<'_>, right: f64) -> Layout {
         let frame = Frame {
             trace: self.world.trace(),
             axis,
@@ -137,7 +144,7 @@ impl Diagram<'_> {
             row_spacing: self.row_spacing,
             font: SMALL,
             end: f64::INFINITY,
-            max_arrow_width: (self.width - NAME_WIDTH) * 0.9,
+            max_arrow_width: (self.width - NAME_WIDTH) * MAX_ARROW_SHARE,
             max_hidden_arrows: usize::MAX,
             folds: false,
             present: None,
@@ -155,8 +162,9 @@ impl Diagram<'_> {
 
     /// Lays out the whole diagram as one strip.
     fn on_time_axis(&self) -> Layout {
-        let origin = NAME_WIDTH + TIME_AXIS_INSET - self.excerpt.times.0 as f64 * self.scale();
-        self.strip(Axis::Time { origin, scale: self.scale() }, self.width)
+        let (start_us, _) = self.excerpt.times;
+        let origin = NAME_WIDTH + TIME_AXIS_INSET - start_us as f64 * self.scale();
+        self.lay_out_strip(Axis::Time { origin, scale: self.scale() }, self.width)
     }
 
     /// Returns whether time is meaningful in this run, and `time_strip` has enough space for everything.
@@ -191,18 +199,18 @@ impl Diagram<'_> {
         // Optimise on one long strip first, where padding has only local effects. Then fix the few labels that
         // wrapping cramps at the edges.
         self.optimise_padding(&mut spacing, Spacing::unwrapped, |_| true);
-        let mut layouts = self.optimise_padding(&mut spacing, Spacing::strips, |label| label.flaws.is_none());
+        let mut layouts = self.optimise_padding(&mut spacing, Spacing::strips, is_missing);
         // Labels can still be missing: in a long range the search ends early, and padding has no effect at the ends
         // of a strip.
         for _ in 0..MAX_FALLBACK_PASSES {
-            let missing: Vec<_> = cramped(&layouts).filter(|label| label.flaws.is_none()).collect();
+            let missing: Vec<_> = cramped(&layouts).filter(|label| is_missing(label)).collect();
             if missing.is_empty() {
                 break;
             }
             for label in missing {
                 spacing.set_apart(label.event, label.width / 2.0);
             }
-            layouts = self.strips(&spacing.strips()).1;
+            (_, layouts) = self.lay_out_strips(&spacing.strips());
         }
         Some(layouts)
     }
@@ -214,20 +222,21 @@ impl Diagram<'_> {
         arrange: fn(&Spacing) -> Strips,
         needs_space: fn(&CrampedLabel) -> bool,
     ) -> Vec<Layout> {
-        let (mut cost, mut layouts) = self.strips(&arrange(spacing));
+        let (mut cost, mut layouts) = self.lay_out_strips(&arrange(spacing));
         let mut unimprovable = Vec::new();
         let mut placements = 0;
         while placements < MAX_LABEL_PLACEMENTS {
             let candidates =
                 cramped(&layouts).filter(|label| needs_space(label) && !unimprovable.contains(&label.event));
-            let Some(label) = candidates.min_by_key(|label| (label.flaws.is_some(), label.event)).copied() else {
+            // Take missing labels first, and otherwise go from left to right.
+            let Some(label) = candidates.min_by_key(|label| (!is_missing(label), label.event)).copied() else {
                 break;
             };
             let original = spacing.padding(label.event);
             let mut best = original;
             for padding in original.larger(label.width) {
                 spacing.set_padding(label.event, padding);
-                let (new_cost, new_layouts) = self.strips(&arrange(spacing));
+                let (new_cost, new_layouts) = self.lay_out_strips(&arrange(spacing));
                 if new_cost < cost {
                     best = padding;
                     cost = new_cost;
@@ -244,7 +253,7 @@ impl Diagram<'_> {
     }
 
     /// Lays out the strips. Returns them with their cost: their total length plus a penalty for each cramped label.
-    fn strips(&self, strips: &Strips) -> (f64, Vec<Layout>) {
+    fn lay_out_strips(&self, strips: &Strips) -> (f64, Vec<Layout>) {
         let width = self.width - NAME_WIDTH;
         let strip = |index: usize| {
             let axis = Axis::Spaced {
@@ -252,7 +261,8 @@ impl Diagram<'_> {
                 offsets: &strips.positions,
                 timed: self.is_timed(),
             };
-            self.strip(axis, NAME_WIDTH + if index + 1 == strips.count { strips.last_width } else { width })
+            let strip_width = if index + 1 == strips.count { strips.last_width } else { width };
+            self.lay_out_strip(axis, NAME_WIDTH + strip_width)
         };
         let layouts: Vec<Layout> = (0..strips.count).map(strip).collect();
         let costs = cramped(&layouts)

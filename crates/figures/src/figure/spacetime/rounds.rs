@@ -35,6 +35,16 @@ const NUMBER_SIZE: f64 = 20.0;
 /// The distance between the clients' line and the first node's line.
 const CLIENT_LANE: f64 = 38.0;
 const TIME_LABEL_HEIGHT: f64 = 14.0;
+const TIME_LABEL_GAP: f64 = 4.0;
+const NUMBER_RADIUS: f64 = 8.0;
+/// How far to the right of its event a sentence number is centred.
+const NUMBER_X_OFFSET: f64 = 7.0;
+/// How far the clients' line moves up into the top margin.
+const CLIENT_LINE_RISE: f64 = 6.0;
+const STRIP_GAP: f64 = 18.0;
+const FOOTER_GAP: f64 = 6.0;
+/// Deliveries name no protocol rule, so they share this key in the set of explained rules.
+const DELIVERY_RULE: &str = "";
 
 // Within these limits, the diagram counts as clear, and is preferred to one that spaces out single events.
 const MAX_CLEAR_STRIPS: usize = 3;
@@ -75,7 +85,8 @@ pub fn draw(
     may_extend_end: bool,
     width_mm: u64,
 ) -> Option<Drawn> {
-    let mut excerpt = Excerpt::of(session, extent, extent.times.1, filter);
+    let (_, end_us) = extent.times;
+    let mut excerpt = Excerpt::of(session, extent, end_us, filter);
     if excerpt.is_crowded {
         return None;
     }
@@ -83,7 +94,8 @@ pub fn draw(
     let beats = if filter.options.bare { Vec::new() } else { explanatory_beats(&extent.beats) };
     excerpt.number_sentences(session.world(), &beats);
     let (world, exchange) = excerpt.close(session, &extent.beats, filter, may_extend_end);
-    write(&world, excerpt, exchange, &description, false, width_mm)
+    let shows_times = false;
+    draw_exchange(&world, excerpt, exchange, &description, shows_times, width_mm)
 }
 
 /// Draws an episode, such as one election, with the start time of each column. Returns `None` if it has no messages, or
@@ -95,8 +107,8 @@ pub fn draw_episode(world: &World, excerpt: Excerpt, exchange: Exchange, width_m
     } else {
         excerpt.content.marks.iter().map(|mark| format!("{}. ", upper(&mark.sentence()))).collect()
     };
-    let is_timed = world.scenario().network.scheduler != Scheduler::Manual;
-    write(world, excerpt, exchange, &description, is_timed, width_mm)
+    let shows_times = world.scenario().network.scheduler != Scheduler::Manual;
+    draw_exchange(world, excerpt, exchange, &description, shows_times, width_mm)
 }
 
 /// Returns the number of strips that an exchange takes at the default width; `None` if it is too dense.
@@ -109,12 +121,12 @@ pub fn strips_within(world: &World, exchange: Exchange, limit: Density) -> Optio
     (strips <= limit.strips && plan.detours() <= limit.detours).then_some(strips)
 }
 
-fn write(
+fn draw_exchange(
     world: &World,
     mut excerpt: Excerpt,
     exchange: Exchange,
     description: &str,
-    is_timed: bool,
+    shows_times: bool,
     width_mm: u64,
 ) -> Option<Drawn> {
     let description = words::spacetime(exchange.messages.len()) + description;
@@ -124,6 +136,7 @@ fn write(
     }
     excerpt.notes.extend(protocols::view(protocol).narration.premise.map(str::to_owned));
     excerpt.notes.push(words::ROUNDS.to_owned());
+
     let mut sheet = Sheet { description, ..blank_sheet(&excerpt, width_mm) };
     sheet.notes.push(excerpt.notes.join(" "));
     if sheet.broken.is_some() {
@@ -134,11 +147,16 @@ fn write(
     if plan.exchange.messages.is_empty() {
         return None;
     }
+
     let Content { spans, headings, .. } = &excerpt.content;
-    let mut writer = StripWriter { plan: &plan, world, spans, headings, is_timed, y: 0.0 };
-    let used: BTreeSet<_> =
-        strips.iter().flat_map(|columns| writer.draw_strip(&mut sheet, columns.clone()).markers).collect();
+    let mut writer = StripWriter { plan: &plan, world, spans, headings, shows_times, y: 0.0 };
+    let mut used = BTreeSet::new();
+    for columns in &strips {
+        let strip = writer.draw_strip(&mut sheet, columns.clone());
+        used.extend(strip.markers);
+    }
     footer::write(&mut sheet, world, &excerpt, &used, writer.y);
+
     let mut advice = excerpt.advice;
     if sheet.height_mm() > PAGE_HEIGHT_MM {
         advice.push(words::TALLER_THAN_PAGE.to_owned());
@@ -155,15 +173,16 @@ fn write(
 pub fn explanatory_beats(beats: &[Beat]) -> Vec<Beat> {
     let mut explained_rules = IndexSet::new();
     let is_explanatory = |beat: &&Beat| match &beat.claim {
-        BeatClaim::Delivered { reason, .. } => reason.is_some() && explained_rules.insert(""),
+        BeatClaim::Delivered { reason, .. } => reason.is_some() && explained_rules.insert(DELIVERY_RULE),
         BeatClaim::Applied { reason, .. } => explained_rules.insert(reason.rule),
         BeatClaim::Sent { reason, .. } | BeatClaim::Leads { reason, .. } => {
             reason.as_ref().is_some_and(|reason| explained_rules.insert(reason.rule))
         }
         BeatClaim::Answered { answers, .. } => {
             let rejections = answers.iter().filter(|answer| !answer.yes).filter_map(|answer| answer.reason.as_ref());
-            // Unlike `any`, `count` records every rule.
-            rejections.filter(|reason| explained_rules.insert(reason.rule)).count() > 0
+            let known_rules = explained_rules.len();
+            explained_rules.extend(rejections.map(|reason| reason.rule));
+            explained_rules.len() > known_rules
         }
         BeatClaim::Faults(faults) => {
             faults.iter().any(|fault| !matches!(fault.event.kind, EventKind::Crash | EventKind::Start))
@@ -201,7 +220,7 @@ struct StripWriter<'a> {
     /// The events of the numbered sentences.
     headings: &'a [Heading],
     /// Whether the columns have their times below them.
-    is_timed: bool,
+    shows_times: bool,
     /// The top of the next strip.
     y: f64,
 }
@@ -214,14 +233,9 @@ impl StripWriter<'_> {
             row_spacing = row_spacing.min(COMPACT_LANE);
         }
         let top = (line_height(SMALL) + 1.0) * self.plan.heading_lines(columns.clone()) as f64 + OUTER_MARGIN;
-        let client_y = self.plan.exchange.has_clients().then_some(top - 6.0);
+        let client_y = self.plan.exchange.has_clients().then_some(top - CLIENT_LINE_RISE);
         let first_node_y = client_y.map_or(top, |y| y + CLIENT_LANE);
-        // Order the lines so that the nodes on each side of the last partition are adjacent.
-        let partition = self.plan.exchange.partitions.iter().rfind(|partition| partition.sides.len() > 1);
-        let mut order = Vec::from_iter(NodeId::all(nodes));
-        order.sort_by_key(|node| {
-            partition.map(|partition| partition.sides.iter().position(|side| side.contains(*node)))
-        });
+        let order = self.node_order();
         let row = |node: NodeId| {
             first_node_y + row_spacing * order.iter().position(|other| *other == node).unwrap_or(0) as f64
         };
@@ -232,6 +246,7 @@ impl StripWriter<'_> {
             sheet.width.into(),
             first_node_y + row_spacing * (nodes - 1) as f64 + OUTER_MARGIN,
         );
+
         let is_last = columns.end == self.plan.columns();
         let mut strip = self
             .plan
@@ -240,16 +255,26 @@ impl StripWriter<'_> {
         for (name, y) in names.zip(&rows) {
             strip.drawing.write(Text::new(&name, point(0.0, *y), Align::Left, BOLD), Ink::Text);
         }
-        if self.is_timed {
+        if self.shows_times {
             self.draw_times(&mut strip, area.bottom() + TIME_LABEL_HEIGHT / 2.0 - 1.0, &columns);
             area.height += TIME_LABEL_HEIGHT;
         }
         let has_numbers = self.draw_numbers(&mut strip, area, &columns);
         sheet.drawing.append_lower(std::mem::take(&mut strip.drawing), self.y);
+
         let numbers_height = if has_numbers { NUMBER_SIZE } else { 0.0 };
-        let gap = if is_last { 6.0 } else { 18.0 };
+        let gap = if is_last { FOOTER_GAP } else { STRIP_GAP };
         self.y += area.bottom() + numbers_height + gap;
         strip
+    }
+
+    /// Returns the nodes from top to bottom, so that those on each side of the last partition are adjacent.
+    fn node_order(&self) -> Vec<NodeId> {
+        let mut order = Vec::from_iter(NodeId::all(self.world.scenario().nodes.into()));
+        if let Some(partition) = self.plan.exchange.partitions.iter().rfind(|partition| partition.sides.len() > 1) {
+            order.sort_by_key(|node| partition.sides.iter().position(|side| side.contains(*node)));
+        }
+        order
     }
 
     /// Writes the time at which each column begins, where there is space.
@@ -258,10 +283,10 @@ impl StripWriter<'_> {
         for (column, edges) in columns.clone().zip(strip.edges.windows(2)) {
             let Some(event) = self.plan.first_event(column) else { continue };
             let time = words::time(self.world.trace().events[event as usize].at);
-            let left = edges[0].min(edges[1] - f64::from(SMALL.width(&time)) - 4.0);
+            let left = edges[0].min(edges[1] - f64::from(SMALL.width(&time)) - TIME_LABEL_GAP);
             let text = Text::new(&time, point(left, y), Align::Left, SMALL);
             if left >= min_x {
-                min_x = text.area.right() + 4.0;
+                min_x = text.area.right() + TIME_LABEL_GAP;
                 strip.drawing.write(text, Ink::Soft);
             }
         }
@@ -272,16 +297,16 @@ impl StripWriter<'_> {
         let position_of = |(heading, number): (&Heading, usize)| {
             let (event, _) = self.plan.nearest(heading.event).filter(|(_, column)| columns.contains(column))?;
             let (_, position) = strip.events.iter().rfind(|(other, _)| *other == event)?;
-            Some((position.x + 7.0, number))
+            Some((position.x + NUMBER_X_OFFSET, number))
         };
         let mut positions: Vec<(f64, usize)> = self.headings.iter().zip(1..).filter_map(position_of).collect();
-        positions.sort_by(|a, b| a.0.total_cmp(&b.0));
+        positions.sort_by(|(x, _), (other_x, _)| x.total_cmp(other_x));
         let mut min_x = 0.0_f64;
         for (index, (x, number)) in positions.iter().enumerate() {
             // Leave room for the remaining numbers.
             let max_x = area.right() - NUMBER_SIZE * (positions.len() - index) as f64 + NUMBER_SIZE / 2.0;
-            let at = point(x.max(min_x).min(max_x), area.bottom() + 9.0);
-            strip.drawing.add(Form::Circle(at, 8.0), Style::hollow(Ink::Text, 0.9));
+            let at = point(x.max(min_x).min(max_x), area.bottom() + (NUMBER_RADIUS + 1.0));
+            strip.drawing.add(Form::Circle(at, NUMBER_RADIUS), Style::hollow(Ink::Text, 0.9));
             strip.drawing.write(Text::new(&number.to_string(), at, Align::Middle, SMALL), Ink::Text);
             min_x = at.x + NUMBER_SIZE;
         }

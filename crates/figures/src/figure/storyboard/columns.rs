@@ -22,6 +22,8 @@ const MAX_TEXT_WIDTH: f64 = 62.0;
 pub const GAP: i32 = 3;
 /// Columns merge above this width even if the panel is wider, so that more room does not add more detail.
 const MAX_UNMERGED_WIDTH: i32 = 340;
+const CELL_PADDING: i32 = 7;
+const TAGGED_CELL_PADDING: i32 = 9;
 const GAP_COLUMN_WIDTH: i32 = 9;
 
 /// A column for one log index, or for a range of them.
@@ -70,40 +72,23 @@ impl Columns {
             .flat_map(|index| entries_at(storyboard, *index).flatten())
             .map(|entry| entry.epoch)
             .collect();
-        let has_one_name_per_epoch = |index: &u64| {
-            let entries: BTreeMap<u64, &Rc<str>> =
-                entries_at(storyboard, *index).flatten().map(|entry| (entry.epoch, &entry.name)).collect();
-            entries_at(storyboard, *index).flatten().all(|entry| *entries[&entry.epoch] == entry.name)
-        };
 
         let is_log = first.picture == Picture::Lists;
         let shows_epochs = first.epoch_identifies_entry()
             && epochs.len() > 1
             && !epochs.contains(&0)
-            && indices.iter().all(has_one_name_per_epoch);
+            && indices.iter().all(|index| has_one_name_per_epoch(storyboard, *index));
         let needs_epochs =
             snapshots(storyboard).any(|snapshot| snapshot.entries().any(|(.., entry)| snapshot.shows_epoch_of(entry)));
         let has_epoch_tags = !shows_epochs && needs_epochs && (epochs.len() > 1 || !is_log);
-
-        let newest = snapshots(storyboard)
-            .flat_map(|snapshot| snapshot.cluster.nodes.iter().filter_map(|node| snapshot.epoch(node)))
-            .max();
-        let newest = newest.unwrap_or(0);
-        let epoch_width = match words::epoch_heading(first) {
-            heading if heading.is_empty() || newest == 0 => 0,
-            heading => SMALL.width(heading).max(SMALL.width(&newest.to_string())) + 2 * GAP,
-        };
-        let remarks = snapshots(storyboard)
-            .flat_map(|snapshot| run::nodes(&snapshot.world).map(move |node| words::remark(snapshot, node)));
-        let remark_width = remarks.map(|remark| SMALL.width(&remark)).max().unwrap_or(0);
 
         let mut layout = Columns {
             columns: Vec::new(),
             epochs: Vec::from_iter(epochs),
             shows_epochs,
             has_epoch_tags,
-            epoch_width,
-            remark_width,
+            epoch_width: epoch_column_width(storyboard),
+            remark_width: remark_column_width(storyboard),
         };
         layout.columns = indices.iter().map(|index| layout.column(storyboard, *index..=*index)).collect();
         if is_log || matches!(first.picture, Picture::Orders(_)) {
@@ -126,11 +111,12 @@ impl Columns {
 
     /// Returns the text of a cell and its epoch tag, which may be empty.
     pub fn texts(&self, snapshot: &Snapshot, entry: &Entry, indices: &RangeInclusive<u64>) -> (String, String) {
+        let Font(font_size, is_bold) = CELL_FONT;
         let text = match &*entry.name {
             _ if self.shows_epochs => entry.epoch.to_string(),
             _ if indices.start() < indices.end() => words::SEVERAL.to_owned(),
             "" => NO_OP.to_owned(),
-            name => truncated(name, CELL_FONT.0.into(), CELL_FONT.1, MAX_TEXT_WIDTH),
+            name => truncated(name, font_size.into(), is_bold, MAX_TEXT_WIDTH),
         };
         let has_tag = self.has_epoch_tags && snapshot.shows_epoch_of(entry);
         let epoch_tag = if has_tag { words::epoch_tag(snapshot, entry.epoch) } else { String::new() };
@@ -141,22 +127,18 @@ impl Columns {
         let heading = words::heading(&storyboard.panels[0].snapshot.picture, &indices);
         let width = |entry: &Entry| {
             let (text, epoch_tag) = self.texts(&storyboard.panels[0].snapshot, entry, &indices);
-            let padding = if epoch_tag.is_empty() { 7 } else { 9 };
+            let padding = if epoch_tag.is_empty() { CELL_PADDING } else { TAGGED_CELL_PADDING };
             CELL_FONT.width(&text).max(MIN_TEXT_WIDTH) + SMALL.width(&epoch_tag) + padding
         };
         // A long heading needs extra space to separate it from the next one.
-        let min_width = SMALL.width(&heading) + if heading.len() > 2 { GAP } else { 0 };
+        let heading_padding = if heading.len() > 2 { GAP } else { 0 };
+        let min_width = SMALL.width(&heading) + heading_padding;
         let width = entries_at(storyboard, *indices.start()).flatten().map(width).fold(min_width, i32::max);
         Column { indices, heading, width, is_gap: false }
     }
 
     /// Merges columns that look the same, from the left, until the rows fit. The `mentioned` indices stay separate.
     fn merge(&mut self, storyboard: &Storyboard, mentioned: &BTreeSet<u64>, width: i32) {
-        let shows_epochs = self.shows_epochs;
-        let epoch = move |entry: &Entry| (shows_epochs || !entry.is_committed()).then_some(entry.epoch);
-        let appearance = |index: u64| {
-            entries_at(storyboard, index).map(move |cell| cell.map(|entry| (epoch(entry), entry.status, entry.differs)))
-        };
         let mut current = 0;
         // Once a series of equal columns has begun to merge, finish it even if the rows already fit.
         let is_merged = |column: &Column| column.indices.start() < column.indices.end();
@@ -164,11 +146,7 @@ impl Columns {
             let (first, next) = (*self.columns[current].indices.start(), *self.columns[current + 1].indices.start());
             let is_mentioned = mentioned.contains(&first) || mentioned.contains(&next);
             let is_adjacent = self.columns[current].indices.end() + 1 == next;
-            if is_adjacent
-                && !is_mentioned
-                && appearance(first).eq(appearance(next))
-                && replaced(storyboard, first).eq(replaced(storyboard, next))
-            {
+            if is_adjacent && !is_mentioned && self.look_alike(storyboard, first, next) {
                 self.columns.remove(current + 1);
                 self.columns[current] = self.column(storyboard, first..=next);
             } else {
@@ -177,26 +155,27 @@ impl Columns {
         }
     }
 
-    /// Replaces the least important columns with gaps until the rows fit. Most important are the user's commands, then
-    /// conflicts, then the ends of logs and the `mentioned` indices, and then later indices.
+    /// Returns whether the cells at two indices differ only in their commands, in every row of every panel.
+    fn look_alike(&self, storyboard: &Storyboard, first: u64, second: u64) -> bool {
+        let shows_epochs = self.shows_epochs;
+        let visible_epoch = move |entry: &Entry| (shows_epochs || !entry.is_committed()).then_some(entry.epoch);
+        let appearance = |index: u64| {
+            entries_at(storyboard, index)
+                .map(move |cell| cell.map(|entry| (visible_epoch(entry), entry.status, entry.differs)))
+        };
+        appearance(first).eq(appearance(second)) && replaced(storyboard, first).eq(replaced(storyboard, second))
+    }
+
+    /// Replaces the least important columns with gaps until the rows fit.
     fn omit(&mut self, storyboard: &Storyboard, mentioned: &BTreeSet<u64>, width: i32) {
         let user_commands: Vec<Rc<str>> = snapshots(storyboard).flat_map(Snapshot::user_commands).collect();
-        let importance = |column: &Column| {
-            let (first, last) = (*column.indices.start(), *column.indices.end());
-            let logs_ending_here = snapshots(storyboard)
-                .flat_map(|snapshot| &snapshot.rows)
-                .filter(|row| row.keys().next_back() == Some(&last));
-            let is_disputed = entries_at(storyboard, first).flatten().any(|entry| entry.differs)
-                || replaced(storyboard, first).any(|is_replaced| is_replaced);
-            let is_mentioned = mentioned.range(column.indices.clone()).next().is_some();
-            let is_user_command =
-                entries_at(storyboard, first).flatten().any(|entry| user_commands.contains(&entry.name));
-            let mention_weight = if is_mentioned { storyboard.panels[0].snapshot.rows.len() } else { 0 };
-            (is_user_command, is_disputed, logs_ending_here.count() + mention_weight, last)
-        };
         while self.width() > width {
             let shown = self.columns.iter().enumerate().filter(|(_, column)| !column.is_gap);
-            let Some((index, _)) = shown.min_by_key(|(_, column)| importance(column)) else { return };
+            let Some((index, _)) =
+                shown.min_by_key(|(_, column)| importance(storyboard, column, mentioned, &user_commands))
+            else {
+                return;
+            };
             let indices = self.columns[index].indices.clone();
             self.columns[index] = Column { indices, heading: String::new(), width: GAP_COLUMN_WIDTH, is_gap: true };
             // Merge adjacent gaps.
@@ -237,7 +216,8 @@ fn mentioned_indices(storyboard: &Storyboard) -> BTreeSet<u64> {
                 | Change::ProposesAgain { entries, .. }
                     if entries.len() == 1 =>
                 {
-                    indices.insert(entries[0].0);
+                    let (index, _) = entries[0];
+                    indices.insert(index);
                 }
                 Change::Equivocation { position, .. } => _ = indices.insert(*position),
                 Change::Lack { values, .. } if values.len() <= MAX_NAMED_VALUES => names.extend(values),
@@ -261,4 +241,56 @@ fn mentioned_indices(storyboard: &Storyboard) -> BTreeSet<u64> {
         indices.extend(entries.map(|(_, index, _)| index));
     }
     indices
+}
+
+/// Returns whether the epoch alone identifies each entry at `index`.
+fn has_one_name_per_epoch(storyboard: &Storyboard, index: u64) -> bool {
+    let entries: BTreeMap<u64, &Rc<str>> =
+        entries_at(storyboard, index).flatten().map(|entry| (entry.epoch, &entry.name)).collect();
+    entries_at(storyboard, index).flatten().all(|entry| *entries[&entry.epoch] == entry.name)
+}
+
+fn epoch_column_width(storyboard: &Storyboard) -> i32 {
+    let newest = snapshots(storyboard)
+        .flat_map(|snapshot| snapshot.cluster.nodes.iter().filter_map(|node| snapshot.epoch(node)))
+        .max()
+        .unwrap_or(0);
+    let heading = words::epoch_heading(&storyboard.panels[0].snapshot);
+    if heading.is_empty() || newest == 0 {
+        return 0;
+    }
+    SMALL.width(heading).max(SMALL.width(&newest.to_string())) + 2 * GAP
+}
+
+fn remark_column_width(storyboard: &Storyboard) -> i32 {
+    let remarks = snapshots(storyboard)
+        .flat_map(|snapshot| run::nodes(&snapshot.world).map(move |node| words::remark(snapshot, node)));
+    remarks.map(|remark| SMALL.width(&remark)).max().unwrap_or(0)
+}
+
+/// How much a column deserves to stay visible. The fields are compared in order.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Importance {
+    is_user_command: bool,
+    is_disputed: bool,
+    /// The number of logs that end in the column. A mention in a caption counts as much as all logs of one panel.
+    weight: usize,
+    last_index: u64,
+}
+
+fn importance(
+    storyboard: &Storyboard,
+    column: &Column,
+    mentioned: &BTreeSet<u64>,
+    user_commands: &[Rc<str>],
+) -> Importance {
+    let (first, last) = (*column.indices.start(), *column.indices.end());
+    let logs_ending_here =
+        snapshots(storyboard).flat_map(|snapshot| &snapshot.rows).filter(|row| row.keys().next_back() == Some(&last));
+    let is_disputed = entries_at(storyboard, first).flatten().any(|entry| entry.differs)
+        || replaced(storyboard, first).any(|is_replaced| is_replaced);
+    let is_mentioned = mentioned.range(column.indices.clone()).next().is_some();
+    let is_user_command = entries_at(storyboard, first).flatten().any(|entry| user_commands.contains(&entry.name));
+    let mention_weight = if is_mentioned { storyboard.panels[0].snapshot.rows.len() } else { 0 };
+    Importance { is_user_command, is_disputed, weight: logs_ending_here.count() + mention_weight, last_index: last }
 }

@@ -37,7 +37,7 @@ use columns::Columns;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use consensus_stage::state::run;
-use grid::{NARROWEST, Tile, share};
+use grid::{MIN_PANEL_WIDTH, Tile, width_per_panel};
 use snapshot::Reader;
 
 /// The maximum log length that a storyboard supports.
@@ -114,15 +114,15 @@ impl Storyboard {
     pub(super) fn draw(&self, width_mm: u64) -> Sheet {
         let width = sheet::width_of(width_mm);
         let (per_row, columns) = self.arrange(width);
-        let panel_width = share(width, per_row);
+        let panel_width = width_per_panel(width, per_row);
         let mut sheet = Sheet { width, width_mm: Some(width_mm), when: words::when(self), ..Sheet::default() };
         let tile = |(index, panel): (usize, &Panel)| {
             let (picture, height) = panel::draw(self, index, &columns, panel_width);
-            Tile { title: words::title(self, index), picture, height, sentence: words::sentence(panel) }
+            Tile { title: words::title(self, index), picture, height, caption: words::sentence(panel) }
         };
         grid::draw(&mut sheet, self.panels.iter().enumerate().map(tile), per_row);
         sheet.description = (0..self.panels.len()).map(|index| words::description(self, index)).collect();
-        sheet.height += panel::draw_legend(&mut sheet.drawing, self, &columns, (width, sheet.height));
+        sheet.height += panel::draw_legend(&mut sheet.drawing, self, &columns, width, sheet.height);
         sheet.notes = words::notes(self);
         sheet
     }
@@ -131,11 +131,12 @@ impl Storyboard {
     /// at least two if two fit.
     fn arrange(&self, width: i32) -> (usize, Columns) {
         let count = self.panels.len();
-        let layout_for = |per_row: usize| (per_row, Columns::of(self, share(width, per_row)));
+        let layout_for = |per_row: usize| (per_row, Columns::of(self, width_per_panel(width, per_row)));
         // Avoid a last row with a single panel, which wastes space.
         let candidates = (3..=count).rev().filter(|per_row| count == *per_row || count % per_row != 1);
-        let mut fitting = candidates.filter(|per_row| share(width, *per_row) >= NARROWEST).map(layout_for);
-        let fewest = if share(width, 2) >= NARROWEST { 2 } else { 1 };
+        let mut fitting =
+            candidates.filter(|per_row| width_per_panel(width, *per_row) >= MIN_PANEL_WIDTH).map(layout_for);
+        let fewest = if width_per_panel(width, 2) >= MIN_PANEL_WIDTH { 2 } else { 1 };
         fitting.find(|(_, columns)| columns.is_complete()).unwrap_or_else(|| layout_for(fewest))
     }
 

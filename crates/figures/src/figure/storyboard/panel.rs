@@ -4,12 +4,12 @@
 //! its faults.
 
 use super::columns::{CELL_FONT, Column, Columns, GAP, NODE_WIDTH};
-use super::grid::{LINE, NARROWEST};
+use super::grid::{LINE_HEIGHT, MIN_PANEL_WIDTH};
 use super::snapshot::{Entry, Snapshot};
 use super::{Storyboard, words};
 use crate::drawing::{Drawing, Form, Ink, Stroke, Style};
 use crate::figure::pixels::{self, At};
-use crate::figure::rows::{draw_node, name_ink};
+use crate::figure::rows::{draw_node_shape, name_ink};
 use consensus_engine::protocol::NodeId;
 use consensus_stage::colour::COLOURS;
 use consensus_stage::protocols::picture::Picture;
@@ -18,6 +18,11 @@ use consensus_stage::state::entry_status::EntryStatus;
 use consensus_stage::text::SMALL;
 
 const ROW_HEIGHT: i32 = 26;
+const ICON_WIDTH: i32 = 18;
+const ICON_LABEL_GAP: i32 = 5;
+const LEGEND_ENTRY_GAP: i32 = 12;
+/// The side length of the corner triangle that marks a new cell.
+const MARK_SIZE: i32 = 8;
 const CELL_HEIGHT: i32 = 20;
 
 /// How a cell differs from the previous panel.
@@ -45,13 +50,20 @@ pub fn draw(storyboard: &Storyboard, index: usize, columns: &Columns, width: i32
     let panel = &storyboard.panels[index];
     let snapshot = &panel.snapshot;
     let mut drawing = Drawing::default();
-    let top = LINE + 2;
+    let top = LINE_HEIGHT + 2;
     let row_y = |node: NodeId| top + ROW_HEIGHT * i32::from(node.0) + ROW_HEIGHT / 2;
-    draw_sides(&mut drawing, snapshot, (columns.width().max(NARROWEST / 2).min(width), top));
+    draw_sides(&mut drawing, snapshot, columns.width().max(MIN_PANEL_WIDTH / 2).min(width), top);
+
     let mut x = NODE_WIDTH + GAP;
     if columns.epoch_width > 0 {
         let centre_x = x + (columns.epoch_width - GAP) / 2;
-        pixels::centred(&mut drawing, (centre_x, top - LINE / 2), words::epoch_heading(snapshot), SMALL, Ink::Soft);
+        pixels::centred(
+            &mut drawing,
+            (centre_x, top - LINE_HEIGHT / 2),
+            words::epoch_heading(snapshot),
+            SMALL,
+            Ink::Soft,
+        );
         for node in &snapshot.cluster.nodes {
             let Some(epoch) = snapshot.epoch(node) else { continue };
             let ink = if node.up() { Ink::Text } else { Ink::Soft };
@@ -59,8 +71,9 @@ pub fn draw(storyboard: &Storyboard, index: usize, columns: &Columns, width: i32
         }
         x += columns.epoch_width;
     }
+
     for column in &columns.columns {
-        pixels::centred(&mut drawing, (x + column.width / 2, top - LINE / 2), &column.heading, SMALL, Ink::Soft);
+        pixels::centred(&mut drawing, (x + column.width / 2, top - LINE_HEIGHT / 2), &column.heading, SMALL, Ink::Soft);
         for node in snapshot.cluster.nodes.iter().map(|node| node.id) {
             let at = (x, row_y(node));
             let log_index = *column.indices.start();
@@ -91,14 +104,15 @@ fn with_displayed_status(snapshot: &Snapshot, node: &Node) -> Node {
     let has_role = matches!(node.status, Status::Leads | Status::Asks);
     let shows_roles = matches!(snapshot.picture, Picture::Lists | Picture::Orders(_));
     // Recovery is shown by the remark after the row instead.
-    let is_plain = has_role && !shows_roles || node.status == Status::Recovers;
+    let is_plain = (has_role && !shows_roles) || node.status == Status::Recovers;
     Node { status: if is_plain { Status::Follows } else { node.status }, ..node.clone() }
 }
 
 /// Draws a node with its name in a small font.
 fn draw_named_node(drawing: &mut Drawing, node: &Node, (x, y): At) {
-    draw_node(drawing, node, (x, y), NODE_WIDTH / 2 - 2, false);
+    draw_node_shape(drawing, node, (x, y), NODE_WIDTH / 2 - 2);
     if node.status == Status::Crashed {
+        // Cover the middle of the cross, to keep the name legible.
         pixels::rect(drawing, (x - 8, y - 5), (16, 10), 2, Style::filled(Ink::Paper));
     }
     pixels::centred(drawing, (x, y), &node.id.to_string(), CELL_FONT, name_ink(node.status));
@@ -106,7 +120,7 @@ fn draw_named_node(drawing: &mut Drawing, node: &Node, (x, y): At) {
 
 /// Shades the rows that are partitioned from the largest side. Rows stay in node order, so a side need not be
 /// contiguous.
-fn draw_sides(drawing: &mut Drawing, snapshot: &Snapshot, (width, top): At) {
+fn draw_sides(drawing: &mut Drawing, snapshot: &Snapshot, width: i32, top: i32) {
     let sides = snapshot.sides();
     let side = |node: u8| sides.iter().position(|side| side.contains(NodeId(node)));
     for node in (0..snapshot.rows.len() as u8).filter(|node| side(*node) != Some(0)) {
@@ -192,7 +206,7 @@ pub fn draw_mark(drawing: &mut Drawing, mark: Mark, (x, y): At, width: i32, is_e
     let stroke = Stroke::solid(Ink::Alarm, 2.0);
     match mark {
         Mark::New => {
-            let corners = [(x, top), (x + 8, top), (x, top + 8)].map(pixels::point);
+            let corners = [(x, top), (x + MARK_SIZE, top), (x, top + MARK_SIZE)].map(pixels::point);
             drawing.add(Form::Polygon(corners.to_vec()), Style::filled(Ink::Text));
         }
         Mark::Lost if is_empty => pixels::cross(drawing, (x + width / 2, y), 4, stroke),
@@ -215,9 +229,7 @@ enum LegendIcon {
     None,
 }
 
-/// Returns the icons that the panels use, with their meanings.
-fn legend_entries(storyboard: &Storyboard, columns: &Columns) -> Vec<(LegendIcon, String)> {
-    let first = &storyboard.panels[0].snapshot;
+fn used_icons(storyboard: &Storyboard, columns: &Columns) -> Vec<LegendIcon> {
     let mut used = Vec::new();
     for panel in &storyboard.panels {
         let snapshot = &panel.snapshot;
@@ -244,7 +256,13 @@ fn legend_entries(storyboard: &Storyboard, columns: &Columns) -> Vec<(LegendIcon
     if !columns.shows_epochs && columns.columns.iter().any(is_merged) {
         used.push(LegendIcon::Merged);
     }
+    used
+}
 
+/// Returns the icons that the panels use, with their meanings.
+fn legend_entries(storyboard: &Storyboard, columns: &Columns) -> Vec<(LegendIcon, String)> {
+    let first = &storyboard.panels[0].snapshot;
+    let used = used_icons(storyboard, columns);
     let [stored, chosen, committed] = words::entry_status_labels(first);
     let statuses = [Status::Leads, Status::Asks, Status::Crashed, Status::Paused];
     let mut all: Vec<(LegendIcon, &str)> =
@@ -279,43 +297,49 @@ fn sample_ink(storyboard: &Storyboard, columns: &Columns, style: BoxStyle) -> In
 }
 
 /// Draws the legend from `top` downwards, and returns its height.
-pub fn draw_legend(drawing: &mut Drawing, storyboard: &Storyboard, columns: &Columns, (width, top): At) -> i32 {
-    const ICON_WIDTH: i32 = 18;
+pub fn draw_legend(drawing: &mut Drawing, storyboard: &Storyboard, columns: &Columns, width: i32, top: i32) -> i32 {
     let (mut x, mut y) = (0, top + CELL_HEIGHT / 2);
     for (icon, meaning) in legend_entries(storyboard, columns) {
-        let indent = if icon == LegendIcon::None { 0 } else { ICON_WIDTH + 5 };
+        let indent = if icon == LegendIcon::None { 0 } else { ICON_WIDTH + ICON_LABEL_GAP };
         if x > 0 && x + indent + SMALL.width(&meaning) > width {
             (x, y) = (0, y + CELL_HEIGHT + 2);
         }
-        match icon {
-            LegendIcon::Node(status) => {
-                let node = Node { status, ..storyboard.panels[0].snapshot.cluster.nodes[0].clone() };
-                draw_node(drawing, &node, (x + ICON_WIDTH / 2, y), ICON_WIDTH / 2 - 1, false);
-            }
-            LegendIcon::Box(style) => {
-                draw_box(drawing, (x, y), ICON_WIDTH, sample_ink(storyboard, columns, style), style)
-            }
-            LegendIcon::Mark(mark) => {
-                draw_mark(drawing, mark, (x + 5, y + if mark == Mark::New { 6 } else { 0 }), 8, true)
-            }
-            LegendIcon::Side => {
-                pixels::rect(drawing, (x, y - 7), (ICON_WIDTH, 14), 0, Style::filled(Ink::Shade));
-                pixels::line(drawing, (x, y - 7), (x + ICON_WIDTH, y - 7), Stroke::dashed(Ink::Alarm, 1.2));
-            }
-            LegendIcon::Merged => {
-                draw_box(drawing, (x, y), ICON_WIDTH, Ink::Soft, BoxStyle::Committed);
-                pixels::centred(drawing, (x + ICON_WIDTH / 2, y), words::SEVERAL, CELL_FONT, Ink::Text);
-            }
-            LegendIcon::Gap => draw_gap(drawing, (x + 5, y)),
-            LegendIcon::None => {}
-        }
+        draw_icon(drawing, icon, storyboard, columns, (x, y));
         for (line, text) in SMALL.wrap(&meaning, width - x - indent).iter().enumerate() {
             if line > 0 {
-                y += LINE;
+                y += LINE_HEIGHT;
             }
             pixels::text(drawing, (x + indent, y), text, SMALL, Ink::Soft);
         }
-        x += indent + SMALL.width(&meaning) + 12;
+        x += indent + SMALL.width(&meaning) + LEGEND_ENTRY_GAP;
     }
     y + CELL_HEIGHT / 2 - top
+}
+
+/// Draws an icon with the middle of its left edge at `(x, y)`.
+fn draw_icon(drawing: &mut Drawing, icon: LegendIcon, storyboard: &Storyboard, columns: &Columns, (x, y): At) {
+    match icon {
+        LegendIcon::Node(status) => {
+            let node = Node { status, ..storyboard.panels[0].snapshot.cluster.nodes[0].clone() };
+            draw_node_shape(drawing, &node, (x + ICON_WIDTH / 2, y), ICON_WIDTH / 2 - 1);
+        }
+        LegendIcon::Box(style) => draw_box(drawing, (x, y), ICON_WIDTH, sample_ink(storyboard, columns, style), style),
+        LegendIcon::Mark(mark) => {
+            // Centre the mark. The triangle is drawn at the top of a cell, so it has to move down.
+            let left = x + (ICON_WIDTH - MARK_SIZE) / 2;
+            let y_offset = if mark == Mark::New { (CELL_HEIGHT - MARK_SIZE) / 2 } else { 0 };
+            let is_cell_empty = true;
+            draw_mark(drawing, mark, (left, y + y_offset), MARK_SIZE, is_cell_empty)
+        }
+        LegendIcon::Side => {
+            pixels::rect(drawing, (x, y - 7), (ICON_WIDTH, 14), 0, Style::filled(Ink::Shade));
+            pixels::line(drawing, (x, y - 7), (x + ICON_WIDTH, y - 7), Stroke::dashed(Ink::Alarm, 1.2));
+        }
+        LegendIcon::Merged => {
+            draw_box(drawing, (x, y), ICON_WIDTH, Ink::Soft, BoxStyle::Committed);
+            pixels::centred(drawing, (x + ICON_WIDTH / 2, y), words::SEVERAL, CELL_FONT, Ink::Text);
+        }
+        LegendIcon::Gap => draw_gap(drawing, (x + 5, y)),
+        LegendIcon::None => {}
+    }
 }

@@ -33,29 +33,35 @@ enum Fact {
     Equivocation,
     /// A value is accepted in this ballot.
     Accepted(u64),
-    /// The newest ballot, and whether it has a value.
-    Ballot(u64, bool),
+    NewestBallot {
+        ballot: u64,
+        has_value: bool,
+    },
     /// The values or the estimates of all nodes.
     Values(Vec<Row>),
     /// Some node has received a broadcast that it cannot deliver yet.
     HoldsBack,
     Unavailable(NodeId, Status),
     Slow(NodeId),
-    /// The sides of the partition, the cut links, and the leaders.
-    Network(Vec<NodeSet>, Vec<(NodeId, NodeId)>, NodeSet),
+    Network {
+        sides: Vec<NodeSet>,
+        cut_links: Vec<(NodeId, NodeId)>,
+        leaders: NodeSet,
+    },
     /// Some node has an entry, and no fault is in effect.
     FaultFree,
 }
 
 impl Fact {
+    /// Returns the weight of the fact. One that reaches [`TURNING_POINT_SCORE`] justifies a panel by itself.
     fn score(&self) -> usize {
         match self {
             Fact::Leaders(_) => 10,
             Fact::Stalled | Fact::Equivocation => 8,
             Fact::Accepted(_) => 6,
             Fact::HoldsBack => 4,
-            Fact::Unavailable(..) | Fact::Slow(_) | Fact::Network(..) => 3,
-            Fact::Ballot(..) | Fact::Values(_) | Fact::FaultFree => 2,
+            Fact::Unavailable(..) | Fact::Slow(_) | Fact::Network { .. } => 3,
+            Fact::NewestBallot { .. } | Fact::Values(_) | Fact::FaultFree => 2,
         }
     }
 }
@@ -84,7 +90,7 @@ impl Summary {
         }
         let leaders = snapshot.leaders();
         if cluster.divided() || !cluster.cuts.is_empty() {
-            facts.push(Fact::Network(snapshot.sides(), cluster.cuts.clone(), leaders));
+            facts.push(Fact::Network { sides: snapshot.sides(), cut_links: cluster.cuts.clone(), leaders });
         }
         let has_entries = snapshot.entries().next().is_some();
         if has_entries && facts.is_empty() {
@@ -116,7 +122,7 @@ impl Summary {
                 facts.extend(ballot.map(Fact::Accepted));
                 let newest = snapshot.newest_epoch();
                 if newest > 0 {
-                    facts.push(Fact::Ballot(newest, ballot == Some(newest)));
+                    facts.push(Fact::NewestBallot { ballot: newest, has_value: ballot == Some(newest) });
                 }
             }
             Picture::Knowledge(_) | Picture::Votes(_) if has_entries => facts.push(Fact::Values(snapshot.rows.clone())),
@@ -125,13 +131,15 @@ impl Summary {
         Summary { facts, commands, faults: run::faults(world).count() }
     }
 
-    /// Scores the information that would be lost without this snapshot between `previous_snapshot` and `after`.
+    /// Scores the information that would be lost without this snapshot between `before` and `after`.
     fn score(&self, before: Option<&Summary>, after: &Summary) -> usize {
         let neighbours = || before.into_iter().chain([after]);
         let unique_facts = self.facts.iter().filter(|fact| neighbours().all(|other| !other.facts.contains(fact)));
         let has_unique_command =
             self.commands.iter().any(|command| neighbours().all(|other| !other.commands.contains(command)));
         let command_score = if has_unique_command { TURNING_POINT_SCORE } else { 0 };
+
+        // Without this snapshot, one caption would have to list all faults between its neighbours.
         let faults_before = before.map_or(0, |before| before.faults);
         let excess_faults = (after.faults - faults_before).saturating_sub(MAX_FAULTS_PER_CAPTION);
         let splits_faults = faults_before < self.faults && self.faults < after.faults;
@@ -162,6 +170,8 @@ pub fn choose(snapshots: &[Snapshot], fork: Option<u32>) -> Vec<usize> {
         // On a tie, remove the earlier snapshot, so that a panel shows a leader or a fault with all its consequences.
         let lowest = (0..kept.len() - 1).filter(|slot| is_removable(kept[*slot])).map(|slot| (score(slot), slot)).min();
         let Some((score, slot)) = lowest else { return kept };
+
+        // The more the weakest snapshot shows, the more panels are allowed in order to keep it.
         let max_panels = match score {
             0 => MIN_PANELS,
             1..TURNING_POINT_SCORE => MAX_PANELS_WITH_DETAILS,

@@ -12,8 +12,11 @@ use consensus_stage::claims::log::Election;
 use consensus_stage::colour::{self, Label, Names};
 use consensus_stage::perspective::Perspective;
 use consensus_stage::protocols;
+use consensus_stage::protocols::ben_or::votes::Votes;
+use consensus_stage::protocols::broadcast::orders::Orders;
+use consensus_stage::protocols::floodset::known_values::Knowledge;
 use consensus_stage::protocols::past::Past;
-use consensus_stage::protocols::paxos::attempts::{ACCEPTED, ACCEPTED_IN, DECIDED};
+use consensus_stage::protocols::paxos::attempts::{ACCEPTED, ACCEPTED_IN, Attempts, DECIDED};
 use consensus_stage::protocols::picture::Picture;
 use consensus_stage::state::cluster::{Cluster, Node, Status};
 use consensus_stage::state::entry_status::{ClusterLogs, EntryStatus, Identity};
@@ -115,12 +118,16 @@ impl Snapshot {
 
     /// Returns whether `node` has `entry` at `index`.
     pub(super) fn has_entry(&self, node: NodeId, index: u64, entry: &Entry) -> bool {
+        let Some(stored) = self.entry(node, index) else { return false };
+        if stored.name != entry.name {
+            return false;
+        }
+        if !self.epoch_identifies_entry() || stored.epoch == entry.epoch {
+            return true;
+        }
         // The epoch of a committed entry may be unknown (0), after log compaction or in a user-written protocol.
-        let is_same_epoch = |held: &Entry| {
-            held.epoch == entry.epoch || held.is_committed() && entry.is_committed() && held.epoch.min(entry.epoch) == 0
-        };
-        let is_same = |held: &Entry| held.name == entry.name && (!self.epoch_identifies_entry() || is_same_epoch(held));
-        self.entry(node, index).is_some_and(is_same)
+        let has_unknown_epoch = stored.epoch == 0 || entry.epoch == 0;
+        has_unknown_epoch && stored.is_committed() && entry.is_committed()
     }
 
     /// Returns the epoch of a node. That of a crashed node is the one on its disk, if it keeps one there.
@@ -205,62 +212,35 @@ impl Reader {
         let cluster = Cluster::of(&perspective, world.now());
         let picture = Picture::of(&perspective, &cluster, past, 2 * MAX_ENTRIES);
         let mut rows = vec![Row::new(); cluster.nodes.len()];
-        let decision = |label: &Option<Label>| {
-            label.as_ref().map(|label| (DECISION, Entry::of_value(label, EntryStatus::Committed)))
-        };
         match &picture {
             Picture::Lists => read_logs(&mut rows, &perspective),
-            Picture::Orders(orders) => {
-                for (row, sequence) in rows.iter_mut().zip(&orders.sequences) {
-                    let delivered = sequence.messages.iter().flatten();
-                    row.extend((1..).zip(delivered.map(|label| Entry::of_value(label, EntryStatus::Committed))));
-                }
-            }
-            Picture::Attempts(attempts) => {
-                // Later states overwrite earlier ones, so each row ends up with the node's last durable state.
-                for state in past.settled(&perspective) {
-                    let label = |field| state.datum(field).value().map(|value| Label::value(value, world.values()));
-                    let row = &mut rows[state.node.index()];
-                    let epoch = state.number(ACCEPTED_IN);
-                    let is_chosen = |label: &Label| {
-                        attempts.shown().any(|ballot| ballot.chosen && ballot.proposes.as_ref() == Some(label))
-                    };
-                    let status =
-                        |label: &Label| if is_chosen(label) { EntryStatus::Chosen } else { EntryStatus::Stored };
-                    let accepted = label(ACCEPTED).map(|label| Entry::of_value(&label, status(&label)));
-                    *row = Row::from_iter(accepted.map(|entry| (1, Entry { epoch, ..entry })));
-                    row.extend(decision(&label(DECIDED)));
-                }
-            }
-            Picture::Knowledge(knowledge) => {
-                for (node, row) in rows.iter_mut().enumerate() {
-                    let known = knowledge.rounds.iter().rev().find_map(|round| round.known[node].as_ref());
-                    let values = knowledge.values.iter().zip(known.into_iter().flatten());
-                    for (label, _) in values.filter(|(_, is_known)| **is_known) {
-                        let (index, _) = self.values.insert_full(label.text.clone());
-                        row.insert(index as u64 + 1, Entry::of_value(label, EntryStatus::Stored));
-                    }
-                    // The picture has a crashed node's set only as of its last whole round.
-                    if cluster.nodes[node].status == Status::Crashed {
-                        row.extend(self.previous_rows.get(node).cloned().unwrap_or_default());
-                    }
-                    row.extend(decision(&knowledge.decisions[node]));
-                }
-                self.previous_rows.clone_from(&rows);
-            }
-            Picture::Votes(votes) => {
-                for (node, row) in rows.iter_mut().enumerate() {
-                    let estimate = votes.votes[node].iter().flatten().next_back();
-                    row.extend(estimate.map(|vote| (1, Entry::of_value(&vote.value, EntryStatus::Stored))));
-                    row.extend(decision(&votes.decisions[node]));
-                }
-            }
+            Picture::Orders(orders) => read_deliveries(&mut rows, orders),
+            Picture::Attempts(attempts) => read_acceptors(&mut rows, attempts, &perspective, past),
+            Picture::Knowledge(knowledge) => self.read_floodset(&mut rows, knowledge, &cluster),
+            Picture::Votes(votes) => read_estimates(&mut rows, votes),
         }
         // FloodSet cannot stall: its rounds end on time even if messages are missing.
         let may_stall = !world.network().manual() && !matches!(picture, Picture::Knowledge(_));
         let is_overdue = may_stall && world.now() >= world.progress_at() + STALL_US;
         let stall = diagnose(&world).filter(|stall| !run::has_decided(&world) && (stall.stuck || is_overdue));
         Snapshot { cluster, picture, rows, stall, world }
+    }
+
+    fn read_floodset(&mut self, rows: &mut [Row], knowledge: &Knowledge, cluster: &Cluster) {
+        for (node, row) in rows.iter_mut().enumerate() {
+            let known = knowledge.rounds.iter().rev().find_map(|round| round.known[node].as_ref());
+            let values = knowledge.values.iter().zip(known.into_iter().flatten());
+            for (label, _) in values.filter(|(_, is_known)| **is_known) {
+                let (index, _) = self.values.insert_full(label.text.clone());
+                row.insert(index as u64 + 1, Entry::of_value(label, EntryStatus::Stored));
+            }
+            // The picture has a crashed node's set only as of its last whole round.
+            if cluster.nodes[node].status == Status::Crashed {
+                row.extend(self.previous_rows.get(node).cloned().unwrap_or_default());
+            }
+            add_decision(row, knowledge.decisions[node].as_ref());
+        }
+        self.previous_rows = rows.to_vec();
     }
 }
 
@@ -278,5 +258,42 @@ fn read_logs(rows: &mut [Row], perspective: &Perspective<'_>) {
             let status = status.min(EntryStatus::Committed);
             rows[log.id.index()].insert(index, Entry { name, colour, epoch: entry.epoch, status, differs });
         }
+    }
+}
+
+fn read_deliveries(rows: &mut [Row], orders: &Orders) {
+    for (row, sequence) in rows.iter_mut().zip(&orders.sequences) {
+        let delivered = sequence.messages.iter().flatten();
+        row.extend((1..).zip(delivered.map(|label| Entry::of_value(label, EntryStatus::Committed))));
+    }
+}
+
+fn read_acceptors(rows: &mut [Row], attempts: &Attempts, perspective: &Perspective<'_>, past: &Past) {
+    let world = perspective.world();
+    // Later states overwrite earlier ones, so each row ends up with the node's last durable state.
+    for state in past.settled(perspective) {
+        let label = |field| state.datum(field).value().map(|value| Label::value(value, world.values()));
+        let row = &mut rows[state.node.index()];
+        row.clear();
+        if let Some(accepted) = label(ACCEPTED) {
+            let is_chosen = attempts.shown().any(|ballot| ballot.chosen && ballot.proposes.as_ref() == Some(&accepted));
+            let status = if is_chosen { EntryStatus::Chosen } else { EntryStatus::Stored };
+            row.insert(1, Entry { epoch: state.number(ACCEPTED_IN), ..Entry::of_value(&accepted, status) });
+        }
+        add_decision(row, label(DECIDED).as_ref());
+    }
+}
+
+fn read_estimates(rows: &mut [Row], votes: &Votes) {
+    for (node, row) in rows.iter_mut().enumerate() {
+        let estimate = votes.votes[node].iter().flatten().next_back();
+        row.extend(estimate.map(|vote| (1, Entry::of_value(&vote.value, EntryStatus::Stored))));
+        add_decision(row, votes.decisions[node].as_ref());
+    }
+}
+
+fn add_decision(row: &mut Row, decision: Option<&Label>) {
+    if let Some(label) = decision {
+        row.insert(DECISION, Entry::of_value(label, EntryStatus::Committed));
     }
 }

@@ -27,6 +27,9 @@ const SHIFT_STEP: f64 = 7.0;
 /// because the arrow would appear to start there.
 const SYMBOL_COST: usize = 40;
 const LABEL_COST: usize = 5;
+/// The size of the area around an event's symbol that arrows should avoid.
+const SYMBOL_WIDTH: f64 = 16.0;
+const SYMBOL_HEIGHT: f64 = 12.0;
 /// The minimum length of a process's line.
 const MIN_LINE_LENGTH: f64 = 290.0;
 /// The vertical gap between the labels of neighbouring lines.
@@ -84,6 +87,7 @@ impl Layout {
             labels: Vec::new(),
             row_height,
         };
+
         // The first unoccupied x coordinate in each row.
         let mut free_x = vec![left; nodes.len()];
         let mut occupied = Occupied::default();
@@ -92,12 +96,8 @@ impl Layout {
             layout.arrows.extend(send.map(|send| (send, cell)));
             // If the diagram has a causal cycle, the send may not have been placed yet.
             let from = send.and_then(|send| layout.locations[send.row].get(send.column).copied());
-            let name = execution.message_at(cell).map(|message| shortened(execution.messages[message].name));
-            // A send is labelled on its left, because its arrows leave to the right.
-            let align = if matches!(execution.event(cell), Event::Send(_)) { Align::Right } else { Align::Middle };
-            let above = Placement::new(point(0.0, layout.y(cell.row)), align, name.as_deref(), clock(cell).as_deref());
-            let above = Placement { is_arrival: send.is_some(), ..above };
-            let placement = if send.is_some_and(|send| send.row < cell.row) { above.mirrored() } else { above };
+            let placement = initial_placement(execution, cell, layout.y(cell.row), clock(cell).as_deref());
+
             let lines_crossed = send.map_or(0, |send| send.row.abs_diff(cell.row) - 1) as f64;
             let after_send = from.map_or(0.0, |from| from.x + MIN_ARROW_SPAN + ARROW_SPAN_PER_LINE * lines_crossed);
             let min_x = after_send.max(free_x[cell.row] - placement.extent().start);
@@ -124,6 +124,17 @@ impl Layout {
     }
 }
 
+/// Places an event at x = 0. Its label is above the line, unless an arrow arrives from there.
+fn initial_placement(execution: &Execution<'_>, cell: Cell, y: f64, clock: Option<&str>) -> Placement {
+    let send = arrow_source(execution, cell);
+    let name = execution.message_at(cell).map(|message| shortened(execution.messages[message].name));
+    // A send is labelled on its left, because its arrows leave to the right.
+    let align = if matches!(execution.event(cell), Event::Send(_)) { Align::Right } else { Align::Middle };
+    let above = Placement::new(point(0.0, y), align, name.as_deref(), clock);
+    let above = Placement { is_arrival: send.is_some(), ..above };
+    if send.is_some_and(|send| send.row < cell.row) { above.mirrored() } else { above }
+}
+
 /// Returns the send event whose arrow ends at `cell`. An arrow ends at each receive event, or at the delivery if no
 /// receive event precedes it.
 fn arrow_source(execution: &Execution<'_>, cell: Cell) -> Option<Cell> {
@@ -139,13 +150,12 @@ impl Occupied {
     fn place(&mut self, earliest: &Placement, from: Option<Point>) -> Placement {
         let left = earliest.extent().start;
         let arrows = Vec::from_iter(self.arrows.iter().copied().filter(|(_, to)| to.x > left));
-        let obstacles = Vec::from_iter(self.placements.iter().filter(|other| {
-            let is_between = |from: Point| (other.at.y - from.y) * (other.at.y - earliest.at.y) <= 0.0;
-            from.is_some_and(|from| from != other.at && is_between(from) && other.extent().end > from.x)
-        }));
+        let obstacles = from.map_or_else(Vec::new, |from| self.obstacles(from, earliest.at.y));
+
         let mut best = earliest.clone();
         let mut best_cost = usize::MAX;
         for step in 0..=MAX_SHIFT_STEPS {
+            // Each step costs 1, so no later placement can be cheaper.
             if best_cost <= step {
                 break;
             }
@@ -161,6 +171,14 @@ impl Occupied {
         self.arrows.extend(from.map(|from| (from, best.at)));
         self.placements.push(best.clone());
         best
+    }
+
+    /// Returns the events that an arrow from `from` to the line at `target_y` could cross.
+    fn obstacles(&self, from: Point, target_y: f64) -> Vec<&Placement> {
+        let y_range = from.y.min(target_y)..=from.y.max(target_y);
+        let is_obstacle =
+            |other: &&Placement| other.at != from && y_range.contains(&other.at.y) && other.extent().end > from.x;
+        self.placements.iter().filter(is_obstacle).collect()
     }
 }
 
@@ -212,6 +230,7 @@ impl Placement {
     /// Returns the penalty for the `arrows` that cross the event's symbol or label.
     fn cost(&self, arrows: &[(Point, Point)]) -> usize {
         let labels = self.label.iter().map(|text| crossing(arrows, text.area.widened(1.0)));
-        SYMBOL_COST * crossing(arrows, Rect::around(self.at, 16.0, 12.0)) + LABEL_COST * labels.sum::<usize>()
+        SYMBOL_COST * crossing(arrows, Rect::around(self.at, SYMBOL_WIDTH, SYMBOL_HEIGHT))
+            + LABEL_COST * labels.sum::<usize>()
     }
 }

@@ -6,7 +6,7 @@ use super::symbols::{self, Highlight, LEGEND_SYMBOL_SIZE};
 use super::table::{Row, Table};
 use super::words;
 use consensus_figures::figure::sheet::{self, Sheet};
-use consensus_figures::figure::storyboard::grid::{self, NARROWEST, Tile, share};
+use consensus_figures::figure::storyboard::grid::{self, MIN_PANEL_WIDTH, Tile, width_per_panel};
 use consensus_figures::figure::storyboard::{LOST, Mark, NEW, draw_mark};
 use consensus_position::internal::{Panel, Position};
 
@@ -26,7 +26,7 @@ pub fn draw(position: &Position, panels: &[Panel], width: i32) -> Sheet {
         let (row_centres, height) = layout.row_centres(table.rows.iter().map(|_| 0));
         let mut picture = layout.draw(table, &row_centres, |_, _| Highlight::Plain);
         let title = format!("{} {}", words::label(position, index, panels.len()), panel.title);
-        sheet.description += &(sheet::said(&title) + &sheet::said(&panel.caption));
+        sheet.description += &(sheet::as_sentence(&title) + &sheet::as_sentence(&panel.caption));
         for (row, (node, centre_y)) in table.rows.iter().zip(row_centres).enumerate() {
             sheet.description += &table.describe(node, |column| change(row, column).map(mark_label));
             for (column, &(x, width)) in layout.columns().iter().enumerate() {
@@ -37,7 +37,7 @@ pub fn draw(position: &Position, panels: &[Panel], width: i32) -> Sheet {
                 marks.push(mark);
             }
         }
-        tiles.push(Tile { title, picture, height, sentence: panel.caption.clone() });
+        tiles.push(Tile { title, picture, height, caption: panel.caption.clone() });
     }
     grid::draw(&mut sheet, tiles.into_iter(), grid_columns);
     add_legend(&mut sheet, &tables, &marks);
@@ -64,14 +64,17 @@ fn panel_table(panel: &Panel, has_commands: bool) -> Option<Table> {
 /// Returns the number of grid columns and the layout of a panel. Uses tight cells only if medium ones do not fit, or
 /// need more grid rows.
 fn arrange(tables: &[Table], width: i32) -> (usize, Layout) {
-    let grid_rows = |layout: &Layout| {
-        let max_columns =
-            (1..=tables.len()).rfind(|grid_columns| share(width, *grid_columns) >= layout.width.max(NARROWEST));
-        max_columns.map(|grid_columns| tables.len().div_ceil(grid_columns))
-    };
     let [medium, tight] = [MEDIUM, TIGHT].map(|scale| Layout::of(tables, scale));
-    let layout = if grid_rows(&medium).is_some() && grid_rows(&medium) == grid_rows(&tight) { medium } else { tight };
-    (grid_rows(&layout).map_or(1, |grid_rows| tables.len().div_ceil(grid_rows)), layout)
+    let Some(row_count) = min_grid_rows(tables.len(), &tight, width) else { return (1, tight) };
+    let layout = if min_grid_rows(tables.len(), &medium, width) == Some(row_count) { medium } else { tight };
+    (tables.len().div_ceil(row_count), layout)
+}
+
+/// Returns the number of grid rows that the panels need, or `None` if a single panel exceeds `width`.
+fn min_grid_rows(panel_count: usize, layout: &Layout, width: i32) -> Option<usize> {
+    let required_width = layout.width.max(MIN_PANEL_WIDTH);
+    let max_columns = (1..=panel_count).rfind(|columns| width_per_panel(width, *columns) >= required_width)?;
+    Some(panel_count.div_ceil(max_columns))
 }
 
 fn mark_label(mark: Mark) -> &'static str {

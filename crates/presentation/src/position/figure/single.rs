@@ -9,7 +9,7 @@ use crate::position::diagram::{self, Picture};
 use consensus_figures::drawing::Ink;
 use consensus_figures::figure::pixels;
 use consensus_figures::figure::sheet::{self, Page, Sheet};
-use consensus_figures::figure::storyboard::grid::LINE;
+use consensus_figures::figure::storyboard::grid::LINE_HEIGHT;
 use consensus_position::internal::{self as position, Answer, Detail, Finding, Position};
 use consensus_stage::text::Font;
 
@@ -46,7 +46,8 @@ fn draw(position: &Position, answer: Option<&Answer>, width: i32) -> Sheet {
         Position::Raft(logs) => Table::of_logs(logs),
         Position::Paxos(acceptors) => Table::of_acceptors(acceptors),
         Position::Broadcast(broadcasts) => {
-            return diagram_sheet(diagram::draw(broadcasts, answer, false), answer, width);
+            let show_clocks = false;
+            return diagram_sheet(diagram::draw(broadcasts, answer, show_clocks), answer, width);
         }
     };
     let mut sheet = table_sheet(&table, answer, width);
@@ -54,13 +55,13 @@ fn draw(position: &Position, answer: Option<&Answer>, width: i32) -> Sheet {
         sheet.description += &table.describe(row, |column| highlight(answer, index, column).meaning());
         let text = remark(answer, index);
         if !text.is_empty() {
-            sheet.description += &sheet::said(&format!("{}: {text}", row.name));
+            sheet.description += &sheet::as_sentence(&format!("{}: {text}", row.name));
         }
     }
     if let Some(term_note) = words::latest_term(position) {
-        pixels::text(&mut sheet.drawing, (0, sheet.height + LINE), &term_note, STATUS_FONT, Ink::Text);
-        sheet.height += 2 * LINE - 4;
-        sheet.description += &sheet::said(&term_note);
+        pixels::text(&mut sheet.drawing, (0, sheet.height + LINE_HEIGHT), &term_note, STATUS_FONT, Ink::Text);
+        sheet.height += 2 * LINE_HEIGHT - 4;
+        sheet.description += &sheet::as_sentence(&term_note);
     }
     sheet.notes.extend(words::notation_note(position, table.has_commands()));
     sheet
@@ -73,10 +74,10 @@ fn diagram_sheet(picture: Picture, answer: Option<&Answer>, width: i32) -> Sheet
     let width = width.max(right);
     let (x, y) = if right + TEXT_GAP + MIN_FINDINGS_WIDTH <= width { (right + TEXT_GAP, 0) } else { (0, bottom) };
     let mut page = Page::new(0, width - x);
-    let mut description = sheet::said(&description);
+    let mut description = sheet::as_sentence(&description);
     for Finding { text, .. } in answer.iter().flat_map(|answer| &answer.findings) {
         page.paragraph(text, REMARK_FONT, Ink::Text);
-        description += &sheet::said(text);
+        description += &sheet::as_sentence(text);
     }
     let height = bottom.max(y + page.y);
     drawing.append_group(page.drawing, pixels::point((x, y)));
@@ -101,30 +102,38 @@ fn table_sheet(table: &Table, answer: Option<&Answer>, width: i32) -> Sheet {
     let side_texts = |row: usize| [(table.rows[row].status.as_str(), STATUS_FONT), (remark(answer, row), REMARK_FONT)];
     let rows = 0..table.rows.len();
     let widest = rows.clone().flat_map(side_texts).map(|(text, font)| font.width(text)).max().unwrap_or(0);
-    let required_width = |layout: &Layout, wrap_width: i32| {
-        layout.width + if widest > 0 { TEXT_GAP + widest.min(wrap_width) } else { 0 }
-    };
-    let [large, medium] = [LARGE, MEDIUM].map(|scale| Layout::of(std::slice::from_ref(table), scale));
-    // A width above that of paper means a slide that is short of height, so large cells would not help.
-    let fits_large = required_width(&large, PREFERRED_TEXT_WIDTH) <= width && width <= super::PAPER_WIDTH;
-    let layout = if fits_large { large } else { medium };
-    let width = width.max(required_width(&layout, MIN_TEXT_WIDTH));
+    let (layout, width) = choose_layout(table, widest, width);
 
     let left = layout.width + TEXT_GAP;
     let wrap = |(text, font): (&str, Font)| font.wrap(text, width - left).into_iter().map(move |line| (line, font));
     let wrap_row = |row: usize| Vec::from_iter(side_texts(row).into_iter().flat_map(wrap));
     let lines_by_row = Vec::from_iter(rows.map(wrap_row));
-    let (row_centres, height) = layout.row_centres(lines_by_row.iter().map(|lines| LINE * lines.len() as i32 + 4));
+    let (row_centres, height) =
+        layout.row_centres(lines_by_row.iter().map(|lines| LINE_HEIGHT * lines.len() as i32 + 4));
     let mut drawing = layout.draw(table, &row_centres, |row, column| highlight(answer, row, column));
     for (lines, centre_y) in lines_by_row.iter().zip(row_centres) {
         for ((line, font), number) in lines.iter().zip(0..) {
-            let y = centre_y + LINE * number - LINE * (lines.len() as i32 - 1) / 2;
+            // Centre the block of lines on the row.
+            let y = centre_y + LINE_HEIGHT * number - LINE_HEIGHT * (lines.len() as i32 - 1) / 2;
             pixels::text(&mut drawing, (left, y), line, *font, Ink::Text);
         }
     }
     let mut sheet = Sheet { drawing, width, height, ..Sheet::default() };
     add_legend(&mut sheet, table, answer);
     sheet
+}
+
+/// Chooses the cell size for a table with text of `text_width` beside it. Also returns the width of the sheet.
+fn choose_layout(table: &Table, text_width: i32, width: i32) -> (Layout, i32) {
+    let required_width = |layout: &Layout, wrap_width: i32| {
+        if text_width > 0 { layout.width + TEXT_GAP + text_width.min(wrap_width) } else { layout.width }
+    };
+    let [large, medium] = [LARGE, MEDIUM].map(|scale| Layout::of(std::slice::from_ref(table), scale));
+    // A width above that of paper means a slide that is short of height, so large cells would not help.
+    let fits_large = required_width(&large, PREFERRED_TEXT_WIDTH) <= width && width <= super::PAPER_WIDTH;
+    let layout = if fits_large { large } else { medium };
+    let width = width.max(required_width(&layout, MIN_TEXT_WIDTH));
+    (layout, width)
 }
 
 /// Adds the cell styles that occur in the table to the legend.

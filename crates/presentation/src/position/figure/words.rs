@@ -1,6 +1,6 @@
 //! Labels, exam questions and warnings for the figures of a position (a cluster state that the user types).
 
-use consensus_figures::figure::sheet::said;
+use consensus_figures::figure::sheet::as_sentence;
 use consensus_figures::figure::storyboard::letter;
 use consensus_position::internal::{Detail, Leader, Position, Proposal};
 use consensus_stage::english::{count, joined as listed};
@@ -128,7 +128,7 @@ pub fn label(position: &Position, index: usize, count: usize) -> String {
 /// Joins the title and the findings of `detail` into one paragraph.
 pub(super) fn detail(detail: &Detail) -> String {
     let texts = [&detail.title].into_iter().chain(detail.findings.iter().map(|finding| &finding.text));
-    texts.map(|text| said(text)).collect::<String>().trim_end().to_owned()
+    texts.map(|text| as_sentence(text)).collect::<String>().trim_end().to_owned()
 }
 
 /// Warns that a figure is `factor` times as wide as a page.

@@ -68,19 +68,9 @@ impl SharedColumns {
         for table in tables {
             merge(&mut keys, &scheme.keys(table));
         }
-        let mut columns: Vec<Column> = keys.iter().map(|_| blank_column(0)).collect();
-        for table in tables {
-            for (column, index) in table.columns.iter().zip(indices_in(&keys, &scheme.keys(table))) {
-                keep_wider(&mut columns[index].label, &column.label, |label| SMALL.width(label));
-                columns[index].symbols.extend(column.symbols.iter().filter(|symbol| symbol.width() > 0).cloned());
-                if let Some([title, subtitle]) = &column.group {
-                    let [widest_title, widest_subtitle] =
-                        columns[first_of_group(&keys, index)].group.get_or_insert_default();
-                    keep_wider(widest_title, title, |title| BOLD.width(title));
-                    keep_wider(widest_subtitle, subtitle, |subtitle| BODY.width(subtitle));
-                }
-            }
-        }
+        let columns = widest_columns(tables, &scheme, &keys);
+
+        // Drop the columns that are empty on every slide.
         let mut table = Table::default();
         let mut table_indices = Vec::with_capacity(columns.len());
         for column in columns {
@@ -92,7 +82,8 @@ impl SharedColumns {
                 table_indices.push(None);
             }
         }
-        SharedColumns { scheme, keys, table_indices, width: table.arrange(left) + RIGHT_MARGIN, table }
+        let width = table.arrange(left) + RIGHT_MARGIN;
+        SharedColumns { scheme, keys, table_indices, width, table }
     }
 
     /// Moves all columns to the right.
@@ -133,6 +124,24 @@ impl SharedColumns {
     }
 }
 
+/// Returns a column for each key, with its widest headings and all its symbols from `tables`.
+fn widest_columns(tables: &[&Table], scheme: &KeyScheme, keys: &[Key]) -> Vec<Column> {
+    let mut columns: Vec<Column> = keys.iter().map(|_| blank_column(0)).collect();
+    for table in tables {
+        for (column, index) in table.columns.iter().zip(indices_in(keys, &scheme.keys(table))) {
+            keep_wider(&mut columns[index].label, &column.label, |label| SMALL.width(label));
+            columns[index].symbols.extend(column.symbols.iter().filter(|symbol| symbol.width() > 0).cloned());
+            if let Some([title, subtitle]) = &column.group {
+                let [widest_title, widest_subtitle] =
+                    columns[first_of_group(keys, index)].group.get_or_insert_default();
+                keep_wider(widest_title, title, |title| BOLD.width(title));
+                keep_wider(widest_subtitle, subtitle, |subtitle| BODY.width(subtitle));
+            }
+        }
+    }
+    columns
+}
+
 fn blank_column(rows: usize) -> Column {
     Column { group: None, label: String::new(), symbols: vec![Symbol::Empty; rows], x: 0, width: 0 }
 }
@@ -157,7 +166,8 @@ impl KeyScheme {
         let scrolled = 0..table.columns.iter().rposition(is_numbered).map_or(0, |last| last + 1);
         let mut group = String::new();
         let mut group_count = 0;
-        let key = |(index, column): (usize, &Column)| {
+        let mut keys = Vec::new();
+        for (index, column) in table.columns.iter().enumerate() {
             if let Some([title, _]) = &column.group {
                 group_count += 1;
                 group = match self.numbering {
@@ -173,9 +183,9 @@ impl KeyScheme {
                 _ if column.label.is_empty() && is_last && !has_cells => REMARKS,
                 _ => &column.label,
             };
-            Key { group: group.clone(), column: column.to_owned() }
-        };
-        table.columns.iter().enumerate().map(key).collect()
+            keys.push(Key { group: group.clone(), column: column.to_owned() });
+        }
+        keys
     }
 }
 
@@ -202,20 +212,23 @@ fn merge(all: &mut Vec<Key>, keys: &[Key]) {
             next = found + 1;
             continue;
         }
-        // Insert a new column as far right as possible, without leaving its group or splitting another. The remarks
-        // column stays last in its group.
         let following = keys[index + 1..].iter().find_map(find_remaining);
-        let insert_at = match (next.saturating_sub(1)..all.len()).find(|at| all[*at].group == key.group) {
-            Some(start) => {
-                let end = (start..all.len()).find(|at| all[*at].group != key.group || all[*at].column == REMARKS);
-                end.into_iter().chain(following).min()
-            }
-            None => following.map(|at| first_of_group(all, at)),
-        };
-        let insert_at = insert_at.unwrap_or(all.len()).max(next);
+        let insert_at = insertion_index(all, key, next, following).max(next);
         all.insert(insert_at, key.clone());
         next = insert_at + 1;
     }
+}
+
+/// Returns the rightmost index for a new `key` that keeps every group contiguous, with its remarks column last.
+///
+/// `start` is the index after the key's left neighbour. `following` is the index of the first key that must follow it.
+fn insertion_index(all: &[Key], key: &Key, start: usize, following: Option<usize>) -> usize {
+    let Some(in_group) = (start.saturating_sub(1)..all.len()).find(|at| all[*at].group == key.group) else {
+        // The key begins a new group.
+        return following.map_or(all.len(), |at| first_of_group(all, at));
+    };
+    let group_end = (in_group..all.len()).find(|at| all[*at].group != key.group || all[*at].column == REMARKS);
+    group_end.unwrap_or(all.len()).min(following.unwrap_or(all.len()))
 }
 
 /// Returns the index in `all` of each of `keys`, which must have been merged into it.

@@ -41,6 +41,7 @@ const TABLE_MARGIN: i32 = 14;
 const ROW_HEIGHTS: [i32; 5] = [54, 44, 37, 32, 29];
 /// The row heights to try if there are lines between the rows.
 const LINKED_ROW_HEIGHTS: [i32; 5] = [66, 56, 48, 42, 36];
+const NOTE_GAP: i32 = 3;
 const LINE_HEIGHT: i32 = 17;
 
 /// The content of one slide, before it is laid out.
@@ -57,29 +58,28 @@ pub struct Still {
 
 impl Still {
     /// Reads the rows at the cursor, with the messages of `beat`, or else with those in flight.
-    pub fn of(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>, beat: Option<&Beat>) -> Still {
+    pub fn of(session: &Session, now_us: u64, columns: u64, viewer: Option<NodeId>, beat: Option<&Beat>) -> Still {
         let world = session.world();
-        let (mut sheet, mut rows) = with_run(session, shown, viewer, |run| read(run, columns, false));
+        let is_tight = false;
+        let (mut sheet, mut rows) = with_run(session, now_us, viewer, |run| read(run, columns, is_tight));
         columns::wrap_long_text(&mut rows.table);
-        let scene = Scene::paused(session, shown.max(world.now()));
+        let scene = Scene::paused(session, now_us.max(world.now()));
         let mut traffic = Traffic::default();
         let mut remark = String::new();
         if let Some(beat) = beat {
-            // No arrow may cross a cut link: draw a message in flight as lost, and omit one that arrived before the
-            // cut.
-            let mut drawn = beat.clone();
-            let is_cut = |message: &BeatMessage| world.network().blocked(message.from, message.to);
-            drawn.messages.retain(|message| message.fate != Fate::Arrived || !is_cut(message));
-            drawn.messages.iter_mut().filter(|message| is_cut(message)).for_each(|message| message.fate = Fate::Lost);
+            let drawn = without_arrows_across_cuts(beat, world);
             traffic = Traffic::of(&scene, Telling::new(Some(&drawn), 1.0, false));
             let narrated_count = beat.messages.iter().filter(|message| message.from != message.to).count();
             if traffic.moving.len() < narrated_count || beat.sentence != beat.sentence_for_diagrams() {
                 remark = words::drawn_receivers_note(traffic.moving.iter().map(|message| message.to).collect());
             }
             sheet.notes.extend(words::undelivered(traffic.inboxes.waiting.iter().map(|message| message.to)));
-        } else if let (None, groups @ [_, ..]) = (viewer, &flights::groups(world)[..]) {
-            traffic = Traffic::of(&scene, Telling::default());
-            flights::list(&mut sheet, groups);
+        } else if viewer.is_none() {
+            let groups = flights::groups(world);
+            if !groups.is_empty() {
+                traffic = Traffic::of(&scene, Telling::default());
+                flights::list(&mut sheet, &groups);
+            }
         }
         // Inboxes would be illegible on a slide, so the notes list their messages instead.
         traffic.inboxes = Inboxes::default();
@@ -123,6 +123,15 @@ impl Still {
     }
 }
 
+/// Adjusts the messages on cut links: one in flight is drawn as lost, and one that arrived before the cut is omitted.
+fn without_arrows_across_cuts(beat: &Beat, world: &World) -> Beat {
+    let mut drawn = beat.clone();
+    let is_cut = |message: &BeatMessage| world.network().blocked(message.from, message.to);
+    drawn.messages.retain(|message| message.fate != Fate::Arrived || !is_cut(message));
+    drawn.messages.iter_mut().filter(|message| is_cut(message)).for_each(|message| message.fate = Fate::Lost);
+    drawn
+}
+
 /// The content of all slides, with their shared layout.
 pub struct Series {
     pub stills: Vec<Still>,
@@ -148,6 +157,7 @@ impl Series {
             if columns.is_some() || count <= min_columns || series.width <= available_width(&series.order) {
                 return series;
             }
+            // Each attempt reads all stills again, so take larger steps while there are many columns.
             count -= if count > 8 { 2 } else { 1 };
         }
     }
@@ -196,6 +206,7 @@ impl Series {
         let board = Board::fixed(&content, Room::new(slide::WIDTH.into(), 0.0, BODY.0.into()), &places);
         let bottom = board.height as i32;
         let half_cell = half_cell_height(row_height, self.has_links());
+
         self.highlight(&mut sheet, &board, still.traffic.highlighted);
         rows.table.draw_headings(&mut sheet.drawing, 0);
         draw_commit_lines(&mut sheet, &board, still);
@@ -203,26 +214,37 @@ impl Series {
             pixels::line(&mut sheet.drawing, (0, y), (self.width, y), WALL);
             sheet.explain(Symbol::Line(WALL), stage::NO_MESSAGE_PASSES);
         }
-        let network = still.network_note(&self.order);
-        for (index, line) in (0..).zip(BODY.wrap(&network, self.width)) {
-            pixels::text(
-                &mut sheet.drawing,
-                (0, bottom + 3 + LINE_HEIGHT * index + LINE_HEIGHT / 2),
-                &line,
-                BODY,
-                Ink::Alarm,
-            );
-        }
-        sheet.description += &format!("{network} ");
+        self.draw_network_note(&mut sheet, still, bottom);
         for link in &rows.table.links {
             draw_link(&mut sheet.drawing, link, &rows.table, &board, half_cell);
         }
         draw_nodes(&mut sheet, rows, &still.roles(&self.order), &board, 0, self.gutter + NODE_WIDTH, half_cell);
         let flow = Flow::of(&board.gutter, &still.traffic);
         flights::draw(&mut sheet, &still.world, rows.work.as_ref(), &still.traffic, &board, &flow);
+
+        // Move everything down to make room for the headings.
         let drawn = std::mem::take(&mut sheet.drawing);
         sheet.drawing.append_group(drawn, pixels::point((0, self.heading_height)));
-        Sheet { width: self.width, height: self.heading_height + bottom + 3 + LINE_HEIGHT * self.note_lines, ..sheet }
+        Sheet {
+            width: self.width,
+            height: self.heading_height + bottom + NOTE_GAP + LINE_HEIGHT * self.note_lines,
+            ..sheet
+        }
+    }
+
+    /// Draws the note on partitions and quorums below the rows, which end at y = `bottom`.
+    fn draw_network_note(&self, sheet: &mut Sheet, still: &Still, bottom: i32) {
+        let network = still.network_note(&self.order);
+        for (index, line) in (0..).zip(BODY.wrap(&network, self.width)) {
+            pixels::text(
+                &mut sheet.drawing,
+                (0, bottom + NOTE_GAP + LINE_HEIGHT * index + LINE_HEIGHT / 2),
+                &line,
+                BODY,
+                Ink::Alarm,
+            );
+        }
+        sheet.description += &format!("{network} ");
     }
 
     /// Shades the rows of the nodes that a beat is about, unless it is about all of them.
@@ -261,7 +283,7 @@ fn draw_commit_lines(sheet: &mut Sheet, board: &Board, still: &Still) {
 }
 
 /// Draws the rows at the cursor for a single slide, once for each row height, the tallest first.
-pub fn drafts(session: &Session, shown: u64, columns: Option<u64>, viewer: Option<NodeId>) -> Vec<Sheet> {
-    let series = Series::fitting(columns, |columns| vec![Still::of(session, shown, columns, viewer, None)]);
+pub fn drafts(session: &Session, now_us: u64, columns: Option<u64>, viewer: Option<NodeId>) -> Vec<Sheet> {
+    let series = Series::fitting(columns, |columns| vec![Still::of(session, now_us, columns, viewer, None)]);
     series.row_heights().map(|row| series.draw(&series.stills[0], row)).collect()
 }

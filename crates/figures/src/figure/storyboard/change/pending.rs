@@ -23,20 +23,24 @@ pub fn at_end(previous: &Snapshot, current: &Snapshot, is_last_panel: bool) -> V
     let user_commands = current.user_commands();
     let is_notable = |entry: &Entry| reports_all || user_commands.contains(&entry.name);
     match current.picture {
-        Picture::Lists => match current.equivocation() {
-            Some(position) if previous.equivocation().is_none() => vec![equivocation(current, position)],
-            _ => uncommitted_progress(previous, current, &|entry| !is_last_panel || is_notable(entry))
-                .chain(stale(current))
-                .collect(),
-        },
+        Picture::Lists => {
+            if let Some(index) = current.equivocation()
+                && previous.equivocation().is_none()
+            {
+                return vec![equivocation(current, index)];
+            }
+            let mut changes = uncommitted_progress(previous, current, |entry| !is_last_panel || is_notable(entry));
+            changes.extend(stale(current));
+            changes
+        }
         Picture::Orders(_) => {
             let is_old = |entry: &Entry| previous.entries().any(|(.., old)| old.name == entry.name);
             let holds_back = |node| Some(Change::HoldsBack(node, held_back::note(&current.world, node)?));
             let held_back = run::running(&current.world).iter().find_map(holds_back);
-            missing_deliveries(current, &|entry| is_notable(entry) || is_old(entry))
-                .chain(held_back)
-                .chain(undelivered(current))
-                .collect()
+            let mut changes = missing_deliveries(current, |entry| is_notable(entry) || is_old(entry));
+            changes.extend(held_back);
+            changes.extend(undelivered(current));
+            changes
         }
         _ => Vec::new(),
     }
@@ -58,11 +62,7 @@ fn with_holder((node, index, entry): (NodeId, u64, &Entry)) -> (IndexedEntry, No
 }
 
 /// Returns the uncommitted entries that have reached more nodes or have been chosen since `previous`, and are `wanted`.
-fn uncommitted_progress(
-    previous: &Snapshot,
-    current: &Snapshot,
-    wanted: &dyn Fn(&Entry) -> bool,
-) -> impl Iterator<Item = Change> + use<> {
+fn uncommitted_progress(previous: &Snapshot, current: &Snapshot, wanted: impl Fn(&Entry) -> bool) -> Vec<Change> {
     let mut changes = Vec::new();
     for status in [EntryStatus::Chosen, EntryStatus::Stored] {
         let uncommitted = current.entries().filter(|(.., entry)| entry.status == status && wanted(entry));
@@ -70,21 +70,22 @@ fn uncommitted_progress(
         let with_identity = |(node, index, entry): (NodeId, u64, &Entry)| {
             ((index, entry.name.clone(), current.epoch_identifies_entry().then_some(entry.epoch)), node)
         };
-        let is_new = |node: NodeId, index: u64| {
-            let is_unchanged = |entry: &Entry| {
-                previous.has_entry(node, index, entry)
-                    && previous.entry(node, index).is_some_and(|old| old.status == status)
-            };
-            !current.entry(node, index).is_some_and(is_unchanged)
-        };
         for (nodes, entries) in group_by_holders(uncommitted.map(with_identity)) {
-            if entries.iter().any(|(index, ..)| nodes.iter().any(|node| is_new(node, *index))) {
+            if entries.iter().any(|(index, ..)| nodes.iter().any(|node| !is_unchanged(previous, current, node, *index)))
+            {
                 let entries = entries.into_iter().map(|(index, name, _)| (index, name)).collect();
                 changes.push(Change::Open { nodes, entries, chosen: status == EntryStatus::Chosen });
             }
         }
     }
-    changes.into_iter().take(MAX_GROUPS)
+    changes.truncate(MAX_GROUPS);
+    changes
+}
+
+/// Returns whether `node` has the same entry at `index` in both snapshots, with the same status.
+fn is_unchanged(previous: &Snapshot, current: &Snapshot, node: NodeId, index: u64) -> bool {
+    let (Some(old), Some(new)) = (previous.entry(node, index), current.entry(node, index)) else { return false };
+    previous.has_entry(node, index, new) && old.status == new.status
 }
 
 /// Returns entries of honest nodes that conflict with the chosen log.
@@ -97,7 +98,7 @@ fn stale(current: &Snapshot) -> Option<Change> {
 }
 
 /// Returns the `wanted` messages that some node has delivered and a running one has not, the largest groups first.
-fn missing_deliveries(current: &Snapshot, wanted: &dyn Fn(&Entry) -> bool) -> impl Iterator<Item = Change> + use<> {
+fn missing_deliveries(current: &Snapshot, wanted: impl Fn(&Entry) -> bool) -> Vec<Change> {
     let delivered: Vec<_> = run::nodes(&current.world).map(|node| values(current, node)).collect();
     let running = run::running(&current.world);
     let lacking = current.entries().filter(|(.., entry)| wanted(entry)).flat_map(|(.., entry)| {
@@ -106,7 +107,7 @@ fn missing_deliveries(current: &Snapshot, wanted: &dyn Fn(&Entry) -> bool) -> im
     });
     let mut groups: Vec<_> = group_by_holders(lacking).into_iter().collect();
     groups.sort_by_key(|(_, values)| std::cmp::Reverse(values.len()));
-    groups.into_iter().take(MAX_GROUPS).map(|(nodes, values)| Change::Lack { nodes, values })
+    groups.into_iter().take(MAX_GROUPS).map(|(nodes, values)| Change::Lack { nodes, values }).collect()
 }
 
 /// Returns the clients' commands that no node has delivered, if the run has stalled or ended.

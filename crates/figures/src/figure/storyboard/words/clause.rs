@@ -42,7 +42,6 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
     let Snapshot { world, cluster, picture, .. } = snapshot;
     let protocol = world.scenario().protocol;
     let with_verb = |subject: &NodeSet, verb| with_verb(*subject, verb, world);
-    let is_or_are = |many: bool| if many { "are" } else { "is" };
     match change {
         Change::Faults(events) => describe_faults(events, world),
         Change::Partitioned(sides) => match sides[..] {
@@ -151,27 +150,14 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
                 name(value)
             )
         }
-        Change::Gain { nodes, values: gained } => {
-            let (verb, noun) = match picture {
-                Picture::Orders(_) => (["delivers", "deliver"], "messages"),
-                Picture::Votes(_) => (["takes", "take"], "estimates"),
-                Picture::Lists => (["gets", "get"], "entries"),
-                _ => (["gets", "get"], "values"),
-            };
-            let object = match picture {
-                _ if gained.is_empty() => {
-                    format!("{} {noun}", if matches!(picture, Picture::Orders(_)) { "several" } else { "new" })
-                }
-                Picture::Votes(_) => format!("the estimate {}", gained.join(", then ")),
-                _ => values(gained, noun),
-            };
-            format!("{} {object}", with_verb(nodes, verb))
-        }
+        Change::Gain { nodes, values: gained } => describe_gain(*nodes, gained, snapshot),
         Change::Decide { nodes, value } => format!("{} {}", with_verb(nodes, ["decides", "decide"]), name(value)),
         Change::Violated(property) => match BrokenGuarantee::of(world).and_then(|broken| broken.disagreement) {
-            Some(Disagreement { place, sides: [(one, first), (other, second)], .. }) if *picture == Picture::Lists => {
+            Some(Disagreement { place: index, sides: [(one, first), (other, second)], .. })
+                if *picture == Picture::Lists =>
+            {
                 format!(
-                    "{one} has committed {} as entry\u{a0}{place}, but {other} has committed {}",
+                    "{one} has committed {} as entry\u{a0}{index}, but {other} has committed {}",
                     quoted(&first),
                     quoted(&second)
                 )
@@ -179,25 +165,52 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
             _ => format!("{property} is violated"),
         },
         Change::Open { nodes: holders, entries: pending, chosen } => {
-            let verb = is_or_are(pending.len() > 1);
-            let only = if holders.len() == 1 { "only " } else { "" };
-            let mut named = String::new();
-            if pending.len() > 1 {
-                let commands = snapshot.user_commands();
-                let from_user: Vec<IndexedEntry> =
-                    pending.iter().filter(|(_, name)| commands.contains(name)).cloned().collect();
-                if !from_user.is_empty() {
-                    named = user_commands_suffix(&from_user) + ",";
-                }
-            }
-            let status = uncommitted_status(*chosen, *holders, pending.len(), snapshot);
-            format!("{}{named} {verb} {only}on {}, {status}", entries(pending), nodes(*holders, world))
+            describe_uncommitted(*holders, pending, *chosen, snapshot)
         }
         Change::Lack { nodes: subject, values: missing } => {
             format!("{} {} not delivered {}", nodes(*subject, world), have(*subject), values(missing, "messages"))
         }
         Change::HoldsBack(node, note) => format!("{node} {}", english::lower(note.trim_end_matches('.'))),
     }
+}
+
+fn is_or_are(is_plural: bool) -> &'static str {
+    if is_plural { "are" } else { "is" }
+}
+
+/// Describes newly gained values, as in "n1 delivers several messages".
+fn describe_gain(nodes: NodeSet, gained: &[Rc<str>], Snapshot { world, picture, .. }: &Snapshot) -> String {
+    let (verb, noun) = match picture {
+        Picture::Orders(_) => (["delivers", "deliver"], "messages"),
+        Picture::Votes(_) => (["takes", "take"], "estimates"),
+        Picture::Lists => (["gets", "get"], "entries"),
+        _ => (["gets", "get"], "values"),
+    };
+    let object = match picture {
+        _ if gained.is_empty() => {
+            format!("{} {noun}", if matches!(picture, Picture::Orders(_)) { "several" } else { "new" })
+        }
+        Picture::Votes(_) => format!("the estimate {}", gained.join(", then ")),
+        _ => values(gained, noun),
+    };
+    format!("{} {object}", with_verb(nodes, verb, world))
+}
+
+/// Says where uncommitted entries are, as in "entries 2 and 3 are only on n1, not chosen".
+fn describe_uncommitted(holders: NodeSet, pending: &[IndexedEntry], is_chosen: bool, snapshot: &Snapshot) -> String {
+    let verb = is_or_are(pending.len() > 1);
+    let only = if holders.len() == 1 { "only " } else { "" };
+    let mut commands_suffix = String::new();
+    if pending.len() > 1 {
+        let commands = snapshot.user_commands();
+        let from_user: Vec<IndexedEntry> =
+            pending.iter().filter(|(_, name)| commands.contains(name)).cloned().collect();
+        if !from_user.is_empty() {
+            commands_suffix = user_commands_suffix(&from_user) + ",";
+        }
+    }
+    let status = uncommitted_status(is_chosen, holders, pending.len(), snapshot);
+    format!("{}{commands_suffix} {verb} {only}on {}, {status}", entries(pending), nodes(holders, &snapshot.world))
 }
 
 /// Describes `count` entries that `holders` have and no node has committed.
@@ -230,6 +243,7 @@ fn uncommitted_status(is_chosen: bool, holders: NodeSet, count: usize, snapshot:
 fn describe_faults(events: &[Event], world: &World) -> String {
     let affected: NodeSet = events.iter().map(|event| event.node).collect();
     let messages = |fate: &str| format!("{} {fate}", count(events.len(), "message is", "messages are"));
+    // A `Slow` event with a delay (`data`) of 0 ends the slowdown.
     let describe_one = |event: &Event| match event.kind {
         EventKind::Slow if event.data == 0 && event.node == event.peer => format!("{} is no longer slow", event.node),
         EventKind::Slow if event.data == 0 => {
@@ -247,6 +261,7 @@ fn describe_faults(events: &[Event], world: &World) -> String {
         (EventKind::Cut, [one, back]) if (one.node, one.peer) == (back.peer, back.node) => {
             format!("the link between {} is cut", english::nodes(affected))
         }
+        // Several copies of one message: `peer` is the sender, and `aux` is the kind of message.
         (EventKind::Drop, [first, _, ..])
             if events.iter().all(|event| (event.peer, event.aux) == (first.peer, first.aux)) =>
         {
@@ -257,6 +272,7 @@ fn describe_faults(events: &[Event], world: &World) -> String {
                 english::nodes(affected)
             )
         }
+        // Three or more faults are only counted.
         (EventKind::Drop, [_, _, _, ..]) => messages("dropped"),
         (EventKind::Delay, [_, _, _, ..]) => messages("delayed"),
         (EventKind::Duplicate, [_, _, _, ..]) => messages("duplicated"),

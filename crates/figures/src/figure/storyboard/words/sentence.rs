@@ -24,25 +24,29 @@ fn notable_changes(panel: &Panel) -> Vec<&Change> {
     if changes.iter().any(|change| matches!(change, Change::Among { .. } | Change::Lack { .. })) {
         changes.retain(|change| !is_filler(change));
     }
+
     let is_first = panel.follows.is_none();
     let commits_user_command = |change: &&Change| match change {
         Change::Committed(range) => !committed_user_commands(range, &panel.snapshot).is_empty(),
         _ => false,
     };
     let commits_are_routine = !changes.iter().any(commits_user_command);
+
     // The picture already shows these changes. Omit each kind completely, since a partial list would mislead.
-    let mut omit_above = |limit: usize, is_routine: &dyn Fn(&Change) -> bool| {
-        if changes.len() > limit {
-            changes.retain(|change| !is_routine(change));
+    if changes.len() > MAX_CLAUSES_WITH_ROUTINE {
+        changes.retain(|change| !matches!(change, Change::Round(_) | Change::StepDown(_)));
+        if is_first {
+            changes.retain(|change| !matches!(change, Change::NoWinner(_)));
         }
-    };
-    omit_above(MAX_CLAUSES_WITH_ROUTINE, &|change| {
-        matches!(change, Change::Round(_) | Change::StepDown(_)) || (is_first && matches!(change, Change::NoWinner(_)))
-    });
-    omit_above(MAX_CLAUSES_WITH_ROUTINE, &|change| matches!(change, Change::CatchUp(_)));
-    omit_above(MAX_CLAUSES_WITH_PROGRESS, &|change| matches!(change, Change::Gain { .. }));
-    if commits_are_routine {
-        omit_above(MAX_CLAUSES_WITH_PROGRESS, &|change| matches!(change, Change::Committed(_)));
+    }
+    if changes.len() > MAX_CLAUSES_WITH_ROUTINE {
+        changes.retain(|change| !matches!(change, Change::CatchUp(_)));
+    }
+    if changes.len() > MAX_CLAUSES_WITH_PROGRESS {
+        changes.retain(|change| !matches!(change, Change::Gain { .. }));
+    }
+    if changes.len() > MAX_CLAUSES_WITH_PROGRESS && commits_are_routine {
+        changes.retain(|change| !matches!(change, Change::Committed(_)));
     }
     changes
 }

@@ -64,12 +64,10 @@ fn title_text(storyboard: &Storyboard, index: usize) -> String {
     if repeats && summary.starts_with(STALLED) {
         return format!("Still {}", english::lower(&summary));
     }
-    let equivocation = |change: &Change| match change {
-        Change::Equivocation { position, .. } => Some(*position),
-        _ => None,
-    };
-    if let Some(position) = panel.changes.iter().find_map(equivocation) {
-        return format!("Two commands for entry\u{a0}{position}");
+    for change in &panel.changes {
+        if let Change::Equivocation { position, .. } = change {
+            return format!("Two commands for entry\u{a0}{position}");
+        }
     }
 
     // A title should not repeat the previous one, and most states of a broadcast say less than its faults do.
@@ -100,20 +98,26 @@ fn summarise_state(snapshot: &Snapshot) -> String {
     let leaders = snapshot.leaders();
     let newest = snapshot.newest_epoch();
     let leads = |node: NodeId| format!("{node} leads {}", epoch(cluster.nodes[node.index()].epoch));
-    match (stall, picture) {
-        _ if decisions.len() > 1 || snapshot.entries().any(|(.., entry)| entry.differs) => {
-            "The nodes disagree".to_owned()
-        }
-        _ if decisions.len() == 1 => format!("The decision is {}", decisions[0]),
-        (Some(stall), _) => format!("{STALLED}: {}", stall.cause),
-        (_, Picture::Attempts(attempts)) => match attempts.chosen().and_then(|attempt| attempt.proposes.as_ref()) {
+
+    if decisions.len() > 1 || snapshot.entries().any(|(.., entry)| entry.differs) {
+        return "The nodes disagree".to_owned();
+    }
+    if let Some(decision) = decisions.first() {
+        return format!("The decision is {decision}");
+    }
+    if let Some(stall) = stall {
+        return format!("{STALLED}: {}", stall.cause);
+    }
+
+    match picture {
+        Picture::Attempts(attempts) => match attempts.chosen().and_then(|attempt| attempt.proposes.as_ref()) {
             Some(value) => format!("The value {} is chosen", name(&value.text)),
             None if newest == 0 => "No ballot yet".to_owned(),
             None => format!("Ballot {newest}: nothing is chosen"),
         },
-        (_, Picture::Knowledge(_) | Picture::Votes(_)) if newest == 0 => "The start".to_owned(),
-        (_, Picture::Knowledge(_) | Picture::Votes(_)) => upper(&epoch(newest)),
-        (_, Picture::Orders(orders)) => {
+        Picture::Knowledge(_) | Picture::Votes(_) if newest == 0 => "The start".to_owned(),
+        Picture::Knowledge(_) | Picture::Votes(_) => upper(&epoch(newest)),
+        Picture::Orders(orders) => {
             match snapshot.nodes(|node| node.up() && orders.sequences[node.id.index()].missing > 0) {
                 _ if orders.total == 0 => "Nothing is delivered".to_owned(),
                 lacking if lacking.is_empty() => "No running node lacks a delivery".to_owned(),

@@ -1,0 +1,294 @@
+//! Lists the changes between two consecutive snapshots of a run, for the caption of a panel in a figure.
+//!
+//! *Epoch* means a term, ballot or view. A snapshot's [`Picture`] tells the protocol families apart: logs (`Lists`),
+//! Paxos (`Attempts`), broadcasts (`Orders`), FloodSet (`Knowledge`) and Ben-Or (`Votes`).
+
+use super::{Change, IndexedEntry, MAX_GROUPS, MAX_NAMED_VALUES, group_by_holders, values};
+use crate::figure::storyboard::snapshot::{DECISION, Entry, Snapshot};
+use crate::figure::storyboard::turning_points;
+use consensus_engine::protocol::{Effect, LivenessCondition, NodeId, NodeSet};
+use consensus_engine::simulation::{EventKind, MessageStatus, MilestoneKind, World};
+use consensus_stage::claims::log::Election;
+use consensus_stage::protocols::ben_or::votes::Reason;
+use consensus_stage::protocols::paxos::attempts::{Attempt, Attempts};
+use consensus_stage::protocols::picture::Picture;
+use consensus_stage::state::cluster::Status;
+use consensus_stage::state::entry_status::EntryStatus;
+use consensus_stage::state::{requests, run};
+use indexmap::IndexMap;
+use std::collections::BTreeSet;
+use std::ops::Range;
+use std::rc::Rc;
+
+/// Returns a change if the newest epoch of `before` had a candidate, but a later epoch began before it had a
+/// leader.
+fn failed_election(before: &Snapshot, after: &Snapshot) -> Option<Change> {
+    let world = &after.world;
+    let epoch = before.newest_epoch();
+    let candidates = before.nodes(|node| node.status == Status::Asks && node.epoch == epoch);
+    let had_leader = world.leaderships().iter().any(|leadership| leadership.epoch == epoch);
+    if after.newest_epoch() <= epoch || epoch == 0 || candidates.is_empty() || had_leader {
+        return None;
+    }
+    let primary = NodeId((epoch % u64::from(world.scenario().nodes)) as u8);
+    let is_round_robin = after.election() == Some(Election::Turns);
+    let is_skipped = is_round_robin && !before.world.up().contains(primary) && !world.up().contains(primary);
+    Some(if is_skipped { Change::Skipped { epoch, primary } } else { Change::NoWinner(vec![epoch]) })
+}
+
+/// Returns the changes between two consecutive snapshots.
+pub fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
+    let world = &after.world;
+    let events = before.world.events()..world.events();
+    let mut changes = Vec::new();
+    let newly_byzantine = world.lying().difference(before.world.lying());
+    if !newly_byzantine.is_empty() {
+        changes.push(Change::Lie(newly_byzantine));
+    }
+    let changes_links =
+        |kind| matches!(kind, EventKind::Partition | EventKind::Heal | EventKind::Cut | EventKind::Join);
+    let last_link_change = run::faults(world).rfind(|(_, fault)| changes_links(fault.kind)).map(|(event, _)| event);
+    let has_leaders = matches!(after.picture, Picture::Lists) && !world.scenario().protocol.is_leaderless_log();
+    if has_leaders {
+        changes.extend(failed_election(before, after));
+    }
+
+    let mut crashed = NodeSet::default();
+    let mut violations = Vec::new();
+    // A snapshot is taken just before a message fault, so these faults come first.
+    let message_faults = turning_points::message_faults(world).into_iter().filter(|(event, _)| events.contains(event));
+    changes.extend(message_faults.map(|(_, event)| Change::Faults(vec![event])));
+    let mut milestones =
+        Vec::from_iter(world.trace().milestones.iter().filter(|milestone| events.contains(&milestone.event)));
+    // The trace records a restart after the actions of the restarted node, so sort faults first within an event.
+    milestones.sort_by_key(|milestone| (milestone.event, milestone.kind != MilestoneKind::Fault));
+    for milestone in milestones {
+        let event = world.trace().events[milestone.event as usize];
+        match milestone.kind {
+            MilestoneKind::Fault if event.kind == EventKind::Partition && last_link_change == Some(milestone.event) => {
+                changes.push(Change::Partitioned(after.sides()));
+            }
+            MilestoneKind::Fault if turning_points::is_shown(&event) => {
+                if matches!(event.kind, EventKind::Crash | EventKind::Wipe) {
+                    crashed.insert(event.node);
+                }
+                changes.push(Change::Faults(vec![event]));
+            }
+            MilestoneKind::Elected { epoch } if has_leaders => {
+                changes.push(Change::Leads { node: milestone.node, epoch });
+                changes.extend(reproposals(before, after, milestone.node, epoch));
+            }
+            MilestoneKind::Violated { property } if violations.is_empty() => {
+                violations.push(Change::Violated(property))
+            }
+            _ => {}
+        }
+    }
+    changes.extend(last_messages(before, after));
+
+    // For a log, requests are not reported, because their commits are.
+    if after.picture != Picture::Lists {
+        changes.extend(user_requests(world, &events));
+    }
+    if has_leaders {
+        let is_deposed = |node: &NodeId| before.world.leadership(*node).is_some() && world.leadership(*node).is_none();
+        let deposed: NodeSet = world.up().difference(crashed).iter().filter(is_deposed).collect();
+        if !deposed.is_empty() {
+            changes.push(Change::StepDown(deposed));
+        }
+    }
+
+    changes.extend(protocol_progress(before, after));
+    changes.extend(decisions(before, after));
+    changes.extend(violations);
+    changes
+}
+
+fn user_requests(world: &World, events: &Range<u32>) -> Vec<Change> {
+    let requests = requests::sent(world).filter(|(event, _)| events.contains(event));
+    let asked = |(event, value): (u32, &str)| {
+        Some(Change::Asked { node: world.trace().events.get(event as usize)?.node, value: value.into() })
+    };
+    requests.filter_map(asked).collect()
+}
+
+/// Returns the changes in ballots (Paxos), logs, deliveries (broadcasts) or rounds (FloodSet and Ben-Or).
+fn protocol_progress(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
+    let mut changes = Vec::new();
+    match (&before.picture, &after.picture) {
+        (Picture::Attempts(before), Picture::Attempts(after)) => {
+            changes.extend(after.shown().flat_map(|attempt| ballot_changes(before, attempt)));
+        }
+        (_, Picture::Lists) => changes.extend(log_changes(before, after)),
+        (_, Picture::Orders(_)) => changes.extend(gains(before, after)),
+        _ => {
+            changes.extend(tosses(before, after));
+            if after.newest_epoch() > before.newest_epoch().max(1) {
+                changes.push(Change::Round(after.newest_epoch()));
+            }
+            changes.extend(gains(before, after));
+        }
+    }
+    changes
+}
+
+fn decisions(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
+    let mut changes = Vec::new();
+    let decided =
+        after.entries().filter(|(node, index, _)| *index == DECISION && before.entry(*node, DECISION).is_none());
+    let decided = group_by_holders(decided.map(|(node, _, entry)| (entry.name.clone(), node)));
+    for (nodes, values) in decided {
+        changes.extend(values.into_iter().map(|value| Change::Decide { nodes, value }));
+    }
+    changes
+}
+
+/// Reports which nodes the last messages of a node reach, if it crashes right after `before`. Applies only
+/// to broadcasts and FloodSet, where no retry replaces a lost message.
+fn last_messages(before: &Snapshot, after: &Snapshot) -> Option<Change> {
+    if !matches!(after.picture, Picture::Orders(_) | Picture::Knowledge(_)) {
+        return None;
+    }
+    let world = &before.world;
+    let trace = after.world.trace();
+    let node = trace.events.get(world.events() as usize).filter(|event| event.kind == EventKind::Crash)?.node;
+    let receivers = |status: MessageStatus| {
+        let has_status = |id: u32| trace.messages.get(id as usize).is_some_and(|record| record.status == status);
+        let sent = world.in_flight().filter(|(_, flight)| flight.from == node && has_status(flight.id));
+        sent.map(|(_, flight)| flight.to).collect::<NodeSet>()
+    };
+    let unsent = world.outbox(node).filter_map(|effect| match effect {
+        Effect::Send { to, .. } => Some(*to),
+        _ => None,
+    });
+    let missed = receivers(MessageStatus::Lost).union(unsent.collect()).intersection(after.world.up());
+    let reached = receivers(MessageStatus::Arrived).difference(missed);
+    (!missed.union(reached).is_empty()).then_some(Change::LastMessages { node, reached, missed })
+}
+
+/// Returns the chosen entries that the new leader of `epoch` has proposed again.
+fn reproposals(before: &Snapshot, after: &Snapshot, leader: NodeId, epoch: u64) -> Option<Change> {
+    let chosen = before.entries().filter(|(.., entry)| entry.status == EntryStatus::Chosen && entry.epoch < epoch);
+    let is_proposed = |(_, index, entry): &(NodeId, u64, &Entry)| {
+        after.has_entry(leader, *index, entry)
+            && after.entry(leader, *index).is_some_and(|current| current.epoch == epoch)
+    };
+    let entries: BTreeSet<IndexedEntry> =
+        chosen.filter(is_proposed).map(|(_, index, entry)| (index, entry.name.clone())).collect();
+    (!entries.is_empty()).then(|| Change::ProposesAgain { leader, entries: Vec::from_iter(entries) })
+}
+
+fn log_changes(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
+    // The log of a Byzantine node is meaningless.
+    let is_honest = |node: NodeId| !after.world.lying().contains(node);
+    let gone =
+        || before.entries().filter(|(node, index, entry)| is_honest(*node) && !after.has_entry(*node, *index, entry));
+    // A protocol that needs a recovered majority keeps no log on disk.
+    let is_in_memory = after.world.scenario().protocol.liveness_condition == LivenessCondition::RecoveredMajority;
+    let lost_memory: NodeSet =
+        gone().map(|(node, ..)| node).filter(|node| is_in_memory && !after.world.up().contains(*node)).collect();
+    let mut changes = Vec::new();
+    if !lost_memory.is_empty() {
+        changes.push(Change::Forget(lost_memory));
+    }
+
+    for was_final in [true, false] {
+        let lost = gone().filter(|(node, _, entry)| {
+            !lost_memory.contains(*node) && (entry.status >= EntryStatus::Chosen) == was_final
+        });
+        let groups = group_by_holders(lost.map(|(node, index, entry)| ((index, entry.name.clone()), node)));
+        changes.extend(groups.into_iter().map(|(nodes, entries)| Change::Lose { nodes, entries, was_final }));
+    }
+
+    let (old_commit, new_commit) = (before.committed(), after.committed());
+    let count_missing = |snapshot: &Snapshot, node| {
+        (1..=old_commit).filter(|index| snapshot.entry(node, *index).is_none_or(|entry| !entry.is_committed())).count()
+    };
+    let caught_up = after.nodes(|node| count_missing(before, node.id) > 1 && count_missing(after, node.id) == 0);
+    if !caught_up.is_empty() {
+        changes.push(Change::CatchUp(caught_up));
+    }
+    if new_commit > old_commit {
+        changes.push(Change::Committed(old_commit + 1..=new_commit));
+    }
+    changes
+}
+
+/// Returns the progress of one Paxos ballot since `before`.
+fn ballot_changes(before: &Attempts, attempt: &Attempt) -> Vec<Change> {
+    let Attempt { proposer, ballot, chosen, .. } = *attempt;
+    let earlier = before.shown().find(|earlier| earlier.ballot == ballot);
+    // Returns the acceptors that have promised, and those that have accepted.
+    let answers = |attempt: &Attempt| {
+        let acceptors = || NodeId::all(attempt.acceptors.len()).zip(&attempt.acceptors);
+        let promised: NodeSet = acceptors().filter(|(_, acceptor)| acceptor.promised).map(|(node, _)| node).collect();
+        let accepted: NodeSet =
+            acceptors().filter(|(_, acceptor)| acceptor.accepted.is_some()).map(|(node, _)| node).collect();
+        (promised, accepted)
+    };
+    let (promised_now, accepted_now) = answers(attempt);
+    let (promised_before, accepted_before) = earlier.map(answers).unwrap_or_default();
+    let promised = promised_now.difference(promised_before);
+    let accepted = accepted_now.difference(accepted_before);
+    let mut changes = Vec::new();
+    // A promise after the proposal changes nothing, and the proposer's own promise is part of starting the ballot.
+    if earlier.is_none_or(|earlier| earlier.proposes.is_none() && promised.iter().any(|node| node != proposer)) {
+        changes.push(Change::Promised { proposer, ballot, nodes: promised });
+    }
+    let Some(value) = attempt.proposes.as_ref().map(|label| label.text.clone()) else { return changes };
+    if attempt.gave_up() && earlier.is_none_or(|earlier| earlier.proposes.is_none()) {
+        let adopts = |wanted: Rc<str>| Change::Adopts { proposer, value: value.clone(), wanted };
+        changes.extend(attempt.wanted.as_ref().map(|wanted| adopts(wanted.text.clone())));
+    }
+    if !accepted.is_empty() {
+        let chosen = chosen && earlier.is_none_or(|earlier| !earlier.chosen);
+        changes.push(Change::Accepted { proposer, ballot, nodes: accepted, value, chosen });
+    }
+    changes
+}
+
+fn tosses(before: &Snapshot, after: &Snapshot) -> Option<Change> {
+    // Returns the last round at whose end a node has tossed a coin.
+    let last_toss = |snapshot: &Snapshot, node: NodeId| {
+        let Picture::Votes(votes) = &snapshot.picture else { return None };
+        let mut rounds = votes.rounds.iter().zip(&votes.votes[node.index()]);
+        rounds
+            .rfind(|(_, vote)| vote.as_ref().is_some_and(|vote| vote.next == Some(Reason::Coin)))
+            .map(|((round, _tally), _)| *round)
+    };
+    let nodes = after.nodes(|node| last_toss(after, node.id) > last_toss(before, node.id));
+    (!nodes.is_empty()).then_some(Change::Toss(nodes))
+}
+
+/// Returns the values that the nodes have gained. If there are too many to list, names only the user's commands.
+fn gains(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
+    let all = group_by_new_values(before, after, |_| true);
+    if all.len() <= MAX_GROUPS + 1 && all.keys().all(|values| values.len() <= MAX_NAMED_VALUES) {
+        return all.into_iter().map(|(values, nodes)| Change::Gain { nodes, values }).collect();
+    }
+    let nodes = all.values().flat_map(|nodes| nodes.iter()).collect();
+    let mut changes = vec![Change::Gain { nodes, values: Vec::new() }];
+    let user_commands = after.user_commands();
+    let groups = group_by_new_values(before, after, |name| user_commands.contains(name));
+    if groups.len() <= MAX_GROUPS {
+        changes.extend(groups.into_iter().map(|(values, nodes)| Change::Among { nodes, values }));
+    }
+    changes
+}
+
+/// Groups the nodes by the sequence of `wanted` values that they have gained.
+fn group_by_new_values(
+    before: &Snapshot,
+    after: &Snapshot,
+    wanted: impl Fn(&Rc<str>) -> bool,
+) -> IndexMap<Vec<Rc<str>>, NodeSet> {
+    let mut groups: IndexMap<Vec<Rc<str>>, NodeSet> = IndexMap::new();
+    for node in run::nodes(&after.world) {
+        let previous = values(before, node);
+        let current = after.rows[node.index()].range(..DECISION).map(|(_, entry)| entry.name.clone());
+        let gained = current.filter(|name| !previous.contains(name) && wanted(name)).collect();
+        groups.entry(gained).or_default().insert(node);
+    }
+    groups.retain(|values, _| !values.is_empty());
+    groups
+}
