@@ -17,7 +17,7 @@ fn renamed_challenge(id: &str, title: &str) -> Value {
 
 /// Writes a collection with `lists` and the `files` around it into a new folder, and returns its path.
 fn course(folder: &str, mut lists: Value, files: &[(&str, Value)]) -> String {
-    let root = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(folder);
+    let root = test_folder().join(folder);
     let _ = std::fs::remove_dir_all(&root);
     ["week", "challenges"].iter().for_each(|name| std::fs::create_dir_all(root.join(name)).unwrap());
     for (name, content) in files {

@@ -64,9 +64,17 @@ fn text(bytes: &[u8]) -> &str {
     std::str::from_utf8(bytes).unwrap()
 }
 
+/// Returns the current test's own temporary folder. Tests run in parallel, and some use the same file names.
+fn test_folder() -> PathBuf {
+    let test_name = std::thread::current().name().expect("a test's thread has the test's name").replace("::", "-");
+    let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(test_name);
+    std::fs::create_dir_all(&folder).unwrap();
+    folder
+}
+
 /// Writes `content` to a temporary file called `name`, and returns its path.
 fn file(name: &str, content: impl AsRef<[u8]>) -> String {
-    let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let path = test_folder().join(name);
     std::fs::write(&path, content).unwrap();
     path.to_str().unwrap().to_owned()
 }

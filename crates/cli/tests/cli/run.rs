@@ -115,7 +115,7 @@ fn a_shipped_scenario_runs_by_its_name() {
         "raft-split: no such file or scenario; see `consensus list --scenarios`"
     );
     file("raft-first-run", "{");
-    let output = program(&["run", "raft-first-run"]).current_dir(env!("CARGO_TARGET_TMPDIR")).output().unwrap();
+    let output = program(&["run", "raft-first-run"]).current_dir(test_folder()).output().unwrap();
     assert_eq!(output.status.code(), Some(2), "a file of that name takes precedence");
 }
 
