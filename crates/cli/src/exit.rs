@@ -25,7 +25,7 @@ impl Exit {
 pub const HELP: &str = "\
 Exit codes:
   0  success
-  2  wrong input or a failed write, with the reason on standard error
+  2  the input is invalid or the output could not be written; see standard error
   3  a promised property is violated, a history is not linearizable, a log breaks a rule, a position cannot occur, or a challenge is not met
   4  an expectation is not met
-  5  with --require-complete: a search has reached a bound, or an audit has left out a rule";
+  5  with --require-complete: a search has reached a bound, or an audit could not check a rule";

@@ -29,7 +29,8 @@ const SHIPPED: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/shipped.rs"
 // the command's help.
 #[derive(clap::Args)]
 pub struct Source {
-    /// A scenario file, a link, a file with a link, the name of a shipped scenario, or - for standard input
+    /// A scenario file, the name of a shipped scenario, a playground link (or a file containing one), or - for standard
+    /// input
     #[arg(value_name = "FILE|LINK", value_hint = clap::ValueHint::FilePath)]
     pub source: String,
 }

@@ -12,13 +12,14 @@ use consensus_engine::internal::audit::{
     Audit, Finding, Log, MAX_BYTES, Names, Reader, Report, Suspicion, UnknownName,
 };
 
-/// Find the first event in your own Raft's message log that breaks a rule
+/// Check the message log of your own Raft implementation, and report the first event that breaks a rule
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The log, or one file for each node, also compressed with gzip, or - for standard input
+    /// One log file for the cluster or one per node (optionally gzipped), or - for standard input
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath, required = true)]
     files: Vec<String>,
-    /// Say what a name of a field, a type or a kind in your log means, such as CandidateTerm=term; repeatable
+    /// Map a field, message type or event kind in your log to its standard name, for example CandidateTerm=term. Can be
+    /// repeated
     #[arg(long = "name", value_name = "NAME=MEANING")]
     names: Vec<String>,
     /// Print the report as JSON

@@ -28,52 +28,54 @@ const BYTES_PER_MIB: u64 = 1 << 20;
 const RUN_BOUNDS: &str = "Bounds on the runs";
 const SEARCH_BOUNDS: &str = "Bounds on the search";
 
-/// Search all runs of a scenario within bounds for a violated property
+/// Search all runs of a scenario, within given bounds, for a property violation
 #[derive(clap::Args)]
 pub struct Arguments {
     #[command(flatten)]
     source: Source,
-    /// Start after this event of the run, not at its start
+    /// Run the scenario up to this event, and start the search from there
     #[arg(long, value_name = "EVENT", value_parser = number(0, u32::MAX))]
     at: Option<u32>,
-    /// Reach this state first; can be given several times
+    /// Search for this intermediate state first, then continue from it. For example, leads@0=1 means that node 0 is
+    /// leader. Can be repeated
     #[arg(long)]
     goal: Vec<String>,
-    /// Check only this property; can be given several times
+    /// Check only this property, such as Agreement. Can be repeated
     #[arg(long, value_name = "NAME", value_parser = parse_property)]
     property: Vec<Name>,
-    /// Print the answer as JSON
+    /// Print the result as JSON
     #[arg(long)]
     json: bool,
-    /// Exit with 5 if the search reaches a bound, so that it is inconclusive
+    /// Exit with 5 if the search reaches a limit before it has explored every state
     #[arg(long)]
     require_complete: bool,
-    /// Write the counterexample as a scenario
+    /// Save the counterexample, if there is one, as a scenario file
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     out: Option<String>,
 
-    /// The number of crashes
+    /// Allow up to K crashes in a run
     #[arg(long, value_name = "K", value_parser = number(0, u8::MAX), help_heading = RUN_BOUNDS)]
     crashes: Option<u8>,
-    /// Let only these nodes crash, such as 0,2
+    /// Allow only these nodes to crash, for example 0,2
     #[arg(long, value_name = "NODES", value_parser = parse_nodes, help_heading = RUN_BOUNDS)]
     crashes_at: Option<NodeSet>,
     /// Let crashed nodes restart, even if the protocol assumes that they stay down
     #[arg(long, help_heading = RUN_BOUNDS)]
     restarts: bool,
-    /// The number of crashes that lose the disk
+    /// Allow up to N of the crashes to erase the node's disk
     #[arg(long, value_name = "N", value_parser = number(0_u8, 15), help_heading = RUN_BOUNDS)]
     lost_disks: Option<u8>,
-    /// The number of timeouts of each kind at each node, or "free"; also TIMER=N and TIMER@NODE=N
+    /// Let each timer fire up to N times on each node; pass "free" for no limit. Use TIMER=N to limit one timer, or
+    /// TIMER@NODE=N to limit it on one node, as in Election@0=2. Can be repeated
     #[arg(long, value_name = "N", help_heading = RUN_BOUNDS)]
     timeouts: Vec<String>,
-    /// The number of ballots, terms, epochs or views beyond the highest one at the start
+    /// Allow up to N new terms (or ballots, epochs or views) above the highest one in the starting state
     #[arg(long, value_name = "N", value_parser = number(0, u64::MAX), help_heading = RUN_BOUNDS)]
     epochs: Option<u64>,
-    /// Send only the first N commands of the script
+    /// Send only the first N client commands in the scenario's script
     #[arg(long, value_name = "N", value_parser = number(0, u8::MAX), help_heading = RUN_BOUNDS)]
     commands: Option<u8>,
-    /// The number of times that clients send a command again
+    /// Allow up to N client retries in a run
     #[arg(long, value_name = "N", value_parser = number(0_u8, 15), help_heading = RUN_BOUNDS)]
     retries: Option<u8>,
     /// Send each command only to the node that the script names
@@ -83,16 +85,16 @@ pub struct Arguments {
     /// Stop after this many distinct states
     #[arg(long, value_name = "N", value_parser = number(0, u64::MAX), help_heading = SEARCH_BOUNDS)]
     max_states: Option<u64>,
-    /// Stop at this depth
+    /// Explore runs only up to this many steps
     #[arg(long, value_name = "N", value_parser = number(0, u32::MAX), help_heading = SEARCH_BOUNDS)]
     max_depth: Option<u32>,
-    /// Stop when the states take this many MiB
+    /// Stop when the stored states use this many MiB of memory
     #[arg(long, value_name = "N", value_parser = number(0, u64::MAX), default_value_t = 3072, help_heading = SEARCH_BOUNDS)]
     max_mb: u64,
     /// The number of threads [default: one for each core]
     #[arg(long, value_name = "N", value_parser = number(1, usize::MAX), help_heading = SEARCH_BOUNDS)]
     threads: Option<usize>,
-    /// Search depth first: less memory, but a counterexample may not be the shortest
+    /// Search depth first. This uses less memory, but may not find the shortest counterexample
     #[arg(long, help_heading = SEARCH_BOUNDS)]
     dfs: bool,
 
@@ -105,12 +107,12 @@ pub struct Arguments {
 
 // Not a doc comment, because clap would show it in place of the command's help.
 #[derive(clap::Args)]
-#[command(next_help_heading = "Turn off a reduction")]
+#[command(next_help_heading = "Turn off a search optimisation (reduction)")]
 struct DisabledReductions {
-    /// Deliver each message at most once, instead of keeping a set of all messages
+    /// Deliver each message at most once. By default, sent messages stay in a set and can be delivered repeatedly
     #[arg(long)]
     no_set: bool,
-    /// Let a node's messages to itself be late
+    /// Allow delays in the messages that a node sends to itself
     #[arg(long)]
     no_own_messages: bool,
     /// Treat a crash and its restart as two steps
@@ -119,10 +121,10 @@ struct DisabledReductions {
     /// Explore timeouts that change nothing
     #[arg(long)]
     no_idle_timeouts: bool,
-    /// Deliver the messages that only inform learners
+    /// Also deliver messages that only announce a decision
     #[arg(long)]
     no_learners: bool,
-    /// Treat a crash without a restart as a step
+    /// Explore a crash as a separate step even if the node never restarts
     #[arg(long)]
     no_silent_crashes: bool,
     /// Let the timers of a node fire in any order
@@ -131,10 +133,10 @@ struct DisabledReductions {
     /// Distinguish states that differ only in the names of nodes
     #[arg(long)]
     no_symmetry: bool,
-    /// Keep an older message when a newer one of its kind follows
+    /// Keep an older message in flight when a newer one of the same type is sent
     #[arg(long)]
     no_latest: bool,
-    /// Keep data that nodes will never read
+    /// Do not normalise states by discarding data that nodes will never read
     #[arg(long)]
     no_normal: bool,
 }

@@ -5,7 +5,7 @@ use crate::output;
 use anyhow::Result;
 use clap_complete::Shell;
 
-/// Print a script that completes commands and options in a shell
+/// Print a shell script that enables tab completion of commands and options
 #[derive(clap::Args)]
 pub struct Arguments {
     /// The shell

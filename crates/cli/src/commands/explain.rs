@@ -6,13 +6,13 @@ use crate::numbers::number;
 use crate::output;
 use anyhow::{Context, Result};
 
-/// Print the events that led to an event
+/// Print the earlier events that led to a given event
 #[derive(clap::Args)]
 #[command(override_usage = "consensus explain <FILE|LINK> --event <N>")]
 pub struct Arguments {
     #[command(flatten)]
     source: Source,
-    /// The number of the event; the first one is 0
+    /// The event to explain, counting from 0
     #[arg(long, value_name = "N", value_parser = number(0, u32::MAX))]
     event: Option<u32>,
 }

@@ -14,63 +14,74 @@ use consensus_presentation::figure::{COLUMNS, Figure, Kind, Moment, Options, Req
 use std::io::{IsTerminal, stdout};
 use std::path::{Path, PathBuf};
 
-/// Print a figure of a run, or a slide for each beat: SVG, PNG, PDF or a Mermaid sequence diagram
+/// Draw a run as a figure or as slides, in SVG, PNG, PDF or Mermaid format
 #[derive(clap::Args)]
 pub struct Arguments {
     #[command(flatten)]
     source: Source,
-    /// What to draw; best is a storyboard for a run with faults, and otherwise spacetime [default: rows, or spacetime if an option of that diagram is given]
+    /// The kind of figure. "rows" shows each node's state at one moment, "spacetime" shows the messages between nodes
+    /// over time, and "storyboard" shows the key moments as panels. "best" picks storyboard if the run has faults, and
+    /// spacetime otherwise [default: rows, or spacetime if you pass a space–time option such as --axis]
     #[arg(long, value_enum)]
     figure: Option<FigureName>,
-    /// For a storyboard: a run with the same beginning, whose end becomes the last panel
+    /// Show an alternative ending in the storyboard's last panel. RUN is a second scenario or link that starts the same
+    /// way as the first
     #[arg(long, value_name = "RUN")]
     otherwise: Option<String>,
-    /// Mermaid is a sequence diagram of the interval [default: by the name of --output, otherwise svg]
+    /// The output format; "mermaid" produces the source of a sequence diagram [default: inferred from the extension of
+    /// --output, or svg]
     #[arg(long, value_enum)]
     format: Option<Format>,
-    /// Write to this file in place of standard output
+    /// Write to this file instead of standard output
     #[arg(long, value_name = "FILE")]
     output: Option<PathBuf>,
-    /// Fit the figure into a slide of 16:9, with type of at least 1/40 of its height
+    /// Lay out the figure as a 16:9 slide, with a font size of at least 1/40 of the slide's height
     #[arg(long)]
     slide: bool,
-    /// Make a slide for each beat, up to 100: the pages of one PDF, or numbered files such as FILE-01.svg
+    /// Make one slide per beat (narrated step of the run), up to 100. Writes a single PDF, or numbered images such as
+    /// FILE-01.svg
     #[arg(long)]
     each_beat: bool,
-    /// Draw this episode, such as an election or a command; standard error lists others [default: a scenario's point, or what a fault has caused, or the last one]
+    /// Draw episode N. An episode is a part of the run, such as one election or command; other episodes and their
+    /// numbers are listed on standard error. By default, the figure shows the scenario's key event (such as a
+    /// violation), the effect of a fault, or the last episode, in that order of preference
     #[arg(long, value_name = "N", value_parser = number(1, u32::MAX), conflicts_with_all = ["from_ms", "from_event"])]
     episode: Option<u32>,
-    /// Begin the interval at this time, in place of an episode
+    /// Draw the interval that starts at this time, in milliseconds, instead of an episode
     #[arg(long, value_name = "T", value_parser = number(0, bounds::AT_MS))]
     from_ms: Option<u64>,
-    /// End the interval, or show the rows, at this time [default: the moment of the link, or the end of the run]
+    /// Draw the run up to this time, in milliseconds; a "rows" figure shows the state at that time [default: the moment
+    /// that the link points to, or the end of the run]
     #[arg(long, visible_alias = "at-ms", value_name = "T", value_parser = number(0, bounds::AT_MS))]
     to_ms: Option<u64>,
-    /// Begin the interval with this event; the first one is 0
+    /// Like --from-ms, but start at event N, counting from 0
     #[arg(long, value_name = "N", value_parser = number(0, u32::MAX), conflicts_with = "from_ms")]
     from_event: Option<u32>,
-    /// End the interval, or show the rows, after N events
+    /// Like --to-ms, but stop after N events
     #[arg(long, value_name = "N", value_parser = number(0, u32::MAX), conflicts_with = "to_ms")]
     to_event: Option<u32>,
-    /// The axis of the space–time diagram [default: rounds where they fit and no beginning is given; otherwise time or steps]
+    /// The layout of the space–time diagram. "rounds" has one column per round of messages, "time" is drawn to scale,
+    /// and "steps" shows events in order, not to scale [default: rounds if they fit and neither --from-ms nor
+    /// --from-event is given; otherwise time or steps]
     #[arg(long, value_enum)]
     axis: Option<Axis>,
-    /// Draw only these kinds of message, as in Prepare,Promise
+    /// Draw only these message types, for example Prepare,Promise
     #[arg(long, value_name = "KINDS", value_delimiter = ',')]
     messages: Option<Vec<String>>,
-    /// Whether to draw heartbeats and their replies [default: false; true for Mermaid with a beginning]
+    /// Whether to draw heartbeats and their replies. By default, they are drawn only if --messages lists them, or in
+    /// Mermaid output with --from-ms or --from-event
     #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     heartbeats: Option<bool>,
-    /// The width of the space–time diagram or the storyboard on paper [default: 160]
+    /// The printed width of a space–time diagram or storyboard, in millimetres [default: 160]
     #[arg(long, value_name = "MM", value_parser = number(WIDTH_MM.0, WIDTH_MM.1))]
     width_mm: Option<u64>,
-    /// Leave out all that reveals the outcome, as for an exam
+    /// Omit everything that reveals the outcome, so that the figure can be used in an exam
     #[arg(long)]
     bare: bool,
-    /// The width of a row, in log entries [default: up to 12, as far as print stays legible]
+    /// The number of log entries to show for each node [default: as many as are legible in print, up to 12]
     #[arg(long, value_name = "N", value_parser = number(COLUMNS.0, COLUMNS.1))]
     columns: Option<u64>,
-    /// The title in place of the scenario's; '' for none
+    /// Use this title instead of the scenario's; pass '' for no title
     #[arg(long, value_name = "TEXT")]
     title: Option<String>,
 }

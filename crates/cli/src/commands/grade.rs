@@ -16,58 +16,62 @@ use consensus_presentation::homework::{self, Assignment, Student};
 use consensus_presentation::marks::worksheet::{Points, Policy, Worksheet};
 use consensus_presentation::marks::{Submissions, columns, report, terminal};
 
-/// Decide whether a run meets a challenge, or grade a whole class
+/// Grade one student's answer to a challenge, or the answers of a whole class
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The file of the challenge, of a practice set or of a collection
+    /// The challenge, practice set or course file
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     file: String,
-    /// The submission: a link, a file with a link or a scenario, or the word "impossible"
+    /// The student's answer: a link, a file containing a link or a scenario, or the word "impossible" to claim that the
+    /// challenge has no solution
     #[arg(value_name = "LINK", value_hint = clap::ValueHint::FilePath)]
     source: Option<String>,
-    /// Grade a class: a table with a link in each row, or - for standard input
+    /// Grade a whole class from this table, such as a CSV file, with a student's link in each row; pass - for standard
+    /// input
     #[arg(long, value_name = "TABLE", value_hint = clap::ValueHint::FilePath)]
     submissions: Option<String>,
-    /// Print the marks of a class as JSON
+    /// Print the class's marks as JSON
     #[arg(long)]
     json: bool,
-    /// Print the marks of a class as CSV, with the other columns of its table
+    /// Print the class's marks as CSV, keeping the other columns of the submissions table
     #[arg(long, requires = "submissions", conflicts_with = "json")]
     csv: bool,
-    /// Print the marks of a class as a table, which is the default
+    /// Print the class's marks as a text table (the default)
     #[arg(long, requires = "submissions", conflicts_with_all = ["json", "csv"])]
     table: bool,
-    /// Print the table itself, with points in its column "Grade", for uploading to Moodle
+    /// Print the submissions table with its "Grade" column filled in, ready to upload to Moodle
     #[arg(long, requires = "submissions", conflicts_with_all = ["json", "csv", "table"])]
     worksheet: bool,
-    /// The points for a right answer; by default the worksheet's "Maximum Grade"
+    /// The points awarded for a correct answer. Defaults to the worksheet's "Maximum Grade"
     #[arg(long, value_name = "NUMBER", requires = "worksheet")]
     points: Option<String>,
-    /// Give points to flagged answers of this kind; repeat the option for several
+    /// Also award points to answers that are flagged as late, as drafts, or as made for a student ID that is not in the
+    /// table (other-id). Can be repeated
     #[arg(long, value_name = "KIND", requires = "worksheet", value_parser = ["late", "draft", "other-id"])]
     accept: Vec<String>,
     /// Replace the grades that the worksheet already has
     #[arg(long, requires = "worksheet")]
     regrade: bool,
-    /// Flag answers after this time, such as "2026-12-27 18:00", in the time zone of the table
+    /// Flag answers submitted after this time as late, for example "2026-12-27 18:00". Use the same time zone as the
+    /// table
     #[arg(long, value_name = "TIME", requires = "submissions")]
     deadline: Option<String>,
-    /// Print the link of the reference solution
+    /// Print a link to the reference solution
     #[arg(long)]
     solution: bool,
-    /// The ID of the student whose personal link or solution this is
+    /// If each student has a personal version of the task, grade or solve the version for this student ID
     #[arg(long, value_name = "ID", conflicts_with = "submissions")]
     student: Option<String>,
-    /// The challenge of a collection; by default the one that most links of the table answer
+    /// The challenge to grade, if FILE is a course. Defaults to the challenge that most submissions answer
     #[arg(long, value_name = "ID")]
     challenge: Option<String>,
-    /// The column of the table with the students' IDs: its heading, or its number from 1
+    /// The column that contains student IDs, given by heading or by number (counting from 1)
     #[arg(long, value_name = "COLUMN", requires = "submissions")]
     id_column: Option<String>,
-    /// The column with the names; repeat the option to join several
+    /// The column that contains student names. Repeat the option to join columns, such as first and last name
     #[arg(long, value_name = "COLUMN", requires = "submissions")]
     name_column: Vec<String>,
-    /// The column with the answers; repeat the option to mark the best link of several
+    /// The column that contains the answers. If you repeat the option, each student's best answer counts
     #[arg(long, value_name = "COLUMN", requires = "submissions")]
     answer_column: Vec<String>,
 }

@@ -12,10 +12,10 @@ use anyhow::Result;
 use consensus_engine::learning::class;
 use consensus_presentation::homework::{ClassList, Handout};
 
-/// Print the students' copy: a challenge or a collection without its solutions
+/// Print a copy of a challenge or course for students, with the solutions removed
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// A challenge, a collection or a practice set, or - for standard input
+    /// The challenge, course or practice set file, or - for standard input
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     file: String,
     /// Keep the hints
@@ -24,10 +24,11 @@ pub struct Arguments {
     /// Print the link that opens a practice set
     #[arg(long, conflicts_with = "hints")]
     link: bool,
-    /// Give each student of this class a different instance: a file with an ID on each line, or a table
+    /// Give each student in LIST a different version of the challenge. LIST is a file with one student ID per line, or
+    /// a table
     #[arg(long, value_name = "LIST", conflicts_with = "link", value_hint = clap::ValueHint::FilePath)]
     class: Option<String>,
-    /// The column of the class list with the students' IDs: its heading, or its number from 1
+    /// The column of the class list that contains student IDs, given by heading or by number (counting from 1)
     #[arg(long, value_name = "COLUMN", requires = "class")]
     id_column: Option<String>,
 }

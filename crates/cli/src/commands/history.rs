@@ -6,7 +6,7 @@ use crate::output::print;
 use anyhow::Result;
 use consensus_engine::report;
 
-/// Print the operations of the clients as JSON lines
+/// Print a run's history of client operations as JSON lines
 #[derive(clap::Args)]
 pub struct Arguments {
     #[command(flatten)]

@@ -22,10 +22,10 @@ use consensus_engine::session::Session;
 use consensus_presentation::collection::{Find, Name, Part};
 use serde_json::Value;
 
-/// Check and play lessons, challenges and collections
+/// Validate lessons, challenges and courses by simulating their runs and solutions
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// A lesson, a challenge, a practice set or a collection, or - for standard input
+    /// The lesson, challenge, practice set or course files, or - for standard input
     #[arg(value_name = "FILE", required = true, value_hint = clap::ValueHint::FilePath)]
     files: Vec<String>,
 }

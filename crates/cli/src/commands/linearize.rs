@@ -14,23 +14,23 @@ use serde_json::json;
 /// The number of search steps between two updates of the progress line.
 const STEPS_PER_UPDATE: u64 = 1_000_000;
 
-/// Decide whether a history is linearizable
+/// Check whether a history of client operations is linearizable
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The history as JSON, EDN, columns or a log, also compressed with gzip, or - for standard input
+    /// The history file (JSON, EDN, text columns or a log, optionally gzipped), or - for standard input
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     file: String,
-    /// The first value of every register, such as 0 or '""'; by default the registers start empty
+    /// The initial value of every register, such as 0 or '""'. By default, registers start empty
     #[arg(long, value_name = "VALUE", allow_negative_numbers = true)]
     initial: Option<String>,
-    /// Take the order of the entries from the file, or from their times; by default from the file, unless the times rule
-    /// that out
+    /// Order the entries as they appear in the file, or by timestamp. The default is file order, unless the timestamps
+    /// contradict it
     #[arg(long, value_name = "file|time", value_parser = Order::from_word)]
     order: Option<Order>,
     /// Give up after this many steps of the search
     #[arg(long, value_name = "N", value_parser = number(1, u64::MAX), default_value_t = DEFAULT_STEPS)]
     max_steps: u64,
-    /// Exit with 5 instead of 2 if the search gives up, so that it is inconclusive
+    /// Exit with 5 instead of 2 if the search gives up without a verdict
     #[arg(long)]
     require_complete: bool,
 }

@@ -8,12 +8,12 @@ use anyhow::Result;
 use consensus_engine::scenario::{bounds, link};
 use consensus_presentation::internal::position::runs::opened_at;
 
-/// Print the link of a scenario
+/// Print a link that opens a scenario in the playground
 #[derive(clap::Args)]
 pub struct Arguments {
     #[command(flatten)]
     source: Source,
-    /// Open the link at this time, not at the scenario's own moment
+    /// Make the link open the run at this time, in milliseconds, instead of at the scenario's `opens_at_ms`
     #[arg(long, value_name = "T", value_parser = number(0, bounds::AT_MS))]
     at_ms: Option<u64>,
 }

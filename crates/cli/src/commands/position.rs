@@ -10,28 +10,31 @@ use consensus_presentation::internal::position::figure::{Sheet, Shows, sheet};
 use consensus_presentation::internal::position::{address, report::Report};
 use std::path::{Path, PathBuf};
 
-/// Decide whether Raft logs, Paxos acceptors or a broadcast diagram can occur, and what follows from them
+/// Check whether a state written as text (Raft logs, Paxos acceptors or a broadcast diagram) can occur, and what it
+/// implies
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The position as text, its link, a file with its link, or - for standard input
+    /// A text file that describes the state, a playground link to the state (or a file containing one), or - for
+    /// standard input
     #[arg(value_name = "FILE|LINK", value_hint = clap::ValueHint::FilePath)]
     source: String,
-    /// Print the answer as JSON, with the links of its runs
+    /// Print the result as JSON, with links to the runs that demonstrate it
     #[arg(long, conflicts_with_all = ["figure", "format", "output", "slide"])]
     json: bool,
-    /// Exit with 5 instead of 2 if the search gives up, so that it is inconclusive
+    /// Exit with 5 instead of 2 if the search gives up without a verdict
     #[arg(long)]
     require_complete: bool,
-    /// Draw a figure in place of the text, and exit with 0 whatever the verdict [default: answer, if an option of figures is given]
+    /// Draw a figure instead of printing text, and exit with 0 regardless of the verdict [default: answer, if --format,
+    /// --output or --slide is given]
     #[arg(long, value_enum)]
     figure: Option<FigureName>,
-    /// The format of the figure [default: by the name of --output, otherwise svg]
+    /// The format of the figure [default: inferred from the extension of --output, or svg]
     #[arg(long, value_enum)]
     format: Option<ImageFormat>,
-    /// Write the figure to this file in place of standard output
+    /// Write the figure to this file instead of standard output
     #[arg(long, value_name = "FILE")]
     output: Option<PathBuf>,
-    /// Fit the figure into a slide of 16:9
+    /// Lay out the figure as a 16:9 slide
     #[arg(long)]
     slide: bool,
 }

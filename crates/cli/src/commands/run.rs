@@ -19,19 +19,21 @@ use consensus_presentation::internal::Culprit;
 pub struct Arguments {
     #[command(flatten)]
     source: Source,
-    /// Print about 25 lines, with numbers in place of lists
+    /// Print a short report of about 25 lines, with counts instead of lists
     #[arg(long)]
     brief: bool,
-    /// Shorten each list that grows with the run to N elements; the field "shortened" names those that were cut
+    /// Truncate lists that grow during the run, such as logs, to N elements. The report's "shortened" field names the
+    /// truncated lists
     #[arg(long, value_name = "N", value_parser = number(0, usize::MAX))]
     max_list: Option<usize>,
-    /// Stop as soon as the condition holds, such as '{"leader": "any"}'
+    /// Stop as soon as this JSON condition holds, for example '{"leader": "any"}'
     #[arg(long, value_name = "CONDITION")]
     until: Option<String>,
-    /// Stop after this step of the script; the first one is 0. With --until, the condition counts from there on
+    /// Stop after this step of the scenario's script, counting from 0. If --until is also given, continue from that
+    /// step until the condition holds
     #[arg(long, value_name = "STEP", value_parser = number(0, bounds::STEPS))]
     at: Option<usize>,
-    /// Exit with 5 if a search gives up on a property, so that it is inconclusive
+    /// Exit with 5 if a property is inconclusive because checking it reached a search limit
     #[arg(long)]
     require_complete: bool,
 }

@@ -15,12 +15,13 @@ use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::EndReason;
 use consensus_presentation::compare::try_with_same_faults;
 
-/// Run one scenario on several protocols and print a table
+/// Run one scenario on several protocols and compare them in a table
 #[derive(clap::Args)]
 pub struct Arguments {
     #[command(flatten)]
     source: Source,
-    /// The ids of protocols that replicate a log [default: multi-paxos, raft, zab and vr; with Byzantine nodes, pbft too]
+    /// The log replication protocols to compare, separated by commas [default: multi-paxos, raft, zab and vr, plus pbft
+    /// if the scenario has Byzantine nodes]
     #[arg(long, value_name = "A,B")]
     protocols: Option<String>,
 }

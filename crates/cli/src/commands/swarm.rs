@@ -29,13 +29,13 @@ pub struct Arguments {
     /// The id of a broken variant of the protocol
     #[arg(long, value_name = "V", default_value = "correct")]
     variant: String,
-    /// The number of seeds
+    /// The number of random seeds to test. Each seed generates a base scenario and a variation of it
     #[arg(long, value_name = "N", value_parser = number(0, u64::MAX), default_value_t = 1000)]
     runs: u64,
-    /// The seed of the first scenario; the others count up from it
+    /// The first seed; later runs use S+1, S+2 and so on
     #[arg(long, value_name = "S", value_parser = number(0, u64::MAX), default_value_t = 1)]
     seed: u64,
-    /// Run only the plain scenario of each seed, not its variation with other disks, other timeouts or idle clients
+    /// Run only the base scenarios. Skip the variations, which change the disks or timeouts, or leave clients idle
     #[arg(long)]
     plain: bool,
     /// Exit with 5 if a run is inconclusive

@@ -6,7 +6,7 @@
 
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::properties::{Name, Property, Status};
-use consensus_engine::protocol::Variant;
+use consensus_engine::protocol::{Problem, Variant};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::Session;
@@ -141,16 +141,62 @@ join the ids of the protocol and the variant. For example, this runs Raft's vari
 consensus run raft-commit-older-term
 ```
 
-Each heading ends with the variant's id and starts with a short label, such as E1, by which other pages refer to it. The
-capital letters identify the protocol (E for reliable broadcast, R for Raft), and the number counts that protocol's
-variants. A lower-case suffix, as in P5a and P5b, distinguishes variants that omit different parts of one rule.
+## How to read an entry
 
-In the results, n0, n1 and so on are nodes. A liveness property is *pending* if it is not yet satisfied but still can
-be, and *stalled* if it cannot be satisfied unless something changes.
+Each heading starts with a label that other pages refer to, such as R1 for Raft's first variant, and ends with the
+variant's id. Labels such as P5a and P5b mark variants that omit different parts of one rule.
+
+An entry gives the missing rule, its source, the scenario and the result. It ends with the program's exact output for
+each property that fails. That output uses these conventions:
+
+| In the output | Meaning |
+|---|---|
+| `n0`, `n1`; `client a`, `client b` | Nodes and clients. |
+| `red`, `blue`, `one`, `two`, `question`, `answer`, `x`, … | The names of the values or commands that clients send. `n1 delivered two before one` means that node n1 delivered the command “two” before the command “one”. |
+| `delivered` | The node passed the message or command to its application. |
+| `position 1` | Log index 1. |
+| `appended blue as number 1` | The client was told that “blue” is the first item in the replicated list. |
+| `no order of the operations explains` | No valid sequential order of the clients' operations gives this response. |
+| `conditions have been good since …` | Since that time, the network has been stable, and enough nodes have been up and connected. |
+| `the bound is …` | The time allowed for progress under those conditions. |
+| `have a message held` | A message from each of these nodes is being held back in the network. |
+
+A liveness property is *pending* if it is not yet satisfied but still can be, and *stalled* if it cannot be satisfied
+unless something changes. A *diagnosis* is the program's explanation of why a run makes no progress.
 
 `cargo xtask update` generates this page from the variants in `crates/protocols/src/protocols/` and the results of their
 scenarios.
 ";
+
+/// Describes in plain English what it means for `property` to fail in a protocol that solves `problem`.
+fn describe_failure(property: &str, problem: Problem) -> String {
+    let description = match (property, problem) {
+        ("Agreement", Problem::Consensus) => "Two nodes decide different values.",
+        ("Agreement", _) => "One node delivers a message that another running node never delivers.",
+        ("Validity", Problem::Broadcast) => "A message is broadcast, but a running node never delivers it.",
+        ("Validity", Problem::Replication) => "A client's command is left waiting to be executed.",
+        ("Termination", _) => "At least one running node does not reach a decision.",
+        ("No duplication", _) => "A node delivers the same command twice.",
+        ("FIFO order", _) => "A node delivers one sender's messages in the wrong order.",
+        ("Causal order", _) => "A node delivers a message before an earlier message that it depends on.",
+        ("Total order", _) => "Two nodes deliver commands in different orders.",
+        ("State Machine Safety", _) => "A node executes the wrong command for its next log index.",
+        ("Linearizability", _) => "A client gets a response that a single, unreplicated server could not have given.",
+        ("Election Safety", _) => "Two nodes become leader in the same term.",
+        ("Leadership", _) => "Two nodes become leader in the same epoch.",
+        ("Leader Completeness", _) => "A committed entry is missing from a later leader's log.",
+        ("Acknowledged write not lost", _) => "A committed write is missing from a later primary's log.",
+        ("Prefix consistency", _) => "Two different transactions are committed at the same log index.",
+        ("Local primary order", _) => "A node delivers a transaction but skips an earlier one from the same leader.",
+        ("Global primary order", _) => "A node delivers an old leader's transaction after one from a newer leader.",
+        ("Primary integrity", _) => "A new leader misses an earlier transaction that another node delivers.",
+        ("P2c", _) => "A proposal conflicts with a value that an earlier ballot may have chosen.",
+        ("Promises never decrease", _) => "An acceptor takes part in a ballot lower than one that it has promised.",
+        ("At most one proposed value per round", _) => "Two different values are proposed in the same round.",
+        _ => return format!("The property “{property}” fails."),
+    };
+    description.to_owned()
+}
 
 /// Returns the text of `docs/broken-variants.md`.
 fn document(variant_results: &[VariantResult]) -> String {
@@ -165,6 +211,8 @@ fn document(variant_results: &[VariantResult]) -> String {
         writeln!(text, "- Source: {}", variant.source).unwrap();
         let file = format!("www/scenarios/bugs/{}-{}.json", info.id, variant.id);
         writeln!(text, "- Scenario: [{title}](../{file})").unwrap();
+        writeln!(text, "- Result: {}", describe_failure(variant.breaks, info.problem)).unwrap();
+        writeln!(text, "- Program output:").unwrap();
         // Properties that fail at the same event for the same reason share a line.
         let mut results: Vec<(Failure, Vec<String>)> = Vec::new();
         for (name, failure) in std::iter::once(named).chain(others).map(|fault| name_and_failure(fault)) {
@@ -177,12 +225,12 @@ fn document(variant_results: &[VariantResult]) -> String {
             let verb = if names.len() == 1 { "is" } else { "are" };
             let (last, others) = names.split_last().expect("a name");
             let names = if others.is_empty() { last.clone() } else { format!("{} and {last}", others.join(", ")) };
-            writeln!(text, "- {names} {verb} {status}: {}.", why.trim_end_matches('.')).unwrap();
+            writeln!(text, "  - {names} {verb} {status}: `{why}`").unwrap();
         }
         if let Some((cause, why)) = diagnosis.as_ref().and_then(|diagnosis| diagnosis.split_once(": "))
             && !named.contains(why)
         {
-            writeln!(text, "- Diagnosis ({cause}): {why}").unwrap();
+            writeln!(text, "  - Diagnosis: `{cause}: {why}`").unwrap();
         }
     }
     text

@@ -39,21 +39,22 @@ const STEPS_PER_UPDATE: u64 = 20_000;
 // No doc comment, because clap would show it in place of the command's help.
 #[derive(clap::Args)]
 #[group(id = "Walks")]
-#[command(next_help_heading = "Random walks in place of a search")]
+#[command(next_help_heading = "Random walks instead of an exhaustive search")]
 pub struct Arguments {
-    /// Take this many random walks; they can find a violation, but never show that there is none
+    /// Try N random runs (walks). They can find a violation, but cannot prove that there is none
     #[arg(long, value_name = "N", value_parser = number(1, u64::MAX), conflicts_with_all = EXHAUSTIVE_SEARCH_OPTIONS)]
     pub walks: Option<u64>,
-    /// The seed of the walks [default: 1]
+    /// The random seed for the walks [default: 1]
     #[arg(long, value_name = "N", value_parser = number(0, u64::MAX), requires = "walks")]
     seed: Option<u64>,
-    /// The highest number of steps of a walk [default: 400]
+    /// The maximum number of steps in a walk [default: 400]
     #[arg(long, value_name = "N", value_parser = number(1, Plan::MAX_STEPS), requires = "walks")]
     walk_steps: Option<u32>,
-    /// The number of nodes, or a range from which each walk draws it [default: 3-5]
+    /// The cluster size, or a range from which each walk picks a size at random [default: 3-5]
     #[arg(long, value_name = "N|A-B", value_parser = parse_cluster_sizes, requires = "walks")]
     walk_nodes: Option<RangeInclusive<u8>>,
-    /// Also check local rules, which fail at the faulty step, before a property is violated
+    /// Also check rules about single steps, such as "Commits have a majority". These can catch a bug before it violates
+    /// a property
     #[arg(long, requires = "walks")]
     local_rules: bool,
 }
