@@ -181,14 +181,11 @@ impl Report {
 
     /// Returns the report with at most `max_len` elements in each list that grows with the run.
     fn truncated(world: &World, max_len: usize) -> Report {
-        let stalled = diagnose(world);
-        let properties = world.properties(stalled.as_ref().and_then(|diagnosis| diagnosis.stuck_why()));
+        let diagnosis = diagnose(world);
+        let stall_reason = diagnosis.as_ref().and_then(|diagnosis| diagnosis.stuck_why());
+        let properties = world.properties(stall_reason).into_iter().map(property_report);
         let kinds = world.scenario().protocol.message_kinds().iter();
-        let properties = properties.into_iter().map(|property| {
-            let name = property.name;
-            let (status, event, why) = verdict(property);
-            PropertyReport { name, status, event, why }
-        });
+
         Report {
             scenario: world.scenario().title.clone(),
             protocol: world.scenario().protocol.id,
@@ -216,7 +213,7 @@ impl Report {
             },
             properties: properties.collect(),
             assumptions: assumptions(world),
-            stalled: stall::reported(world, stalled).map(|diagnosis| StallReport {
+            stalled: stall::reported(world, diagnosis).map(|diagnosis| StallReport {
                 cause: diagnosis.cause,
                 why: diagnosis.why,
                 nodes: diagnosis.nodes.iter().map(|node| node.0).collect(),
@@ -258,12 +255,7 @@ fn assumptions(world: &World) -> Vec<AssumptionReport> {
         at_ms: broken.at_us / 1000,
         by: broken.by.clone(),
     });
-    // The ledger records a late message only when it arrives, so also check the messages still in flight.
-    let overdue = world.in_flight().filter_map(|(_, flight)| world.overdue(flight)).min();
-    let late = overdue.filter(|(assumption, _)| !world.ledger().is_broken(*assumption)).map(|(assumption, due)| {
-        let by = "a message that is in flight for longer than Δ".to_owned();
-        AssumptionReport { broken: assumption.sentence(), at_ms: due / 1000, by }
-    });
+    let late = overdue_message_assumption(world);
     let byzantine = world.too_many_liars().map(|excess| AssumptionReport {
         broken: excess.in_report,
         at_ms: excess.at_us / 1000,
@@ -277,6 +269,23 @@ fn assumptions(world: &World) -> Vec<AssumptionReport> {
     let mut all: Vec<_> = timing.chain(byzantine).chain(quorum).chain(faults).chain(late).collect();
     all.sort_by_key(|assumption| assumption.at_ms);
     all
+}
+
+/// Returns the assumption that a message still in flight has broken by exceeding the delay bound Δ. The ledger of
+/// broken assumptions records a late message only when it arrives.
+fn overdue_message_assumption(world: &World) -> Option<AssumptionReport> {
+    let (assumption, due_us) = world.in_flight().filter_map(|(_, flight)| world.overdue(flight)).min()?;
+    if world.ledger().is_broken(assumption) {
+        return None;
+    }
+    let by = "a message that is in flight for longer than Δ".to_owned();
+    Some(AssumptionReport { broken: assumption.sentence(), at_ms: due_us / 1000, by })
+}
+
+fn property_report(property: Property) -> PropertyReport {
+    let name = property.name;
+    let (status, event, why) = verdict(property);
+    PropertyReport { name, status, event, why }
 }
 
 /// Returns the settings that differ from their defaults.

@@ -77,11 +77,16 @@ fn message_delays(world: &World, mut event: u32, start: u32) -> u64 {
             break;
         }
         let Some(record) = events.get(event as usize) else { break };
-        delays += u64::from(match record.kind {
+        let is_delay = match record.kind {
             EventKind::Arrive => record.peer != record.node,
             EventKind::Fire if has_rounds => (record.cause..event).any(is_arrival),
             _ => false,
-        });
+        };
+        if is_delay {
+            delays += 1;
+        }
+
+        // An event that is its own cause starts the chain.
         if record.cause >= event {
             break;
         }

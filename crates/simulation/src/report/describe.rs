@@ -10,7 +10,7 @@ pub fn describe(world: &World, event: &Event) -> String {
     let kind = || world.scenario().protocol.message_kinds().get(usize::from(aux)).map_or("message", |kind| kind.name);
     let asynchronous = world.scenario().network.model == Model::Asynchronous;
     match event.kind {
-        EventKind::Start if aux == 1 => format!("{node} restarts"),
+        EventKind::Start if event.is_restart() => format!("{node} restarts"),
         EventKind::Start => format!("{node} starts"),
         EventKind::Arrive => format!("{node} receives {} from {peer}", kind()),
         EventKind::Lose => format!("{} from {peer} to {node} is lost", kind()),

@@ -46,8 +46,7 @@ pub struct MessageReport {
 pub fn fault_events(world: &World) -> Vec<usize> {
     let events = &world.trace().events;
     let is_fault = |event: &usize| match events[*event].kind {
-        // An `aux` of 1 marks a restart.
-        EventKind::Start => events[*event].aux == 1,
+        EventKind::Start => events[*event].is_restart(),
         EventKind::Arrive | EventKind::Lose | EventKind::Fire | EventKind::Ask | EventKind::Write => false,
         _ => true,
     };

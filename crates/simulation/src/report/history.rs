@@ -9,85 +9,117 @@
 //! in invocation order: if any assignment makes the history linearizable, this one does.
 
 use crate::properties::{Action, Operation, Reply};
-use crate::simulation::{ClientOperation, World};
+use crate::simulation::{ClientOperation, Values, World};
 use consensus_protocols::protocol::Value;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 
+/// The order of lines within one event. Invocations come first, so that the operations of that event overlap.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Phase {
+    Invocation,
+    Completion,
+}
+
+/// One line of the history file.
+struct Line {
+    event: u32,
+    phase: Phase,
+    json: Json,
+}
+
 /// Returns the history so far: one JSON object per line, in real-time order. Operations without a reply stay open.
 /// Changes of the membership are left out because the state machine does not see them.
 pub fn history(world: &World) -> String {
-    // Each line is stored with its event and whether it is a completion. Within one event, invocations sort before
-    // completions, so that those operations overlap.
-    let mut lines: Vec<(u32, bool, Json)> = Vec::new();
-    let mut insert_sorted = |event: u32, is_completion: bool, line: Json| {
-        let sort_key = (event, is_completion);
-        let index = lines.partition_point(|&(event, is_completion, _)| (event, is_completion) <= sort_key);
-        lines.insert(index, (event, is_completion, line));
-    };
+    let mut lines = Vec::new();
     let mut spare_lengths = unused_lengths(world);
     for operation in world.clients().history().iter() {
-        let Some((invocation, completion)) = operation_lines(world, operation, &mut spare_lengths) else { continue };
-        let (_, invocation_event) = operation.invoked;
-        insert_sorted(invocation_event, false, invocation);
-        if let Some((_, reply_event, _)) = operation.answered
-            && let Some(completion) = completion
-        {
-            insert_sorted(reply_event, true, completion);
+        let command = operation.command;
+        if command.value.membership().is_some() {
+            continue;
+        }
+        let Operation { key, action } = world.values().operation(command.value, world.clients().machine());
+        let writer = OperationWriter { values: world.values(), operation, key, action };
+
+        let (_, event) = operation.invoked;
+        let json = writer.invocation(&mut spare_lengths);
+        insert_sorted(&mut lines, Line { event, phase: Phase::Invocation, json });
+
+        if let Some((_, event, reply)) = operation.answered {
+            insert_sorted(&mut lines, Line { event, phase: Phase::Completion, json: writer.completion(reply) });
         }
     }
-    lines.iter().map(|(.., line)| format!("{line}\n")).collect()
+    lines.iter().map(|line| format!("{}\n", line.json)).collect()
 }
 
-/// Returns the invocation line of `operation`, and its completion line if it was answered. Returns `None` for a
-/// membership change.
-fn operation_lines(
-    world: &World,
-    operation: &ClientOperation,
-    spare_lengths: &mut impl Iterator<Item = u64>,
-) -> Option<(Json, Option<Json>)> {
-    let ClientOperation { command, answered, .. } = *operation;
-    if command.value.membership().is_some() {
-        return None;
+/// Inserts `line` in order of event and then phase, after any lines that tie with it.
+fn insert_sorted(lines: &mut Vec<Line>, line: Line) {
+    let index = lines.partition_point(|other| (other.event, other.phase) <= (line.event, line.phase));
+    lines.insert(index, line);
+}
+
+/// Writes the invocation and completion lines of one client operation.
+struct OperationWriter<'a> {
+    values: &'a Values,
+    operation: &'a ClientOperation,
+    key: Option<Value>,
+    action: Action,
+}
+
+impl OperationWriter<'_> {
+    fn invocation(&self, spare_lengths: &mut impl Iterator<Item = u64>) -> Json {
+        let argument = match self.action {
+            Action::Read => return self.line("invoke"),
+            Action::Write(value) => self.text(value),
+            Action::Cas(old, new) => json!([old.map(|old| self.text(old)), self.text(new)]),
+            Action::Append(_) => {
+                let length = match returned_length(self.operation) {
+                    Some(length) => length,
+                    None => spare_lengths.next().expect("an endless sequence"),
+                };
+                let previous_length = if length > 1 { Some(length - 1) } else { None };
+                json!([previous_length, length])
+            }
+        };
+        self.line_with("invoke", "value", argument)
     }
-    let values = world.values();
-    let text = |value: Value| json!(values.show(value));
-    let reply = answered.map(|(.., reply)| reply);
-    let Operation { key, action } = values.operation(command.value, world.clients().machine());
-    let (function, argument, reply_means_success) = match action {
-        Action::Read => (if key.is_some() { "get" } else { "read" }, Json::Null, true),
-        Action::Write(value) => (if key.is_some() { "put" } else { "write" }, text(value), true),
-        Action::Cas(old, new) => ("cas", json!([old.map(text), text(new)]), false),
-        Action::Append(_) => {
-            let returned = returned_length(operation);
-            let length = returned.or_else(|| spare_lengths.next())?;
-            let previous_length = if length > 1 { Some(length - 1) } else { None };
-            ("cas", json!([previous_length, length]), returned.is_some())
+
+    fn completion(&self, reply: Reply) -> Json {
+        match (self.action, reply) {
+            (_, Reply::Read(value)) => self.line_with("ok", "value", json!(value.map(|value| self.text(value)))),
+            (_, Reply::Swapped(swapped)) => self.line_with("ok", "result", json!(swapped)),
+            (Action::Append(_), Reply::Length(_)) => self.line_with("ok", "result", json!(true)),
+            (Action::Write(_), _) => self.line("ok"),
+            // The reply is only an acknowledgement, so the outcome is unknown.
+            _ => self.line("info"),
         }
-    };
-    let line = |kind: &str, extra_field: Option<(&str, Json)>| {
-        let mut line = json!({ "process": command.client.0, "type": kind, "f": function });
-        if let Some(key) = key {
-            line["key"] = text(key);
-        }
-        if let Some((field, value)) = extra_field {
-            line[field] = value;
+    }
+
+    /// Returns the fields that all lines of the operation have.
+    fn line(&self, line_type: &str) -> Json {
+        let function = match (self.action, self.key) {
+            (Action::Read, None) => "read",
+            (Action::Read, Some(_)) => "get",
+            (Action::Write(_), None) => "write",
+            (Action::Write(_), Some(_)) => "put",
+            (Action::Cas(..) | Action::Append(_), _) => "cas",
+        };
+        let mut line = json!({ "process": self.operation.command.client.0, "type": line_type, "f": function });
+        if let Some(key) = self.key {
+            line["key"] = self.text(key);
         }
         line
-    };
-    let argument_field = if argument.is_null() { None } else { Some(("value", argument)) };
-    let invocation = line("invoke", argument_field);
-    let completion = reply.map(|reply| match reply {
-        Reply::Read(value) => line("ok", Some(("value", json!(value.map(text))))),
-        Reply::Swapped(swapped) => line("ok", Some(("result", json!(swapped)))),
-        _ if reply_means_success && matches!(action, Action::Cas(..) | Action::Append(_)) => {
-            line("ok", Some(("result", json!(true))))
-        }
-        _ if reply_means_success && action != Action::Read => line("ok", None),
-        // The reply is only an acknowledgement, so the outcome is unknown.
-        _ => line("info", None),
-    });
-    Some((invocation, completion))
+    }
+
+    fn line_with(&self, line_type: &str, field: &str, value: Json) -> Json {
+        let mut line = self.line(line_type);
+        line[field] = value;
+        line
+    }
+
+    fn text(&self, value: Value) -> Json {
+        json!(self.values.show(value))
+    }
 }
 
 /// Returns the log lengths that appear in no reply, in ascending order.

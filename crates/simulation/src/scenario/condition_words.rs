@@ -12,19 +12,20 @@ const NEGATIVE_TERMS: [&str; 3] = ["Acknowledged write not lost", "not promised"
 impl Condition {
     /// Describes the condition in a clause without a full stop: "n1 leads in epoch 4 or n2 leads in epoch 4".
     pub fn in_words(&self) -> String {
-        self.clause(true).text
+        self.affirmative_clause().text
     }
 
     /// Describes the condition or its negation in a phrase that can follow "the longest time", such as "without a
     /// leader".
     pub fn as_a_state(&self, holds: bool) -> String {
-        let with = |holds: bool, what: &str| format!("{} {what}", if holds { "with" } else { "without" });
         match self {
             Condition::Not(part) => part.as_a_state(!holds),
-            _ if self.means_no_leader(holds) => with(false, "a leader"),
-            _ if self.means_no_leader(!holds) => with(true, "a leader"),
-            Condition::Stalled(None) => with(!holds, "progress"),
-            Condition::Network { whole } => with(*whole != holds, "a divided network"),
+            _ if self.means_no_leader(holds) => "without a leader".to_owned(),
+            _ if self.means_no_leader(!holds) => "with a leader".to_owned(),
+            Condition::Stalled(None) if holds => "without progress".to_owned(),
+            Condition::Stalled(None) => "with progress".to_owned(),
+            Condition::Network { whole } if *whole == holds => "without a divided network".to_owned(),
+            Condition::Network { .. } => "with a divided network".to_owned(),
             _ => format!("in which {}", self.operand(holds)),
         }
     }
@@ -41,20 +42,17 @@ impl Condition {
         }
     }
 
+    fn affirmative_clause(&self) -> Clause {
+        self.clause(true)
+    }
+
     /// Builds the clause for the condition or its negation.
     fn clause(&self, holds: bool) -> Clause {
-        let either =
-            |affirmative: &str, negative: &str| if holds { affirmative.to_owned() } else { negative.to_owned() };
+        let either = |affirmative: &'static str, negative: &'static str| if holds { affirmative } else { negative };
         match self {
-            Condition::All(parts) | Condition::Any(parts) => {
-                if let [only] = &parts[..] {
-                    return only.clause(holds);
-                }
-                // Negation swaps "and" and "or" (De Morgan's laws).
-                let is_conjunction = matches!(self, Condition::All(_)) == holds;
-                let parts: Vec<String> = parts.iter().map(|part| part.operand(holds).text).collect();
-                Clause::plain(parts.join(if is_conjunction { " and " } else { " or " }))
-            }
+            // Negation swaps "and" and "or" (De Morgan's laws).
+            Condition::All(parts) => joined_clause(parts, either(" and ", " or "), holds),
+            Condition::Any(parts) => joined_clause(parts, either(" or ", " and "), holds),
             Condition::Not(part) => part.clause(!holds),
             Condition::Over { from_us, .. } if self.moment().is_some() => {
                 let text = format!("the run has {} {}", either("reached", "not reached"), duration(*from_us));
@@ -73,29 +71,8 @@ impl Condition {
                 let epoch = epoch.map_or(String::new(), |epoch| format!(" in epoch {epoch}"));
                 node.describe(holds, &format!("leads{epoch}"), &format!("does not lead{epoch}"))
             }
-            Condition::Node { node, state } => {
-                let state = match state {
-                    NodeState::Up => "up",
-                    NodeState::Crashed => "crashed",
-                    NodeState::Paused => "paused",
-                };
-                match node {
-                    Which::Every => {
-                        let text = format!("{} node is {state}", either("every", "not every"));
-                        Clause::new(text, Negation::Quantifier.unless(holds))
-                    }
-                    _ => node.describe(holds, &format!("is {state}"), &format!("is not {state}")),
-                }
-            }
-            Condition::Has { node, list, value, position } => {
-                let at = position.map_or(String::new(), |position| format!(" at position {position}"));
-                let (what, negated_verb) = match list {
-                    List::Delivered => (format!("delivered {value}{at}"), "has not"),
-                    List::Decided => (format!("decided {value}{at}"), "has not"),
-                    List::Logged => (format!("{value} in its log{at}"), "does not have"),
-                };
-                node.describe(holds, &format!("has {what}"), &format!("{negated_verb} {what}"))
-            }
+            Condition::Node { node, state } => node_state_clause(*node, *state, holds),
+            Condition::Has { node, list, value, position } => command_clause(*node, *list, value, *position, holds),
             Condition::Lists(Lists::Equal) => {
                 let text = format!("{} nodes have delivered the same commands", either("all", "not all"));
                 Clause::new(text, Negation::Quantifier.unless(holds))
@@ -105,25 +82,11 @@ impl Condition {
                     format!("{} nodes have delivered different commands at one position", either("two", "no two"));
                 Clause::new(text, Negation::Subject.unless(holds))
             }
-            Condition::Property { name, status: "holds" } => {
-                let text = format!("{} {}", name.text(), either("holds", "does not hold"));
-                Clause::new(text, Negation::Inner.unless(holds && !NEGATIVE_TERMS.contains(&name.text())))
-            }
-            Condition::Property { name, status } => {
-                let text = format!("{} {} {status}", name.text(), either("is", "is not"));
-                let is_affirmative =
-                    holds && !NEGATIVE_TERMS.contains(&name.text()) && !NEGATIVE_TERMS.contains(status);
-                Clause::new(text, Negation::Inner.unless(is_affirmative))
-            }
+            Condition::Property { name, status } => property_clause(name.text(), status, holds),
             Condition::Network { whole } => {
                 Clause::plain(format!("the network is {}", if *whole == holds { "whole" } else { "divided" }))
             }
-            Condition::Stalled(cause) => {
-                let is_affirmative = holds && !cause.as_deref().is_some_and(|cause| NEGATIVE_TERMS.contains(&cause));
-                let cause = cause.as_ref().map_or(String::new(), |cause| format!(" ({cause})"));
-                let text = format!("the run {}{cause}", either("makes no progress", "is not stalled"));
-                Clause::new(text, Negation::Inner.unless(is_affirmative))
-            }
+            Condition::Stalled(cause) => stall_clause(cause.as_deref(), holds),
             Condition::Broken(None) => {
                 let text = format!("{} assumption is broken", either("an", "no"));
                 Clause::new(text, Negation::Subject.unless(holds))
@@ -135,11 +98,14 @@ impl Condition {
             Condition::Possible(value) => {
                 Clause::plain(format!("{value} can {} be decided", either("still", "no longer")))
             }
-            Condition::Number { of, least, most } if holds => of.describe(*least, *most),
-            Condition::Number { of, least: 0, most } if *most < u64::MAX => of.describe(most + 1, u64::MAX),
-            Condition::Number { of, least, most: u64::MAX } if *least > 0 => of.describe(0, least - 1),
+            Condition::Number { of: quantity, least: min, most: max } if holds => quantity.describe(*min, *max),
+            // "Not at most 2" is "at least 3", and "not at least 2" is "at most 1".
+            Condition::Number { of: quantity, least: 0, most: max } if *max < u64::MAX => {
+                quantity.describe(max + 1, u64::MAX)
+            }
+            Condition::Number { of: quantity, least: min, most: u64::MAX } if *min > 0 => quantity.describe(0, min - 1),
             Condition::Number { .. } | Condition::Over { .. } | Condition::Lasting { .. } => {
-                self.clause(true).preceded_by("it is false that")
+                self.affirmative_clause().preceded_by("it is false that")
             }
         }
     }
@@ -167,18 +133,73 @@ impl Condition {
     }
 }
 
+fn joined_clause(parts: &[Condition], conjunction: &str, holds: bool) -> Clause {
+    if let [only] = parts {
+        return only.clause(holds);
+    }
+    let texts: Vec<String> = parts.iter().map(|part| part.operand(holds).text).collect();
+    Clause::plain(texts.join(conjunction))
+}
+
+/// Describes a [`Condition::Node`]: "n1 is paused".
+fn node_state_clause(node: Which, state: NodeState, holds: bool) -> Clause {
+    let state = match state {
+        NodeState::Up => "up",
+        NodeState::Crashed => "crashed",
+        NodeState::Paused => "paused",
+    };
+    match node {
+        Which::Every => {
+            let text = format!("{} node is {state}", if holds { "every" } else { "not every" });
+            Clause::new(text, Negation::Quantifier.unless(holds))
+        }
+        _ => node.describe(holds, &format!("is {state}"), &format!("is not {state}")),
+    }
+}
+
+/// Describes a [`Condition::Has`]: "n1 has delivered x at position 3".
+fn command_clause(node: Which, list: List, value: &str, position: Option<u64>, holds: bool) -> Clause {
+    let at = position.map_or(String::new(), |position| format!(" at position {position}"));
+    let (what, negated_verb) = match list {
+        List::Delivered => (format!("delivered {value}{at}"), "has not"),
+        List::Decided => (format!("decided {value}{at}"), "has not"),
+        List::Logged => (format!("{value} in its log{at}"), "does not have"),
+    };
+    node.describe(holds, &format!("has {what}"), &format!("{negated_verb} {what}"))
+}
+
+/// Describes a [`Condition::Property`]: "Agreement is violated".
+fn property_clause(name: &str, status: &str, holds: bool) -> Clause {
+    let text = match status {
+        "holds" if holds => format!("{name} holds"),
+        "holds" => format!("{name} does not hold"),
+        _ if holds => format!("{name} is {status}"),
+        _ => format!("{name} is not {status}"),
+    };
+    let has_negative_term = NEGATIVE_TERMS.contains(&name) || NEGATIVE_TERMS.contains(&status);
+    Clause::new(text, Negation::Inner.unless(holds && !has_negative_term))
+}
+
+/// Describes a [`Condition::Stalled`], with the cause in brackets.
+fn stall_clause(cause: Option<&str>, holds: bool) -> Clause {
+    let predicate = if holds { "makes no progress" } else { "is not stalled" };
+    let suffix = cause.map_or(String::new(), |cause| format!(" ({cause})"));
+    let has_negative_term = cause.is_some_and(|cause| NEGATIVE_TERMS.contains(&cause));
+    Clause::new(format!("the run {predicate}{suffix}"), Negation::Inner.unless(holds && !has_negative_term))
+}
+
 /// Describes a [`Condition::Lasting`]: "two nodes lead for at least 1.25 s".
-fn lasting_clause(condition: &Condition, held: bool, for_us: u64, from_us: u64, to_us: Option<u64>) -> Clause {
+fn lasting_clause(condition: &Condition, holds: bool, for_us: u64, from_us: u64, to_us: Option<u64>) -> Clause {
     let window = match (from_us, to_us) {
         (0, None) => String::new(),
         _ => format!(" at some point{}", window_phrase(from_us, to_us)),
     };
     let period = format!("for at least {}{window}", duration(for_us));
-    if condition.means_no_leader(held) {
+    if condition.means_no_leader(holds) {
         return Clause::plain(format!("there is no leader {period}"));
     }
-    let clause = condition.clause(held);
-    // A trailing period would be ambiguous after "A and B", or after "no node is paused".
+    let clause = condition.clause(holds);
+    // A trailing duration would be ambiguous after "A and B", or after "no node is paused".
     if condition.is_compound() || clause.negation == Negation::Subject {
         clause.preceded_by(&format!("{period},"))
     } else {
@@ -197,7 +218,7 @@ fn temporal_clause(time: Time, condition: &Condition, from_us: u64, to_us: Optio
             Time::Once => format!("at some point{window},"),
             Time::Finally => format!("at {},", to_us.map_or("the end".to_owned(), duration)),
         };
-        return condition.clause(true).preceded_by(&opening);
+        return condition.affirmative_clause().preceded_by(&opening);
     }
     let clause = condition.clause(time != Time::Never);
     let when = match (time, to_us) {

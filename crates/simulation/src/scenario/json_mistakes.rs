@@ -64,23 +64,36 @@ pub fn explain(text: &str, error: &serde_json::Error) -> JsonError {
     let (before, rest) = line.split_at(line.floor_char_boundary(column.saturating_sub(1)));
     let char_column = before.chars().count() + 1;
     let message = message.rsplit_once(" at line ").map_or(message.as_str(), |(message, _)| message);
-    let known_mistake = MISTAKES.iter().find(|(prefixes, ..)| prefixes.iter().any(|prefix| rest.starts_with(prefix)));
-    let starts_word = rest.starts_with(char::is_alphabetic);
-    let (mistake, advice) = match (known_mistake, message) {
-        (_, "invalid escape") => ("a lone backslash", "write \\\\ for a backslash"),
-        _ if message.starts_with("control character") => {
-            // Column 0 means that the parser has just consumed the line break, so the string is on the previous line.
-            let line = if column == 0 { line_number - 1 } else { line_number };
-            return JsonError::ControlCharacter { line };
+
+    if message.starts_with("control character") {
+        // Column 0 means that the parser has just consumed the line break, so the string is on the previous line.
+        let line = if column == 0 { line_number - 1 } else { line_number };
+        return JsonError::ControlCharacter { line };
+    }
+    match common_mistake(text, rest, message) {
+        Some((mistake, advice)) => JsonError::CommonMistake { line: line_number, column: char_column, mistake, advice },
+        None => JsonError::Parser { line: line_number, column: char_column, message: message.to_owned() },
+    }
+}
+
+/// Returns the description of a recognised mistake and how to fix it. `rest_of_line` starts at the error's location.
+fn common_mistake(text: &str, rest_of_line: &str, parser_message: &str) -> Option<(&'static str, &'static str)> {
+    if parser_message == "invalid escape" {
+        return Some(("a lone backslash", "write \\\\ for a backslash"));
+    }
+    for &(prefixes, mistake, advice) in MISTAKES {
+        if prefixes.iter().any(|prefix| rest_of_line.starts_with(prefix)) {
+            return Some((mistake, advice));
         }
-        (Some((_, mistake, advice)), _) => (*mistake, *advice),
-        (_, "trailing comma") => ("a trailing comma before the bracket", "remove the comma"),
-        (_, "key must be a string" | "expected value" | "expected ident")
-            if starts_word && text.trim_start().starts_with(['{', '[']) =>
-        {
-            ("a word without quotes", "put it between double quotes")
-        }
-        _ => return JsonError::Parser { line: line_number, column: char_column, message: message.to_owned() },
-    };
-    JsonError::CommonMistake { line: line_number, column: char_column, mistake, advice }
+    }
+    if parser_message == "trailing comma" {
+        return Some(("a trailing comma before the bracket", "remove the comma"));
+    }
+
+    let expects_token = matches!(parser_message, "key must be a string" | "expected value" | "expected ident");
+    let starts_like_json = text.trim_start().starts_with(['{', '[']);
+    if expects_token && starts_like_json && rest_of_line.starts_with(char::is_alphabetic) {
+        return Some(("a word without quotes", "put it between double quotes"));
+    }
+    None
 }

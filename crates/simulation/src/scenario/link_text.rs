@@ -29,6 +29,9 @@ const SEPARATORS: &[&str] = &[
 /// A base64url string of at least this length is assumed to be part of a payload rather than an ordinary word.
 const MIN_PIECE_LEN: usize = 30;
 
+/// Base64 is decoded in groups of this many characters.
+const BASE64_GROUP_LEN: usize = 4;
+
 /// The parameters after a link are read up to this many characters.
 const MAX_PARAMETER_CHARS: usize = 512;
 
@@ -86,14 +89,17 @@ fn link_at(text: &str, search_start: usize, offset: usize) -> Option<Found> {
     if version.is_empty() {
         return None;
     }
-    let rest = [".", "%2E", "%2e"].iter().find_map(|dot| rest.strip_prefix(dot))?;
+    let after_dot = [".", "%2E", "%2e"].iter().find_map(|dot| rest.strip_prefix(dot))?;
     // URL Defense writes percent escapes with `-` in place of `%`.
     let escape = if *hash == "-23" { '-' } else { '%' };
-    let (payload, rest, intact) = read_payload(rest, escape);
+    let Payload { base64, rest, intact } = read_payload(after_dot, escape);
+
     // Without a literal `#`, a short match with a bad checksum is probably prose or a file name, like `notes-v2.txt`.
-    if *hash != "#" && !intact && prefix_len(&after_v[version.len() + 1..], is_base64url) < MIN_PIECE_LEN {
+    let is_short = prefix_len(&after_v[version.len() + 1..], is_base64url) < MIN_PIECE_LEN;
+    if *hash != "#" && !intact && is_short {
         return None;
     }
+
     let address_end = offset - hash.len();
     let start = search_start + address_start(&text[search_start..address_end]);
     let in_tail = |character: &char| !character.is_whitespace() && *character != '#';
@@ -102,47 +108,86 @@ fn link_at(text: &str, search_start: usize, offset: usize) -> Option<Found> {
     Some(Found {
         span: start..text.len() - rest.len(),
         address: normalize_escapes(&text[start..address_end]),
-        run: format!("#v{version}.{payload}"),
+        run: format!("#v{version}.{base64}"),
         parameters: leading_parameters(&unescape(&normalize_escapes(&tail))),
         intact,
     })
 }
 
-/// Reads the payload at the start of `text`. Returns the payload, the text after it, and whether its checksum matches.
-fn read_payload(text: &str, escape: char) -> (String, &str, bool) {
-    let mut buffer = PayloadBuffer { text: String::new(), digest: CRC_32.digest(), digested: 0 };
+/// A payload that was reassembled from one or more pieces.
+struct Payload<'a> {
+    base64: String,
+    /// The text after the last piece.
+    rest: &'a str,
+    /// Whether the checksum matches.
+    intact: bool,
+}
+
+/// Reads the payload at the start of `text`, appending pieces until the checksum matches.
+fn read_payload(text: &str, escape: char) -> Payload<'_> {
+    let mut buffer = PayloadBuffer::new();
     let mut rest = buffer.append(text, escape);
-    // If the checksum never matches, fall back on the first piece plus the following lines that look like a wrapped
-    // payload: long pieces that each start a line, and possibly a shorter last one.
-    let mut fallback_len = buffer.text.len();
-    let mut fallback_rest = rest;
-    let mut in_wrapped_block = true;
-    for pieces in 1.. {
-        // Markdown and URL Defense append underscores, which are valid base64url, so also try without them.
-        let mut ends = ["", "_", "__"].iter().filter_map(|end| buffer.text.strip_suffix(end)).map(str::len);
-        if let Some(end) = ends.find(|end| buffer.checksum_matches(*end)) {
-            buffer.text.truncate(end);
-            return (buffer.text, rest, true);
+    loop {
+        if let Some(len) = buffer.intact_len() {
+            buffer.text.truncate(len);
+            return Payload { base64: buffer.text, rest, intact: true };
         }
-        let next = skip_separators(rest);
-        let starts_line = rest[..rest.len() - next.len()].contains('\n');
+
         let previous_len = buffer.text.len();
-        rest = buffer.append(next, escape);
-        let length = buffer.text.len() - previous_len;
-        if length == 0 {
+        rest = buffer.append(skip_separators(rest), escape);
+        if buffer.text.len() == previous_len {
+            return read_damaged_payload(text, escape);
+        }
+    }
+}
+
+/// Guesses the extent of a payload whose checksum never matches. It consists of the first piece and the following
+/// lines that look wrapped: long pieces that each start a line, and possibly a shorter last line.
+fn read_damaged_payload(text: &str, escape: char) -> Payload<'_> {
+    let mut base64 = String::new();
+    let mut rest = read_piece(text, escape, &mut base64);
+    let mut follows_long_line = false;
+    loop {
+        let next = skip_separators(rest);
+        let separators = &rest[..rest.len() - next.len()];
+        let mut piece = String::new();
+        let after_piece = read_piece(next, escape, &mut piece);
+        if piece.is_empty() || !separators.contains('\n') {
             break;
         }
-        let ends_line = matches!(rest.trim_start_matches([' ', '=']).chars().next(), None | Some('\n' | '&'));
-        let is_long = length >= MIN_PIECE_LEN;
-        let is_last_line = pieces > 1 && ends_line;
-        if in_wrapped_block && starts_line && (is_long || is_last_line) {
-            fallback_len = buffer.text.len();
-            fallback_rest = rest;
+
+        let is_long = piece.len() >= MIN_PIECE_LEN;
+        let is_last_line = follows_long_line && ends_payload_line(after_piece);
+        if is_long || is_last_line {
+            base64.push_str(&piece);
+            rest = after_piece;
         }
-        in_wrapped_block &= starts_line && is_long;
+        if !is_long {
+            break;
+        }
+        follows_long_line = true;
     }
-    buffer.text.truncate(fallback_len);
-    (buffer.text, fallback_rest, false)
+    Payload { base64, rest, intact: false }
+}
+
+/// Returns whether `rest` has only padding before the end of its line or the link's parameters.
+fn ends_payload_line(rest: &str) -> bool {
+    let next_character = rest.trim_start_matches([' ', '=']).chars().next();
+    matches!(next_character, None | Some('\n' | '&'))
+}
+
+/// Appends the base64url characters at the start of `text` to `output`, unescaping `-` and `_`. Returns the rest.
+fn read_piece<'a>(mut text: &'a str, escape: char, output: &mut String) -> &'a str {
+    loop {
+        let (piece, rest) = text.split_at(prefix_len(text, |character| is_base64url(character) && character != escape));
+        output.push_str(piece);
+        match rest.strip_prefix(escape).and_then(|code| code.get(..2)) {
+            Some("2D" | "2d") => output.push('-'),
+            Some("5F" | "5f") => output.push('_'),
+            _ => return rest,
+        }
+        text = &rest["%2D".len()..];
+    }
 }
 
 /// The pieces of a payload so far, with a running checksum, so that each character is decoded once.
@@ -155,25 +200,26 @@ struct PayloadBuffer {
 }
 
 impl PayloadBuffer {
+    fn new() -> Self {
+        PayloadBuffer { text: String::new(), digest: CRC_32.digest(), digested: 0 }
+    }
+
     /// Appends the piece at the start of `text`, and returns the text after it.
-    fn append<'a>(&mut self, mut text: &'a str, escape: char) -> &'a str {
-        loop {
-            let (piece, rest) =
-                text.split_at(prefix_len(text, |character| is_base64url(character) && character != escape));
-            self.text.push_str(piece);
-            text = rest;
-            match rest.strip_prefix(escape).and_then(|code| code.get(..2)) {
-                Some("2D" | "2d") => self.text.push('-'),
-                Some("5F" | "5f") => self.text.push('_'),
-                _ => break,
-            }
-            text = &rest["%2D".len()..];
-        }
-        let complete_len = self.text.len().saturating_sub(2) / 4 * 4;
-        self.digest
-            .update(&BASE64URL.decode(&self.text[self.digested..complete_len]).expect("whole groups of the alphabet"));
+    fn append<'a>(&mut self, text: &'a str, escape: char) -> &'a str {
+        let rest = read_piece(text, escape, &mut self.text);
+        let certain_len = self.text.len().saturating_sub("__".len());
+        let complete_len = certain_len - certain_len % BASE64_GROUP_LEN;
+        let bytes = BASE64URL.decode(&self.text[self.digested..complete_len]).expect("whole groups of the alphabet");
+        self.digest.update(&bytes);
         self.digested = complete_len;
-        text
+        rest
+    }
+
+    /// Returns the length of the payload if its checksum matches. Markdown and URL Defense append underscores, which
+    /// are valid base64url, so up to two trailing underscores may be left out.
+    fn intact_len(&self) -> Option<usize> {
+        let candidates = ["", "_", "__"].iter().filter_map(|suffix| self.text.strip_suffix(suffix));
+        candidates.map(str::len).find(|len| self.checksum_matches(*len))
     }
 
     /// Returns whether the text up to `end` ends in its checksum.

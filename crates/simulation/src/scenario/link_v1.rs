@@ -59,20 +59,28 @@ const FIRST_ENCODING_VERBS: &str = "propose crash restart pause resume partition
 pub fn recording(bytes: &[u8]) -> Option<Value> {
     // The first encoding starts with a small four-byte version. In the second, the three zeros would mean an empty
     // protocol name, so the two cannot be confused.
-    let [engine, 0, 0, 0, rest @ ..] = bytes else {
-        let mut reader = Reader { rest: bytes, is_first_encoding: false, kinds: Vec::new(), timers: Vec::new() };
-        let engine = reader.read()?;
-        let recording = reader.recording(engine)?;
-        return reader.rest.is_empty().then_some(recording);
-    };
+    match bytes {
+        [engine, 0, 0, 0, rest @ ..] => decode_first_encoding(u32::from(*engine), rest),
+        _ => decode_second_encoding(bytes),
+    }
+}
+
+fn decode_first_encoding(engine: u32, rest: &[u8]) -> Option<Value> {
     // The table of message and timer names comes last. The first pass skips ahead to it, and the second uses it.
     let mut reader = Reader { rest, is_first_encoding: true, kinds: Vec::new(), timers: Vec::new() };
-    reader.recording((*engine).into())?;
+    reader.recording(engine)?;
     let names: Vec<&str> = reader.read()?;
     if !reader.rest.is_empty() {
         return None;
     }
-    Reader { rest, is_first_encoding: true, kinds: names.clone(), timers: names }.recording((*engine).into())
+    Reader { rest, is_first_encoding: true, kinds: names.clone(), timers: names }.recording(engine)
+}
+
+fn decode_second_encoding(bytes: &[u8]) -> Option<Value> {
+    let mut reader = Reader { rest: bytes, is_first_encoding: false, kinds: Vec::new(), timers: Vec::new() };
+    let engine = reader.read()?;
+    let recording = reader.recording(engine)?;
+    reader.rest.is_empty().then_some(recording)
 }
 
 /// Returns the object without its fields that are `null`.
@@ -146,6 +154,29 @@ impl<'a> Reader<'a> {
             self.kinds = kinds.split(' ').collect();
             self.timers = timers.split(' ').collect();
         }
+        let settings = self.settings()?;
+        let mut scenario = json!({
+            "version": 1, "title": title, "protocol": protocol, "variant": variant, "nodes": nodes, "seed": seed,
+            "settings": settings, "network": self.network()?,
+        });
+        let (min_us, max_us): (u64, u64) = self.read()?;
+        scenario["disk"] = json!({ "min_us": min_us, "max_us": max_us });
+        let has_clients: bool = self.read()?;
+        if has_clients {
+            let (count, operations): (u16, u32) = self.read()?;
+            scenario["clients"] = json!({
+                "count": count, "operations": operations, "state_machine": self.keyword(&["log", "register", "kv"])?,
+                "think_ms": self.milliseconds()?, "timeout_ms": self.milliseconds()?,
+            });
+        }
+        scenario["script"] = self.list(Reader::step)?.into();
+        let at_ms = self.optional(Reader::milliseconds)?;
+        let (events, quiescent): (Option<u64>, bool) = self.read()?;
+        scenario["stop"] = without_nulls(json!({ "at_ms": at_ms, "events": events, "quiescent": quiescent }));
+        Some(scenario)
+    }
+
+    fn settings(&mut self) -> Option<Map<String, Value>> {
         let mut settings = Map::new();
         for _ in 0..self.read::<u64>()? {
             let name = self.read()?;
@@ -158,30 +189,14 @@ impl<'a> Reader<'a> {
             };
             settings.insert(name, value);
         }
-        let mut scenario = json!({
-            "version": 1, "title": title, "protocol": protocol, "variant": variant, "nodes": nodes, "seed": seed,
-            "settings": settings, "network": self.network()?,
-        });
-        let (min_us, max_us): (u64, u64) = self.read()?;
-        scenario["disk"] = json!({ "min_us": min_us, "max_us": max_us });
-        if self.read::<bool>()? {
-            let (count, operations): (u16, u32) = self.read()?;
-            scenario["clients"] = json!({
-                "count": count, "operations": operations, "state_machine": self.keyword(&["log", "register", "kv"])?,
-                "think_ms": self.milliseconds()?, "timeout_ms": self.milliseconds()?,
-            });
-        }
-        let step = |reader: &mut Self| {
-            let at_ms = reader.optional(Reader::milliseconds)?;
-            let mut step = reader.verb()?;
-            step["at_ms"] = json!(at_ms);
-            Some(without_nulls(step))
-        };
-        scenario["script"] = self.list(step)?.into();
+        Some(settings)
+    }
+
+    fn step(&mut self) -> Option<Value> {
         let at_ms = self.optional(Reader::milliseconds)?;
-        let (events, quiescent): (Option<u64>, bool) = self.read()?;
-        scenario["stop"] = without_nulls(json!({ "at_ms": at_ms, "events": events, "quiescent": quiescent }));
-        Some(scenario)
+        let mut step = self.verb()?;
+        step["at_ms"] = json!(at_ms);
+        Some(without_nulls(step))
     }
 
     fn network(&mut self) -> Option<Value> {
@@ -236,7 +251,7 @@ impl<'a> Reader<'a> {
             "partition" => {
                 // Each group is a bit mask of nodes.
                 let groups: Vec<u32> = self.read()?;
-                let nodes = |group: &u32| (0..32).filter(|node| group >> node & 1 == 1).collect::<Vec<u32>>();
+                let nodes = |group: &u32| (0..32).filter(|node| (group >> node) & 1 == 1).collect::<Vec<u32>>();
                 json!({ "groups": groups.iter().map(nodes).collect::<Vec<_>>() })
             }
             "cut" | "join" => {
@@ -279,6 +294,7 @@ impl<'a> Reader<'a> {
         let count = match self.read::<u32>()? {
             0 => json!(self.read::<u32>()?),
             1 => json!("all"),
+            // The first encoding has a third tag: a number to skip, and then a count in which 0 means all.
             2 if self.is_first_encoding => {
                 skip = self.read()?;
                 self.read::<u32>().map(|count| if count == 0 { json!("all") } else { json!(count) })?

@@ -14,7 +14,7 @@ use super::preset::Preset;
 use super::recording::{Action, Recording};
 use super::{loader, script};
 use consensus_protocols::erased::AnyProtocol;
-use consensus_protocols::protocol::{MAX_NODES, SettingKind, SettingValue};
+use consensus_protocols::protocol::{MAX_NODES, Setting, SettingKind, SettingValue};
 use consensus_protocols::protocols::registry;
 use serde_json::Value;
 
@@ -211,24 +211,17 @@ fn read_settings(
         let path = object.path_of(name).to_string();
         return Err(ScenarioError::UnknownSetting { path, protocol: protocol.id, known: names });
     }
+
     let preset = if presets.is_empty() { None } else { object.try_word("preset", &presets)? };
     let mut settings = Vec::new();
     for setting in protocol.settings {
-        let value = match setting.kind {
-            SettingKind::Flag { .. } => {
-                object.try_optional(setting.name, "true or false", Value::as_bool)?.map(SettingValue::Flag)
-            }
-            SettingKind::Integer { min, max, .. } => {
-                object.try_integer(setting.name, "an integer", min, max)?.map(SettingValue::Integer)
-            }
-            SettingKind::Timeout { min, max, .. } => {
-                let expected = format_args!("[low, high] with {min} <= low <= high <= {max}");
-                object.try_optional(setting.name, expected, |json| read_range(json, min, max))?
-            }
-        };
-        let value = value.or_else(|| preset?.value(protocol, setting.name));
-        settings.extend(value.map(|value| (setting.name, value)));
+        let explicit = read_setting(&object, setting)?;
+        if let Some(value) = explicit.or_else(|| preset?.value(protocol, setting.name)) {
+            settings.push((setting.name, value));
+        }
     }
+
+    // A list-valued setting is stored as one entry for each item.
     for setting in protocol.model().lists {
         let SettingKind::Integer { min, max, .. } = setting.kind else { continue };
         let expected = format_args!("a list of up to {} integers from {min} to {max}", bounds::LIST_ITEMS);
@@ -236,6 +229,22 @@ fn read_settings(
         settings.extend(items.into_iter().flatten().map(|item| (setting.name, SettingValue::Integer(item))));
     }
     Ok(settings)
+}
+
+fn read_setting(object: &Object<'_>, setting: &Setting) -> Result<Option<SettingValue>, ScenarioError> {
+    let value = match setting.kind {
+        SettingKind::Flag { .. } => {
+            object.try_optional(setting.name, "true or false", Value::as_bool)?.map(SettingValue::Flag)
+        }
+        SettingKind::Integer { min, max, .. } => {
+            object.try_integer(setting.name, "an integer", min, max)?.map(SettingValue::Integer)
+        }
+        SettingKind::Timeout { min, max, .. } => {
+            let expected = format_args!("[low, high] with {min} <= low <= high <= {max}");
+            object.try_optional(setting.name, expected, |json| read_range(json, min, max))?
+        }
+    };
+    Ok(value)
 }
 
 fn read_integers(json: &Value, min: u64, max: u64) -> Option<Vec<u64>> {
@@ -266,29 +275,15 @@ fn read_network(scenario: &Object<'_>) -> Result<Network, ScenarioError> {
     let json = scenario.try_required("network", "an object with a model", Some)?;
     let object = Object::try_open(json, &path, "network", NETWORK_FIELDS)?;
     let model = object.try_required_word("model", MODELS)?;
-    for (name, models) in MODEL_FIELDS {
-        if object.get(name).is_some() && !models.contains(&model) {
-            let supported = models.iter().map(|&model| keyword_for(MODELS, model)).collect();
-            let model = keyword_for(MODELS, model);
-            return Err(ScenarioError::UnusedByModel { field: name, model, supported });
-        }
-    }
+    reject_unused_fields(&object, model)?;
+
     let delta_ms = match model {
         Model::Asynchronous => 0,
         _ => {
             object.try_integer("delta_ms", "a number of milliseconds", 1, bounds::DELAY_MS)?.unwrap_or(DEFAULT_DELTA_MS)
         }
     };
-    let (upper_limit, default) = match model {
-        Model::Synchronous => (delta_ms, DEFAULT_SYNCHRONOUS_MIN_DELAY_MS),
-        Model::PartiallySynchronous => (delta_ms, DEFAULT_MIN_DELAY_MS.min(delta_ms)),
-        Model::Asynchronous => (bounds::DELAY_MS, DEFAULT_MIN_DELAY_MS),
-    };
-    let expected = match model {
-        Model::Asynchronous => "a number of milliseconds",
-        _ => "a number of milliseconds (no more than delta_ms)",
-    };
-    let min_ms = object.try_integer("min_ms", expected, 0, upper_limit)?.unwrap_or(default);
+    let min_ms = read_min_delay_ms(&object, model, delta_ms)?;
     let gst_ms = object.try_integer("gst_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
     let drift = object.try_integer("drift_ppm", "parts per million", 0, u64::from(bounds::DRIFT_PPM))?.unwrap_or(0);
     Ok(Network {
@@ -302,6 +297,31 @@ fn read_network(scenario: &Object<'_>) -> Result<Network, ScenarioError> {
         scheduler: read_scheduler(&object, model)?,
         links: read_links(&object)?,
     })
+}
+
+fn reject_unused_fields(network: &Object<'_>, model: Model) -> Result<(), ScenarioError> {
+    for (name, models) in MODEL_FIELDS {
+        if network.get(name).is_some() && !models.contains(&model) {
+            let supported = models.iter().map(|&model| keyword_for(MODELS, model)).collect();
+            let model = keyword_for(MODELS, model);
+            return Err(ScenarioError::UnusedByModel { field: name, model, supported });
+        }
+    }
+    Ok(())
+}
+
+/// Reads the minimum message delay, which cannot exceed the delay bound `delta_ms` if the model has one.
+fn read_min_delay_ms(network: &Object<'_>, model: Model, delta_ms: u64) -> Result<u64, ScenarioError> {
+    let (upper_limit, default) = match model {
+        Model::Synchronous => (delta_ms, DEFAULT_SYNCHRONOUS_MIN_DELAY_MS),
+        Model::PartiallySynchronous => (delta_ms, DEFAULT_MIN_DELAY_MS.min(delta_ms)),
+        Model::Asynchronous => (bounds::DELAY_MS, DEFAULT_MIN_DELAY_MS),
+    };
+    let expected = match model {
+        Model::Asynchronous => "a number of milliseconds",
+        _ => "a number of milliseconds (no more than delta_ms)",
+    };
+    Ok(network.try_integer("min_ms", expected, 0, upper_limit)?.unwrap_or(default))
 }
 
 fn read_links(network: &Object<'_>) -> Result<Links, ScenarioError> {

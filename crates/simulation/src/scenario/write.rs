@@ -191,11 +191,11 @@ pub fn interventions_to_json(interventions: &[Intervention], names: &Names) -> V
     interventions.collect()
 }
 
-/// The value of an action's `do` field, and its other fields.
-type ActionJson = (&'static str, Vec<(&'static str, Value)>);
+/// The name and value of a JSON field.
+type Field = (&'static str, Value);
 
 fn insert_action(fields: &mut Map<String, Value>, action: &Action, names: &Names) {
-    let action = match action {
+    let (name, arguments) = match action {
         Action::Step(verb) => return insert_verb(fields, verb, names),
         Action::DeliverMessage { id } => ("deliver-message", vec![("id", json!(id))]),
         Action::HoldMessage { id } => ("hold-message", vec![("id", json!(id))]),
@@ -207,27 +207,12 @@ fn insert_action(fields: &mut Map<String, Value>, action: &Action, names: &Names
         Action::DropMessage { id } => ("drop-message", vec![("id", json!(id))]),
         Action::TakeOver { seed } => ("take-over", vec![("seed", json!(seed))]),
     };
-    insert_action_json(fields, action);
+    insert_action_json(fields, name, arguments);
 }
 
 /// Adds the `do` field and the arguments of a script action to `fields`.
 fn insert_verb(fields: &mut Map<String, Value>, verb: &Verb, names: &Names) {
-    let node_field = |node: &NodeId| ("node", node_name::write(node));
-    let link_fields = |from: &NodeId, to: &NodeId| vec![("from", node_name::write(from)), ("to", node_name::write(to))];
-    let delay_field = |us: u64| ("by_ms", json!(us / 1000));
-    let selection_fields = |pattern: &Pattern, count: Count| {
-        let mut arguments = Vec::new();
-        if *pattern != Pattern::default() {
-            arguments.push(("match", pattern_to_json(pattern, names)));
-        }
-        match count {
-            Count::Number(1) => {}
-            Count::Number(number) => arguments.push(("count", json!(number))),
-            Count::All => arguments.push(("count", json!("all"))),
-        }
-        arguments
-    };
-    let action = match verb {
+    let (name, arguments) = match verb {
         Verb::Propose { node, value } => ("propose", vec![node_field(node), ("value", json!(value))]),
         Verb::ProposeOnce { node, value } => {
             ("propose", vec![node_field(node), ("value", json!(value)), ("retry", json!(false))])
@@ -244,11 +229,11 @@ fn insert_verb(fields: &mut Map<String, Value>, verb: &Verb, names: &Names) {
         Verb::Heal => ("heal", Vec::new()),
         Verb::Cut { from, to } => ("cut", link_fields(from, to)),
         Verb::Join { from, to } => ("join", link_fields(from, to)),
-        Verb::Drop { pattern, count } => ("drop", selection_fields(pattern, *count)),
-        Verb::Duplicate { pattern, count } => ("duplicate", selection_fields(pattern, *count)),
-        Verb::Deliver { pattern, count } => ("deliver", selection_fields(pattern, *count)),
+        Verb::Drop { pattern, count } => ("drop", selection_fields(pattern, *count, names)),
+        Verb::Duplicate { pattern, count } => ("duplicate", selection_fields(pattern, *count, names)),
+        Verb::Deliver { pattern, count } => ("deliver", selection_fields(pattern, *count, names)),
         Verb::Delay { pattern, count, by_us } => {
-            let mut arguments = selection_fields(pattern, *count);
+            let mut arguments = selection_fields(pattern, *count, names);
             arguments.push(delay_field(*by_us));
             ("delay", arguments)
         }
@@ -276,7 +261,33 @@ fn insert_verb(fields: &mut Map<String, Value>, verb: &Verb, names: &Names) {
         Verb::Settle => ("settle", Vec::new()),
         Verb::Expect { condition } => ("expect", vec![("that", condition.to_value())]),
     };
-    insert_action_json(fields, action);
+    insert_action_json(fields, name, arguments);
+}
+
+fn node_field(node: &NodeId) -> Field {
+    ("node", node_name::write(node))
+}
+
+fn link_fields(from: &NodeId, to: &NodeId) -> Vec<Field> {
+    vec![("from", node_name::write(from)), ("to", node_name::write(to))]
+}
+
+fn delay_field(us: u64) -> Field {
+    ("by_ms", json!(us / 1000))
+}
+
+/// Returns the `match` and `count` fields, which select messages, unless they have their default values.
+fn selection_fields(pattern: &Pattern, count: Count, names: &Names) -> Vec<Field> {
+    let mut arguments = Vec::new();
+    if *pattern != Pattern::default() {
+        arguments.push(("match", pattern_to_json(pattern, names)));
+    }
+    match count {
+        Count::Number(1) => {}
+        Count::Number(number) => arguments.push(("count", json!(number))),
+        Count::All => arguments.push(("count", json!("all"))),
+    }
+    arguments
 }
 
 fn pattern_to_json(pattern: &Pattern, names: &Names) -> Value {
@@ -295,7 +306,7 @@ fn name_at(names: &[&'static str], index: u8) -> Option<&'static str> {
     names.get(usize::from(index)).copied()
 }
 
-fn insert_action_json(fields: &mut Map<String, Value>, (name, arguments): ActionJson) {
+fn insert_action_json(fields: &mut Map<String, Value>, name: &str, arguments: Vec<Field>) {
     fields.insert("do".to_owned(), name.into());
     fields.extend(arguments.into_iter().map(|(name, value)| (name.to_owned(), value)));
 }

@@ -135,10 +135,8 @@ impl Application {
         let client = command.client.0;
         if client >= FIRST_ONE_SHOT {
             let index = client - FIRST_ONE_SHOT;
-            return self
-                .one_shot_applied
-                .get((index / BITS_PER_WORD) as usize)
-                .is_some_and(|word| word >> (index % BITS_PER_WORD) & 1 == 1);
+            let Some(word) = self.one_shot_applied.get((index / BITS_PER_WORD) as usize) else { return false };
+            return (word >> (index % BITS_PER_WORD)) & 1 == 1;
         }
         self.sessions.get(client as usize).is_some_and(|(serial, _)| *serial >= command.serial)
     }

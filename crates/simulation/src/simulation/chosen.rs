@@ -11,6 +11,14 @@ use consensus_protocols::protocol::acceptance::{AcceptanceScope, Acceptances};
 use consensus_protocols::protocol::{Command, LogEntry, NodeId, NodeSet};
 use std::collections::BTreeMap;
 
+/// A command that was proposed for one log index in one epoch. Proposals sort by index first.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Proposal {
+    index: u64,
+    epoch: u64,
+    command: Command,
+}
+
 /// The chosen entries of a run, and the acceptances that may choose more.
 #[derive(Clone, Default)]
 pub(super) struct ChosenEntries {
@@ -19,8 +27,8 @@ pub(super) struct ChosenEntries {
     entries: PersistentVec<Option<LogEntry>>,
     /// By epoch and node: the longest prefix that the node has accepted in that epoch.
     prefixes: BTreeMap<(u64, NodeId), u64>,
-    /// By index, epoch and command: the nodes that have accepted it. Delivered indexes are removed.
-    slots: BTreeMap<(u64, u64, Command), NodeSet>,
+    /// The nodes that have accepted each proposal. Delivered indexes are removed.
+    acceptors: BTreeMap<Proposal, NodeSet>,
 }
 
 impl ChosenEntries {
@@ -41,7 +49,8 @@ impl ChosenEntries {
         let entry_at = |index| cluster.accepted_entry(node, index);
         match acceptances.scope {
             AcceptanceScope::Prefix { epoch } => {
-                for index in self.last() + 1..=self.count_prefix(node, epoch, acceptances) {
+                let last_chosen = self.count_prefix(node, epoch, acceptances);
+                for index in self.last() + 1..=last_chosen {
                     self.set(index, entry_at(index));
                 }
             }
@@ -60,7 +69,7 @@ impl ChosenEntries {
     /// Records the log prefix that `node` has accepted in `epoch`. Returns how much of it a quorum has accepted in that
     /// epoch, or 0 if there is no quorum or the prefix adds nothing.
     fn count_prefix(&mut self, node: NodeId, epoch: u64, acceptances: Acceptances) -> u64 {
-        let Acceptances { last, voters, need, .. } = acceptances;
+        let Acceptances { last, voters, need: quorum_size, .. } = acceptances;
         if last <= self.last() {
             return 0;
         }
@@ -69,17 +78,18 @@ impl ChosenEntries {
             return 0;
         }
         *longest = last;
-        let of_epoch = self.prefixes.range((epoch, NodeId(0))..(epoch + 1, NodeId(0)));
-        let lengths = of_epoch.filter(|((_, voter), _)| voters.contains(*voter)).map(|(_, length)| *length);
+        let epoch_prefixes = self.prefixes.range((epoch, NodeId(0))..(epoch + 1, NodeId(0)));
+        let lengths = epoch_prefixes.filter(|((_, voter), _)| voters.contains(*voter)).map(|(_, length)| *length);
         let mut lengths = Vec::from_iter(lengths);
-        let Some(quorum_index) = lengths.len().checked_sub(need) else { return 0 };
+        let Some(quorum_index) = lengths.len().checked_sub(quorum_size) else { return 0 };
         lengths.sort_unstable();
-        // `need` voters have a prefix at least as long as the one at `quorum_index`.
+        // `quorum_size` voters have a prefix at least as long as the one at `quorum_index`.
         lengths.get(quorum_index).map_or(0, |length| last.min(*length))
     }
 
     fn count_slot(&mut self, node: NodeId, index: u64, entry: LogEntry, acceptances: Acceptances) {
-        let acceptors = self.slots.entry((index, entry.epoch, entry.command)).or_default();
+        let acceptors =
+            self.acceptors.entry(Proposal { index, epoch: entry.epoch, command: entry.command }).or_default();
         acceptors.insert(node);
         if acceptors.intersection(acceptances.voters).len() >= acceptances.need {
             self.set(index, Some(entry));
@@ -90,12 +100,16 @@ impl ChosenEntries {
     /// which happens in deliberately broken variants and in protocols that report no acceptances.
     pub fn note_delivery(&mut self, cluster: &dyn Cluster, node: NodeId, index: u64, command: Command) {
         // A faulty user-written protocol can deliver at any index. Ignore deliveries after a gap, to bound memory use.
-        if index <= self.last() + 1 && self.get(index).is_none_or(|chosen| chosen.command != command) {
+        let follows_gap = index > self.last() + 1;
+        let is_recorded = self.get(index).is_some_and(|chosen| chosen.command == command);
+        if !follows_gap && !is_recorded {
             let logged = cluster.log_entry(node, index).filter(|entry| entry.command == command);
             self.set(index, Some(logged.unwrap_or(LogEntry { epoch: 0, command })));
         }
-        while self.slots.first_key_value().is_some_and(|((slot, ..), _)| *slot <= index) {
-            self.slots.pop_first();
+
+        // Acceptances up to a delivered index are no longer needed.
+        while self.acceptors.first_key_value().is_some_and(|(proposal, _)| proposal.index <= index) {
+            self.acceptors.pop_first();
         }
         self.prefixes.retain(|_, longest| *longest > index);
     }

@@ -45,6 +45,13 @@ pub(super) struct Client {
     pub(super) seq: u64,
 }
 
+/// Whether a one-shot client sends its command again if no reply comes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum RetryPolicy {
+    UntilAnswered,
+    Never,
+}
+
 /// All clients of a run.
 #[derive(Clone, Debug)]
 pub struct Clients {
@@ -140,7 +147,8 @@ impl Clients {
 
     /// Returns when the oldest unanswered operation of a retrying client was invoked, in µs.
     pub(crate) fn waiting_since(&self) -> Option<u64> {
-        Some(self.oldest_retried()?.invoked.0)
+        let (invoked_at, _) = self.oldest_retried()?.invoked;
+        Some(invoked_at)
     }
 
     /// Returns each command that waits for a reply, with the node to which its client sends.
@@ -184,7 +192,8 @@ impl Clients {
     }
 
     /// Adds the client of a `propose` step, and returns its id.
-    pub(super) fn add_one_shot(&mut self, target: NodeId, retries: bool) -> u32 {
+    pub(super) fn add_one_shot(&mut self, target: NodeId, policy: RetryPolicy) -> u32 {
+        let retries = policy == RetryPolicy::UntilAnswered;
         let id = FIRST_ONE_SHOT + self.one_shot.len() as u32;
         self.one_shot.push(Client { retries, ..Client::new(target) });
         self.one_shot_waiting += 1;
@@ -226,12 +235,18 @@ impl Clients {
         let nodes = self.nodes as u8;
         let asks_all = self.workload.is_some_and(|workload| workload.asks_all);
         let client = self.client_mut(id);
-        let node_at = |offset: u8| NodeId((client.target.0 + offset) % nodes);
-        let offset = (1..=nodes).find(|offset| !asks_all || !client.tried.contains(node_at(*offset)));
-        if offset.is_none() {
-            client.tried = NodeSet::default();
+        let NodeId(current) = client.target;
+        let node_at = |offset: u8| NodeId((current + offset) % nodes);
+
+        client.target = node_at(1);
+        if asks_all {
+            let untried = (1..=nodes).map(node_at).find(|node| !client.tried.contains(*node));
+            match untried {
+                Some(node) => client.target = node,
+                // Every node has been tried, so start another pass.
+                None => client.tried = NodeSet::default(),
+            }
         }
-        client.target = node_at(offset.unwrap_or(1));
     }
 
     /// Returns the unanswered commands of the one-shot clients that retry.

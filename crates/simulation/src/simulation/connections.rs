@@ -53,8 +53,10 @@ impl Network {
                 }
             }
         }
-        let (still_blocked, resumed) =
-            self.stalled.iter().partition(|stalled| self.blocked(stalled.nodes.0, stalled.nodes.1));
+        let (still_blocked, resumed) = self.stalled.iter().partition(|stalled| {
+            let (a, b) = stalled.nodes;
+            self.blocked(a, b)
+        });
         self.stalled = still_blocked;
         resumed
     }

@@ -139,9 +139,12 @@ impl Network {
     /// Returns whether messages from `from` to `to` are lost.
     #[inline]
     pub fn blocked(&self, from: NodeId, to: NodeId) -> bool {
-        let cut =
-            |from: NodeId, to| self.partitioned_from[from.index()].contains(to) || self.cut[from.index()].contains(to);
-        from != to && (cut(from, to) || self.in_order() && cut(to, from))
+        if from == to {
+            return false;
+        }
+        let is_severed = |sender, receiver| self.is_parted(sender, receiver) || self.is_cut(sender, receiver);
+        // A TCP-like link also needs the opposite direction, for its acknowledgements.
+        is_severed(from, to) || (self.in_order() && is_severed(to, from))
     }
 
     /// Returns whether a partition separates two nodes. Cuts of single links are ignored.
@@ -234,8 +237,8 @@ impl Network {
             };
         }
         if self.in_order() {
-            let first = self.draw_tcp_arrival(now, from, to);
-            return first.map_or(Transmission::Lost, |at| Transmission::Arrives(self.enforce_fifo(from, to, at)));
+            let Some(arrival) = self.draw_tcp_arrival(now, from, to) else { return Transmission::Lost };
+            return Transmission::Arrives(self.enforce_fifo(from, to, arrival));
         }
         let lossy = self.lossy(now);
         if lossy && self.random.chance(self.config.loss_ppm) {
@@ -292,7 +295,7 @@ impl Network {
     #[inline]
     pub(super) fn enforce_fifo(&mut self, from: NodeId, to: NodeId, arrival: u64) -> u64 {
         let Some(latest) = &mut self.latest else { return arrival };
-        let latest = &mut latest[from.index() * MAX_NODES + to.index()];
+        let latest = &mut latest[link_index(from, to)];
         *latest = arrival.max(*latest);
         *latest
     }
@@ -300,13 +303,13 @@ impl Network {
     /// Resets a link's latest arrival, so that new messages no longer wait for earlier ones.
     pub(super) fn reset_fifo(&mut self, from: NodeId, to: NodeId) {
         if let Some(latest) = &mut self.latest {
-            latest[from.index() * MAX_NODES + to.index()] = 0;
+            latest[link_index(from, to)] = 0;
         }
     }
 
     /// Records the arrival of message `id`. Returns whether a newer message of this link has arrived before it.
     pub fn record_arrival(&mut self, from: NodeId, to: NodeId, id: u32) -> bool {
-        let Some(newest) = self.arrived.get_mut(from.index() * MAX_NODES + to.index()) else { return false };
+        let Some(newest) = self.arrived.get_mut(link_index(from, to)) else { return false };
         let was_overtaken = *newest > id;
         *newest = (*newest).max(id + 1);
         was_overtaken
@@ -345,6 +348,12 @@ impl Network {
         let Lateness { share_ppm, min_us, max_us } = self.lateness?;
         self.random.chance(share_ppm).then(|| now + self.random.within(min_us, max_us))
     }
+}
+
+/// Returns the index of a directed link in the per-link tables.
+#[inline]
+fn link_index(from: NodeId, to: NodeId) -> usize {
+    from.index() * MAX_NODES + to.index()
 }
 
 #[cfg(test)]

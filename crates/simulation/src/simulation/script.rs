@@ -3,7 +3,7 @@
 
 use super::network::InFlight;
 use super::step_failure::{StepError, StepFailure};
-use super::traffic::matches_pattern;
+use super::traffic::{MessageHandle, matches_pattern};
 use super::types::EndReason;
 use crate::scenario::{Intervention, Pattern, Scenario};
 use consensus_protocols::protocol::*;
@@ -71,8 +71,8 @@ pub(super) struct Script {
     pub started: usize,
     /// The faults to inject into messages that have not been sent yet.
     pub rules: Vec<Rule>,
-    /// The messages that the current `deliver` step has not delivered yet, by id and slot.
-    pub(super) delivering: VecDeque<(u32, u32)>,
+    /// The messages that the current `deliver` step has not delivered yet.
+    pub(super) delivering: VecDeque<MessageHandle>,
     /// Whether a `settle` step, which delivers messages until none is left, is in progress.
     pub(super) settling: bool,
     /// The deferred parts of actions. They are queued because `World::step` executes only one event.

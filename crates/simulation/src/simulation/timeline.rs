@@ -95,8 +95,8 @@ impl Branch {
     /// Replays up to `event` from the nearest checkpoint. `interventions` must be a prefix of this branch's.
     fn replay(&self, event: u32, interventions: Arc<Vec<Intervention>>) -> World {
         // A checkpoint precedes the interventions at its own event.
-        let after = self.checkpoints.partition_point(|world| world.events() <= event);
-        let mut world = World::clone(&self.checkpoints[after.saturating_sub(1)]);
+        let first_later = self.checkpoints.partition_point(|world| world.events() <= event);
+        let mut world = World::clone(&self.checkpoints[first_later.saturating_sub(1)]);
         world.set_interventions(interventions);
         world.scenario = self.head.scenario.clone();
         while world.events() < event && world.step() {}
@@ -190,6 +190,8 @@ impl Timeline {
             self.cursor = None;
             return;
         }
+
+        // Stepping a short way forward is cheaper than replaying from a checkpoint.
         if let Some(world) = &mut self.cursor
             && world.events() <= event
             && event - world.events() < branch.interval
@@ -220,6 +222,8 @@ impl Timeline {
         let mut interventions = branch.interventions[..executed].to_vec();
         interventions.push(Intervention { event: u64::from(event), action: action.clone() });
         let interventions = Arc::new(interventions);
+
+        // At the head of a run that has not ended, the action applies in place.
         if extends_branch && branch.head.ended().is_none() {
             let branch = &mut self.branches[self.current];
             let has_effect = branch.head.act(&action, &interventions);
@@ -228,7 +232,8 @@ impl Timeline {
             }
             return has_effect;
         }
-        // An ended run continues from the state before its end was noticed.
+
+        // Otherwise it applies to a copy. An ended run continues from the state before its end was noticed.
         let mut world = self.cursor.as_deref().map_or_else(|| branch.world_at(event), World::clone);
         let before = Rc::new(world.clone());
         if !world.act(&action, &interventions) {

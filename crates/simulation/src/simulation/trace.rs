@@ -96,6 +96,11 @@ impl Event {
     /// The bit of `aux` that marks a request to a node that does not respond.
     pub(super) const UNHEARD: u8 = 2;
 
+    /// Returns whether a node starts again after a crash.
+    pub(crate) fn is_restart(&self) -> bool {
+        self.kind == EventKind::Start && self.aux == 1
+    }
+
     /// Returns whether a handler of the node ran in this event.
     pub fn runs_handler(&self) -> bool {
         matches!(self.kind, EventKind::Start | EventKind::Arrive | EventKind::Fire | EventKind::Ask)

@@ -10,12 +10,19 @@ use consensus_protocols::persistent_map::PersistentMap;
 use consensus_protocols::protocol::NodeId;
 use std::ops::{Index, IndexMut};
 
+/// Identifies a message even after its slot has been reused. Handles sort in sending order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct MessageHandle {
+    pub id: u32,
+    pub slot: u32,
+}
+
 /// The messages in flight, indexed by the slot in which the cluster keeps their contents.
 #[derive(Clone)]
 pub(super) struct Traffic {
     slots: Vec<InFlight>,
-    /// Messages that wait for a manual delivery, by id and slot. Some may have been delivered since.
-    held: PersistentMap<(u32, u32)>,
+    /// Messages that wait for a manual delivery. Some may have been delivered since.
+    held: PersistentMap<MessageHandle>,
     next_id: u32,
     counts: Vec<MessageCounts>,
 }
@@ -61,7 +68,7 @@ impl Traffic {
         }
         self[slot] = flight;
         if flight.held {
-            self.held.insert((flight.id, slot), ());
+            self.held.insert(MessageHandle { id: flight.id, slot }, ());
         }
     }
 
@@ -70,7 +77,7 @@ impl Traffic {
         let flight = &mut self.slots[slot as usize];
         flight.held = true;
         flight.seq = 0;
-        self.held.insert((flight.id, slot), ());
+        self.held.insert(MessageHandle { id: flight.id, slot }, ());
     }
 
     /// Holds all messages except those that a node sent to itself. They can be delivered from `now` on.
@@ -92,9 +99,10 @@ impl Traffic {
     /// Returns the messages in flight that satisfy `wanted`, with their slots, in sending order.
     pub fn oldest_first(&self, wanted: impl Fn(&InFlight) -> bool) -> impl Iterator<Item = (u32, &InFlight)> {
         let wanted = self.in_flight().filter(|(_, flight)| wanted(flight));
-        let mut messages: Vec<(u32, u32)> = wanted.map(|(slot, flight)| (flight.id, slot)).collect();
+        let mut messages: Vec<MessageHandle> =
+            wanted.map(|(slot, flight)| MessageHandle { id: flight.id, slot }).collect();
         messages.sort_unstable();
-        messages.into_iter().map(|(_, slot)| (slot, &self[slot]))
+        messages.into_iter().map(|MessageHandle { slot, .. }| (slot, &self[slot]))
     }
 
     /// Returns whether `slot` still holds message `id`.
@@ -112,24 +120,25 @@ impl Traffic {
     /// Returns the slot of the oldest message that waits for a manual delivery.
     pub fn oldest_held(&mut self) -> Option<u32> {
         loop {
-            let (id, slot) = *self.held.iter().next()?.0;
+            let (&oldest, _) = self.held.iter().next()?;
+            let MessageHandle { id, slot } = oldest;
             if self.contains(id, slot) && self[slot].held {
                 return Some(slot);
             }
-            self.held.remove(&(id, slot));
+            self.held.remove(&oldest);
         }
     }
 
     /// Returns the id and slot of each message between two nodes that matches `pattern`, ignoring `pattern.skip`.
-    pub fn all_matching(&self, pattern: Pattern) -> impl Iterator<Item = (u32, u32)> {
+    pub fn all_matching(&self, pattern: Pattern) -> impl Iterator<Item = MessageHandle> {
         let matches =
             self.in_flight().filter(move |(_, flight)| flight.from != flight.to && matches_pattern(pattern, flight));
-        matches.map(|(slot, flight)| (flight.id, slot))
+        matches.map(|(slot, flight)| MessageHandle { id: flight.id, slot })
     }
 
     /// Returns the ids and slots of the `count` oldest matching messages, after skipping `pattern.skip` of them.
-    pub fn oldest_matching(&self, pattern: Pattern, count: Count) -> Vec<(u32, u32)> {
-        let mut messages: Vec<(u32, u32)> = self.all_matching(pattern).collect();
+    pub fn oldest_matching(&self, pattern: Pattern, count: Count) -> Vec<MessageHandle> {
+        let mut messages: Vec<MessageHandle> = self.all_matching(pattern).collect();
         let skip = messages.len().min(pattern.skip as usize);
         let end = match count {
             Count::Number(number) => skip + number as usize,
@@ -141,10 +150,10 @@ impl Traffic {
         messages
     }
 
-    /// Returns the messages in flight from one node to another, by id and slot, in the order in which they were sent.
-    pub fn on_link(&self, from: NodeId, to: NodeId) -> Vec<(u32, u32)> {
+    /// Returns the messages in flight from one node to another, in the order in which they were sent.
+    pub fn on_link(&self, from: NodeId, to: NodeId) -> Vec<MessageHandle> {
         let messages = self.oldest_first(|flight| (flight.from, flight.to) == (from, to));
-        messages.map(|(slot, flight)| (flight.id, slot)).collect()
+        messages.map(|(slot, flight)| MessageHandle { id: flight.id, slot }).collect()
     }
 }
 

@@ -10,17 +10,20 @@ mod connections;
 mod effects;
 mod expectations;
 mod faults;
+mod handlers;
 mod init;
 mod lapses;
 mod liveness;
 mod manual;
 mod membership;
+mod message_faults;
 mod obligations;
 mod queries;
 mod quiescence;
 mod requests;
 mod roles;
 mod stability;
+mod timers;
 mod timing;
 mod verbs;
 mod withholding;
@@ -46,10 +49,10 @@ use super::traffic::Traffic;
 use super::types::{EndReason, Options};
 use super::values::Values;
 use crate::properties::{Assumption, AssumptionLedger, Moment, Monitor, Observation};
-use crate::scenario::{Action, Condition, Intervention, Model, Scenario, Step};
+use crate::scenario::{Action, Condition, Intervention, Scenario, Step};
 use adversary::AdversaryScheduler;
 use byzantine::ByzantineNodes;
-use consensus_protocols::erased::cluster::{Cluster, Input};
+use consensus_protocols::erased::cluster::Cluster;
 use consensus_protocols::protocol::pseudocode::AppliedRule;
 use consensus_protocols::protocol::*;
 use lapses::Lapses;
@@ -61,6 +64,12 @@ use withholding::Withholding;
 /// Evaluates the condition of an `expect` step. It is a callback because conditions can refer to the diagnosis of a
 /// stall, which itself depends on this module.
 pub type Judge = fn(&Condition, &World) -> bool;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum BootKind {
+    FirstStart,
+    Restart,
+}
 
 /// The state of a run after some number of events. Clones share everything that grows with the run.
 #[derive(Clone)]
@@ -122,7 +131,7 @@ pub struct World {
 impl World {
     /// Records that `cause` broke `assumption` in the current event.
     fn break_assumption(&mut self, assumption: Assumption, cause: &str) {
-        self.ledger.broke(assumption, self.events.saturating_sub(1), self.now, || cause.to_owned());
+        self.ledger.broke(assumption, self.last_event(), self.now, || cause.to_owned());
     }
 
     /// Executes exactly one event. Returns false if the run has ended.
@@ -139,7 +148,7 @@ impl World {
             } else if let Some(follow_up) = self.script.follow_ups.pop_front() {
                 self.execute_follow_up(follow_up);
             } else if let Some(node) = self.next_node_to_start() {
-                self.boot(node, false, self.events);
+                self.boot(node, BootKind::FirstStart, self.events);
             } else {
                 self.advance();
             }
@@ -194,6 +203,7 @@ impl World {
         if self.adversary_picks(script_at, queue_at) && self.follow_adversary() {
             return;
         }
+
         let at = match (script_at, queue_at) {
             (Some(script_at), Some(queue_at)) => script_at.min(queue_at),
             (Some(at), None) | (None, Some(at)) => at,
@@ -207,11 +217,13 @@ impl World {
         if script_at.is_none() && self.scenario.stop.quiescent && self.is_quiescent(at) {
             return self.end(EndReason::Quiescent);
         }
+
         let gst_us = self.network.config().gst_us;
         if self.now < gst_us && at >= gst_us {
             self.disturbances.note_gst(gst_us);
         }
         self.now = self.now.max(at);
+
         let queue_goes_first = || self.step_follows_others() && queue_at.is_some_and(|queue_at| queue_at <= at);
         if script_at == Some(at) && !queue_goes_first() {
             self.script_step();
@@ -250,36 +262,6 @@ impl World {
                 return Some(entry.at);
             }
             self.queue.pop();
-        }
-    }
-
-    /// Returns whether `entry` should fire its timer. If the timer was re-armed for a later time, queues it again.
-    fn timer_due(&mut self, entry: Entry, node: u8, timer: u8) -> bool {
-        let timer_state = &mut self.nodes[NodeId(node)].timers[usize::from(timer)];
-        if timer_state.queued_seq != entry.seq {
-            return false;
-        }
-        // A clock that was set back or slowed down makes the timer fire later.
-        if timer_state.is_armed && timer_state.seq == entry.seq && timer_state.at <= entry.at {
-            return true;
-        }
-        timer_state.queued_seq = 0;
-        if timer_state.is_armed {
-            self.enqueue_timer(NodeId(node), timer);
-        }
-        false
-    }
-
-    /// Adds an entry for the timer to the queue, unless an earlier one is there.
-    fn enqueue_timer(&mut self, node: NodeId, timer: u8) {
-        if self.network.manual() {
-            return;
-        }
-        let timer_state = &mut self.nodes[node].timers[usize::from(timer)];
-        if timer_state.queued_seq == 0 || timer_state.queued_at > timer_state.at {
-            timer_state.queued_seq = timer_state.seq;
-            timer_state.queued_at = timer_state.at;
-            self.queue.push(timer_state.at, timer_state.seq, Due::Timer { node: node.0, timer });
         }
     }
 
@@ -337,9 +319,15 @@ impl World {
         number
     }
 
+    /// Returns the number of the most recently recorded event, or 0 before the first.
+    #[inline]
+    fn last_event(&self) -> u32 {
+        self.events.saturating_sub(1)
+    }
+
     fn record_milestone(&mut self, node: NodeId, kind: MilestoneKind) {
         if self.options.trace {
-            self.trace.milestones.push(Milestone { event: self.events.saturating_sub(1), node, kind });
+            self.trace.milestones.push(Milestone { event: self.last_event(), node, kind });
         }
     }
 
@@ -349,7 +337,7 @@ impl World {
         if !self.options.properties {
             return;
         }
-        let moment = Moment { event: self.events.saturating_sub(1), at: self.now };
+        let moment = Moment { event: self.last_event(), at: self.now };
         self.monitor.observe(&moment, observation);
         if !self.violated
             && let Some(violation) = self.monitor.violated()
@@ -357,73 +345,6 @@ impl World {
             self.violated = true;
             let kind = MilestoneKind::Violated { property: violation.name };
             self.record_milestone(NodeId(0), kind);
-        }
-    }
-
-    /// Updates the chosen log entries with those that `node` has accepted.
-    #[inline]
-    fn count_acceptances(&mut self, node: NodeId) {
-        if self.options.trace {
-            self.chosen.count_acceptances(&*self.cluster, node, self.progress.frontier);
-        }
-    }
-
-    /// Starts `node` with the state on its disk.
-    fn boot(&mut self, node: NodeId, is_restart: bool, cause: u32) {
-        let event = self.record_event(EventKind::Start, node, node, u8::from(is_restart), 0, cause);
-        if !is_restart {
-            self.script.started += 1;
-        }
-        self.nodes[node].up = true;
-        self.run_handler(node, Input::Start, event);
-    }
-
-    /// Runs a handler and executes its effects.
-    fn run_handler(&mut self, node: NodeId, input: Input, event: u32) {
-        let mut effects = std::mem::take(&mut self.effect_buffer);
-        let local_time = match self.network.config().model {
-            // This model has no clocks, so the event number serves as a monotonic time.
-            Model::Asynchronous => u64::from(event),
-            _ => self.nodes[node].clock.local(self.now),
-        };
-        self.activate_byzantine_nodes();
-        let chooser = &mut self.choose_random;
-        match &mut self.notes.applied {
-            None => self.cluster.run(node, input, local_time, chooser, &mut effects),
-            Some(applied) => {
-                applied.extend(self.cluster.run_reporting(node, input, local_time, chooser, &mut effects));
-                self.notes.effects.extend(&effects);
-            }
-        }
-        // A Byzantine node runs two copies of the protocol (twins), but starting it creates only one.
-        if matches!(input, Input::Start) && self.byzantine.contains(node) {
-            self.cluster.begin_to_lie(node);
-        }
-        // With an in-memory log, an entry is accepted as soon as the handler has run. Otherwise it is accepted once it
-        // is durable.
-        if self.scenario.protocol.liveness_condition == LivenessCondition::RecoveredMajority {
-            self.count_acceptances(node);
-        }
-        for effect in &effects {
-            if !self.options.properties && matches!(effect, Effect::Observe(fact) if !fact.is_about_leader()) {
-                continue;
-            }
-            let disk = &mut self.nodes[node].disk;
-            if disk.is_writing() {
-                disk.outbox.push((*effect, event));
-            } else {
-                self.execute(node, effect, event);
-            }
-        }
-        effects.clear();
-        self.effect_buffer = effects;
-        if self.is_program
-            && let Some(failure) = self.failure()
-        {
-            self.ended = Some(EndReason::Refused(failure.sentence));
-        }
-        if self.withholding.is_active() {
-            self.release_outdated(node);
         }
     }
 
@@ -437,7 +358,12 @@ impl World {
         self.intervene(action);
         let has_begun = self.events != events_before || self.script.unfinished() != unfinished_before;
         self.interventions = Interventions::completed(interventions.clone());
-        let has_effect = has_begun && (self.events > events_before || self.step());
+
+        let mut has_effect = self.events > events_before;
+        if has_begun && !has_effect {
+            // The action has only queued work, which produces its first event in the next step.
+            has_effect = self.step();
+        }
         if !has_effect {
             *self = backup;
         }

@@ -72,20 +72,19 @@ impl Writer<'_> {
             .delivered
             .iter()
             .map(|delivery| json!({"position": delivery.position, "command": self.command(delivery.command)}));
-        let state_after_handler = if event.runs_handler() { traced.after.as_ref() } else { None };
-        let state = state_after_handler.map(|node| {
-            let summary = &node.summary;
-            json!({"role": summary.role, "epoch": summary.epoch, "last": summary.last, "committed": summary.committed})
-        });
+        let has_peer = is_about_link(event.kind) && event.peer != event.node;
+        let has_cause = event.cause < traced.number;
+        let timer_name = if traced.timer.is_some() { self.timers.get(usize::from(event.aux)) } else { None };
+
         without_empty(json!({
             "event": traced.number,
             "time_us": event.at,
             "kind": event_name(&event),
             "node": has_node.then_some(event.node),
-            "peer": (is_about_link(event.kind) && event.peer != event.node).then_some(event.peer),
-            "cause": (event.cause < traced.number).then_some(event.cause),
+            "peer": has_peer.then_some(event.peer),
+            "cause": has_cause.then_some(event.cause),
             "message": traced.message.as_ref().map(|message| self.message(message)),
-            "timer": traced.timer.and(self.timers.get(usize::from(event.aux))),
+            "timer": timer_name,
             "request": traced.request.map(|command| self.command(command)),
             "rules": Json::from_iter(traced.rules.iter().map(|rule| self.rule(rule))),
             "facts": Json::from_iter(facts),
@@ -94,7 +93,7 @@ impl Writer<'_> {
             "sent": Json::from_iter(traced.sent.iter().map(|message| self.message(message))),
             "delivered": Json::from_iter(delivered),
             "answered": Json::from_iter(traced.answered.iter().map(|command| self.command(*command))),
-            "state": state,
+            "state": state_after_handler(traced),
             "violated": violated,
         }))
     }
@@ -157,6 +156,15 @@ impl Writer<'_> {
     }
 }
 
+/// Summarises the node's state after an event, if the event ran one of its handlers.
+fn state_after_handler(traced: &TraceEvent) -> Option<Json> {
+    if !traced.event.runs_handler() {
+        return None;
+    }
+    let summary = &traced.after.as_ref()?.summary;
+    Some(json!({"role": summary.role, "epoch": summary.epoch, "last": summary.last, "committed": summary.committed}))
+}
+
 /// Removes the members of an object that are `null` or an empty list.
 fn without_empty(mut object: Json) -> Json {
     if let Json::Object(members) = &mut object {
@@ -171,8 +179,8 @@ fn is_about_link(kind: EventKind) -> bool {
 
 fn event_name(event: &Event) -> &'static str {
     match event.kind {
-        EventKind::Start if event.aux == 0 => "start",
-        EventKind::Start => "restart",
+        EventKind::Start if event.is_restart() => "restart",
+        EventKind::Start => "start",
         EventKind::Arrive => "receive",
         EventKind::Lose => "lose",
         EventKind::Fire => "timer",

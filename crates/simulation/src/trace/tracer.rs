@@ -2,8 +2,8 @@
 //! before and after.
 
 use super::{NodeState, TraceEvent, TraceMessage};
-use crate::simulation::{Delivery, EventKind, InFlight, MessageRecord, MessageStatus, SendDetails, World};
-use consensus_protocols::protocol::{Contents, NodeId};
+use crate::simulation::{Delivery, Event, EventKind, InFlight, MessageRecord, MessageStatus, SendDetails, World};
+use consensus_protocols::protocol::{Contents, NodeId, TimerPurpose};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -146,11 +146,14 @@ impl Tracer {
         let notes = std::mem::take(&mut self.world.notes.sent);
         let mut originals = self.world.sent_contents().iter().zip(notes).peekable();
         for id in first_id..self.world.trace().messages.len() as u32 {
-            let message = if let Some(((_, contents), details)) = originals.next_if(|((sent_id, _), _)| *sent_id == id)
-            {
+            let original = originals.next_if(|((sent_id, _), _)| *sent_id == id);
+            let message = if let Some(((_, contents), details)) = original {
+                // The sending handler ran in an earlier event if the message had to wait for a disk write.
                 let handler = self.handler(event.event.node, details.handler).map_or(&*event, Rc::as_ref);
                 self.annotate_message(id, contents.clone(), details, handler.received())
             } else if let Some(copied) = event.sent.last().or(event.message.as_ref()) {
+                // No handler sent this id, so it is a duplicate: of the message just sent, or else of the message
+                // that a `duplicate` fault targets.
                 TraceMessage { id, record: self.world.trace().messages[id as usize], ..TraceMessage::clone(copied) }
             } else {
                 continue;
@@ -169,6 +172,23 @@ impl Tracer {
         deliveries.reverse();
         deliveries
     }
+
+    /// Forgets the events whose effects the last event has released from waiting for the disk.
+    fn forget_completed_handlers(&mut self) {
+        let Some(node) = self.world.trace().events.last().map(|event| event.node) else { return };
+        let oldest_waiting = self.world.oldest_waiting(node).unwrap_or(self.world.events());
+        self.awaiting_disk[node.index()].retain(|event| event.number >= oldest_waiting);
+    }
+}
+
+/// Returns the purpose of the timer that fires in `event`, according to the node's state `before` the event.
+fn fired_timer(event: &Event, before: Option<&NodeState>) -> Option<TimerPurpose> {
+    if event.kind != EventKind::Fire {
+        return None;
+    }
+    let timer_index = usize::from(event.aux);
+    let purpose = before.and_then(|node| node.timers.get(timer_index));
+    Some(purpose.copied().unwrap_or_default())
 }
 
 impl Iterator for Tracer {
@@ -179,18 +199,16 @@ impl Iterator for Tracer {
         let number = self.world.events();
         let first_message = trace.messages.len() as u32;
         let first_milestone = trace.milestones.len();
-        // Forget the events whose effects no longer wait for the disk.
-        if let Some(node) = trace.events.last().map(|event| event.node) {
-            let oldest = self.world.oldest_waiting(node).unwrap_or(number);
-            self.awaiting_disk[node.index()].retain(|event| event.number >= oldest);
-        }
+        self.forget_completed_handlers();
+
         let rules = self.world.step_reporting()?;
         let event = *self.world.trace().events.get(number as usize)?;
         let node = event.node;
         let after = self.snapshot(node);
         let before = std::mem::replace(&mut self.nodes[node.index()], after.clone());
-        let purpose = || before.as_ref().and_then(|node| node.timers.get(usize::from(event.aux))).copied();
+        let timer = fired_timer(&event, before.as_deref());
         let delivered = self.deliveries(node, number);
+
         let mut annotated = TraceEvent {
             number,
             event,
@@ -200,7 +218,7 @@ impl Iterator for Tracer {
                 _ => None,
             },
             request: self.world.notes.request,
-            timer: (event.kind == EventKind::Fire).then(|| purpose().unwrap_or_default()),
+            timer,
             rules,
             effects: std::mem::take(&mut self.world.notes.effects),
             durable: std::mem::take(&mut self.world.notes.durable),

@@ -150,7 +150,7 @@ impl World {
             breach: "too few nodes are honest and up",
             by: format!("{byzantine} and {crashes} {noun} among {} nodes", self.nodes.len()),
             at_us,
-            event: self.events.saturating_sub(1),
+            event: self.last_event(),
         });
     }
 

@@ -4,6 +4,7 @@
 use super::World;
 use crate::simulation::network::{StalledConnection, Transmission};
 use crate::simulation::script::FollowUp;
+use crate::simulation::traffic::MessageHandle;
 use consensus_protocols::protocol::NodeId;
 
 impl World {
@@ -34,7 +35,9 @@ impl World {
             let mut lost = self.traffic.on_link(a, b);
             lost.extend(self.traffic.on_link(b, a));
             lost.sort_unstable();
-            self.script.follow_ups.extend(lost.into_iter().map(|(id, slot)| FollowUp::Lose { id, slot }));
+            self.script
+                .follow_ups
+                .extend(lost.into_iter().map(|MessageHandle { id, slot }| FollowUp::Lose { id, slot }));
         }
     }
 
@@ -47,7 +50,7 @@ impl World {
             return;
         }
         self.network.enforce_fifo(flight.from, flight.to, at);
-        for (id, other_slot) in self.traffic.on_link(flight.from, flight.to) {
+        for MessageHandle { id, slot: other_slot } in self.traffic.on_link(flight.from, flight.to) {
             let other = self.traffic[other_slot];
             if id > flight.id && !other.held {
                 self.schedule_arrival(other_slot, at.max(other.arrives_at));
@@ -58,7 +61,7 @@ impl World {
     /// Retransmits all messages in flight on a link, except those held for manual delivery.
     fn retransmit(&mut self, from: NodeId, to: NodeId) {
         self.network.reset_fifo(from, to);
-        for (_, slot) in self.traffic.on_link(from, to) {
+        for MessageHandle { slot, .. } in self.traffic.on_link(from, to) {
             match self.network.transmit(self.now, from, to) {
                 _ if self.traffic[slot].held => {}
                 Transmission::Arrives(at) => self.schedule_arrival(slot, at),

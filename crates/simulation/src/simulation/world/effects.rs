@@ -9,13 +9,19 @@ use super::membership::Configuration;
 use crate::properties::{Assumption, Observation};
 use crate::scenario::Model;
 use crate::simulation::network::{InFlight, Transmission};
-use crate::simulation::nodes::TimerState;
 use crate::simulation::queue::Due;
 use crate::simulation::step_notes::SendDetails;
 use crate::simulation::trace::{EventKind, MessageRecord, MessageStatus, MilestoneKind};
 use crate::simulation::types::LapseCause;
 use consensus_protocols::erased::cluster::Input;
 use consensus_protocols::protocol::*;
+
+/// What the state machine does with a command that was delivered before.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Duplicates {
+    Skip,
+    Apply,
+}
 
 impl World {
     pub(super) fn execute(&mut self, node: NodeId, effect: &Effect, event: u32) {
@@ -25,8 +31,8 @@ impl World {
             Effect::CancelTimer(timer) => self.nodes[node].timers[usize::from(timer)].is_armed = false,
             Effect::Persist => self.persist(node, event),
             Effect::Deliver { .. } | Effect::DeliverUnchecked { .. } if self.byzantine.contains(node) => {}
-            Effect::Deliver { position, command } => self.deliver(node, position, command, true),
-            Effect::DeliverUnchecked { position, command } => self.deliver(node, position, command, false),
+            Effect::Deliver { position, command } => self.deliver(node, position, command, Duplicates::Skip),
+            Effect::DeliverUnchecked { position, command } => self.deliver(node, position, command, Duplicates::Apply),
             Effect::Observe(fact) => self.record_fact(node, fact),
             Effect::Redirect { command, to } => self.redirect(node, command, to),
             Effect::Reply(command) => {
@@ -139,7 +145,8 @@ impl World {
                 self.apply_message_rules(slot);
             }
             Transmission::Twice(at, copy_at) => {
-                for (slot, at) in [(slot, at), (self.cluster.duplicate(slot), copy_at)] {
+                let copy_slot = self.cluster.duplicate(slot);
+                for (slot, at) in [(slot, at), (copy_slot, copy_at)] {
                     self.put_in_flight(from, to, slot, kind, at);
                     self.apply_message_rules(slot);
                 }
@@ -152,7 +159,7 @@ impl World {
     fn record_message(&mut self, from: NodeId, to: NodeId, slot: u32, kind: u8, status: MessageStatus) -> u32 {
         let id = self.traffic.assign_id();
         if self.options.trace {
-            let sent = self.events.saturating_sub(1);
+            let sent = self.last_event();
             let ended = if status == MessageStatus::InFlight { MessageRecord::IN_FLIGHT } else { sent };
             let digest = self.cluster.digest(slot);
             let positive = self.cluster.positive(slot);
@@ -167,7 +174,7 @@ impl World {
         let id = self.record_message(from, to, slot, kind, MessageStatus::InFlight);
         let held = self.network.manual() && from != to;
         let seq = if held { 0 } else { self.queue.add(at, Due::Arrival { slot }) };
-        let sent = self.events.saturating_sub(1);
+        let sent = self.last_event();
         let flight = InFlight { id, from, to, kind, live: true, held, sent_at: self.now, arrives_at: at, sent, seq };
         self.traffic.insert(slot, flight);
         if !held && self.withholding.is_active() {
@@ -244,54 +251,25 @@ impl World {
         }
     }
 
-    fn set_timer(&mut self, node: NodeId, timer: u8, min: u64, max: u64, cause: u32) {
-        let duration = self.timer_random.within(min, max);
-        let asynchronous = self.network.config().model == Model::Asynchronous;
-        let steady = asynchronous && self.has_exact_timers();
-        let state = &mut self.nodes[node];
-        let (local, at) = if steady {
-            (self.now + duration, self.now + duration)
-        } else if asynchronous {
-            // Timeouts carry no information in the asynchronous model: the delay is between an eighth and sixteen
-            // times the given one.
-            let duration =
-                (duration * self.timer_random.within(1, 8) / 8).saturating_mul(self.timer_random.doubling(4));
-            (self.now + duration, self.now + duration)
-        } else {
-            let local = state.clock.local(self.now) + duration;
-            (local, state.clock.true_time_at(local, self.now))
-        };
-        let seq = self.queue.reserve_seq();
-        let timer_state = &mut state.timers[usize::from(timer)];
-        *timer_state = TimerState { is_armed: true, local, at, since: self.now, seq, cause, ..*timer_state };
-        self.enqueue_timer(node, timer);
-    }
-
-    /// Fires a timer of a running node.
-    pub(super) fn fire(&mut self, node: NodeId, timer: u8) {
-        let timer_state = &mut self.nodes[node].timers[usize::from(timer)];
-        debug_assert!(timer_state.is_armed);
-        timer_state.is_armed = false;
-        timer_state.queued_seq = 0;
-        let cause = timer_state.cause;
-        let event = self.record_event(EventKind::Fire, node, node, timer, 0, cause);
-        self.run_handler(node, Input::Timer(timer), event);
-    }
-
-    fn deliver(&mut self, node: NodeId, position: u64, command: Command, deduplicate: bool) {
-        let event = self.events.saturating_sub(1);
+    fn deliver(&mut self, node: NodeId, position: u64, command: Command, duplicates: Duplicates) {
+        let event = self.last_event();
         let application = &mut self.applications[node];
-        let already_delivered = deduplicate && application.knows(command);
+        let already_delivered = duplicates == Duplicates::Skip && application.knows(command);
         let (reply, repeat) = application.deliver(event, position, command, already_delivered, &self.values);
-        let is_first = position > self.progress.frontier;
-        let is_new = is_first && !repeat && !command.is_noop();
-        self.progress.note_delivery(self.now, position, is_new || self.clients.problem != Problem::Replication);
-        if is_first {
+
+        let is_first_at_index = position > self.progress.frontier;
+        let is_replicated_log = self.clients.problem == Problem::Replication;
+        let is_new_command = is_first_at_index && !repeat && !command.is_noop();
+        // A replicated log advances only with a new command. In other protocols, every delivery counts.
+        let advances = is_new_command || !is_replicated_log;
+        self.progress.note_delivery(self.now, position, advances);
+
+        if is_first_at_index {
             self.record_milestone(node, MilestoneKind::Delivered { position });
         }
         if self.options.trace {
             self.trace.delivered(node, position, command.value.0);
-            if is_first && self.clients.problem == Problem::Replication {
+            if is_first_at_index && is_replicated_log {
                 self.chosen.note_delivery(&*self.cluster, node, position, command);
             }
         }

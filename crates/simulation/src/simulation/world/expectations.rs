@@ -33,14 +33,20 @@ impl World {
     #[doc(hidden)]
     pub fn has_reached(&self, at: u64) -> bool {
         let is_past = |world: &World| world.now >= at || world.is_at_rest();
-        if is_past(self) || self.ended.is_some() || self.network.manual() || self.network.adversarial() {
-            return is_past(self);
+        if is_past(self) {
+            return true;
         }
+        if self.ended.is_some() || self.network.manual() || self.network.adversarial() {
+            return false;
+        }
+
         // Avoid cloning the world if a timer already shows that another event is due by `at`.
         let has_timer_due = |node: NodeId| !self.paused(node) && self.timers(node).any(|(_, _, due)| due <= at);
         if self.up().iter().any(has_timer_due) {
             return false;
         }
+
+        // Execute the next event on a copy to learn its time.
         let mut next = self.clone();
         next.judge = None;
         if next.step() { next.now > at } else { is_past(&next) }

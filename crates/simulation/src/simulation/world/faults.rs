@@ -1,7 +1,7 @@
 //! Injects node faults (crashes, restarts, pauses and clock skew), and records which assumptions of the protocol or the
 //! network model each one breaks.
 
-use super::World;
+use super::{BootKind, World};
 use crate::properties::{Assumption, Observation};
 use crate::scenario::{Model, Network as NetworkConfig};
 use crate::simulation::application::Application;
@@ -23,15 +23,7 @@ impl World {
         for other in NodeSet::all(self.nodes.len()).without(node).iter() {
             self.break_connection(node, other);
         }
-        let inbox = std::mem::take(&mut self.nodes[node].inbox);
-        for entry in inbox {
-            if let Due::Arrival { slot } = entry.due
-                && self.traffic[slot].seq == entry.seq
-                && self.traffic[slot].live
-            {
-                self.script.follow_ups.push_back(FollowUp::Lose { id: self.traffic[slot].id, slot });
-            }
-        }
+        self.lose_inbox(node);
         self.nodes[node].crash();
         for effect in self.nodes[node].disk.cancel_write() {
             if let Effect::Send { slot, .. } = effect {
@@ -41,6 +33,19 @@ impl World {
         self.nodes.end_leadership(node, self.now);
         self.observe(&Observation::Crashed { node });
         self.check_assumptions_after_crash(node);
+    }
+
+    /// Schedules the loss of the messages that reached `node` while it was paused.
+    fn lose_inbox(&mut self, node: NodeId) {
+        let inbox = std::mem::take(&mut self.nodes[node].inbox);
+        for entry in inbox {
+            if let Due::Arrival { slot } = entry.due
+                && self.traffic[slot].seq == entry.seq
+                && self.traffic[slot].live
+            {
+                self.script.follow_ups.push_back(FollowUp::Lose { id: self.traffic[slot].id, slot });
+            }
+        }
     }
 
     /// Records the assumptions about available nodes that no longer hold now that `node` has crashed.
@@ -69,7 +74,7 @@ impl World {
         }
         self.disturbances.note_fault(self.now);
         if !disk_lost {
-            return self.reboot(node, false, self.events);
+            return self.reboot(node, disk_lost, self.events);
         }
         self.script.follow_ups.push_back(FollowUp::Boot { node, cause: self.events });
         self.record_fault(EventKind::Wipe, node, node, 0);
@@ -85,7 +90,7 @@ impl World {
     pub(super) fn reboot(&mut self, node: NodeId, disk_lost: bool, cause: u32) {
         self.applications[node] = Application::new(self.clients.machine());
         self.observe(&Observation::Restarted { node, disk_lost });
-        self.boot(node, true, cause);
+        self.boot(node, BootKind::Restart, cause);
         self.record_milestone(node, MilestoneKind::Fault);
         if !self.scenario.protocol.restarts {
             self.break_assumption(Assumption::CrashStop, "restart");
@@ -122,18 +127,9 @@ impl World {
     pub(super) fn skew(&mut self, node: NodeId, by_us: i64, ppm: i32) {
         self.trace.details.push((self.events, format!("by {} ms and {ppm} ppm", by_us / 1000)));
         self.record_fault(EventKind::Skew, node, node, ppm as u32);
-        let NetworkConfig { model, drift_ppm, .. } = *self.network.config();
-        if model == Model::Synchronous {
-            self.break_assumption(Assumption::PerfectClocks, "skew");
-        }
-        if model == Model::PartiallySynchronous && (by_us != 0 || ppm.unsigned_abs() > drift_ppm) {
-            self.break_assumption(Assumption::DriftWithinRho, "skew");
-        }
-        if self.lease_drift().is_some_and(|bound| by_us != 0 || ppm.unsigned_abs() > bound) {
-            self.break_assumption(Assumption::LeaseClocks, "skew");
-        }
-        let now = self.now;
+        self.check_assumptions_after_skew(by_us, ppm);
 
+        let now = self.now;
         self.nodes[node].clock.skew(now, by_us, ppm);
         if by_us < 0 {
             self.disturbances.note_clock_set_back(now, by_us.unsigned_abs());
@@ -141,13 +137,30 @@ impl World {
         if by_us != 0 {
             self.note_momentary(LapseCause::Clock(node));
         }
+
+        let timers_follow_clock = self.network.config().model != Model::Asynchronous;
         for timer in 0..self.nodes[node].timers.len() {
             let clock = self.nodes[node].clock;
             let timer_state = &mut self.nodes[node].timers[timer];
-            if timer_state.is_armed && model != Model::Asynchronous {
+            if timer_state.is_armed && timers_follow_clock {
                 timer_state.at = clock.true_time_at(timer_state.local, now);
                 self.enqueue_timer(node, timer as u8);
             }
+        }
+    }
+
+    /// Records the assumptions about clocks that a jump of `by_us` or a drift of `ppm` breaks.
+    fn check_assumptions_after_skew(&mut self, by_us: i64, ppm: i32) {
+        let exceeds = |max_drift_ppm: u32| by_us != 0 || ppm.unsigned_abs() > max_drift_ppm;
+        let NetworkConfig { model, drift_ppm, .. } = *self.network.config();
+        if model == Model::Synchronous {
+            self.break_assumption(Assumption::PerfectClocks, "skew");
+        }
+        if model == Model::PartiallySynchronous && exceeds(drift_ppm) {
+            self.break_assumption(Assumption::DriftWithinRho, "skew");
+        }
+        if self.lease_drift().is_some_and(exceeds) {
+            self.break_assumption(Assumption::LeaseClocks, "skew");
         }
     }
 }

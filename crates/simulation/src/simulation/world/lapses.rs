@@ -76,7 +76,11 @@ impl World {
 
     /// Returns the cause of the lapse in progress at the time `at`, in µs, if there is one.
     pub fn lapse_cause(&self, at: u64) -> Option<LapseCause> {
-        self.active_fault().or_else(|| Some(self.lapse_of(self.overdue_message(at)?).cause))
+        if let Some(cause) = self.active_fault() {
+            return Some(cause);
+        }
+        let flight = self.overdue_message(at)?;
+        Some(self.lapse_of(flight).cause)
     }
 
     /// Returns GST as known at the time `at`, in µs: the end of the last unstable period or lapse.
@@ -95,7 +99,7 @@ impl World {
     pub(super) fn update_lapse(&mut self) {
         match (self.active_fault(), self.lapses.is_open()) {
             (Some(cause), false) => {
-                self.lapses.list.push(Lapse { cause, event: self.events.saturating_sub(1), from: self.now, to: None });
+                self.lapses.list.push(Lapse { cause, event: self.last_event(), from: self.now, to: None });
             }
             (None, true) => self.lapses.end(self.now),
             _ => {}
@@ -126,7 +130,7 @@ impl World {
 
     /// Records a lapse for an instantaneous fault in the last event.
     pub(super) fn note_momentary(&mut self, cause: LapseCause) {
-        self.note_lapse(Lapse { cause, event: self.events.saturating_sub(1), from: self.now, to: None });
+        self.note_lapse(Lapse { cause, event: self.last_event(), from: self.now, to: None });
     }
 
     /// Records a lapse that lasts at least until now.

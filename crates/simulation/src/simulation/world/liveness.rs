@@ -29,17 +29,26 @@ impl World {
         match self.scenario().protocol.liveness_condition {
             LivenessCondition::SenderAndReceiver => true,
             LivenessCondition::Setting(_) => self.needed_node().is_none_or(|node| self.correct().contains(node)),
-            _ => {
-                let group = self.largest_group(self.correct());
-                let has_quorum = |members: NodeSet| {
-                    let correct = self.honest(self.running()).intersection(self.recovered()).intersection(members);
-                    self.largest_group(correct).len() >= majority(members.len())
-                };
-                group.len() >= self.quorum()
-                    && (self.tolerates_partial_cuts() || self.is_isolated(group))
-                    && self.uncommitted_configurations().into_iter().all(has_quorum)
-            }
+            _ => self.has_connected_quorum(),
         }
+    }
+
+    /// Returns whether a quorum of correct nodes all reach each other, in the current membership and in every
+    /// uncommitted one.
+    fn has_connected_quorum(&self) -> bool {
+        let group = self.largest_group(self.correct());
+        if group.len() < self.quorum() {
+            return false;
+        }
+        if !self.tolerates_partial_cuts() && !self.is_isolated(group) {
+            return false;
+        }
+        self.uncommitted_configurations().into_iter().all(|members| self.has_connected_majority_of(members))
+    }
+
+    fn has_connected_majority_of(&self, members: NodeSet) -> bool {
+        let correct = self.honest(self.running()).intersection(self.recovered()).intersection(members);
+        self.largest_group(correct).len() >= majority(members.len())
     }
 
     /// Returns whether every option is enabled that the protocol needs to make progress under partial connectivity.
@@ -134,6 +143,7 @@ fn largest_clique(network: &Network, nodes: NodeSet) -> NodeSet {
         return nodes;
     }
     let with_pivot = largest_clique(network, nodes.difference(excluded));
+    // If the pivot conflicts with only one node, choosing that node instead cannot give a larger clique.
     if excluded.len() == 1 {
         return with_pivot;
     }

@@ -8,7 +8,6 @@ use crate::scenario::Intervention;
 use crate::simulation::application::FIRST_ONE_SHOT;
 use crate::simulation::script::Retries;
 use crate::simulation::trace::EventKind;
-use consensus_protocols::protocol::NodeId;
 
 /// The minimum number of retries worth reporting. A single retry may just follow a redirect to the leader.
 const MIN_REPORTED_RETRIES: u32 = 2;
@@ -17,7 +16,7 @@ impl World {
     /// Switches the run to the manual scheduler. Only disk writes and messages from a node to itself continue on their
     /// own. Random choices are drawn from `seed`.
     pub(super) fn take_over(&mut self, seed: u32) {
-        self.record_fault(EventKind::TakeOver, NodeId(0), NodeId(0), 0);
+        self.record_network_fault(EventKind::TakeOver, 0);
         self.network.take_over();
         self.withholding.stop(self.now);
         self.choose_random = World::choices(seed.into());

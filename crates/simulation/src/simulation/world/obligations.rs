@@ -33,22 +33,27 @@ impl World {
         let gst = self.network.config().gst_us;
         let bound_us = self.liveness_bound();
         let can_progress = self.can_progress();
-        let is_good = can_progress && self.now >= gst && !self.has_late_message();
-        let good_since = self.disturbances.settled_at().max(gst).max(self.last_toss().unwrap_or(0));
+        let is_stable = can_progress && self.now >= gst && !self.has_late_message();
+        // The deadline for progress runs from the last disturbance, GST or coin toss, whichever is latest.
+        let last_coin_toss = self.last_toss().unwrap_or(0);
+        let stable_since = self.disturbances.settled_at().max(gst).max(last_coin_toss);
+
+        let model_allows_progress = bound_us.is_some() || self.needs_no_bound();
+        let promised = model_allows_progress && can_progress && self.meets_liveness_assumptions();
         Conditions {
             bound_us,
-            good_since: is_good.then_some(good_since),
+            good_since: is_stable.then_some(stable_since),
             up,
             connected: self.largest_group(up),
             must_deliver: self.must_deliver(),
             quiescent: self.has_nothing_pending(),
             stalled_why,
-            promised: (bound_us.is_some() || self.needs_no_bound())
-                && can_progress
-                && self.timing_breaches().is_empty()
-                && !self.liveness_lost()
-                && self.failure().is_none(),
+            promised,
         }
+    }
+
+    fn meets_liveness_assumptions(&self) -> bool {
+        self.timing_breaches().is_empty() && !self.liveness_lost() && self.failure().is_none()
     }
 
     /// Returns whether no script step, message, client retry, disk write or timer is left that could lead to progress.
@@ -104,8 +109,11 @@ impl World {
         }
         let (base_ms, steps) = self.scenario.protocol.liveness_bound;
         // A program states its own deadline.
-        let backlog = if self.is_program { 0 } else { STEPS_PER_COMMAND * u64::from(self.clients.max_outstanding) };
-        Some(base_ms * 1000 * self.timeout_factor() + steps.max(backlog) * self.longest_step())
+        let backlog_steps =
+            if self.is_program { 0 } else { STEPS_PER_COMMAND * u64::from(self.clients.max_outstanding) };
+        let timeouts_us = base_ms * 1000 * self.timeout_factor();
+        let steps_us = steps.max(backlog_steps) * self.longest_step();
+        Some(timeouts_us + steps_us)
     }
 
     /// Returns the larger of Δ and the longest disk write, in µs.
@@ -115,18 +123,24 @@ impl World {
 
     /// Returns the factor by which the timeouts of the nodes and the clients exceed their defaults.
     fn timeout_factor(&self) -> u64 {
-        let setting_factors = self.scenario.protocol.settings.iter().filter_map(|setting| {
-            let default = match setting.kind {
+        let mut factor: u64 = 1;
+        for setting in self.scenario.protocol.settings {
+            let default_ms = match setting.kind {
                 SettingKind::Timeout { default: (_, high), .. } => high,
-                SettingKind::Integer { default: default @ 1.., .. } if setting.name.ends_with("_ms") => default,
-                _ => return None,
+                SettingKind::Integer { default, .. } if default > 0 && setting.name.ends_with("_ms") => default,
+                _ => continue,
             };
-            let (_, configured) = self.setting_range_ms(setting.name)?;
-            Some(configured.div_ceil(default.max(1)))
-        });
-        let clients = if self.clients.tries_other_nodes() { self.scenario.clients } else { None };
-        let client_factor = clients.map(|clients| clients.timeout_us.div_ceil(CLIENT_TIMEOUT_US));
-        setting_factors.chain(client_factor).max().unwrap_or(1).max(1)
+            if let Some((_, configured_ms)) = self.setting_range_ms(setting.name) {
+                factor = factor.max(configured_ms.div_ceil(default_ms.max(1)));
+            }
+        }
+
+        if self.clients.tries_other_nodes()
+            && let Some(clients) = self.scenario.clients
+        {
+            factor = factor.max(clients.timeout_us.div_ceil(CLIENT_TIMEOUT_US));
+        }
+        factor
     }
 
     /// Returns the start of the latest round, in µs, if the protocol is randomised and bad luck can still explain why
@@ -139,7 +153,7 @@ impl World {
         if !tosses_coins || self.progress.frontier > 0 {
             return None;
         }
-        let plausible_rounds = 1..UNLUCKY_ROUNDS_FACTOR << self.nodes.len();
+        let plausible_rounds = 1..(UNLUCKY_ROUNDS_FACTOR << self.nodes.len());
         plausible_rounds.contains(&self.progress.highest_epoch).then_some(self.progress.epoch_at)
     }
 
@@ -173,11 +187,15 @@ impl World {
     /// Returns whether the run broke an assumption that progress depends on. Lost messages do not count if the protocol
     /// retransmits them.
     fn liveness_lost(&self) -> bool {
-        let needs_links = self.scenario.protocol.needs_reliable_links(&self.scenario.settings);
-        let broken = |assumption| self.ledger.is_broken(assumption);
-        broken(Assumption::StableStorage)
-            || broken(Assumption::CrashStop)
-            || self.scenario.protocol.timing == TimingModel::Synchronous && !self.ledger.is_clean()
-            || needs_links && (broken(Assumption::ReliableLinks) || self.network.config().loss_ppm > 0)
+        let protocol = self.scenario.protocol;
+        if self.ledger.is_broken(Assumption::StableStorage) || self.ledger.is_broken(Assumption::CrashStop) {
+            return true;
+        }
+        // A synchronous protocol depends on every assumption.
+        if protocol.timing == TimingModel::Synchronous && !self.ledger.is_clean() {
+            return true;
+        }
+        let loses_messages = self.ledger.is_broken(Assumption::ReliableLinks) || self.network.config().loss_ppm > 0;
+        loses_messages && protocol.needs_reliable_links(&self.scenario.settings)
     }
 }

@@ -35,37 +35,50 @@ impl World {
         let conditions = self.conditions(stalled);
         let mut properties = self.evaluate_properties(&conditions);
         let up_members = self.honest(self.up()).intersection(self.configuration.members);
+
         if up_members != conditions.must_deliver {
-            // A disconnected or paused node is not required to make progress, but its missing deliveries are still
-            // pending.
-            for (property, for_all) in
-                properties.iter_mut().zip(self.evaluate_properties(&self.for_all_up_members(conditions)))
-            {
-                if property.status == Status::Holds {
-                    property.status = for_all.status;
-                }
-            }
+            self.include_excused_nodes(&mut properties, conditions);
         }
-        // A Byzantine node may still complete a quorum, so these properties stay pending rather than stalled.
-        if let Some(reason) = self.byzantine_liveness_caveat() {
-            for property in properties.iter_mut().filter(|property| property.liveness) {
-                if let Status::Pending { why } = &mut property.status {
-                    *why = format!("{why}; {reason}");
-                }
-            }
-        }
+        self.add_byzantine_caveat(&mut properties);
         if self.monitor.violated().is_some() && self.scenario.protocol.problem == Problem::Replication {
-            // The monitor compares only log indexes, which is meaningless once logs have diverged. Compare the
-            // commands.
-            let is_satisfied_agreement =
-                |property: &&mut Property| property.name == Name::Agreement.text() && property.status == Status::Holds;
-            if let (Some(agreement), Some(why)) =
-                (properties.iter_mut().find(is_satisfied_agreement), self.undelivered(up_members))
-            {
-                agreement.status = Status::Pending { why };
-            }
+            self.recheck_agreement(&mut properties, up_members);
         }
         properties
+    }
+
+    /// Re-evaluates the satisfied properties over all members that are up. A disconnected or paused node is not
+    /// required to make progress, but its missing deliveries are still pending.
+    fn include_excused_nodes(&self, properties: &mut [Property], conditions: Conditions<'_>) {
+        let widened_properties = self.evaluate_properties(&self.for_all_up_members(conditions));
+        for (property, widened) in properties.iter_mut().zip(widened_properties) {
+            if property.status == Status::Holds {
+                property.status = widened.status;
+            }
+        }
+    }
+
+    /// Extends the explanation of each pending liveness property if Byzantine nodes void the guarantee of progress.
+    /// Such a node may still complete a quorum, so the property stays pending rather than stalled.
+    fn add_byzantine_caveat(&self, properties: &mut [Property]) {
+        let Some(caveat) = self.byzantine_liveness_caveat() else { return };
+        for property in properties.iter_mut().filter(|property| property.liveness) {
+            if let Status::Pending { why } = &mut property.status {
+                *why = format!("{why}; {caveat}");
+            }
+        }
+    }
+
+    /// Checks Agreement by comparing the commands that `nodes` have delivered. The monitor compares only log indexes,
+    /// which is meaningless once logs have diverged.
+    fn recheck_agreement(&self, properties: &mut [Property], nodes: NodeSet) {
+        let agreement = properties
+            .iter_mut()
+            .find(|property| property.name == Name::Agreement.text() && property.status == Status::Holds);
+        if let Some(agreement) = agreement
+            && let Some(why) = self.undelivered(nodes)
+        {
+            agreement.status = Status::Pending { why };
+        }
     }
 
     /// Names a command that one of `nodes` has delivered and another one has not.
@@ -106,7 +119,7 @@ impl World {
     /// Returns a copy of the property monitor with liveness evaluated at the current time.
     pub(super) fn evaluated_monitor(&self, conditions: &Conditions<'_>) -> Monitor {
         let mut monitor = self.monitor.clone();
-        let moment = Moment { event: self.events.saturating_sub(1), at: self.now };
+        let moment = Moment { event: self.last_event(), at: self.now };
         monitor.check_liveness_for_clients(&moment, conditions, self.newcomers(), &|client| self.out_of_reach(client));
         monitor
     }

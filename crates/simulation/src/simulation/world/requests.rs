@@ -40,9 +40,9 @@ impl World {
     }
 
     /// Executes a `propose` step: a new client sends `text` to `node`.
-    pub(super) fn propose(&mut self, node: NodeId, text: &str, retries: bool) {
+    pub(super) fn propose(&mut self, node: NodeId, text: &str, policy: RetryPolicy) {
         let value = self.values.parse(text, self.clients.machine(), self.clients.nodes);
-        let id = self.clients.add_one_shot(node, retries);
+        let id = self.clients.add_one_shot(node, policy);
         self.invoke_operation(id, value);
         self.send_request(id);
     }
@@ -127,24 +127,34 @@ impl World {
         client.tried.insert(client.target);
         let node = client.target;
         let is_retry = client.tries > 1;
+
         let is_running = self.nodes[node].is_running();
         let is_reachable = is_running && self.clients.home(id).is_none_or(|home| !self.network.blocked(home, node));
         if is_reachable {
             self.clients.client_mut(id).asked.insert(node);
         }
+
         let command = self.clients.history[index as usize].command;
         let (_, cause) = self.clients.history[index as usize].invoked;
-        self.schedule_client(id, if is_running { timeout } else { NEXT_NODE_US.min(timeout) });
+        let retry_after_us = if is_running { timeout } else { NEXT_NODE_US.min(timeout) };
+        self.schedule_client(id, retry_after_us);
+
         let repeated_bit = if is_retry { Event::REPEATED } else { 0 };
         let unheard_bit = if is_reachable { 0 } else { Event::UNHEARD };
         let event = self.record_event(EventKind::Ask, node, node, repeated_bit | unheard_bit, id, cause);
         self.notes.request = Some(command);
-        if !is_reachable {
-            return;
+        if is_reachable {
+            self.receive_request(node, id, index, event);
         }
+    }
+
+    /// Lets `node` handle the request of client `id`, which is at `index` in the history of operations.
+    fn receive_request(&mut self, node: NodeId, id: u32, index: u32, event: u32) {
+        let command = self.clients.history[index as usize].command;
         self.observe(&Observation::Request { node, command });
         let input = if self.values.reads(command.value) { Input::Read(command) } else { Input::Request(command) };
         self.run_handler(node, input, event);
+
         // In single-value consensus, a node that has already decided replies immediately.
         let has_decided = self.clients.problem == Problem::Consensus && self.applications[node].position > 0;
         if has_decided
@@ -170,6 +180,7 @@ impl World {
         if !client.retries || client.target != node {
             return;
         }
+        // With no tries counted, the next wake-up uses the new target instead of moving on to another node.
         client.tries = 0;
         match to {
             Some(leader) if leader != node => {
@@ -215,7 +226,7 @@ impl World {
     }
 
     fn complete_operation(&mut self, id: u32, index: u32, reply: Reply) {
-        let command = self.clients.complete(id, index, (self.now, self.events.saturating_sub(1), reply));
+        let command = self.clients.complete(id, index, (self.now, self.last_event(), reply));
         self.notes.note_answered(command);
         self.script.retries = None;
         self.observe(&Observation::Returned { client: ClientId(id), serial: command.serial, reply });

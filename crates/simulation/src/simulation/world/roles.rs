@@ -14,6 +14,7 @@ impl World {
     /// (term, ballot or view), or the follower with the lowest id.
     pub fn try_node_named(&self, name: NodeId, state: NodeState) -> Result<NodeId, RoleError> {
         let mut candidates = NodeId::all(self.nodes.len()).filter(|node| match state {
+            // A paused node can be selected as the leader, but not as a follower.
             NodeState::Up => self.nodes[*node].up && (name == LEADER || !self.paused(*node)),
             NodeState::Crashed => !self.nodes[*node].up,
             NodeState::Paused => self.paused(*node),
@@ -38,17 +39,27 @@ impl World {
             _ => NodeState::Up,
         };
         let verb = verb.map_nodes(|name| self.try_node_named(name, state))?;
-        let mut seen = NodeSet::default();
-        let repeated = match &verb {
-            Verb::Cut { from, to } | Verb::Join { from, to } | Verb::SlowLink { from, to, .. } if from == to => {
-                Some(*to)
-            }
-            Verb::Partition { groups } => groups.iter().flat_map(|group| group.iter()).find(|node| !seen.insert(*node)),
-            _ => None,
-        };
-        match repeated {
+        match repeated_node(&verb) {
             Some(node) => Err(VerbError::RepeatedNode { node }),
             None => Ok(verb),
         }
+    }
+}
+
+/// Returns a node that is at both ends of a link, or in two groups of a partition.
+fn repeated_node(verb: &Verb) -> Option<NodeId> {
+    match verb {
+        Verb::Cut { from, to } | Verb::Join { from, to } | Verb::SlowLink { from, to, .. } if from == to => Some(*to),
+        Verb::Partition { groups } => {
+            let mut seen = NodeSet::default();
+            for node in groups.iter().flat_map(|group| group.iter()) {
+                if seen.contains(node) {
+                    return Some(node);
+                }
+                seen.insert(node);
+            }
+            None
+        }
+        _ => None,
     }
 }

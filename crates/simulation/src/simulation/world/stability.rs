@@ -28,7 +28,7 @@ impl World {
             self.record_event(EventKind::Destabilize, NodeId(0), NodeId(0), 0, lateness.share_ppm, self.events);
             return;
         }
-        self.record_fault(EventKind::Destabilize, NodeId(0), NodeId(0), lateness.share_ppm);
+        self.record_network_fault(EventKind::Destabilize, lateness.share_ppm);
         if !self.is_unstable() {
             self.network.unstable.push((self.now, UNKNOWN_TIME));
         }
@@ -37,10 +37,11 @@ impl World {
 
     /// Executes a `stabilize` step.
     pub(super) fn stabilize(&mut self) {
-        if self.network.lateness.take().is_none() && !self.is_unstable() {
+        let was_destabilized = self.network.lateness.take().is_some();
+        if !was_destabilized && !self.is_unstable() {
             return;
         }
-        self.record_fault(EventKind::Stabilize, NodeId(0), NodeId(0), 0);
+        self.record_network_fault(EventKind::Stabilize, 0);
         if self.is_unstable() {
             self.set_gst(self.now);
         }
@@ -64,20 +65,30 @@ impl World {
         };
         let messages: Vec<(u32, InFlight)> =
             self.oldest_first(is_under_way).map(|(slot, flight)| (slot, *flight)).collect();
+
         // Reset empty links too: a late message that was lost must not delay later ones.
         let nodes = self.nodes.len();
         for to in NodeId::all(nodes).filter(|to| receiver.is_none_or(|receiver| receiver == *to)) {
-            NodeId::all(nodes).for_each(|from| self.network.reset_fifo(from, to));
+            for from in NodeId::all(nodes) {
+                self.network.reset_fifo(from, to);
+            }
         }
-        for (slot, InFlight { id, from, to, arrives_at, .. }) in messages {
-            let at = self.withholding.until(id, self.now).unwrap_or_else(|| {
-                let max_delay = self.network.usual_delay();
-                let delay = self.network.random.within(self.network.config.min_us, max_delay);
-                arrives_at.min(now + delay + self.network.slowness(from, to))
-            });
-            let at = self.network.enforce_fifo(from, to, at);
+
+        for (slot, flight) in messages {
+            let at = match self.withholding.until(flight.id, now) {
+                Some(release_at) => release_at,
+                None => self.draw_timely_arrival(&flight),
+            };
+            let at = self.network.enforce_fifo(flight.from, flight.to, at);
             self.schedule_arrival(slot, at);
         }
+    }
+
+    /// Draws an arrival time within the usual delay from now, but no later than the message is already due.
+    fn draw_timely_arrival(&mut self, flight: &InFlight) -> u64 {
+        let max_delay = self.network.usual_delay();
+        let delay = self.network.random.within(self.network.config.min_us, max_delay);
+        flight.arrives_at.min(self.now + delay + self.network.slowness(flight.from, flight.to))
     }
 
     /// Returns whether timers in the asynchronous model run for the requested duration, instead of a randomly scaled

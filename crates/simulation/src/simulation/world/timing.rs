@@ -58,6 +58,55 @@ pub struct TimingBreach {
     pub enough: Option<(&'static str, SettingValue)>,
 }
 
+/// A configured timeout, and the worst-case duration of the operation that must fit into it.
+struct TimeBudget {
+    min_timeout_ms: u64,
+    max_timeout_ms: u64,
+    /// Whether the operation must fit into the difference between the longest and the shortest timeout.
+    is_spread: bool,
+    /// The time spent on disk writes.
+    disk_us: u64,
+    /// The time spent on disk writes, messages and waiting for a periodic timer.
+    delays_us: u64,
+    /// `delays_us` plus an allowance for clock drift.
+    needed_us: u64,
+}
+
+impl TimeBudget {
+    fn allowed_ms(&self) -> u64 {
+        if self.is_spread { self.max_timeout_ms - self.min_timeout_ms } else { self.min_timeout_ms }
+    }
+
+    /// Returns whether the operation can finish in time if the timeouts are drawn favourably.
+    fn may_suffice(&self) -> bool {
+        if self.is_spread {
+            return self.max_timeout_ms > self.min_timeout_ms;
+        }
+        let longest_suffices = self.max_timeout_ms * 1000 > self.needed_us;
+        let shortest_covers_messages = self.min_timeout_ms * 1000 > self.delays_us - self.disk_us;
+        longest_suffices && shortest_covers_messages
+    }
+
+    /// Returns whether disk writes account for at least a quarter of the time, and so are worth mentioning.
+    fn disks_matter(&self) -> bool {
+        4 * self.disk_us >= self.needed_us
+    }
+
+    fn fits_without_disks(&self) -> bool {
+        self.allowed_ms() * 1000 > self.needed_us - self.disk_us
+    }
+
+    fn describe_timeout(&self) -> String {
+        if self.is_spread {
+            format!("varies by {} ms", self.allowed_ms())
+        } else if self.min_timeout_ms == self.max_timeout_ms {
+            format!("is {} ms", self.min_timeout_ms)
+        } else {
+            format!("is {} to {} ms", self.min_timeout_ms, self.max_timeout_ms)
+        }
+    }
+}
+
 impl World {
     /// Returns the timing assumptions that this run breaks, without duplicates. Progress is guaranteed only if there
     /// are none. They do not apply to the asynchronous model, a manual scheduler or a single node.
@@ -93,48 +142,58 @@ impl World {
 
     /// Returns the breach if the scenario leaves too little time for `deadline`.
     fn check_deadline(&self, deadline: Deadline) -> Option<TimingBreach> {
-        let Deadline { setting, is_spread, what, messages, writes, interval } = deadline;
-        let (low, high) = self.setting_range_ms(setting)?;
-        let (interval_ms, _) = interval.map_or(Some((0, 0)), |name| self.setting_range_ms(name))?;
-        let write_us = self.scenario.disk.max_us;
-        let config = self.network.config();
-        let disk_us = writes * write_us;
-        let delays_us = interval_ms * 1000 + messages * config.delta_us + disk_us;
-        // One clock can be fast while another one is slow.
-        let needed_us = delays_us + delays_us * 2 * u64::from(config.drift_ppm) / 1_000_000;
-        let needed_ms = needed_us / 1000;
-        let allowed_ms = if is_spread { high - low } else { low };
-        if allowed_ms * 1000 > needed_us {
+        let budget = self.time_budget(&deadline)?;
+        if budget.allowed_ms() * 1000 > budget.needed_us {
             return None;
         }
         // Tight timeouts may be what exposes the liveness bug of a deliberately broken variant. For such a variant,
         // blame the timeouts only if they make progress nearly impossible.
-        let may_suffice =
-            if is_spread { high > low } else { high * 1000 > needed_us && low * 1000 + disk_us > delays_us };
-        if may_suffice && self.variant_breaks_liveness() {
+        if budget.may_suffice() && self.variant_breaks_liveness() {
             return None;
         }
-        // Disks are worth mentioning if they account for at least a quarter of the time.
-        let disks_matter = 4 * disk_us >= needed_us;
-        let fits_without_disks = allowed_ms * 1000 + disk_us > needed_us;
-        let (assumption, by) = if disks_matter && fits_without_disks {
+
+        let Deadline { setting, what: operation, .. } = deadline;
+        let (assumption, culprit) = if budget.disks_matter() && budget.fits_without_disks() {
             (TimingAssumption::FastDisks, "disk")
-        } else if is_spread {
+        } else if budget.is_spread {
             (TimingAssumption::RandomTimeouts, setting)
         } else {
             (TimingAssumption::LongTimeouts, setting)
         };
-        let configured = if is_spread {
-            format!("varies by {allowed_ms} ms")
-        } else if low == high {
-            format!("is {low} ms")
-        } else {
-            format!("is {low} to {high} ms")
-        };
-        let disk_note =
-            if disks_matter { format!(" with writes of {} ms", write_us.div_ceil(1000)) } else { String::new() };
-        let why = format!("{setting} {configured}, but {what} can take {needed_ms} ms{disk_note}");
-        Some(TimingBreach { assumption, by, why, enough: self.suggest_setting(setting, low.max(2 * needed_ms)) })
+
+        let needed_ms = budget.needed_us / 1000;
+        let mut why = format!("{setting} {}, but {operation} can take {needed_ms} ms", budget.describe_timeout());
+        if budget.disks_matter() {
+            why += &format!(" with writes of {} ms", self.scenario.disk.max_us.div_ceil(1000));
+        }
+
+        // Suggest twice the time needed, as a safety margin.
+        let suggestion = self.suggest_setting(setting, budget.min_timeout_ms.max(2 * needed_ms));
+        Some(TimingBreach { assumption, by: culprit, why, enough: suggestion })
+    }
+
+    /// Computes the time that `deadline` allows and needs. Returns `None` if the protocol lacks one of its settings.
+    fn time_budget(&self, deadline: &Deadline) -> Option<TimeBudget> {
+        let (min_timeout_ms, max_timeout_ms) = self.setting_range_ms(deadline.setting)?;
+        let config = self.network.config();
+        let disk_us = deadline.writes * self.scenario.disk.max_us;
+        let mut delays_us = deadline.messages * config.delta_us + disk_us;
+        if let Some(interval_setting) = deadline.interval {
+            let (interval_ms, _) = self.setting_range_ms(interval_setting)?;
+            delays_us += interval_ms * 1000;
+        }
+
+        // The drift counts twice, because one clock can be fast while another is slow.
+        let drift_us = delays_us * 2 * u64::from(config.drift_ppm) / 1_000_000;
+        let needed_us = delays_us + drift_us;
+        Some(TimeBudget {
+            min_timeout_ms,
+            max_timeout_ms,
+            is_spread: deadline.is_spread,
+            disk_us,
+            delays_us,
+            needed_us,
+        })
     }
 
     /// Returns whether the run uses a protocol variant that deliberately breaks a liveness property.

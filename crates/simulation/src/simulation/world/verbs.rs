@@ -6,12 +6,13 @@
 
 use super::World;
 use crate::properties::Assumption;
-use crate::scenario::{Action, Count, Model, Pattern, Verb};
-use crate::simulation::network::InFlight;
+use crate::scenario::{Action, Model, Pattern, Verb};
+use crate::simulation::clients::RetryPolicy;
 use crate::simulation::queue::Due;
 use crate::simulation::script::*;
 use crate::simulation::step_failure::{StepError, VerbError};
 use crate::simulation::trace::{EventKind, MilestoneKind};
+use crate::simulation::traffic::MessageHandle;
 use consensus_protocols::fingerprint::Digest;
 use consensus_protocols::protocol::*;
 
@@ -48,7 +49,7 @@ impl World {
     /// Executes the next step of the script, or a part of one.
     pub(super) fn script_step(&mut self) {
         self.script.retries = None;
-        if let Some((id, slot)) = self.script.delivering.pop_front() {
+        if let Some(MessageHandle { id, slot }) = self.script.delivering.pop_front() {
             if self.traffic.contains(id, slot) {
                 self.deliver_now(slot);
             }
@@ -88,7 +89,10 @@ impl World {
         match follow_up {
             FollowUp::Fault { id, slot, fault } if self.traffic.contains(id, slot) => self.apply_fault(slot, fault),
             FollowUp::Lose { id, slot } if self.traffic.contains(id, slot) => self.lose(slot, EventKind::Lose),
-            FollowUp::Boot { node, cause } if !self.nodes[node].up => self.reboot(node, true, cause),
+            FollowUp::Boot { node, cause } if !self.nodes[node].up => {
+                let disk_lost = true;
+                self.reboot(node, disk_lost, cause);
+            }
             FollowUp::Fault { .. } | FollowUp::Lose { .. } | FollowUp::Boot { .. } => {}
         }
     }
@@ -124,23 +128,9 @@ impl World {
         }
     }
 
-    fn apply_fault_to(&mut self, id: u32, fault: MessageFault) {
-        if let Some(slot) = self.traffic.find(id) {
-            self.apply_fault(slot, fault);
-        }
-    }
-
     /// Executes an instruction, or returns why it is impossible.
     fn perform(&mut self, verb: &Verb) -> Result<(), VerbError> {
-        if matches!(verb, Verb::Deliver { .. } | Verb::Fire { .. } | Verb::Settle) && !self.network.manual() {
-            return Err(VerbError::NeedsManualScheduler);
-        }
-        if (verb.changes_stability() || verb.changes_adversary()) && self.network.manual() {
-            return Err(VerbError::NeedsRandomScheduler);
-        }
-        if verb.changes_adversary() && self.network.config().model != Model::Asynchronous {
-            return Err(VerbError::NeedsAsynchronousModel);
-        }
+        self.check_network_allows(verb)?;
         match self.resolve_roles(verb)? {
             Verb::Propose { ref value, .. } | Verb::ProposeOnce { ref value, .. }
                 if !self.scenario.protocol.takes(value) =>
@@ -148,15 +138,15 @@ impl World {
                 let ProtocolInfo { id, values, .. } = **self.scenario.protocol;
                 return Err(VerbError::UnsupportedValue { protocol: id, allowed: values });
             }
-            Verb::Propose { node, ref value } => self.propose(node, value, true),
-            Verb::ProposeOnce { node, ref value } => self.propose(node, value, false),
+            Verb::Propose { node, ref value } => self.propose(node, value, RetryPolicy::UntilAnswered),
+            Verb::ProposeOnce { node, ref value } => self.propose(node, value, RetryPolicy::Never),
             Verb::Crash { node } => self.crash(node),
             Verb::Restart { node, disk_lost } => self.restart(node, disk_lost),
             Verb::Pause { node } => self.pause(node),
             Verb::Resume { node } => self.resume(node),
             Verb::Partition { ref groups } => self.partition_network(groups),
             Verb::Heal => {
-                self.record_fault(EventKind::Heal, NodeId(0), NodeId(0), 0);
+                self.record_network_fault(EventKind::Heal, 0);
                 self.network.heal();
                 self.update_connections();
             }
@@ -197,21 +187,38 @@ impl World {
                 }
                 self.script.delivering.extend(messages);
             }
-            Verb::Fire { node, timer } => {
-                let name = self.scenario.protocol.timers().get(usize::from(timer)).copied().unwrap_or("no such");
-                if !self.nodes[node].timers[usize::from(timer)].is_armed {
-                    return Err(VerbError::TimerNotArmed { node, timer: name });
-                }
-                if self.nodes[node].paused {
-                    return Err(VerbError::TimerOfPausedNode { node });
-                }
-                self.fire_now(node, timer);
-            }
+            Verb::Fire { node, timer } => self.try_fire(node, timer)?,
             Verb::Settle => self.script.settling = true,
             // `script_step` evaluates expectations.
             Verb::Expect { .. } => {}
         }
         self.update_lapse();
+        Ok(())
+    }
+
+    /// Rejects an instruction that needs another scheduler or network model.
+    fn check_network_allows(&self, verb: &Verb) -> Result<(), VerbError> {
+        if matches!(verb, Verb::Deliver { .. } | Verb::Fire { .. } | Verb::Settle) && !self.network.manual() {
+            return Err(VerbError::NeedsManualScheduler);
+        }
+        if (verb.changes_stability() || verb.changes_adversary()) && self.network.manual() {
+            return Err(VerbError::NeedsRandomScheduler);
+        }
+        if verb.changes_adversary() && self.network.config().model != Model::Asynchronous {
+            return Err(VerbError::NeedsAsynchronousModel);
+        }
+        Ok(())
+    }
+
+    fn try_fire(&mut self, node: NodeId, timer: u8) -> Result<(), VerbError> {
+        let name = self.scenario.protocol.timers().get(usize::from(timer)).copied().unwrap_or("no such");
+        if !self.nodes[node].timers[usize::from(timer)].is_armed {
+            return Err(VerbError::TimerNotArmed { node, timer: name });
+        }
+        if self.nodes[node].paused {
+            return Err(VerbError::TimerOfPausedNode { node });
+        }
+        self.fire_now(node, timer);
         Ok(())
     }
 
@@ -223,21 +230,26 @@ impl World {
         }
         let groups_hash = std::hash::Hasher::finish(&digest) as u32;
         self.trace.details.push((self.events, describe_groups(groups, self.nodes.len())));
-        self.record_fault(EventKind::Partition, NodeId(0), NodeId(0), groups_hash);
+        self.record_network_fault(EventKind::Partition, groups_hash);
         self.network.partition(groups, self.nodes.len());
         self.note_blocked_links("partition");
     }
 
-    fn no_match_error(&self, verb: &'static str, pattern: Pattern) -> VerbError {
+    pub(super) fn no_match_error(&self, verb: &'static str, pattern: Pattern) -> VerbError {
         let kind = pattern.kind.and_then(|kind| self.scenario.protocol.message_kinds().get(usize::from(kind)));
         VerbError::NoMatchingMessage { verb, kind: kind.map(|kind| kind.name), from: pattern.from, to: pattern.to }
     }
 
-    /// Records a fault as an event and a milestone. Faults of the whole network pass node 0 as a placeholder.
+    /// Records a fault as an event and a milestone.
     pub(super) fn record_fault(&mut self, event_kind: EventKind, node: NodeId, peer: NodeId, data: u32) {
         self.record_event(event_kind, node, peer, 0, data, self.events);
         self.record_milestone(node, MilestoneKind::Fault);
         self.disturbances.note_fault(self.now);
+    }
+
+    /// Records a fault of the whole network. Every event needs a node, so node 0 serves as a placeholder.
+    pub(super) fn record_network_fault(&mut self, event_kind: EventKind, data: u32) {
+        self.record_fault(event_kind, NodeId(0), NodeId(0), data);
     }
 
     /// Updates the connections after a partition or a cut, and records that links are unreliable. TCP-like links stay
@@ -263,84 +275,12 @@ impl World {
         config.model == Model::PartiallySynchronous && self.now < config.gst_us
     }
 
-    /// Applies a fault to matching messages in flight. If there are too few, it also applies to messages that are sent
-    /// later, except under a manual scheduler.
-    fn inject_message_fault(&mut self, pattern: Pattern, count: Count, fault: MessageFault) -> Result<(), VerbError> {
-        let messages = self.traffic.oldest_matching(pattern, count);
-        let manual = self.network.manual();
-        let skipped = self.traffic.all_matching(pattern).take(pattern.skip as usize).count() as u32;
-        if manual && messages.is_empty() {
-            return Err(self.no_match_error(fault.verb(), pattern));
-        }
-        let matched = messages.len() as u32;
-        self.script.follow_ups.extend(messages.into_iter().map(|(id, slot)| FollowUp::Fault { id, slot, fault }));
-        if let Count::Number(number) = count
-            && number > matched
-            && !manual
-        {
-            self.record_event(EventKind::Rule, NodeId(0), NodeId(0), 0, number - matched, self.events);
-            self.disturbances.note_fault(self.now);
-            let pattern = Pattern { skip: pattern.skip - skipped, ..pattern };
-            self.script.rules.push(Rule { pattern, fault, remaining: number - matched });
-        }
-        Ok(())
-    }
-
-    /// Applies the pending `drop`, `duplicate` and `delay` rules to a message that was just sent.
-    pub(super) fn apply_message_rules(&mut self, slot: u32) {
-        if !self.script.rules.is_empty() {
-            self.script.apply_rules(slot, &self.traffic[slot]);
-        }
-    }
-
-    fn apply_fault(&mut self, slot: u32, fault: MessageFault) {
-        let fault = match fault {
-            // A TCP-like connection retransmits a lost packet and discards a duplicate.
-            MessageFault::Drop if self.network.in_order() => MessageFault::Delay(self.network.retransmit_timeout()),
-            MessageFault::Duplicate if self.network.in_order() => return,
-            fault => fault,
-        };
-        let flight @ InFlight { from, to, kind, .. } = self.traffic[slot];
-        self.disturbances.note_fault(self.now);
-        match fault {
-            MessageFault::Drop => {
-                self.note_unreliable_links("drop");
-                self.note_dropped(&flight);
-                self.lose(slot, EventKind::Drop);
-            }
-            MessageFault::Duplicate => {
-                if !self.is_before_gst() {
-                    self.break_assumption(Assumption::NoDuplicates, "duplicate");
-                }
-                self.note_message_event(slot, EventKind::Duplicate);
-                let copy = self.cluster.duplicate(slot);
-
-                let at = self.network.arrival(self.now, from, to);
-                self.put_in_flight(from, to, copy, kind, at);
-            }
-            MessageFault::Delay(delay_us) => {
-                self.note_message_event(slot, EventKind::Delay);
-                if flight.held {
-                    self.traffic[slot].arrives_at += delay_us;
-                } else {
-                    self.postpone(slot, flight.arrives_at + delay_us);
-                }
-            }
-        }
-    }
-
     pub(super) fn schedule_arrival(&mut self, slot: u32, at: u64) {
         let seq = self.queue.add(at, Due::Arrival { slot });
         let flight = &mut self.traffic[slot];
         flight.arrives_at = at;
         flight.seq = seq;
         flight.held = false;
-    }
-
-    fn note_message_event(&mut self, slot: u32, event_kind: EventKind) {
-        let InFlight { id, from, to, kind, sent, .. } = self.traffic[slot];
-        self.record_event(event_kind, to, from, kind, id, sent);
-        self.disturbances.note_fault(self.now);
     }
 
     pub(super) fn fire_now(&mut self, node: NodeId, timer: u8) {

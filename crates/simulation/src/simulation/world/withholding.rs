@@ -23,6 +23,8 @@ const FIXED_DELAY_US: u64 = 1_000_000;
 /// The fixed delay for a leaderless log, which needs several steps per command, in µs. It exceeds every default
 /// election timeout.
 const LOG_DELAY_US: u64 = 400_000;
+/// An epoch that no receiver ever leaves, so that only the end of the delay releases the message.
+const FINAL_EPOCH: u64 = u64::MAX;
 
 /// A message that the adversary withholds.
 #[derive(Clone, Copy, Debug)]
@@ -98,7 +100,7 @@ impl World {
         if self.withholding.active {
             return;
         }
-        self.record_fault(EventKind::StartAdversary, NodeId(0), NodeId(0), 0);
+        self.record_network_fault(EventKind::StartAdversary, 0);
         self.withholding.start(self.now);
         let slots: Vec<u32> = self.oldest_first(|flight| !flight.held).map(|(slot, _)| slot).collect();
         for slot in slots {
@@ -110,7 +112,7 @@ impl World {
     /// Executes a `stop-adversary` step.
     pub(super) fn stop_adversary(&mut self) {
         if self.withholding.active {
-            self.record_fault(EventKind::StopAdversary, NodeId(0), NodeId(0), 0);
+            self.record_network_fault(EventKind::StopAdversary, 0);
             self.withholding.stop(self.now);
             self.reschedule_arrivals(None);
         }
@@ -133,8 +135,8 @@ impl World {
         }
         let (epoch, delay) = match self.scenario.protocol.timing {
             TimingModel::PartiallySynchronous => (self.epoch_to_outlast(slot)?, MAX_WITHHOLD_US),
-            _ if self.scenario.protocol.is_leaderless_log() => (u64::MAX, LOG_DELAY_US),
-            TimingModel::Synchronous | TimingModel::Asynchronous => (u64::MAX, FIXED_DELAY_US),
+            _ if self.scenario.protocol.is_leaderless_log() => (FINAL_EPOCH, LOG_DELAY_US),
+            TimingModel::Synchronous | TimingModel::Asynchronous => (FINAL_EPOCH, FIXED_DELAY_US),
         };
         let until = self.now + delay;
         self.withholding.messages.push(Withheld { id, to, epoch, until });
