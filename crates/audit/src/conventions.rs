@@ -38,6 +38,7 @@ pub(super) fn infer(log: &mut Log) -> Conventions {
     for class in [Class::Vote, Class::Append] {
         clear_unset_fields(messages, class, before_first);
     }
+
     let term_shift = i64::from(counts_terms_from_0(messages));
     if term_shift > 0 {
         messages.iter_mut().for_each(raise_terms);
@@ -46,11 +47,10 @@ pub(super) fn infer(log: &mut Log) -> Conventions {
         let is_empty = message.index.is_some_and(|index| index <= before_first);
         message.log_term = message.log_term.map(|term| if is_empty { 0 } else { term.max(0) });
     }
+
     let messages = &log.messages[..];
-    let empty_log_index = |class| {
-        of_class(messages, class).filter(|message| message.log_term == Some(0)).find_map(|message| message.index)
-    };
-    let offset = empty_log_index(Class::Vote).zip(empty_log_index(Class::Append)).map(|(vote, append)| vote - append);
+    let offset = last_index_offset(messages);
+    // A count of entries is never -1, nor 0 in a `commit` line, so these values show that the program logs an index.
     let commits_index_0 = log.lines.iter().any(|line| line.kind == Kind::Commit && line.index() == Some(0));
     let commits_nothing = messages.iter().any(|message| message.commit == Some(-1));
     Conventions {
@@ -68,6 +68,14 @@ fn of_class(messages: &[Message], class: Class) -> impl Iterator<Item = &Message
     messages.iter().filter(move |message| message.class == class)
 }
 
+/// Returns `lastLogIndex` minus `prevLogIndex` for an empty log, if the messages show both. In the paper it is 0.
+fn last_index_offset(messages: &[Message]) -> Option<i64> {
+    let empty_log_index = |class| {
+        of_class(messages, class).filter(|message| message.log_term == Some(0)).find_map(|message| message.index)
+    };
+    Some(empty_log_index(Class::Vote)? - empty_log_index(Class::Append)?)
+}
+
 /// Returns whether the first entry certainly has index 1. Otherwise a commit "index" may be a count of entries, which
 /// is one higher.
 fn counts_entries_from_1(messages: &[Message]) -> bool {
@@ -77,8 +85,10 @@ fn counts_entries_from_1(messages: &[Message]) -> bool {
         |append: &Message| append.index == Some(0) && append.log_term.is_some_and(|term| term <= 0);
     // If the start of the message log is missing, a real entry of term 0 can look like the start of a Raft log.
     let has_term_0 = appends.clone().any(|append| append.index > Some(1) && append.log_term == Some(0));
-    appends.clone().all(|append| append.index.is_none_or(|index| index >= 0))
-        && appends.clone().any(|append| is_from_etcd(append) || starts_at_log_start(append) && !has_term_0)
+    if appends.clone().any(|append| append.index.is_some_and(|index| index < 0)) {
+        return false;
+    }
+    appends.clone().any(|append| is_from_etcd(append) || (starts_at_log_start(append) && !has_term_0))
 }
 
 /// Returns whether term 0 has a leader.
@@ -152,7 +162,10 @@ fn clear_unset_fields(messages: &mut [Message], class: Class, before_first: i64)
     let has_index = in_class.clone().any(|message| message.index.is_some_and(|index| index != 0));
     let has_term = in_class.clone().any(|message| message.log_term > Some(0));
     let has_entries = in_class.clone().any(|message| message.index > Some(1));
-    let lacks_index = !has_index && (has_unknown_fields || has_term && before_first == 0 && class == Class::Vote);
+
+    // A candidate's last entry cannot have both a real term and the index of the empty log.
+    let term_contradicts_index = class == Class::Vote && has_term && before_first == 0;
+    let lacks_index = !has_index && (has_unknown_fields || term_contradicts_index);
     let lacks_term = !has_term && (has_unknown_fields || has_entries);
     let lacks_commit = has_unknown_fields && in_class.clone().all(|message| message.commit.unwrap_or(0) == 0);
     let lacks_entry_terms = in_class.flat_map(|message| &message.entry_terms).all(|(_, term)| *term <= 0);

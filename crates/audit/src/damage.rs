@@ -42,7 +42,7 @@ pub(super) fn guess_lost_event(text: &str) -> Option<Gap> {
 /// Returns whether `text`, which is not JSON, is the beginning or the end of an object.
 pub(super) fn is_fragment(text: &str) -> bool {
     let is_beginning = text.split_once("{\"").is_some_and(|(_, rest)| rest.contains("\":") || !rest.contains(','));
-    is_beginning || is_second_half(text) && text.contains("\":")
+    is_beginning || (is_second_half(text) && text.contains("\":"))
 }
 
 /// Returns whether `text` looks like the end of a line that other output has split.

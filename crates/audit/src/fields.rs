@@ -80,11 +80,11 @@ impl<'a> Fields<'a> {
 
     /// Returns whether a field has an unknown name, or a value that does not fit its meaning.
     pub fn has_unread(&self) -> bool {
-        let given = |field| self.get(field).filter(|value| !value.is_empty());
-        let mut flags = [Field::VoteGranted, Field::Success, Field::Reject].into_iter().filter_map(given);
+        let non_empty = |field| self.get(field).filter(|value| !value.is_empty());
+        let mut flags = [Field::VoteGranted, Field::Success, Field::Reject].into_iter().filter_map(non_empty);
         !self.unknown.is_empty()
             || flags.any(|value| flag(value).is_none())
-            || given(Field::MatchIndex).is_some_and(|value| value.integer().is_none())
+            || non_empty(Field::MatchIndex).is_some_and(|value| value.integer().is_none())
     }
 
     pub fn get(&self, field: Field) -> Option<&'a Json<'a>> {
@@ -157,19 +157,19 @@ pub(super) fn summary(type_name: &str, members: &[Member<'_>]) -> Box<str> {
         text.push(SEPARATOR);
     };
     add(type_name);
-    for is_term in [true, false] {
-        for (name, value) in
-            members.iter().filter(|(name, _)| matches_name(name, "term") == is_term).take(MAX_SHOWN_FIELDS)
-        {
-            add(name);
-            match value {
-                Json::Text(text) => add(text),
-                Json::List(items) => add(&(pluralize(items.len(), "entry", "entries") + &describe_terms(items))),
-                Json::Null => add("none"),
-                _ => add(&value.to_string()),
-            }
+
+    let term_fields = members.iter().filter(|(name, _)| matches_name(name, "term")).take(MAX_SHOWN_FIELDS);
+    let other_fields = members.iter().filter(|(name, _)| !matches_name(name, "term")).take(MAX_SHOWN_FIELDS);
+    for (name, value) in term_fields.chain(other_fields) {
+        add(name);
+        match value {
+            Json::Text(text) => add(text),
+            Json::List(items) => add(&(pluralize(items.len(), "entry", "entries") + &describe_terms(items))),
+            Json::Null => add("none"),
+            _ => add(&value.to_string()),
         }
     }
+    // Remove the trailing separator.
     text.pop();
     text.as_str().into()
 }

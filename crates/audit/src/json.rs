@@ -94,7 +94,7 @@ pub(super) fn hash_bytes(state: u64, bytes: &[u8]) -> u64 {
     // Multiply first, so that a small state cannot cancel out against the first byte.
     let start = state.wrapping_mul(GOLDEN_RATIO) ^ FNV_OFFSET_BASIS;
     let hash = bytes.iter().fold(start, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(FNV_PRIME));
-    (hash ^ hash >> 32).wrapping_mul(GOLDEN_RATIO).rotate_left(29)
+    (hash ^ (hash >> 32)).wrapping_mul(GOLDEN_RATIO).rotate_left(29)
 }
 
 /// Returns a name in lower case and without punctuation, so that `PrevLogIndex` equals `prev_log_index`.
@@ -109,14 +109,21 @@ fn normalized_bytes(name: &str) -> impl Iterator<Item = u8> {
 /// Returns whether `key` normalises to `name`, without allocating.
 #[inline]
 pub(super) fn matches_name(key: &str, name: &str) -> bool {
+    if key.len() < name.len() {
+        return false;
+    }
     // Fast path: most keys differ in their first character.
-    let differs =
-        |(actual, expected): (u8, u8)| actual.is_ascii_alphabetic() && actual.to_ascii_lowercase() != expected;
-    key.len() >= name.len() && !key.bytes().zip(name.bytes()).next().is_some_and(differs) && normalizes_to(key, name)
+    if let (Some(actual), Some(expected)) = (key.bytes().next(), name.bytes().next())
+        && actual.is_ascii_alphabetic()
+        && actual.to_ascii_lowercase() != expected
+    {
+        return false;
+    }
+    normalizes_to(key, name)
 }
 
 fn normalizes_to(key: &str, name: &str) -> bool {
-    key.eq_ignore_ascii_case(name) || key.len() > name.len() && normalized_bytes(key).eq(name.bytes())
+    key.eq_ignore_ascii_case(name) || (key.len() > name.len() && normalized_bytes(key).eq(name.bytes()))
 }
 
 /// Looks up each of the normalised `names` in turn, and returns the first value that is found.

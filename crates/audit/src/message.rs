@@ -2,11 +2,14 @@
 //!
 //! The audited program chooses its own names and may omit fields, so most of the results are optional.
 
+mod classification;
+
 use super::class::Class;
 use super::fields::{self, Fields, SEPARATOR};
 use super::json::{Json, Member, UNBOUNDED, abbreviate, normalize};
 use super::names::{Field, Names, UnknownName, has_raft_keyword, is_generic};
 use super::synonyms::{self, Synonyms};
+use classification::{classify, confirm_class, suggested_class};
 use consensus_simulation::properties::local_rules::raft::EntryId;
 use smallvec::SmallVec;
 
@@ -68,52 +71,40 @@ impl Message {
         let meaning = names.of_type(type_name);
         let mut fields = Fields::new(members, names);
         let name = normalize(meaning.unwrap_or(type_name));
-        for synonym in suggested_class(&name).map(|class| fields.add_synonyms(class, names)).unwrap_or_default() {
-            add_unknown_names(unknown, synonym.is_ambiguous.then_some(&*synonym.name), Some(type_name));
-            synonyms.add(synonym);
+        if let Some(class) = suggested_class(&name) {
+            for synonym in fields.add_synonyms(class, names) {
+                if synonym.is_ambiguous {
+                    add_unknown_names(unknown, [synonym.name.as_str()], Some(type_name));
+                }
+                synonyms.add(synonym);
+            }
         }
-        // etcd and its ports use one structure for all messages.
-        let is_etcd = name.starts_with("msg");
-        let etcd_index = if is_etcd { fields.number(Field::Index) } else { None };
+
         let class_by_name =
             if meaning == Some("other") { Some(Class::Other) } else { classify(&name, members, &fields) };
-        let has_term = fields.number(Field::Term).is_some();
-        let may_have_term = || has_term || fields.unknown().any(|name| normalize(name).contains("term"));
-        let class = match class_by_name {
-            Some(class) if has_term || fields.answer().is_some() || class == Class::Other => class,
-            _ if may_have_term() => Class::Unknown,
-            _ => Class::Other,
-        };
-        let last = fields.number(Field::LastLogIndex);
-        let previous = fields.number(Field::PrevLogIndex);
-        let index = match class {
-            Class::Vote => last.or(etcd_index),
-            Class::Append => previous.or(etcd_index),
-            Class::Snapshot => {
-                fields.number(Field::LastIncludedIndex).or(last).map(|last| last + attached_entry_count(members))
-            }
-            Class::SnapshotReply => fields.number(Field::LastIncludedIndex).filter(|index| *index > 0),
-            // A field that a program never sets is 0.
-            Class::AppendReply => fields.number(Field::MatchIndex).or(etcd_index).filter(|index| *index > 0),
-            _ => None,
-        };
-        let mut success = fields.answer().or(fields.get(Field::Reject).and_then(fields::flag).map(|reject| !reject));
+        let class = confirm_class(class_by_name, &fields);
+        // etcd and its ports use one structure for all messages.
+        let is_etcd = name.starts_with("msg");
+        let index = log_index(class, &fields, members, is_etcd);
+
+        let is_rejection = fields.get(Field::Reject).and_then(fields::flag);
+        let mut success = fields.answer().or(is_rejection.map(|reject| !reject));
         let lacks_answer = matches!(class, Class::VoteReply | Class::AppendReply) && success.is_none();
-        if class == Class::AppendReply && is_etcd && index.is_none() {
+        if is_etcd && class == Class::AppendReply && index.is_none() && success == Some(true) {
             // etcd sends such a reply only to inform an old leader of the new term, so it acknowledges nothing.
-            success = success.filter(|success| !success);
+            success = None;
         }
+
+        let has_term = fields.number(Field::Term).is_some();
         let log_term = if class == Class::Append { Field::PrevLogTerm } else { Field::LastLogTerm };
         let entries = fields.get(Field::Entries);
-        let commit = fields.number(Field::LeaderCommit);
-        let has_sender = is_etcd || fields.get(Field::Sender).is_some();
         let mut message = Message {
             from,
             to,
             summary: fields::summary(type_name, members),
             class,
             success,
-            lacks_request_fields: !has_sender && last.or(previous).or(commit).is_none() && entries.is_none(),
+            lacks_request_fields: !is_etcd && !has_request_field(&fields),
             has_unknown_fields: fields.has_unread(),
             has_unread_answer: lacks_answer && fields.has_unread(),
             has_unread_entries: false,
@@ -124,7 +115,7 @@ impl Message {
             term: fields.number(Field::Term).unwrap_or(0),
             index,
             log_term: fields.number(log_term).or(fields.number(Field::LogTerm)),
-            commit,
+            commit: fields.number(Field::LeaderCommit),
             entries: None,
             entry_terms: SmallVec::new(),
             commands: SmallVec::new(),
@@ -136,17 +127,30 @@ impl Message {
             message.has_unread_entries = message.entries.is_none();
             add_unknown_names(unknown, unknown_in_entries.iter().map(String::as_str), Some(type_name));
         }
+        message.report_unknown_names(type_name, class_by_name, &fields, unknown);
+        message
+    }
+
+    /// Adds the names to `unknown` that the user could map in order to complete this message.
+    fn report_unknown_names(
+        &self,
+        type_name: &str,
+        class_by_name: Option<Class>,
+        fields: &Fields<'_>,
+        unknown: &mut Vec<UnknownName>,
+    ) {
         // Do not ask the user to map a generic type such as `dict`, which all messages share.
         if class_by_name.is_none() && !is_generic(type_name) {
             add_unknown_names(unknown, [type_name], None);
         }
-        let is_incomplete = (!has_term && class != Class::Other) || message.lacks_fields();
-        let is_raft_in_name_only = class_by_name.is_some_and(Class::is_raft) && class == Class::Other;
+
+        let lacks_term = self.class != Class::Other && fields.number(Field::Term).is_none();
+        let is_incomplete = lacks_term || self.lacks_fields();
+        let is_raft_in_name_only = class_by_name.is_some_and(Class::is_raft) && self.class == Class::Other;
         if (class_by_name != Some(Class::Other) && is_incomplete) || is_raft_in_name_only {
             // A payload that is not an object holds all fields at once, so the user cannot map it to one of them.
             add_unknown_names(unknown, fields.unknown().filter(|name| !PAYLOAD_KEYS.contains(name)), Some(type_name));
         }
-        message
     }
 
     /// Reads the entries, or their number. Returns the unknown names in an entry that has no term.
@@ -159,6 +163,7 @@ impl Message {
         self.changes_members = list.iter().any(fields::mentions_membership);
         let mut terms = SmallVec::new();
         let mut commands = SmallVec::with_capacity(list.len());
+
         let first = list.first().and_then(Json::object).unwrap_or_default();
         let mut term_name = None;
         if Fields::new(first, names).get(Field::Term).is_none()
@@ -168,6 +173,7 @@ impl Message {
             term_name = Some(normalize(&synonym.name));
             synonyms.add(synonym);
         }
+
         for (nth, entry) in (1..).zip(list) {
             let fields = Fields::new(entry.object().unwrap_or_default(), names);
             let term = fields.number(Field::Term).or_else(|| entry.get(term_name.as_ref()?)?.integer());
@@ -184,6 +190,7 @@ impl Message {
             }
             commands.extend(fields.get(Field::Command).map(|command| command.fingerprint(0) as u32));
         }
+
         self.entry_terms = terms;
         if commands.len() == list.len() {
             self.commands = commands;
@@ -211,7 +218,7 @@ impl Message {
         let name = normalize(self.type_name());
         name.contains("requestvote")
             || name.contains("appendentries")
-            || self.has_invalid_fields && has_raft_keyword(&name)
+            || (self.has_invalid_fields && has_raft_keyword(&name))
     }
 
     pub fn type_name(&self) -> &str {
@@ -220,7 +227,11 @@ impl Message {
 
     pub fn fields(&self) -> String {
         let mut parts = self.summary.split(SEPARATOR).skip(1);
-        Vec::from_iter(std::iter::from_fn(|| Some(format!("{}: {}", parts.next()?, parts.next()?)))).join(", ")
+        let mut pairs = Vec::new();
+        while let (Some(name), Some(value)) = (parts.next(), parts.next()) {
+            pairs.push(format!("{name}: {value}"));
+        }
+        pairs.join(", ")
     }
 
     /// Returns the last index that a leader's message covers, or [`UNBOUNDED`] if that is unknown.
@@ -255,63 +266,48 @@ impl Message {
 
     /// Returns whether a node that accepts this message may get `entry` from it.
     pub fn may_contain(&self, entry: EntryId) -> bool {
-        let has_index =
-            self.index < Some(entry.index) && self.term_at(entry.index).is_none_or(|term| term == entry.term);
-        entry.index <= self.end_index() && (self.class == Class::Snapshot || self.class == Class::Append && has_index)
+        if entry.index > self.end_index() {
+            return false;
+        }
+        match self.class {
+            Class::Snapshot => true,
+            Class::Append => {
+                self.index < Some(entry.index) && self.term_at(entry.index).is_none_or(|term| term == entry.term)
+            }
+            _ => false,
+        }
     }
+}
+
+/// Returns the value of [`Message::index`].
+fn log_index(class: Class, fields: &Fields<'_>, members: &[Member<'_>], is_etcd: bool) -> Option<i64> {
+    let etcd_index = if is_etcd { fields.number(Field::Index) } else { None };
+    match class {
+        Class::Vote => fields.number(Field::LastLogIndex).or(etcd_index),
+        Class::Append => fields.number(Field::PrevLogIndex).or(etcd_index),
+        Class::Snapshot => {
+            let last_included = fields.number(Field::LastIncludedIndex).or(fields.number(Field::LastLogIndex))?;
+            Some(last_included + attached_entry_count(members))
+        }
+        // In a reply, 0 may mean that the program never sets the field.
+        Class::SnapshotReply => fields.number(Field::LastIncludedIndex).filter(|index| *index > 0),
+        Class::AppendReply => fields.number(Field::MatchIndex).or(etcd_index).filter(|index| *index > 0),
+        _ => None,
+    }
+}
+
+/// Returns whether any of the fields is specific to requests.
+fn has_request_field(fields: &Fields<'_>) -> bool {
+    let indices = [Field::LastLogIndex, Field::PrevLogIndex, Field::LeaderCommit];
+    fields.get(Field::Sender).is_some()
+        || fields.get(Field::Entries).is_some()
+        || indices.into_iter().any(|field| fields.number(field).is_some())
 }
 
 /// Returns the number of log entries that are sent together with a snapshot.
 fn attached_entry_count(members: &[Member<'_>]) -> i64 {
     let lists = members.iter().filter_map(|(_, value)| value.list());
     lists.filter(|list| list.iter().all(|item| item.object().is_some())).map(|list| list.len() as i64).sum()
-}
-
-fn is_reply_name(name: &str) -> bool {
-    ["reply", "resp", "result"].iter().any(|word| name.contains(word))
-        || ["ack", "res", "ok"].iter().any(|end| name.ends_with(end))
-}
-
-/// Returns the class that a normalised type name suggests, regardless of the message's fields.
-fn suggested_class(name: &str) -> Option<Class> {
-    let classes = [
-        ("vote", Class::Vote, Class::VoteReply),
-        ("snap", Class::Snapshot, Class::SnapshotReply),
-        ("append", Class::Append, Class::AppendReply),
-        ("heartbeat", Class::Append, Class::AppendReply),
-    ];
-    let (_, request, reply) = classes.into_iter().find(|(word, ..)| name.contains(word))?;
-    Some(if is_reply_name(name) { reply } else { request })
-}
-
-/// Classifies a message by its normalised type name and its fields. Returns `None` if the name has no known keyword.
-fn classify(name: &str, members: &[Member<'_>], fields: &Fields<'_>) -> Option<Class> {
-    let has = |words: &[&str]| words.iter().any(|word| name.contains(word));
-    let is_given = |field| fields.get(field).is_some();
-    let has_answer = fields.answer().is_some();
-    let is_reply = has_answer || is_reply_name(name);
-    let has_sender = name.starts_with("msg") || is_given(Field::Sender);
-    let request_or_reply = |request, reply| if is_reply { reply } else { request };
-    let has_last_index = is_given(Field::LastIncludedIndex) || is_given(Field::LastLogIndex);
-    let class = if has(&["prevote"]) || (has(&["vote"]) && members.iter().any(fields::marks_pre_vote)) {
-        request_or_reply(Class::PreVote, Class::PreVoteReply)
-    } else if has(&["vote"]) {
-        request_or_reply(Class::Vote, Class::VoteReply)
-    } else if has(&["snap"]) && (is_reply || members.len() == 1) {
-        Class::SnapshotReply
-    } else if has(&["snap"]) && (has_sender || has_last_index) {
-        Class::Snapshot
-    } else if has(&["append", "msgapp"]) || (has(&["heartbeat"]) && (is_given(Field::PrevLogIndex) || has_answer)) {
-        request_or_reply(Class::Append, Class::AppendReply)
-    } else if has(&["heartbeat"]) {
-        let has_request_fields = has_sender || is_given(Field::LeaderCommit);
-        if is_reply || !has_request_fields { Class::HeartbeatReply } else { Class::Heartbeat }
-    } else if has(&["timeoutnow", "prop", "client", "transfer"]) {
-        Class::Other
-    } else {
-        return None;
-    };
-    Some(class)
 }
 
 fn add_unknown_names<'a>(
@@ -330,9 +326,10 @@ fn add_unknown_names<'a>(
 pub(super) fn may_hold_whole_logs(messages: &[Message]) -> bool {
     let follows_entry = |message: &&Message| message.class == Class::Append && message.log_term > Some(0);
     let mut appends = messages.iter().filter(follows_entry).filter(|message| message.entries > Some(0)).peekable();
+    // A whole log would reach `prevLogIndex`, and would not begin with a term after `prevLogTerm`.
     let is_suffix = |message: &Message| {
         message.entries.map(i64::from) < message.index
-            || message.entry_terms.first().map(|first| first.1) > message.log_term
+            || message.entry_terms.first().map(|(_, term)| *term) > message.log_term
     };
     appends.peek().is_some() && !appends.any(is_suffix)
 }

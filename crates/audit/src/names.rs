@@ -189,7 +189,7 @@ impl Names {
 }
 
 fn are_equal(name: &str, other: &str) -> bool {
-    name == other || name.is_ascii() && other.is_ascii() && matches_name(other, &normalize(name))
+    name == other || (name.is_ascii() && other.is_ascii() && matches_name(other, &normalize(name)))
 }
 
 /// Removes what precedes the name of a type, as in `*raft.RequestVoteArgs`, `raft::Append` and `Raft$Append`.

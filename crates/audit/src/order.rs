@@ -30,17 +30,17 @@ pub(super) fn arrange(log: &mut Log) {
         order.sort_by_key(|index| log.lines[*index as usize].run);
         permute(&mut log.lines, order);
     }
-    let mut copies = vec![CopyGroup::default(); log.copies];
+    let mut groups = vec![CopyGroup::default(); log.copies];
     let mut first_event = 0;
     let mut was_sent_earlier = vec![false; log.copies];
     for lines in log.lines.chunk_by_mut(|one, next| one.run == next.run) {
-        let is_chronological = is_chronological(lines, &log.messages, &mut copies, &was_sent_earlier);
+        let is_chronological = is_chronological(lines, &log.messages, &mut groups, &was_sent_earlier);
         if !is_chronological {
-            let order = merge(lines, &mut copies);
+            let order = merge(lines, &mut groups);
             permute(lines, order);
         }
         log.runs[lines[0].run as usize].is_chronological = is_chronological;
-        pair(lines, first_event, &mut copies);
+        pair(lines, first_event, &mut groups);
         first_event += lines.len() as u32;
         for line in lines.iter().filter(|line| line.kind == Kind::Send) {
             was_sent_earlier[line.copy_group as usize] = true;
@@ -61,18 +61,18 @@ fn report_unmatched_receipts(log: &mut Log) {
     }
 }
 
-/// Prepares `copies` for a pass over `lines`.
-fn count_copies(lines: &[Line], copies: &mut [CopyGroup]) {
+/// Prepares `groups` for a pass over `lines`.
+fn count_copies(lines: &[Line], groups: &mut [CopyGroup]) {
     let messages = lines.iter().filter(|line| line.copy_group != NONE);
     for line in messages.clone() {
-        copies[line.copy_group as usize] = CopyGroup::default();
+        groups[line.copy_group as usize] = CopyGroup::default();
     }
     for line in messages {
-        let copies = &mut copies[line.copy_group as usize];
+        let group = &mut groups[line.copy_group as usize];
         if line.kind == Kind::Send {
-            copies.remaining_sends += 1;
+            group.remaining_sends += 1;
         } else {
-            copies.remaining_receipts += 1;
+            group.remaining_receipts += 1;
         }
     }
 }
@@ -80,11 +80,11 @@ fn count_copies(lines: &[Line], copies: &mut [CopyGroup]) {
 /// Returns whether the lines come from one file, in which no receipt seems to precede its send.
 ///
 /// `was_sent_earlier` says for each copy group whether an earlier run has sent it.
-fn is_chronological(lines: &[Line], messages: &[Message], copies: &mut [CopyGroup], was_sent_earlier: &[bool]) -> bool {
+fn is_chronological(lines: &[Line], messages: &[Message], groups: &mut [CopyGroup], was_sent_earlier: &[bool]) -> bool {
     if lines.iter().any(|line| line.file != lines[0].file) {
         return false;
     }
-    count_copies(lines, copies);
+    count_copies(lines, groups);
     let mut has_started = BTreeSet::new();
     let mut has_election = false;
     // The number of sends that damaged lines may have held.
@@ -94,25 +94,25 @@ fn is_chronological(lines: &[Line], messages: &[Message], copies: &mut [CopyGrou
         if line.detail == Detail::FirstStart {
             has_started.insert(line.node);
         }
-        let Some(copies) = copies.get_mut(line.copy_group as usize) else { continue };
+        let Some(group) = groups.get_mut(line.copy_group as usize) else { continue };
         if line.kind == Kind::Send {
-            copies.remaining_sends -= 1;
-            copies.in_flight += 1;
+            group.remaining_sends -= 1;
+            group.in_flight += 1;
             continue;
         }
         // A run begins with an election, so replication messages that arrive before it are from an earlier run.
         let message = &messages[line.message as usize];
         let is_replication = message.class.is_raft() && !message.class.is_election();
         let is_left_over = was_sent_earlier[line.copy_group as usize]
-            || !has_election && is_replication && has_started.contains(&message.from);
+            || (!has_election && is_replication && has_started.contains(&message.from));
         // A receipt that no later send can explain is a duplicate, or its send is not in this run.
-        if copies.in_flight == 0 && copies.remaining_sends >= copies.remaining_receipts && !is_left_over {
+        if group.in_flight == 0 && group.remaining_sends >= group.remaining_receipts && !is_left_over {
             let Some(rest) = damaged.checked_sub(1) else { return false };
             damaged = rest;
         }
-        has_election |= copies.in_flight > 0 && !is_replication;
-        copies.remaining_receipts -= 1;
-        copies.in_flight = copies.in_flight.saturating_sub(1);
+        has_election |= group.in_flight > 0 && !is_replication;
+        group.remaining_receipts -= 1;
+        group.in_flight = group.in_flight.saturating_sub(1);
     }
     true
 }
@@ -125,6 +125,15 @@ enum Readiness {
     AwaitsResend,
     /// A receipt whose message has not been sent at all yet.
     AwaitsFirstSend,
+}
+
+/// The priority of an event in a merge. The fields are compared in order, and the lowest rank comes next.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    readiness: Readiness,
+    time: u64,
+    line_number: u32,
+    index: u32,
 }
 
 fn readiness(line: &Line, groups: &[CopyGroup]) -> Readiness {
@@ -142,19 +151,19 @@ fn readiness(line: &Line, groups: &[CopyGroup]) -> Readiness {
 }
 
 /// Merges the event sequences of all nodes, and returns the indices of `lines` in a causal order.
-fn merge(lines: &[Line], copies: &mut [CopyGroup]) -> Vec<u32> {
-    count_copies(lines, copies);
+fn merge(lines: &[Line], groups: &mut [CopyGroup]) -> Vec<u32> {
+    count_copies(lines, groups);
     let mut queues: BTreeMap<u16, VecDeque<u32>> = BTreeMap::new();
     for (index, line) in (0..).zip(lines) {
         queues.entry(line.node).or_default().push_back(index);
     }
     let has_times = lines.iter().all(|line| line.time > 0);
-    // The event with the lowest rank comes next.
-    let rank = |index: u32, copies: &[CopyGroup]| {
+    let rank = |index: u32, groups: &[CopyGroup]| {
         let line = &lines[index as usize];
         let time = if has_times { line.time } else { 0 };
-        (readiness(line, copies), time, line.number, index)
+        Rank { readiness: readiness(line, groups), time, line_number: line.number, index }
     };
+
     // The rank of each node's next event.
     let mut heads = BTreeSet::new();
     // The receipts among those events, by copy group.
@@ -164,23 +173,23 @@ fn merge(lines: &[Line], copies: &mut [CopyGroup]) -> Vec<u32> {
     let mut next_copy = vec![0; lines.len()];
     loop {
         for index in new_heads.drain(..) {
-            heads.insert(rank(index, copies));
+            heads.insert(rank(index, groups));
             if lines[index as usize].kind == Kind::Receive {
                 receipts.insert(lines[index as usize].copy_group, index);
             }
         }
-        let Some((.., index)) = heads.pop_first() else { return order };
+        let Some(Rank { index, .. }) = heads.pop_first() else { return order };
         let line = &lines[index as usize];
         if line.kind == Kind::Send {
             // The send changes the rank of its receipt.
             if let Some(receipt) = receipts.remove(&line.copy_group) {
-                heads.remove(&rank(receipt, copies));
+                heads.remove(&rank(receipt, groups));
                 new_heads.push(receipt);
             }
-            copies[line.copy_group as usize].send(index, &mut next_copy);
+            groups[line.copy_group as usize].send(index, &mut next_copy);
         } else if line.kind == Kind::Receive {
             receipts.remove(&line.copy_group);
-            copies[line.copy_group as usize].receive(&next_copy);
+            groups[line.copy_group as usize].receive(&next_copy);
         }
         order.push(index);
         new_heads.extend(queues.get_mut(&line.node).and_then(VecDeque::pop_front));
@@ -188,15 +197,15 @@ fn merge(lines: &[Line], copies: &mut [CopyGroup]) -> Vec<u32> {
 }
 
 /// Links the sends and receipts of a run. `first_event` is the index of the run's first event in the whole log.
-fn pair(lines: &mut [Line], first_event: u32, copies: &mut [CopyGroup]) {
-    count_copies(lines, copies);
+fn pair(lines: &mut [Line], first_event: u32, groups: &mut [CopyGroup]) {
+    count_copies(lines, groups);
     // For each send, the next one of an equal message.
     let mut next_copy = vec![0; lines.len()];
     for index in 0..lines.len() {
-        let Some(copies) = copies.get_mut(lines[index].copy_group as usize) else { continue };
+        let Some(group) = groups.get_mut(lines[index].copy_group as usize) else { continue };
         if lines[index].kind == Kind::Send {
-            copies.send(index as u32, &mut next_copy);
-        } else if let Some(send) = copies.receive(&next_copy) {
+            group.send(index as u32, &mut next_copy);
+        } else if let Some(send) = group.receive(&next_copy) {
             lines[index].partner = first_event + send;
             let partner = &mut lines[send as usize].partner;
             *partner = (*partner).min(first_event + index as u32);
@@ -220,6 +229,7 @@ fn permute(lines: &mut [Line], mut order: Vec<u32>) {
 }
 
 impl CopyGroup {
+    /// Counts a send. `next_copy` links each send in flight to the next send of its group.
     fn send(&mut self, index: u32, next_copy: &mut [u32]) {
         match self.latest.replace(index) {
             Some(latest) if self.in_flight > 0 => next_copy[latest as usize] = index,

@@ -3,18 +3,16 @@
 //! Events are JSON objects, which may be mixed with other output, spread over several lines, or damaged. Every line is
 //! counted as either used or skipped, so that the report can say what the audit could not read.
 
+mod scanning;
+mod storing;
+
 use super::accounting::{Location, Reason};
 use super::class::Class;
-use super::damage::{self, Damage, Gap};
+use super::damage::Damage;
 use super::error::{NoMessagesError, ReadError, ReadErrorKind};
-use super::fields::mentions_membership;
-use super::json::{Json, Member, fingerprint_of_members, hash_bytes};
-use super::message::Message;
-use super::names::{Names, UnknownName, is_generic};
-use super::record::{self, Call, RawMessage, Record, Records};
+use super::names::{Names, is_generic};
 use super::runs::Runs;
-use super::unread::{self, UnreadEvent};
-use super::{Detail, Kind, Line, Log, NO_INDEX, NONE, conventions, order, pairing};
+use super::{Log, conventions, order, pairing, unread};
 use consensus_simulation::input;
 use indexmap::IndexSet;
 use std::collections::BTreeMap;
@@ -35,7 +33,7 @@ pub struct Reader {
     log: Log,
     names: Names,
     bytes: u64,
-    /// These sets intern hashes: a [`Line`] refers to a node, a message and so on by its index in the set.
+    /// These sets intern hashes: a stored line refers to a node, a message and so on by its index in the set.
     nodes: IndexSet<u64>,
     messages: IndexSet<u64>,
     copies: IndexSet<u64>,
@@ -272,201 +270,6 @@ impl Reader {
         }
         Ok(())
     }
-
-    /// Reads all objects in `text`, and returns whether one of them is used. `time` is that of an enclosing object.
-    fn scan(&mut self, text: &str, time: u64) -> Result<bool, ReadErrorKind> {
-        self.runs.read_output(text);
-        let mut found = false;
-        // The offset after the last parsed object.
-        let mut parsed_end = 0;
-        let mut search_start = 0;
-        let mut gap = None;
-        let mut has_fragment = false;
-        while let Some(start) = text[search_start..].find('{').map(|start| search_start + start) {
-            let mut values = serde_json::Deserializer::from_str(&text[start..]).into_iter();
-            search_start = start + 1;
-            if let Some(Ok(Json::Object(object))) = values.next() {
-                gap = gap.max(damage::guess_lost_event(&text[parsed_end..start]));
-                has_fragment |= damage::is_fragment(&text[parsed_end..start]);
-                // A truncated event can be followed by a complete one on the same line.
-                if (gap.is_some() || has_fragment) && record::records(&object, "", &self.names).is_some() {
-                    self.skip_damage(gap.take());
-                    has_fragment = false;
-                }
-                found |= self.read_object(&object, &text[parsed_end..start], time)?;
-                parsed_end = start + values.byte_offset();
-                search_start = parsed_end;
-            }
-        }
-        gap = gap.max(damage::guess_lost_event(&text[parsed_end..]));
-        if gap.is_some() || has_fragment || damage::is_fragment(&text[parsed_end..]) {
-            if damage::is_second_half(text) && self.file.damage.precedes(self.file.line) {
-                // Both halves of a split line hold the same event.
-                self.skip(Reason::Damaged);
-            } else {
-                self.skip_damage(gap);
-            }
-        }
-        Ok(found)
-    }
-
-    /// Records that a part of the current line is not used.
-    fn skip(&mut self, reason: Reason) {
-        self.file.reason = Some(self.file.reason.map_or(reason, |other| other.min(reason)));
-    }
-
-    /// Records invalid JSON. `gap` is the kind of event that it held, if that can be recognised.
-    fn skip_damage(&mut self, gap: Option<Gap>) {
-        self.skip_event(UnreadEvent { reason: Reason::Damaged, gap: gap.unwrap_or(Gap::Any), kind: None });
-    }
-
-    fn skip_event(&mut self, UnreadEvent { reason, gap, kind }: UnreadEvent<'_>) {
-        self.skip(reason);
-        self.file.damage.add(self.file.line, gap);
-        if let Some(kind) = kind {
-            self.file.changes_members |= gap != Gap::Message && mentions_membership(&Json::Text(kind.into()));
-            UnknownName { name: kind.to_owned(), field_of: None, is_kind: true }.add_to(&mut self.log.unknown_names);
-        }
-    }
-
-    /// Reads the events in `object`, and returns whether it was used. `before` is the text that precedes it.
-    fn read_object(&mut self, object: &[Member<'_>], before: &str, time: u64) -> Result<bool, ReadErrorKind> {
-        let time = record::time(object).unwrap_or(time);
-        let Some(mut records) = record::records(object, before, &self.names) else {
-            return self.read_unknown_object(object, time);
-        };
-        if records.begins_run {
-            self.runs.begin_run();
-        }
-        for event in &records.unread {
-            self.skip_event(*event);
-        }
-        if records.events.is_empty() && !records.begins_run && !records.changes_members {
-            self.skip(Reason::IrrelevantEvent);
-            return Ok(false);
-        }
-        self.file.changes_members |= records.changes_members;
-        for record in std::mem::take(&mut records.events) {
-            self.add(record, &records, time)?;
-        }
-        Ok(true)
-    }
-
-    /// Reads an object without a known kind, in which a logging library or a container may have wrapped a line.
-    fn read_unknown_object(&mut self, object: &[Member<'_>], time: u64) -> Result<bool, ReadErrorKind> {
-        let event = unread::event(object);
-        let mut found = false;
-        if event.is_none_or(|event| event.gap != Gap::Message) {
-            for (_, value) in object {
-                found |= self.read_wrapped(value, time)?;
-            }
-        }
-        if let Some(event) = event
-            && !found
-        {
-            self.skip_event(event);
-        }
-        Ok(found)
-    }
-
-    fn read_wrapped(&mut self, value: &Json<'_>, time: u64) -> Result<bool, ReadErrorKind> {
-        match value {
-            Json::Object(inner) => self.read_object(inner, "", time),
-            Json::Text(text) => self.scan(text, time),
-            Json::List(items) => {
-                items.iter().try_fold(false, |found, item| Ok(self.read_wrapped(item, time)? || found))
-            }
-            _ => Ok(false),
-        }
-    }
-
-    fn add(&mut self, record: Record<'_>, records: &Records<'_>, time: u64) -> Result<(), ReadErrorKind> {
-        if self.log.lines.len() == MAX_EVENTS {
-            return Err(ReadErrorKind::TooManyEvents { limit: MAX_EVENTS });
-        }
-        let Record { kind, detail, index, .. } = record;
-        let node = self.intern_node(&record.node)?;
-        let file = self.log.files.len() as u32 - 1;
-        let life = records.life.map(|life| life.fingerprint(node.into()));
-        let run = match records.cluster {
-            Some(cluster) => {
-                let new_life = if kind == Kind::Restart { life } else { None };
-                self.runs.of_cluster(cluster.fingerprint(0), new_life)
-            }
-            None => self.runs.of_node(node, file, detail == Detail::FirstStart, record.message.is_some()),
-        };
-        let (may_follow_restart, lost_events) = self.file.damage.take(records.cluster.map(|_| run));
-        let mut line = Line {
-            kind,
-            detail,
-            may_follow_restart,
-            lost_events,
-            changes_members: std::mem::take(&mut self.file.changes_members),
-            has_id: false,
-            node,
-            file,
-            number: self.file.line,
-            run,
-            message: NONE,
-            copy_group: NONE,
-            call: NONE,
-            life: life.map_or(NONE, |life| intern(&mut self.lives, life)),
-            partner: NONE,
-            index: index.unwrap_or(NO_INDEX),
-            time,
-        };
-        if let Some(raw) = &record.message {
-            self.add_message(raw, &mut line)?;
-        }
-        self.log.lines.push(line);
-        self.file.events += 1;
-        self.runs.resolve_lone_start(&mut self.log.lines);
-        Ok(())
-    }
-
-    fn add_message(&mut self, raw: &RawMessage<'_>, line: &mut Line) -> Result<(), ReadErrorKind> {
-        let peer = self.intern_node(&raw.peer)?;
-        let (from, to) = if line.kind == Kind::Send { (line.node, peer) } else { (peer, line.node) };
-        let hash_link = |first: u16, second: u16| hash_bytes(first.into(), &second.to_le_bytes());
-        let key = fingerprint_of_members(hash_bytes(hash_link(from, to), raw.type_name.as_bytes()), &raw.fields);
-        line.message = intern(&mut self.messages, key);
-        let Log { messages, unknown_names, synonyms, .. } = &mut self.log;
-        if line.message as usize == messages.len() {
-            messages.push(Message::new((from, to), &raw.type_name, &raw.fields, &self.names, unknown_names, synonyms));
-            self.copy_groups_without_id.push(NONE);
-        }
-        let is_request = messages[line.message as usize].class.is_request();
-        let call = match raw.call {
-            Some(Call::Shared(call)) => Some(call),
-            Some(Call::OfRequest(call)) if is_request => Some(call),
-            _ => None,
-        };
-        let caller_first = if is_request { hash_link(from, to) } else { hash_link(to, from) };
-        line.call = call.map_or(NONE, |call| intern(&mut self.calls, call.fingerprint(caller_first)));
-        line.has_id = raw.id.or(call).is_some();
-        line.copy_group = match raw.id.or(call) {
-            Some(id) => intern(&mut self.copies, id.fingerprint(key)),
-            None => {
-                let cached = &mut self.copy_groups_without_id[line.message as usize];
-                if *cached == NONE {
-                    *cached = intern(&mut self.copies, key);
-                }
-                *cached
-            }
-        };
-        Ok(())
-    }
-
-    fn intern_node(&mut self, name: &str) -> Result<u16, ReadErrorKind> {
-        let node = intern(&mut self.nodes, hash_bytes(0, name.as_bytes())) as usize;
-        if node == MAX_NODES {
-            return Err(ReadErrorKind::TooManyNodes { limit: MAX_NODES });
-        }
-        if node == self.log.nodes.len() {
-            self.log.nodes.push(name.replace(char::is_control, " "));
-        }
-        Ok(node as u16)
-    }
 }
 
 /// Finds the most specific reason why `log` has no messages.
@@ -479,9 +282,4 @@ fn no_messages_error(log: &Log) -> NoMessagesError {
     } else {
         NoMessagesError::NoneLogged { file }
     }
-}
-
-/// Returns the index of `fingerprint` in `known`, and inserts it first if it is new.
-fn intern(known: &mut IndexSet<u64>, fingerprint: u64) -> u32 {
-    known.insert_full(fingerprint).0 as u32
 }

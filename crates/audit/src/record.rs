@@ -65,77 +65,124 @@ pub(super) struct Records<'a> {
 
 /// Extracts the events of `line`, or returns `None` if it has no known kind. `before` is the text that precedes it.
 pub(super) fn records<'a>(line: &'a [Member<'a>], before: &str, names: &Names) -> Option<Records<'a>> {
-    let get = |name: &str| line.iter().find(|(key, _)| key == name).map(|(_, value)| value);
-    if get("trace").is_some() && get("protocol").is_some() {
+    let object = LoggedObject { members: line, node: find_member(line, &["node", "nid"]), names };
+    if object.get("trace").is_some() && object.get("protocol").is_some() {
         return Some(Records { begins_run: true, ..Records::default() });
     }
-    let is_etcd = get("nid").is_some();
+
     let stated_kind = match unread::stated_kind(line) {
         None if is_maelstrom_message(line) => direction(before)?,
         kind => kind?,
     };
     let kind = normalize(names.of_kind(stated_kind).unwrap_or(stated_kind));
     let is_among = |kinds: &str| kinds.split(' ').any(|known| known == kind);
-    let node = find_member(line, &["node", "nid"]);
-    let state_field = |name| get("state")?.get(name)?.integer();
-    let list = |name| get(name).and_then(Json::list).unwrap_or_default();
-    let local_event = |kind, detail, index| Some(Record { kind, detail, node: as_name(node?)?, message: None, index });
-    let message = find_member(line, &["message", "msg"]).and_then(Json::object).unwrap_or(line);
-    let message_event = |kind, message| message_record(kind, message, node, get("peer"), get("call"), names);
-
-    // `None` marks an event that lacks a required field.
-    let mut events = Vec::new();
-    let mut unread = Vec::new();
+    let is_etcd = object.get("nid").is_some();
     let is_send = matches!(kind.as_str(), "send" | "sent") || (is_etcd && kind.starts_with("send"));
     let is_receipt =
         matches!(kind.as_str(), "receive" | "received" | "recv") || (is_etcd && kind.starts_with("receive"));
+
+    let mut records = Records {
+        life: object.get("life").filter(|life| !life.is_empty()),
+        cluster: object.get("cluster").filter(|cluster| !cluster.is_empty()),
+        ..Records::default()
+    };
     match kind.as_str() {
-        _ if is_send => events.push(message_event(Kind::Send, message)),
-        _ if is_receipt => {
-            events.push(
-                message_event(Kind::Receive, message).map(|receipt| Record { index: state_field("last"), ..receipt }),
-            );
+        _ if is_send => records.push(object.message_event(Kind::Send, object.message())),
+        _ if is_receipt => records.push(object.receipt()),
+        "start" => records.push(object.local_event(Kind::Restart, Detail::FirstStart, None)),
+        "restart" | "initstate" => {
+            records.push(object.local_event(Kind::Restart, Detail::None, object.state_field("last")))
         }
-        "start" => events.push(local_event(Kind::Restart, Detail::FirstStart, None)),
-        "restart" | "initstate" => events.push(local_event(Kind::Restart, Detail::None, state_field("last"))),
-        "crash" => events.push(local_event(Kind::Crash, Detail::None, None)),
-        "losedisk" => events.push(local_event(Kind::Crash, Detail::LostDisk, None)),
-        "commit" => {
-            let index = find_member(line, &["index", "commitindex", "position"]).and_then(Json::integer);
-            let index = index.or(state_field("commit")).or(state_field("commitindex"));
-            events.push(index.and_then(|index| local_event(Kind::Commit, Detail::None, Some(index))));
-        }
+        "crash" => records.push(object.local_event(Kind::Crash, Detail::None, None)),
+        "losedisk" => records.push(object.local_event(Kind::Crash, Detail::LostDisk, None)),
+        "commit" => records.push(object.commit()),
         "members" | "changeconf" => return Some(Records { changes_members: true, ..Records::default() }),
         _ if kind == "other" || names.is_ignored(stated_kind) => {}
         _ if is_etcd && is_among(IRRELEVANT_IN_ETCD) => {}
-        _ if get("time_us").is_none() || unread::is_message(line) => return None,
+        // Only the lines of `consensus trace`, which have `time_us`, can hold further events.
+        _ if object.get("time_us").is_none() || unread::is_message(line) => return None,
         _ if is_among(IRRELEVANT_IN_TRACE) => {}
-        _ => unread.extend(unread::event(line)),
+        _ => records.unread.extend(unread::event(line)),
     }
-    let mut changes_members = false;
-    for fact in list("facts") {
-        match fact.get("fact").and_then(Json::text) {
-            Some("members") => changes_members = true,
-            Some("appends") => changes_members |= fact.get("command").is_some_and(mentions_membership),
-            Some("commits") => {
-                events.push(local_event(Kind::Commit, Detail::None, fact.get("position").and_then(Json::integer)));
-            }
-            _ => {}
+    object.add_trace_effects(&mut records);
+    Some(records)
+}
+
+impl<'a> Records<'a> {
+    /// Adds an event. `None` is an event that lacks a required field, and counts as unread.
+    fn push(&mut self, event: Option<Record<'a>>) {
+        match event {
+            Some(event) => self.events.push(event),
+            None => self.unread.push(UnreadEvent { reason: Reason::Incomplete, gap: Gap::Any, kind: None }),
         }
     }
-    // Skip duplicates, which the network has made and the node has not sent.
-    let sent = list("sent").iter().filter(|message| message.get("copyof").is_none());
-    events.extend(sent.map(|message| message_event(Kind::Send, message.object()?)));
-    let incomplete = UnreadEvent { reason: Reason::Incomplete, gap: Gap::Any, kind: None };
-    unread.extend(events.iter().filter(|event| event.is_none()).map(|_| incomplete));
-    Some(Records {
-        unread,
-        events: events.into_iter().flatten().collect(),
-        life: get("life").filter(|life| !life.is_empty()),
-        cluster: get("cluster").filter(|cluster| !cluster.is_empty()),
-        changes_members,
-        begins_run: false,
-    })
+}
+
+/// A JSON object of the log. The methods that build a [`Record`] return `None` if a required field is missing.
+struct LoggedObject<'a, 'names> {
+    members: &'a [Member<'a>],
+    node: Option<&'a Json<'a>>,
+    names: &'names Names,
+}
+
+impl<'a> LoggedObject<'a, '_> {
+    /// Returns the member with exactly this name.
+    fn get(&self, name: &str) -> Option<&'a Json<'a>> {
+        self.members.iter().find(|(key, _)| key == name).map(|(_, value)| value)
+    }
+
+    fn list(&self, name: &str) -> &'a [Json<'a>] {
+        self.get(name).and_then(Json::list).unwrap_or_default()
+    }
+
+    fn state_field(&self, name: &str) -> Option<i64> {
+        self.get("state")?.get(name)?.integer()
+    }
+
+    /// Returns the nested message, or the whole object if the message is not nested.
+    fn message(&self) -> &'a [Member<'a>] {
+        find_member(self.members, &["message", "msg"]).and_then(Json::object).unwrap_or(self.members)
+    }
+
+    fn local_event(&self, kind: Kind, detail: Detail, index: Option<i64>) -> Option<Record<'a>> {
+        Some(Record { kind, detail, node: as_name(self.node?)?, message: None, index })
+    }
+
+    fn message_event(&self, kind: Kind, message: &'a [Member<'a>]) -> Option<Record<'a>> {
+        message_record(kind, message, self.node, self.get("peer"), self.get("call"), self.names)
+    }
+
+    fn receipt(&self) -> Option<Record<'a>> {
+        let receipt = self.message_event(Kind::Receive, self.message())?;
+        Some(Record { index: self.state_field("last"), ..receipt })
+    }
+
+    fn commit(&self) -> Option<Record<'a>> {
+        let stated_index = find_member(self.members, &["index", "commitindex", "position"]).and_then(Json::integer);
+        let index_in_state = self.state_field("commit").or(self.state_field("commitindex"));
+        let index = stated_index.or(index_in_state)?;
+        self.local_event(Kind::Commit, Detail::None, Some(index))
+    }
+
+    /// Adds the commits, membership changes and sends that `consensus trace` lists as an event's effects.
+    fn add_trace_effects(&self, records: &mut Records<'a>) {
+        for fact in self.list("facts") {
+            match fact.get("fact").and_then(Json::text) {
+                Some("members") => records.changes_members = true,
+                Some("appends") => records.changes_members |= fact.get("command").is_some_and(mentions_membership),
+                Some("commits") => {
+                    let index = fact.get("position").and_then(Json::integer);
+                    records.push(self.local_event(Kind::Commit, Detail::None, index));
+                }
+                _ => {}
+            }
+        }
+
+        // Skip duplicates, which the network has made and the node has not sent.
+        for message in self.list("sent").iter().filter(|message| message.get("copyof").is_none()) {
+            records.push(message.object().and_then(|members| self.message_event(Kind::Send, members)));
+        }
+    }
 }
 
 /// Returns whether `line` has the form of Maelstrom's messages.
@@ -174,9 +221,10 @@ fn message_record<'a>(
 ) -> Option<Record<'a>> {
     let from = find_member(message, &["from", "src"]);
     let to = find_member(message, &["to", "dest"]);
-    let (own, other) = if kind == Kind::Send { (from, to) } else { (to, from) };
-    let node = as_name(own.or(node)?)?;
-    let peer = as_name(other.or(peer)?)?;
+    let (local, remote) = if kind == Kind::Send { (from, to) } else { (to, from) };
+    let node = as_name(local.or(node)?)?;
+    let peer = as_name(remote.or(peer)?)?;
+
     let without_envelope = |members: &'a [Member<'a>]| {
         let is_field = |(key, _): &&Member<'_>| !ENVELOPE.split(' ').any(|name| matches_name(key, name));
         Cow::Owned(members.iter().filter(is_field).cloned().collect())
@@ -191,15 +239,27 @@ fn message_record<'a>(
         Some(fields) => Cow::Borrowed(unwrap_variant(fields, &mut type_name)),
         None => without_envelope(message),
     };
-    // An ID of 0 or null counts as unset.
-    let is_set = |call: &&Json<'_>| !call.is_empty() && call.integer() != Some(0);
-    let id_field = |name| find_member(inner.unwrap_or(message), &[name]).filter(is_set);
-    let call = call.filter(|call| !call.is_empty()).map(Call::Shared);
-    let call =
-        call.or_else(|| id_field("inreplyto").map(Call::Shared)).or_else(|| id_field("msgid").map(Call::OfRequest));
+
+    let call = call_id(call, inner.unwrap_or(message));
     let id = find_member(message, &["copyof", "id"]);
     let message = RawMessage { peer, type_name: type_name?, id, call, fields };
     Some(Record { kind, detail: Detail::None, node, message: Some(message), index: None })
+}
+
+/// Returns the line's explicit `call` if it has one, and otherwise Maelstrom's `in_reply_to` or `msg_id`.
+fn call_id<'a>(explicit: Option<&'a Json<'a>>, fields: &'a [Member<'a>]) -> Option<Call<'a>> {
+    if let Some(call) = explicit
+        && !call.is_empty()
+    {
+        return Some(Call::Shared(call));
+    }
+
+    // An ID of 0 or null counts as unset.
+    let id_field = |name| find_member(fields, &[name]).filter(|id| !id.is_empty() && id.integer() != Some(0));
+    match id_field("inreplyto") {
+        Some(request_id) => Some(Call::Shared(request_id)),
+        None => id_field("msgid").map(Call::OfRequest),
+    }
 }
 
 /// Returns the fields within an enum as serde writes it, `{"RequestVote": {…}}`, and takes the type from its variant.

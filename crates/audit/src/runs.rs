@@ -68,8 +68,7 @@ pub(super) struct Runs {
     is_mit_lab: bool,
     lone_start: Option<LoneStart>,
     current: CurrentRun,
-    /// The run in which a file begins.
-    first: u32,
+    first_run_of_file: u32,
     /// The first and the last run of the latest file with events.
     latest_file: Option<(u32, u32)>,
     latest: BTreeMap<u16, LatestLine>,
@@ -82,13 +81,13 @@ pub(super) struct Runs {
 impl Runs {
     pub fn begin_file(&mut self) {
         self.lone_start = None;
-        self.current = CurrentRun { number: self.first, ..CurrentRun::default() };
+        self.current = CurrentRun { number: self.first_run_of_file, ..CurrentRun::default() };
     }
 
     /// Ends a file whose last event belongs to the run `last`.
     pub fn end_file(&mut self, last: u32) {
-        let earlier = self.latest_file.replace((self.first, last));
-        let differs = earlier.is_some_and(|(first, other)| first == self.first && other != last);
+        let earlier = self.latest_file.replace((self.first_run_of_file, last));
+        let differs = earlier.is_some_and(|(first, other)| first == self.first_run_of_file && other != last);
         self.are_uneven |= differs && self.clusters.is_empty();
     }
 
@@ -153,6 +152,7 @@ impl Runs {
     /// Returns the run of a line that does not name its cluster.
     pub fn of_node(&mut self, node: u16, file: u32, is_start: bool, is_message: bool) -> u32 {
         let CurrentRun { number, has_starts, has_heading, .. } = self.current;
+        let has_unmarked_beginning = !has_starts && !has_heading;
         if is_start {
             self.lone_start = None;
         }
@@ -160,20 +160,12 @@ impl Runs {
             // A second file of the same node begins a new run: the files' order is unknown, and their clusters may
             // differ.
             Some(latest) if latest.file != file && latest.run >= number => {
-                self.first = self.all.len() as u32;
+                self.first_run_of_file = self.all.len() as u32;
                 self.begin_file();
             }
             // Whatever the node has printed before this start belongs to an earlier run.
-            Some(latest) if is_start && latest.run == number && (latest.has_started || !has_starts && !has_heading) => {
-                let current = self.current;
-                let latest = self.latest.clone();
-                self.advance();
-                self.are_split_at_start |= self.current.number != number;
-                let have_all_started = latest.values().all(|line| line.run != number || line.has_started);
-                if self.is_mit_lab && have_all_started && self.current.number != number {
-                    self.lone_start =
-                        Some(LoneStart { node, current, latest, lines: 0, own_receipts: 0, other_receipts: 0 });
-                }
+            Some(latest) if is_start && latest.run == number && (latest.has_started || has_unmarked_beginning) => {
+                self.split_at_start(node);
             }
             _ => {}
         }
@@ -183,9 +175,25 @@ impl Runs {
         self.current.has_starts |= is_start;
         self.current.has_messages |= is_message;
         if self.all.len() <= run as usize {
-            self.all.resize(run as usize + 1, Run { follows_run: run > self.first, ..Run::default() });
+            self.all.resize(run as usize + 1, Run { follows_run: run > self.first_run_of_file, ..Run::default() });
         }
         run
+    }
+
+    /// Begins a new run at a `start` of `node`. In the MIT lab, also saves the state needed to undo the split.
+    fn split_at_start(&mut self, node: u16) {
+        let current = self.current;
+        self.advance();
+        if self.current.number == current.number {
+            return;
+        }
+        self.are_split_at_start = true;
+
+        let have_all_started = self.latest.values().all(|line| line.run != current.number || line.has_started);
+        if self.is_mit_lab && have_all_started {
+            let latest = self.latest.clone();
+            self.lone_start = Some(LoneStart { node, current, latest, lines: 0, own_receipts: 0, other_receipts: 0 });
+        }
     }
 
     /// Counts the newest of `lines`. If the cluster has kept running after a [`LoneStart`], turns that start into a

@@ -47,6 +47,13 @@ const WORDS: [(Word, &[&str]); 14] = [
     (Word::Filler, &["current", "curr", "cur", "my", "self", "sender", "node", "server", "is", "new", "append", "id"]),
 ];
 
+/// How reliably a combination of words identifies a field.
+#[derive(PartialEq)]
+enum Confidence {
+    Certain,
+    Guess,
+}
+
 /// A field name whose meaning was inferred from its words.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Synonym {
@@ -65,25 +72,28 @@ pub(super) fn of_field(name: &str, value: &Json<'_>, class: Class) -> Option<Syn
         return None;
     }
     let mut words = words(name)?;
+    // A name such as `FollowerTerm` in a request may describe the receiver, and not the sender.
     let names_receiver = words.contains(if class.is_request() { &Callee } else { &Caller });
     words.retain(|word| !matches!(word, Caller | Callee));
-    let (field, is_vague) = match (class, &words[..]) {
-        (_, [Term]) => (Field::Term, false),
-        (Class::Vote, [Last, Index] | [Last, Log, Index]) => (Field::LastLogIndex, false),
-        (Class::Vote, [Last, Term] | [Last, Log, Term]) => (Field::LastLogTerm, false),
-        (Class::Vote, [Log, Index]) => (Field::LastLogIndex, true),
-        (Class::Vote, [Log, Term]) => (Field::LastLogTerm, true),
-        (Class::VoteReply, [Yes] | [Vote, Yes]) => (Field::VoteGranted, false),
-        (Class::VoteReply, [Vote] | [Outcome] | [Vote, Outcome]) => (Field::VoteGranted, true),
-        (Class::Append, [Previous, Index] | [Previous, Log, Index]) => (Field::PrevLogIndex, false),
-        (Class::Append, [Previous, Term] | [Previous, Log, Term]) => (Field::PrevLogTerm, false),
-        (Class::Append, [Log]) if !is_nested => (Field::Entries, false),
-        (Class::Append, [Commit] | [Commit, Index] | [Commit, Log, Index]) => (Field::LeaderCommit, false),
-        (Class::Append, [Last, Commit] | [Last, Commit, Index]) => (Field::LeaderCommit, true),
-        (Class::AppendReply, [Yes] | [Log, Yes]) => (Field::Success, false),
-        (Class::AppendReply, [Outcome]) => (Field::Success, true),
+    let (field, confidence) = match (class, &words[..]) {
+        (_, [Term]) => (Field::Term, Confidence::Certain),
+        (Class::Vote, [Last, Index] | [Last, Log, Index]) => (Field::LastLogIndex, Confidence::Certain),
+        (Class::Vote, [Last, Term] | [Last, Log, Term]) => (Field::LastLogTerm, Confidence::Certain),
+        (Class::Vote, [Log, Index]) => (Field::LastLogIndex, Confidence::Guess),
+        (Class::Vote, [Log, Term]) => (Field::LastLogTerm, Confidence::Guess),
+        (Class::VoteReply, [Yes] | [Vote, Yes]) => (Field::VoteGranted, Confidence::Certain),
+        (Class::VoteReply, [Vote] | [Outcome] | [Vote, Outcome]) => (Field::VoteGranted, Confidence::Guess),
+        (Class::Append, [Previous, Index] | [Previous, Log, Index]) => (Field::PrevLogIndex, Confidence::Certain),
+        (Class::Append, [Previous, Term] | [Previous, Log, Term]) => (Field::PrevLogTerm, Confidence::Certain),
+        (Class::Append, [Log]) if !is_nested => (Field::Entries, Confidence::Certain),
+        (Class::Append, [Commit] | [Commit, Index] | [Commit, Log, Index]) => {
+            (Field::LeaderCommit, Confidence::Certain)
+        }
+        (Class::Append, [Last, Commit] | [Last, Commit, Index]) => (Field::LeaderCommit, Confidence::Guess),
+        (Class::AppendReply, [Yes] | [Log, Yes]) => (Field::Success, Confidence::Certain),
+        (Class::AppendReply, [Outcome]) => (Field::Success, Confidence::Guess),
         (Class::Snapshot, [Snapshot, Index] | [Last, Snapshot, Index] | [Last, Snapshot, Log, Index]) => {
-            (Field::LastIncludedIndex, false)
+            (Field::LastIncludedIndex, Confidence::Certain)
         }
         _ => return None,
     };
@@ -92,7 +102,8 @@ pub(super) fn of_field(name: &str, value: &Json<'_>, class: Class) -> Option<Syn
         Field::VoteGranted | Field::Success => matches!(value, Json::Bool(_)),
         _ => value.integer().is_some(),
     };
-    has_expected_type.then(|| Synonym { name: name.to_owned(), field, is_ambiguous: is_vague || names_receiver })
+    let is_ambiguous = confidence == Confidence::Guess || names_receiver;
+    has_expected_type.then(|| Synonym { name: name.to_owned(), field, is_ambiguous })
 }
 
 /// Returns the name of the field that holds an entry's term, if there is exactly one candidate.
@@ -138,7 +149,7 @@ pub(super) struct Synonyms(Vec<Synonym>);
 impl Synonyms {
     pub fn add(&mut self, new: Synonym) {
         let is_new_ambiguity = new.is_ambiguous && !self.ambiguous_fields().any(|field| field == new.field);
-        if is_new_ambiguity || self.0.len() < MAX_SYNONYMS && !self.0.contains(&new) {
+        if is_new_ambiguity || (self.0.len() < MAX_SYNONYMS && !self.0.contains(&new)) {
             self.0.push(new);
         }
     }

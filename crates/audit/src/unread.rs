@@ -29,36 +29,45 @@ pub(super) fn stated_kind<'a>(object: &'a [Member<'a>]) -> Option<&'a str> {
 
 /// Returns what an object without a known kind may describe, or `None` if it is other output.
 pub(super) fn event<'a>(object: &'a [Member<'a>]) -> Option<UnreadEvent<'a>> {
-    let has = |names: &[&str]| find_member(object, names).is_some();
     let kind = stated_kind(object);
-    let mut children = object.iter().filter_map(|(_, value)| value.object());
-    let has_message = kind.is_some() && children.any(|child| is_message(child) && stated_kind(child).is_none());
-    let looks_like_etcd = || has(&["nid"]) && has(&["name", "state"]);
-    let has_message_as_kind = || kind.is_some_and(has_raft_keyword) && has(&["from", "src", "peer"]);
-    let looks_like_node_event = || {
-        let mut texts = object.iter().filter_map(|(_, value)| value.text());
-        has(&["node"])
-            && (has(&["kind", "event", "index"]) || texts.any(|text| KIND_MEANINGS.contains(&&*normalize(text))))
-    };
-    let gap = if is_message(object) || has_message {
-        Gap::Message
-    } else if looks_like_etcd() || has_message_as_kind() {
-        Gap::Any
-    } else if (has(&["kind"]) && kind.is_some()) || looks_like_node_event() {
-        Gap::Local
-    } else {
-        return None;
-    };
+    let gap = guess_gap(object, kind)?;
     let reason = if kind.is_some() { Reason::UnknownKind } else { Reason::MissingKind };
     Some(UnreadEvent { reason, gap, kind })
+}
+
+/// Guesses from its keys what sort of event `object` is. `kind` is the kind that it states.
+fn guess_gap<'a>(object: &'a [Member<'a>], kind: Option<&str>) -> Option<Gap> {
+    let has_any = |names: &[&str]| find_member(object, names).is_some();
+
+    let mut children = object.iter().filter_map(|(_, value)| value.object());
+    let wraps_message = kind.is_some() && children.any(|child| is_message(child) && stated_kind(child).is_none());
+    if is_message(object) || wraps_message {
+        return Some(Gap::Message);
+    }
+
+    let looks_like_etcd = has_any(&["nid"]) && has_any(&["name", "state"]);
+    let has_message_as_kind = kind.is_some_and(has_raft_keyword) && has_any(&["from", "src", "peer"]);
+    if looks_like_etcd || has_message_as_kind {
+        return Some(Gap::Any);
+    }
+
+    if has_any(&["kind"]) && kind.is_some() {
+        return Some(Gap::Local);
+    }
+    if !has_any(&["node"]) {
+        return None;
+    }
+    let mut texts = object.iter().filter_map(|(_, value)| value.text());
+    let is_event = has_any(&["kind", "event", "index"]) || texts.any(|text| KIND_MEANINGS.contains(&&*normalize(text)));
+    is_event.then_some(Gap::Local)
 }
 
 /// Returns whether `object` has an address and the content of a message, or the type of one of Raft's messages.
 pub(super) fn is_message(object: &[Member<'_>]) -> bool {
     let has = |names: &[&str]| find_member(object, names).is_some();
-    let has_address = has(&["from", "src"]) && has(&["to", "dest"]) || has(&["peer"]);
+    let has_address = (has(&["from", "src"]) && has(&["to", "dest"])) || has(&["peer"]);
     let has_raft_type = find_member(object, &["type"]).and_then(Json::text).is_some_and(has_raft_keyword);
-    has_address && has(&["type", "fields", "body"]) || has_raft_type && has(&["term", "fields", "body"])
+    (has_address && has(&["type", "fields", "body"])) || (has_raft_type && has(&["term", "fields", "body"]))
 }
 
 /// Classifies the unidentified messages between two Raft nodes as unknown, because they may be part of Raft.

@@ -52,16 +52,22 @@ pub fn violation(world: &World) -> Option<Violation> {
     // A Raft rule pinpoints the bug, so it takes precedence over a property that the same event violates.
     let rule_violation = Nodes::of(world).and_then(|nodes| nodes.rule_violation.as_deref());
     let breaks_raft_rule = rule_violation.is_some_and(|broken| matches!(broken.rule, AnyRule::Engine(Rule::Raft(_))));
-    let violated = world.required_properties().into_iter().find_map(|property| match property.status {
-        Status::Violated { why, .. } if !property.liveness && !breaks_raft_rule => {
-            Some((property.name, format!("{} is violated: {why}", property.name)))
+    if !breaks_raft_rule {
+        for property in world.required_properties() {
+            if !property.liveness
+                && let Status::Violated { why, .. } = property.status
+            {
+                let sentence = format!("{} is violated: {why}", property.name);
+                return Some(Violation { property: property.name, sentence, line: None });
+            }
         }
-        _ => None,
-    });
-    if let (None, Some(failure)) = (&violated, world.failure()) {
+    }
+
+    if let Some(failure) = world.failure() {
         return Some(Violation { property: NO_FAILURE, sentence: failure.sentence, line: failure.line });
     }
-    violated.or_else(|| broken_rule(world)).map(|(property, sentence)| Violation { property, sentence, line: None })
+    let (property, sentence) = broken_rule(world)?;
+    Some(Violation { property, sentence, line: None })
 }
 
 /// A failure, with the run that reproduces it.

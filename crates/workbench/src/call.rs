@@ -74,6 +74,13 @@ pub struct Call<'a> {
     pub input: Input<'a>,
 }
 
+/// Whether the interpreter reports the source line of each effect, which is slower.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum SourceLines {
+    Omit,
+    Report,
+}
+
 /// The validated answer to a call.
 #[derive(Debug)]
 pub struct Reply {
@@ -118,7 +125,7 @@ impl Call<'_> {
         let key = fingerprint::of(&(code.id, self, choices));
         let cached = CACHE.with_borrow(|cache| Some(cache.replies[cache.index.get(key)? as usize].clone()));
         let reply = cached.unwrap_or_else(|| {
-            let reply = Arc::new(self.ask(code, choices, false));
+            let reply = Arc::new(self.ask(code, choices, SourceLines::Omit));
             CACHE.with_borrow_mut(|cache| cache.add(key, reply.clone()));
             reply
         });
@@ -131,8 +138,8 @@ impl Call<'_> {
         reply
     }
 
-    /// Calls the interpreter. With `with_lines`, it reports the source line of each effect, which is slower.
-    fn ask(self, code: &Code, choices: &[u32], with_lines: bool) -> Reply {
+    /// Calls the interpreter, bypassing the cache.
+    fn ask(self, code: &Code, choices: &[u32], lines: SourceLines) -> Reply {
         let mut reply = Reply {
             handler: self.input.handler(),
             outcome: Outcome::Done(Arc::new(State::empty()), Vec::new()),
@@ -142,15 +149,15 @@ impl Call<'_> {
         if code.is_stub {
             return reply;
         }
-        let answer = match interpreter::ask(&code.source.code, Some(&self.request(code, choices, with_lines))) {
+        let answer = match interpreter::ask(&code.source.code, Some(&self.request(code, choices, lines))) {
             Ok(answer) => answer,
             Err(failure) => return Reply { outcome: Outcome::Failed(failure), ..reply },
         };
         let before = self.input.state().map(|state| &state.view);
         reply.outcome = Reader { description: &code.description, nodes: self.nodes, before }.read(&answer);
-        if matches!(reply.outcome, Outcome::Failed(_)) && answer.get("error").is_none() && !with_lines {
+        if matches!(reply.outcome, Outcome::Failed(_)) && answer.get("error").is_none() && lines == SourceLines::Omit {
             // The handler returned something invalid. Repeat the call to find the source line.
-            return self.ask(code, choices, true);
+            return self.ask(code, choices, SourceLines::Report);
         }
         if answer["handler"] == "onRequest" {
             reply.handler = "onRequest";
@@ -162,7 +169,7 @@ impl Call<'_> {
     }
 
     /// Encodes the call as JSON for the interpreter.
-    fn request(self, code: &Code, choices: &[u32], with_lines: bool) -> String {
+    fn request(self, code: &Code, choices: &[u32], lines: SourceLines) -> String {
         let Call { nodes, me: NodeId(me), input } = self;
         let arguments = match input {
             Input::Start(disk) => format!(r#""disk":{}"#, disk.text()),
@@ -176,7 +183,7 @@ impl Call<'_> {
         };
         let state = input.state().map(|state| format!(r#","state":{}"#, state.json.text)).unwrap_or_default();
         let handler = input.handler();
-        let options = if with_lines { r#","lines":true"# } else { "" };
+        let options = if lines == SourceLines::Report { r#","lines":true"# } else { "" };
         format!(
             r#"{{"handler":"{handler}","me":{me},"nodes":{nodes},"choices":{choices:?},{arguments}{state}{options}}}"#
         )

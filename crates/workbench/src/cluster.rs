@@ -3,6 +3,7 @@
 //! [`Nodes`] holds the states, disks and in-flight messages. After each handler it checks the exercise's *local rules*:
 //! invariants that fail at the faulty step, often long before a safety property is violated.
 
+mod rule_checks;
 mod run_rules;
 
 use crate::call::{self, Call, Code, Input, Reply};
@@ -11,15 +12,14 @@ use crate::data::{Disk, Message, State};
 use crate::error::HandlerError;
 use crate::handler::{self, Budget, Handled, ResolvedEffect, Sent};
 use crate::names::intern;
-use crate::reply::{Action, Outcome};
+use crate::reply::Outcome;
 use crate::rules::AnyRule;
 use crate::{interpreter, limits};
-use consensus_engine::checker::cluster::history_events::HistoryEvent;
-use consensus_engine::checker::internal::{Observer, States, Step};
+use consensus_engine::checker::internal::{Observer, States};
 use consensus_engine::erased::cluster::{self, Cluster};
 use consensus_engine::erased::program::ProgramFailure;
 use consensus_engine::protocol::{
-    Chooser, Command, Contents, Effect, Fact, LogEntry, NodeId, NodeRole, NodeSummary, Problem, Quorum, Variable, Wait,
+    Chooser, Command, Contents, Effect, LogEntry, NodeId, NodeRole, NodeSummary, Problem, Quorum, Variable, Wait,
 };
 use consensus_engine::simulation::World;
 use run_rules::{RunObserver, Stamp};
@@ -148,44 +148,6 @@ impl Nodes {
         if let Outcome::Done(state, _) = &call.reply(self.code, &[]).outcome { Some(state.clone()) } else { None }
     }
 
-    /// Checks `call` against the local rules, and records the first violation. `from` is the sender of its message.
-    fn check_rules(&mut self, call: &LastCall, from: Option<NodeId>) {
-        let Outcome::Done(_, actions) = &call.reply.outcome else { return };
-        let Some((mut observer, mut run_observer)) = self.observer.take() else { return };
-        let event = |action: &Action| match *action {
-            Action::Other(Effect::Observe(Fact::Accepts { position, ballot, command })) => {
-                Some(HistoryEvent::Accepts { position, ballot, command })
-            }
-            Action::Other(Effect::Deliver { position, command }) => {
-                Some(HistoryEvent::Delivered { position, command, deduplicated: true })
-            }
-            _ => None,
-        };
-        let step = Step {
-            node: call.node,
-            before: call.before.clone(),
-            started: call.reply.handler == "start",
-            message: from.zip(call.message.as_ref().map(|message| message.kind)),
-            events: &actions.iter().filter_map(event).collect::<Vec<_>>(),
-        };
-        let description = &self.code.description;
-        self.rule_violation = description.rules.iter().find_map(|&rule| {
-            let why = match rule {
-                AnyRule::Engine(rule) => observer.observe(rule, &step, self)?.sentence(
-                    call.node,
-                    self.nodes(),
-                    &description.info,
-                    &command::encode,
-                ),
-                AnyRule::Run(rule) => run_observer.observe(rule, call, from, self)?,
-            };
-            Some(Arc::new(RuleViolation { rule, why }))
-        });
-        if self.rule_violation.is_none() {
-            self.observer = Some((observer, run_observer));
-        }
-    }
-
     /// Returns what the program calls an epoch, such as "term" or "ballot".
     pub fn epoch_word(&self) -> &'static str {
         self.code.description.info.epoch_word()
@@ -198,7 +160,8 @@ impl Nodes {
 
     /// Returns the message in `slot`, with the limits for the handler that receives it.
     pub fn sent(&self, slot: u32) -> &Sent {
-        &self.messages[slot as usize].0
+        let (sent, _) = &self.messages[slot as usize];
+        sent
     }
 
     /// Returns an error message if the run has used too much fuel or has too many messages in flight.
@@ -237,35 +200,6 @@ impl Nodes {
                 effect
             }
         }
-    }
-}
-
-impl States for Nodes {
-    type State = Option<Arc<State>>;
-
-    fn nodes(&self) -> usize {
-        self.members.len()
-    }
-
-    fn state(&self, node: NodeId) -> Self::State {
-        self.members[node.index()].state.clone()
-    }
-
-    /// Treats pending writes as complete, because rules are checked when a handler runs, but its effects wait for them.
-    fn restarted(&mut self, node: NodeId) -> Self::State {
-        self.started_from(node, self.members[node.index()].written_disk())
-    }
-
-    fn summary(&self, state: &Self::State) -> NodeSummary {
-        state.as_ref().map(|state| state.view.summary()).unwrap_or_default()
-    }
-
-    fn commit_index(&self, state: &Self::State) -> u64 {
-        state.as_ref().map_or(0, |state| state.view.commit_index)
-    }
-
-    fn entry(&self, state: &Self::State, position: u64) -> Option<LogEntry> {
-        state.as_ref()?.view.entry(position)
     }
 }
 

@@ -56,12 +56,18 @@ pub fn all_in(text: &str) -> impl Iterator<Item = Command> {
 /// Replaces each encoded command in `text` by the display text of its value.
 pub fn with_values(text: &str, show: ShowValue<'_>) -> String {
     let mut parts = text.split(PREFIX);
-    let mut shown = parts.next().unwrap_or_default().to_owned();
+    let mut result = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        let (value, rest) =
-            parse_prefix(part).map_or((PREFIX.to_owned(), part), |(command, rest)| (show(command.value), rest));
-        shown += &value;
-        shown += rest;
+        match parse_prefix(part) {
+            Some((command, rest)) => {
+                result += &show(command.value);
+                result += rest;
+            }
+            None => {
+                result += PREFIX;
+                result += part;
+            }
+        }
     }
-    shown
+    result
 }

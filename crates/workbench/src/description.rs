@@ -66,6 +66,7 @@ impl Description {
         let contract = contract.map(|json| Object::try_open(json, &path, "a contract", CONTRACT_FIELDS)).transpose()?;
         let mut info = read_contract(contract.as_ref().unwrap_or(&declared))?;
         let rules = contract.map_or(Ok(Vec::new()), |contract| read_rules(&contract, info.problem))?;
+
         let text = |field| {
             let text = declared.try_optional(field, "a string", Value::as_str)?.filter(|text| !text.trim().is_empty());
             Ok::<_, FieldError>(text.map(|text| &*truncated(text, limits::NAME_CHARS).leak()))
@@ -81,6 +82,7 @@ impl Description {
             timers: timers.collect(),
             rules,
         };
+
         let expected = format!("an object with at most {} kinds of messages", limits::MESSAGE_KINDS);
         let messages = declared.try_optional("messages", expected, |json| {
             json.as_object().filter(|kinds| kinds.len() <= limits::MESSAGE_KINDS)
@@ -194,22 +196,21 @@ fn read_rules(object: &Object<'_>, problem: Problem) -> Result<Vec<AnyRule>, Fie
 /// always seem to hold.
 fn read_promises(object: &Object<'_>, problem: Problem) -> Result<Vec<&'static str>, FieldError> {
     const LOG_PROPERTIES: &[Name] = &[ElectionSafety, LeaderAppendOnly, LogMatching, LeaderCompleteness];
-    let [defaults, optional, log_properties]: [&[Name]; 3] = match problem {
-        Problem::Consensus => [
-            &[Validity, Integrity, Agreement, Termination],
-            &[P2c, OneValuePerBallot, PromisesNeverDecrease],
-            LOG_PROPERTIES,
-        ],
-        Problem::Broadcast => {
-            [&[Validity, NoDuplication, NoCreation], &[Agreement, FifoOrder, CausalOrder, TotalOrder], &[]]
+    let defaults: &[Name] = match problem {
+        Problem::Consensus => &[Validity, Integrity, Agreement, Termination],
+        Problem::Broadcast => &[Validity, NoDuplication, NoCreation],
+        Problem::Replication => {
+            &[Validity, NoDuplication, NoCreation, Agreement, TotalOrder, StateMachineSafety, Linearizability]
         }
-        Problem::Replication => [
-            &[Validity, NoDuplication, NoCreation, Agreement, TotalOrder, StateMachineSafety, Linearizability],
-            &[],
-            LOG_PROPERTIES,
-        ],
     };
+    let optional: &[Name] = match problem {
+        Problem::Consensus => &[P2c, OneValuePerBallot, PromisesNeverDecrease],
+        Problem::Broadcast => &[Agreement, FifoOrder, CausalOrder, TotalOrder],
+        Problem::Replication => &[],
+    };
+    let log_properties: &[Name] = if problem == Problem::Broadcast { &[] } else { LOG_PROPERTIES };
     let mut known: Vec<&str> = [defaults, optional, log_properties].concat().into_iter().map(Name::text).collect();
+
     let Some(json) = object.get("promises") else {
         known.truncate(defaults.len());
         return Ok(known);

@@ -109,7 +109,8 @@ impl Plan {
             _ => (r#"{"count": 2, "operations": 3, "think_ms": 300, "timeout_ms": 500, "asks_all": true}"#, 12),
         };
         let down = if protocol.liveness_condition == LivenessCondition::AllNodes { 0 } else { last_node / 2 };
-        let stop_ms = 2 * protocol.liveness_bound.0 + 1_000;
+        let (deadline_ms, _) = protocol.liveness_bound;
+        let stop_ms = 2 * deadline_ms + 1_000;
         let search = |crashes: u8, timeouts: u8| {
             format!(
                 r#"{{"scenario": {{"network": {{"model": "asynchronous"}}, "clients": null}},
@@ -120,6 +121,9 @@ impl Plan {
         if !protocol.timers().is_empty() {
             searches.push(search(1, 1));
         }
+
+        // The default suits three nodes, and the number of messages can grow quadratically.
+        let max_events = DEFAULT_EVENTS * u64::from(nodes.max(3) / 3).pow(2);
         let text = format!(
             r#"{{"scenario": {{"nodes": {nodes}, "network": {{"model": "partially-synchronous"}}, "clients": {clients},
                     "script": {script}, "stop": {{"at_ms": {stop_ms}}}}},
@@ -130,7 +134,7 @@ impl Plan {
                         "network": {{"model": "partially-synchronous", "gst_ms": 2000, "loss": 0.1, "duplication": 0.1}}}}}},
                 "searches": [{}], "walks": {{"count": 200}}, "events": {}}}"#,
             searches.join(","),
-            DEFAULT_EVENTS * u64::from(nodes.max(3) / 3).pow(2),
+            max_events,
         );
         Plan::read(&consensus_engine::scenario::json::try_parse(text.as_bytes())?, program)
     }

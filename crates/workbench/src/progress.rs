@@ -16,7 +16,8 @@ pub fn deadline_ms(world: &World) -> u64 {
     let members = Nodes::of(world).into_iter().flat_map(|nodes| &nodes.members);
     let longest_log = members.filter_map(|member| Some(member.last_state()?.view.log.len())).max().unwrap_or(0);
     let commands = world.clients().history().len().max(longest_log) as u64;
-    world.scenario().protocol.liveness_bound.0 + EXTRA_MS_PER_COMMAND * commands.saturating_sub(BASE_COMMANDS)
+    let (base_deadline_ms, _) = world.scenario().protocol.liveness_bound;
+    base_deadline_ms + EXTRA_MS_PER_COMMAND * commands.saturating_sub(BASE_COMMANDS)
 }
 
 /// Returns the name of the first violated liveness property, and an explanation without a full stop.
@@ -52,7 +53,8 @@ fn describe_stuck_leader(world: &World) -> Option<String> {
     let uncommitted = &view.log[view.committed..];
     let led_ms = (world.now() - leader.from) / 1000;
     let are_old = !uncommitted.is_empty() && uncommitted.iter().all(|entry| entry.epoch < leader.epoch);
-    if !are_old || led_ms < protocol.liveness_bound.0 / 2 {
+    let (base_deadline_ms, _) = protocol.liveness_bound;
+    if !are_old || led_ms < base_deadline_ms / 2 {
         return None;
     }
     let word = protocol.epoch_word();

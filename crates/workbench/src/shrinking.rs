@@ -142,6 +142,17 @@ impl Shrinking {
         Method::Faults { minimizer: Box::new(Minimizer::new(scenario, self.kept_steps)), initial_len, attempt: None }
     }
 
+    /// Starts the round's next candidate. If none is left, starts another round, provided that the script has shrunk.
+    fn begin_candidate(&self, mut minimizer: Box<Minimizer>, initial_len: usize) -> Method {
+        if let Some(scenario) = minimizer.candidate()
+            && let Ok(attempt) = Attempt::new(Recording::new(scenario), self.max_events, None)
+        {
+            return Method::Faults { minimizer, initial_len, attempt: Some(Box::new(attempt)) };
+        }
+        let has_shrunk = self.finding.recording.scenario.script.len() < initial_len;
+        if has_shrunk { self.begin_round() } else { Method::Done }
+    }
+
     /// Starts the next candidate, executes one of its events, or evaluates it once it has ended.
     fn remove_faults(
         &mut self,
@@ -149,16 +160,7 @@ impl Shrinking {
         initial_len: usize,
         attempt: Option<Box<Attempt>>,
     ) -> Method {
-        let Some(mut attempt) = attempt else {
-            let candidate = minimizer.candidate();
-            return match candidate
-                .and_then(|scenario| Attempt::new(Recording::new(scenario), self.max_events, None).ok())
-            {
-                Some(attempt) => Method::Faults { minimizer, initial_len, attempt: Some(Box::new(attempt)) },
-                None if self.finding.recording.scenario.script.len() < initial_len => self.begin_round(),
-                None => Method::Done,
-            };
-        };
+        let Some(mut attempt) = attempt else { return self.begin_candidate(minimizer, initial_len) };
         if attempt.step() {
             return Method::Faults { minimizer, initial_len, attempt: Some(attempt) };
         }

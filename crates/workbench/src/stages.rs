@@ -16,7 +16,7 @@ use consensus_engine::checker::cluster::{Counterexample, ModelError};
 use consensus_engine::checker::walks::Walks;
 use consensus_engine::properties::Assumption;
 use consensus_engine::protocol::SettingsError;
-use consensus_engine::scenario::{Recording, link};
+use consensus_engine::scenario::{Recording, Scenario, link};
 use thiserror::Error;
 
 /// Selects the tests that a trial runs.
@@ -183,38 +183,47 @@ impl TrialRunner {
 
     /// Begins the next run or search of the stage, or else the next stage.
     fn begin_task(&mut self, verdict: &mut Verdict) -> Result<bool, TaskError> {
-        let mut pause_at = None;
-        let scenario = match self.stage {
-            Stage::Runs => self.plan.runs.get(self.tasks_started).cloned(),
-            Stage::Random => return self.step_adversary(verdict),
-            Stage::Search => {
-                let Some(planned) = self.plan.searches.get(self.tasks_started) else {
-                    return Ok(self.end_stage(verdict));
-                };
-                self.fuel_used = 0;
-                pause_at = planned.after_steps;
-                if pause_at.is_none() {
-                    self.tasks_started += 1;
-                    self.task = Some(Task::Search(Box::new(Exploration::new(planned.clone(), None)?)));
-                    return Ok(true);
-                }
-                // Simulate the first steps of the script. `end_run` then starts the search from there.
-                Some(planned.scenario.clone())
+        match self.stage {
+            Stage::Runs if self.tasks_started < self.plan.runs.len() => {
+                let scenario = self.plan.runs[self.tasks_started].clone();
+                self.tasks_started += 1;
+                self.begin_run(scenario, None, verdict)?;
             }
+            Stage::Random => return self.step_adversary(verdict),
+            Stage::Search if self.tasks_started < self.plan.searches.len() => self.begin_search(verdict)?,
             Stage::Walks if self.tasks_started == 0 => {
                 self.fuel_used = 0;
                 self.tasks_started = 1;
-                let walks = self.plan.walks.as_ref().map(|walks| walks.begin()).transpose()?;
-                self.task = walks.map(|walks| Task::Walks(Box::new(walks)));
-                return Ok(true);
+                if let Some(planned) = &self.plan.walks {
+                    self.task = Some(Task::Walks(Box::new(planned.begin()?)));
+                }
             }
-            _ => None,
-        };
-        let Some(scenario) = scenario else { return Ok(self.end_stage(verdict)) };
-        self.tasks_started += 1;
+            _ => return Ok(self.end_stage(verdict)),
+        }
+        Ok(true)
+    }
+
+    fn begin_run(
+        &mut self,
+        scenario: Scenario,
+        pause_at: Option<usize>,
+        verdict: &mut Verdict,
+    ) -> Result<(), TaskError> {
         verdict.runs += 1;
         self.task = Some(Task::run(Attempt::new(Recording::new(scenario), self.plan.events, pause_at)?));
-        Ok(true)
+        Ok(())
+    }
+
+    fn begin_search(&mut self, verdict: &mut Verdict) -> Result<(), TaskError> {
+        let planned = self.plan.searches[self.tasks_started].clone();
+        self.tasks_started += 1;
+        self.fuel_used = 0;
+        if planned.after_steps.is_some() {
+            // Simulate the first steps of the script. `end_run` then starts the search from there.
+            return self.begin_run(planned.scenario, planned.after_steps, verdict);
+        }
+        self.task = Some(Task::Search(Box::new(Exploration::new(planned, None)?)));
+        Ok(())
     }
 
     /// Advances the random runs by one step. If a run appears to fail, starts a task that replays and checks it.

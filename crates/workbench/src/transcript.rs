@@ -70,7 +70,8 @@ fn describe_event(world: &World, event: &Event, was_writing: bool) -> String {
         return format!("{text} {detail}");
     }
     if let Some(operation) = world.clients().history().last()
-        && operation.invoked.1 == event_index
+        && let (_, invoked_at_event) = operation.invoked
+        && invoked_at_event == event_index
     {
         return format!("{text} for {}", world.values().show(operation.command.value));
     }

@@ -172,6 +172,7 @@ impl<'a> Auditor<'a> {
         self.attribution = self.attributions.of(event);
         self.has_ambiguous_lines |= self.attribution.origin == Origin::Uncertain;
         self.track_membership(line, message);
+
         // If events were reordered, the first line after the damage need not be the first one that is checked.
         let follows_gap = || self.survey.first_gaps.get(&line.file).is_some_and(|gap| *gap <= line.number);
         if line.lost_events > 0 || (self.damaged_until.is_none() && follows_gap()) {
@@ -183,6 +184,7 @@ impl<'a> Auditor<'a> {
         {
             self.track_terms(line, message);
         }
+
         match (line.kind, message) {
             (_, Some(message)) if message.from == message.to => {}
             (Kind::Receive, Some(request)) if request.class.is_request() => self.receive_request(request),
@@ -195,6 +197,7 @@ impl<'a> Auditor<'a> {
             (Kind::Commit, _) => return self.check_commit_line(line.index),
             _ => {}
         }
+
         match line.index() {
             Some(last_index) if self.is_from_current_life() => self.check_last_entry(last_index, None, UNBOUNDED),
             _ => Ok(()),
@@ -244,7 +247,8 @@ impl<'a> Auditor<'a> {
         let Attribution { life, origin, .. } = self.attribution;
         let node = self.node();
         let interrupts = matches!(line.kind, Kind::Crash | Kind::Restart) && line.detail != Detail::FirstStart;
-        if std::mem::replace(&mut node.life, life) != life {
+        if node.life != life {
+            node.life = life;
             node.current = node.durable;
             node.rejection = None;
             node.early_commit = None;
@@ -303,9 +307,12 @@ impl<'a> Auditor<'a> {
         let attribution = self.attribution;
         let event = self.event;
         let vote = &mut self.survey.terms.entry(self.me, term).vote;
+
+        // An earlier vote is binding if it was on disk, or if the node has not restarted since.
         let binds =
             |earlier: usize| attributions.of(earlier).is_durable || attributions.of(earlier).life == attribution.life;
         let earlier = vote.filter(|earlier| binds(earlier.event));
+        // Keep the first binding vote, unless only the new vote is known to survive a crash.
         if earlier.is_none_or(|earlier| !attributions.of(earlier.event).is_durable && attribution.is_durable) {
             *vote = Some(Vote { candidate, event });
         }

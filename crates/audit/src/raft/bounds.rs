@@ -39,8 +39,8 @@ impl LogBound {
         let is_exact = log.message(self.request.unwrap_or(self.event)).is_some_and(is_append)
             && self.term_at(log, index) == Some(term);
         // Only one leader writes entries of a term, so a log with a later one of them has the earlier ones.
-        let shown = append.index.and_then(|previous| append.term_at(previous.max(index)));
-        is_exact && is_append(append) && term > 0 && shown == Some(term)
+        let sender_term = append.index.and_then(|previous| append.term_at(previous.max(index)));
+        is_exact && is_append(append) && term > 0 && sender_term == Some(term)
     }
 
     /// Returns the term of the node's entry at `index`, if the message that proves the bound shows it.

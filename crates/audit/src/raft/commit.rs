@@ -63,13 +63,7 @@ impl Auditor<'_> {
             return Ok(());
         }
         self.count_acknowledgements();
-        let node = &self.nodes[self.me];
-        let pending = node.pending.requests.iter().filter(|request| request.origin != Origin::Stopped);
-        let allowed = |request: &Request<'_>| {
-            let record = self.survey.terms.get(self.me, request.message.term)?;
-            (request.message.class == Class::Append).then(|| record.leader_commit.min(request.message.end_index()))
-        };
-        let confirmed = pending.filter_map(allowed).fold(node.commit_bound, i64::max);
+        let confirmed = self.commit_bound_with_pending();
         if index - offset <= confirmed {
             return Ok(());
         }
@@ -82,6 +76,21 @@ impl Auditor<'_> {
                 self.check(act, self.nodes[self.me].last_leader_request.as_slice())
             }
         }
+    }
+
+    /// Returns the highest index that the node may commit if it accepts all its pending AppendEntries.
+    fn commit_bound_with_pending(&self) -> i64 {
+        let node = &self.nodes[self.me];
+        let mut bound = node.commit_bound;
+        for Request { message, origin, .. } in &node.pending.requests {
+            if *origin != Origin::Stopped
+                && message.class == Class::Append
+                && let Some(record) = self.survey.terms.get(self.me, message.term)
+            {
+                bound = bound.max(record.leader_commit.min(message.end_index()));
+            }
+        }
+        bound
     }
 
     /// Checks that a majority has acknowledged the committed entry, and that the entry is from the leader's `term`.
@@ -157,7 +166,10 @@ impl Auditor<'_> {
 impl TermRecord {
     /// Returns whether `peer` is certainly a voting member in this term.
     fn is_member(&self, peer: &Peer, may_remove: bool) -> bool {
-        peer.is_voter && !(may_remove && peer.last_send + MAX_SILENT_ROUNDS * self.peers.len() < self.sends)
+        // In one round, the leader sends one request to each peer.
+        let is_left_out = peer.last_send + MAX_SILENT_ROUNDS * self.peers.len() < self.sends;
+        let may_be_removed = may_remove && is_left_out;
+        peer.is_voter && !may_be_removed
     }
 
     /// Returns the first index that can have an entry of this term.
@@ -174,9 +186,14 @@ impl TermRecord {
         let mut peers = Vec::from_iter(&self.peers);
         peers.sort_unstable_by_key(|peer| -peer.acknowledged.index);
         // A peer of uncertain membership counts only if it has the entry. `holders` includes the leader.
-        (2..).zip(peers).find_map(|(holders, peer)| {
-            nodes += usize::from(!self.is_member(peer, may_remove));
-            (2 * holders > nodes).then_some(peer.acknowledged.index)
-        })
+        for (holders, peer) in (2..).zip(peers) {
+            if !self.is_member(peer, may_remove) {
+                nodes += 1;
+            }
+            if 2 * holders > nodes {
+                return Some(peer.acknowledged.index);
+            }
+        }
+        None
     }
 }

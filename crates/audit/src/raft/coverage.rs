@@ -57,6 +57,14 @@ pub(super) struct Coverage {
     pub silent_voter: Option<usize>,
 }
 
+/// Something in a log that prevents a full check of `rules`.
+struct Obstacle {
+    /// `None` if the log does not have this obstacle.
+    first_event: Option<usize>,
+    rules: &'static [Rule],
+    explanation: &'static str,
+}
+
 impl Coverage {
     /// Returns the names of the fully checked rules, and an explanation of each check that was skipped.
     pub fn summarize(&self, log: &Log, suspicions: &[Suspicion]) -> (Vec<&'static str>, Vec<String>) {
@@ -68,6 +76,7 @@ impl Coverage {
         if appends.peek().is_none() || appends.any(|append| append.commands.is_empty()) {
             checked.retain(|rule| *rule != ONE_COMMAND);
         }
+
         let unread = log.accounting.unread();
         if let Some(UnreadLines { lines, first, .. }) = unread {
             sentences.push(format!(
@@ -78,19 +87,24 @@ impl Coverage {
                 pluralize(lines, "line that may hold an event", "lines that may hold events"),
             ));
         }
+
         for (rules, part) in missing_parts(log) {
             if let Some(names) = list_rules(rules, &checked) {
                 sentences.push(format!("Not checked: {names}. The audit could read no {part}."));
             }
             checked.retain(|rule| !rules.contains(rule));
         }
+
         let possible = checked.clone();
-        for (event, rules, reason) in self.obstacles(log) {
-            if let Some((event, names)) = event.zip(list_rules(rules, &possible)) {
-                sentences.push(format!("Not fully checked from {} on: {names}. {reason}", log.location(event)));
+        for Obstacle { first_event, rules, explanation } in self.obstacles(log) {
+            if let Some(event) = first_event
+                && let Some(names) = list_rules(rules, &possible)
+            {
+                sentences.push(format!("Not fully checked from {} on: {names}. {explanation}", log.location(event)));
                 checked.retain(|rule| !rules.contains(rule));
             }
         }
+
         if unread.is_some() {
             checked.clear();
         } else if let Some(node) = unlogged_node(log) {
@@ -107,76 +121,99 @@ impl Coverage {
         (checked.into_iter().map(Rule::name).collect(), sentences)
     }
 
-    /// Lists each obstacle as its first event (if it occurred), the rules that it affects, and an explanation.
-    fn obstacles(&self, log: &Log) -> [(Option<usize>, &'static [Rule], &'static str); 13] {
+    /// Lists all possible obstacles, in the order in which they are reported.
+    fn obstacles(&self, log: &Log) -> [Obstacle; 13] {
         // An unread line may be the one that seems to be missing.
         let if_all_read = |event: Option<usize>| if log.accounting.unread().is_none() { event } else { None };
-        let lacks_field = |event: &usize| {
-            log.message(*event).is_some_and(|message| message.lacks_fields() && !message.has_unread_entries)
-        };
-        // `missing_parts` already reports a field that every RequestVote or AppendEntries lacks.
-        let is_complete = |class| log.messages.iter().any(|message| message.class == class && !message.lacks_fields());
-        let classes = Vec::from_iter(
-            [Class::Vote, Class::Append].into_iter().filter(|class| is_complete(*class)).chain([Class::Snapshot]),
-        );
-        let is_in_classes = |event: &usize| log.message(*event).is_some_and(|message| classes.contains(&message.class));
+
         [
-            (self.lost_disk, RULES, "A node loses its disk, and Raft's rules assume stable storage."),
-            (
-                if_all_read(self.other_cluster),
-                RULES,
-                "Another cluster seems to print at the same time; run one test in each process.",
-            ),
-            (
-                self.members_change,
-                &[ELECTED, MAJORITY, OWN_TERM, CONFIRMED],
-                "A line or an entry seems to change the members, so a majority is unknown.",
-            ),
-            (
-                (0..log.len()).find(|event| log.message(*event).is_some_and(|reply| reply.has_unread_answer)),
-                NODE_RULES,
-                "The answer of a reply was not understood; print voteGranted or success as true or false.",
-            ),
-            (
-                (0..log.len()).filter(is_in_classes).find(lacks_field),
-                NEED_ENTRIES,
-                "A request lacks a field; print all fields under the paper's names, also those that are 0.",
-            ),
-            (
-                (0..log.len()).find(|event| log.message(*event).is_some_and(|request| request.has_unread_entries)),
-                NEED_ENTRIES,
-                "The audit could not read the entries of an AppendEntries; print those after prevLogIndex as a list \
-                 such as [{\"term\":1,\"command\":7}].",
-            ),
-            (self.overflow, NEED_REQUESTS, "Too many requests have no reply; log each reply, with its call."),
-            (
-                if_all_read(self.begins_late),
-                NEED_ALL_RECEIPTS,
-                "The log lacks the node's past; log each run from the start of its nodes.",
-            ),
-            (
-                if_all_read(self.early_reply),
-                NEED_REQUESTS,
-                "A reply may answer a request from before the log; log the run from its start.",
-            ),
-            (
-                if_all_read(self.lacks_request),
-                NODE_RULES,
-                "A reply has no request; log each request before it is handled.",
-            ),
-            (
-                self.ambiguous_reply,
-                &[MAJORITY, OWN_TERM],
-                "A reply may answer any of several requests; log its call, or add a matchIndex to it.",
-            ),
-            (if_all_read(self.silent_voter), &[MAJORITY], "A leader stops sending to a node, and may have removed it."),
-            (
-                log.has_uneven_runs.then_some(0),
-                &[ONE_LEADER, ONE_COMMAND],
-                "The files have different numbers of runs; audit one run at a time.",
-            ),
+            Obstacle {
+                first_event: self.lost_disk,
+                rules: RULES,
+                explanation: "A node loses its disk, and Raft's rules assume stable storage.",
+            },
+            Obstacle {
+                first_event: if_all_read(self.other_cluster),
+                rules: RULES,
+                explanation: "Another cluster seems to print at the same time; run one test in each process.",
+            },
+            Obstacle {
+                first_event: self.members_change,
+                rules: &[ELECTED, MAJORITY, OWN_TERM, CONFIRMED],
+                explanation: "A line or an entry seems to change the members, so a majority is unknown.",
+            },
+            Obstacle {
+                first_event: find_message(log, |reply| reply.has_unread_answer),
+                rules: NODE_RULES,
+                explanation: "The answer of a reply was not understood; print voteGranted or success as true or false.",
+            },
+            Obstacle {
+                first_event: first_incomplete_request(log),
+                rules: NEED_ENTRIES,
+                explanation: "A request lacks a field; print all fields under the paper's names, also those \
+                              that are 0.",
+            },
+            Obstacle {
+                first_event: find_message(log, |request| request.has_unread_entries),
+                rules: NEED_ENTRIES,
+                explanation: "The audit could not read the entries of an AppendEntries; print those after \
+                              prevLogIndex as a list such as [{\"term\":1,\"command\":7}].",
+            },
+            Obstacle {
+                first_event: self.overflow,
+                rules: NEED_REQUESTS,
+                explanation: "Too many requests have no reply; log each reply, with its call.",
+            },
+            Obstacle {
+                first_event: if_all_read(self.begins_late),
+                rules: NEED_ALL_RECEIPTS,
+                explanation: "The log lacks the node's past; log each run from the start of its nodes.",
+            },
+            Obstacle {
+                first_event: if_all_read(self.early_reply),
+                rules: NEED_REQUESTS,
+                explanation: "A reply may answer a request from before the log; log the run from its start.",
+            },
+            Obstacle {
+                first_event: if_all_read(self.lacks_request),
+                rules: NODE_RULES,
+                explanation: "A reply has no request; log each request before it is handled.",
+            },
+            Obstacle {
+                first_event: self.ambiguous_reply,
+                rules: &[MAJORITY, OWN_TERM],
+                explanation: "A reply may answer any of several requests; log its call, or add a matchIndex to it.",
+            },
+            Obstacle {
+                first_event: if_all_read(self.silent_voter),
+                rules: &[MAJORITY],
+                explanation: "A leader stops sending to a node, and may have removed it.",
+            },
+            Obstacle {
+                first_event: log.has_uneven_runs.then_some(0),
+                rules: &[ONE_LEADER, ONE_COMMAND],
+                explanation: "The files have different numbers of runs; audit one run at a time.",
+            },
         ]
     }
+}
+
+/// Returns the first event whose message satisfies `predicate`.
+fn find_message(log: &Log, predicate: impl Fn(&Message) -> bool) -> Option<usize> {
+    (0..log.len()).find(|event| log.message(*event).is_some_and(&predicate))
+}
+
+fn first_incomplete_request(log: &Log) -> Option<usize> {
+    let mut classes = vec![Class::Snapshot];
+    for class in [Class::Vote, Class::Append] {
+        // `missing_parts` already reports a field that every message of the class lacks.
+        if log.messages.iter().any(|message| message.class == class && !message.lacks_fields()) {
+            classes.push(class);
+        }
+    }
+    find_message(log, |request| {
+        classes.contains(&request.class) && request.lacks_fields() && !request.has_unread_entries
+    })
 }
 
 /// Returns the kinds of line that the log lacks, each with the rules that need it.
@@ -185,16 +222,18 @@ fn missing_parts(log: &Log) -> Vec<(&'static [Rule], &'static str)> {
         let fits = |message: &Message| message.class == class && test(message);
         (0..log.len()).any(|event| log.lines[event].kind == kind && log.message(event).is_some_and(fits))
     };
-    let either = |class, test| has(Kind::Send, class, test) || has(Kind::Receive, class, test);
+    let sent_or_received = |class, test| has(Kind::Send, class, test) || has(Kind::Receive, class, test);
     let any: fn(&Message) -> bool = |_| true;
     let has_answer: fn(&Message) -> bool = |reply| reply.success.is_some();
     let has_commits = log.lines.iter().any(|line| line.kind == Kind::Commit);
+
+    // Each row has: whether the log has a kind of line, the rules that need it, and its name in the report.
     let needs: [(bool, &[Rule], &str); 13] = [
         (has(Kind::Send, Class::VoteReply, has_answer), &[ONE_VOTE, UP_TO_DATE], "sending of a reply with voteGranted"),
         (has(Kind::Receive, Class::VoteReply, has_answer), &[ELECTED], "receipt of a reply with voteGranted"),
         (has(Kind::Receive, Class::Vote, any), &[ONE_VOTE, UP_TO_DATE], "receipt of a RequestVote"),
         (
-            either(Class::Vote, |request| request.entry_id().is_some()),
+            sent_or_received(Class::Vote, |request| request.entry_id().is_some()),
             &[UP_TO_DATE, ENTRIES_STAY, FROM_LEADERS, MAJORITY, OWN_TERM],
             "RequestVote with lastLogIndex and lastLogTerm",
         ),
@@ -209,12 +248,12 @@ fn missing_parts(log: &Log) -> Vec<(&'static [Rule], &'static str)> {
             "receipt of an AppendEntries",
         ),
         (
-            either(Class::Append, |request| request.entry_id().is_some()),
+            sent_or_received(Class::Append, |request| request.entry_id().is_some()),
             &[UP_TO_DATE, LOG_MATCH, ENTRIES_STAY],
             "AppendEntries with prevLogIndex and prevLogTerm",
         ),
         (
-            either(Class::Append, |request| {
+            sent_or_received(Class::Append, |request| {
                 request.index.is_some() && (request.entries.is_some() || request.has_unread_entries)
             }),
             &[LOG_MATCH, FROM_LEADERS, ONE_COMMAND, MAJORITY, OWN_TERM, CONFIRMED],
@@ -227,12 +266,16 @@ fn missing_parts(log: &Log) -> Vec<(&'static [Rule], &'static str)> {
         ),
         (has(Kind::Receive, Class::AppendReply, has_answer), &[MAJORITY, OWN_TERM], "receipt of a reply with success"),
         (
-            has_commits || either(Class::Append, |request| request.commit.is_some()),
+            has_commits || sent_or_received(Class::Append, |request| request.commit.is_some()),
             &[MAJORITY, OWN_TERM],
             "AppendEntries with leaderCommit",
         ),
         (has_commits, &[CONFIRMED], "line of the kind commit"),
-        (either(Class::Append, |request| request.commit.is_some()), &[CONFIRMED], "AppendEntries with leaderCommit"),
+        (
+            sent_or_received(Class::Append, |request| request.commit.is_some()),
+            &[CONFIRMED],
+            "AppendEntries with leaderCommit",
+        ),
     ];
     needs.into_iter().filter(|(is_met, ..)| !is_met).map(|(_, rules, part)| (rules, part)).collect()
 }

@@ -57,27 +57,51 @@ struct CopyGroup {
 pub(super) fn prove(segment: &Segment<'_>, earlier_runs: &EarlierRuns, survey: &Survey, lives: &[u32]) -> Deliveries {
     let mut counter = Counter {
         segment,
+        earlier_runs,
+        survey,
         lives,
         next_copy: vec![0; lives.len()],
         has_duplicates: has_duplicates(segment, earlier_runs),
         result: Deliveries { proofs: vec![Proof::None; lives.len()], alive_until: BTreeMap::new() },
     };
-    let mut groups: IndexMap<u32, CopyGroup> = IndexMap::new();
-    // If the order of events is unknown, any send may precede any receipt, so count all sends first.
-    let passes: &[&[Kind]] =
-        if segment.is_chronological { &[&[Kind::Send, Kind::Receive]] } else { &[&[Kind::Send], &[Kind::Receive]] };
-    for kinds in passes {
+    let mut groups = IndexMap::new();
+    if segment.is_chronological {
+        counter.count(&[Kind::Send, Kind::Receive], &mut groups);
+    } else {
+        // Any send may precede any receipt, so count all sends first.
+        counter.count(&[Kind::Send], &mut groups);
+        counter.count(&[Kind::Receive], &mut groups);
+    }
+    counter.result
+}
+
+struct Counter<'a> {
+    segment: &'a Segment<'a>,
+    earlier_runs: &'a EarlierRuns,
+    survey: &'a Survey,
+    lives: &'a [u32],
+    /// For each send, the next one of an equal message.
+    next_copy: Vec<u32>,
+    has_duplicates: bool,
+    result: Deliveries,
+}
+
+impl Counter<'_> {
+    /// Makes one pass over the segment, and counts the events of the given `kinds`.
+    fn count(&mut self, kinds: &[Kind], groups: &mut IndexMap<u32, CopyGroup>) {
+        let segment = self.segment;
         let mut current_lives = vec![0; segment.log.nodes.len()];
-        // Up to this term, a damaged line may have held a send.
-        let mut damaged_until = None;
-        if !survey.first_gaps.is_empty() && !segment.is_chronological {
-            damaged_until = Some(survey.highest_term);
-        }
         let mut highest_term = 0;
         let mut candidacies = BTreeSet::new();
+        // Up to this term, a damaged line may have held a send.
+        let mut damaged_until = None;
+        if !self.survey.first_gaps.is_empty() && !segment.is_chronological {
+            damaged_until = Some(self.survey.highest_term);
+        }
+
         for (event, line) in segment.lines() {
             let offset = event - segment.events.start;
-            current_lives[usize::from(line.node)] = lives[offset];
+            current_lives[usize::from(line.node)] = self.lives[offset];
             if line.lost_events > 0 {
                 damaged_until = damaged_until.max(Some(highest_term + 1));
             }
@@ -89,46 +113,40 @@ pub(super) fn prove(segment: &Segment<'_>, earlier_runs: &EarlierRuns, survey: &
             if !kinds.contains(&line.kind) {
                 continue;
             }
-            let copies = groups.entry(line.copy_group).or_insert_with(|| {
-                // A killed leader from a run that the log does not show may have sent any number of copies.
-                let may_lack_copies =
-                    earlier_runs.highest_index.is_none() && survey.has_stale_output[usize::from(message.from)];
-                let is_unelected =
-                    message.class.is_from_leader() && !candidacies.contains(&(message.from, message.term));
-                let left_over = if may_lack_copies && is_unelected && survey.is_fresh {
-                    u32::MAX
-                } else {
-                    earlier_runs.in_flight.get(&line.copy_group).copied().unwrap_or(0)
-                };
-                CopyGroup { left_over, has_left_overs: left_over > 0, ..CopyGroup::default() }
-            });
-            let life = current_lives[usize::from(message.to)];
-            if std::mem::replace(&mut copies.life, life) != life {
+
+            let copies = groups.entry(line.copy_group).or_insert_with(|| self.new_group(line, message, &candidacies));
+            let receiver_life = current_lives[usize::from(message.to)];
+            if copies.life != receiver_life {
+                copies.life = receiver_life;
                 copies.precedes_life = copies.in_flight > 0;
             }
+
             if line.kind == Kind::Send {
-                counter.send(offset as u32, copies);
+                self.send(offset as u32, copies);
             } else {
-                let unlogged_term =
-                    Some(survey.unlogged_terms[usize::from(message.from)]).filter(|unlogged_term| *unlogged_term > 0);
-                let are_all_logged = line.has_id || unlogged_term.max(damaged_until) < Some(message.term);
-                counter.receive(offset, line, message, copies, are_all_logged);
+                let unlogged_term = self.survey.unlogged_terms[usize::from(message.from)];
+                let may_precede_log = unlogged_term > 0 && message.term <= unlogged_term;
+                let may_be_damaged = damaged_until.is_some_and(|term| message.term <= term);
+                let are_all_logged = line.has_id || !(may_precede_log || may_be_damaged);
+                self.receive(offset, line, message, copies, are_all_logged);
             }
         }
     }
-    counter.result
-}
 
-struct Counter<'a> {
-    segment: &'a Segment<'a>,
-    lives: &'a [u32],
-    /// For each send, the next one of an equal message.
-    next_copy: Vec<u32>,
-    has_duplicates: bool,
-    result: Deliveries,
-}
+    /// Creates the group of `message`. `candidacies` has the node and the term of each campaign so far.
+    fn new_group(&self, line: &Line, message: &Message, candidacies: &BTreeSet<(u16, i64)>) -> CopyGroup {
+        // A killed leader from a run that the log does not show may have sent any number of copies.
+        let may_lack_copies =
+            self.earlier_runs.highest_index.is_none() && self.survey.has_stale_output[usize::from(message.from)];
+        let is_unelected = message.class.is_from_leader() && !candidacies.contains(&(message.from, message.term));
+        let left_over = if may_lack_copies && is_unelected && self.survey.is_fresh {
+            u32::MAX
+        } else {
+            self.earlier_runs.in_flight.get(&line.copy_group).copied().unwrap_or(0)
+        };
+        CopyGroup { left_over, has_left_overs: left_over > 0, ..CopyGroup::default() }
+    }
 
-impl Counter<'_> {
     fn send(&mut self, offset: u32, copies: &mut CopyGroup) {
         if copies.sends > 0 {
             self.next_copy[copies.latest as usize] = offset;
@@ -145,7 +163,7 @@ impl Counter<'_> {
     /// Counts a receipt, and records what it proves. `are_all_logged` says whether the segment shows every send of the
     /// message.
     fn receive(&mut self, offset: usize, line: &Line, message: &Message, copies: &mut CopyGroup, are_all_logged: bool) {
-        let is_current = self.segment.is_chronological && !copies.precedes_life || self.lives[offset] == 0;
+        let is_current = (self.segment.is_chronological && !copies.precedes_life) || self.lives[offset] == 0;
         if copies.sends > 0 && is_current && !copies.has_left_overs && are_all_logged {
             self.result.proofs[offset] = Proof::Alive;
         }
@@ -159,11 +177,14 @@ impl Counter<'_> {
         if copies.in_flight == 0 {
             return;
         }
+
         // A send from `oldest` to `latest` has arrived.
         let (oldest, latest) = (copies.oldest as usize, copies.latest as usize);
         copies.oldest = self.next_copy[oldest];
         copies.in_flight -= 1;
         let is_one_life = self.lives[oldest] == self.lives[latest];
+        let is_single_vote = message.class == Class::VoteReply && copies.sends == 1;
+        // The count is exact if neither an unlogged send nor a duplicate can explain the receipt.
         let is_exact = are_all_logged && (!self.has_duplicates || copies.sends == 1);
         if message.class.is_request() {
             // It is safe to pick the latest of identical requests: what a node may send only grows with what it
@@ -171,7 +192,7 @@ impl Counter<'_> {
             if is_one_life {
                 self.result.proofs[latest] = Proof::Alive;
             }
-        } else if copies.in_flight == 0 && (is_exact || message.class == Class::VoteReply && copies.sends == 1) {
+        } else if copies.in_flight == 0 && (is_exact || is_single_vote) {
             // No copy is in flight any more, so all of them were delivered.
             let mut send = copies.unproven as usize;
             while send != latest {
@@ -180,6 +201,7 @@ impl Counter<'_> {
             }
             self.result.proofs[latest] = Proof::Alive;
         }
+
         if is_exact && is_one_life {
             self.record_alive(message.from, self.lives[oldest], oldest);
         }
@@ -201,5 +223,6 @@ fn has_duplicates(segment: &Segment<'_>, earlier_runs: &EarlierRuns) -> bool {
     let receipts = segment.messages().filter(|(_, line, _)| line.kind == Kind::Receive && !line.has_id);
     let mut paired = receipts
         .filter(|(_, line, _)| segment.is_paired(line) && !earlier_runs.in_flight.contains_key(&line.copy_group));
+    // A send is linked to its first receipt, so any other receipt of that send is a duplicate.
     paired.any(|(event, line, _)| segment.log.lines[line.partner as usize].partner as usize != event)
 }

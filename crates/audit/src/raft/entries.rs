@@ -17,7 +17,7 @@ impl Auditor<'_> {
         let has_leader = self.leaders.contains_key(&entry.term);
         let record = self.survey.terms.entry(self.me, entry.term);
         // A candidate can win, write entries, and crash before it sends them.
-        let may_have_led = record.sends > 0 || !has_leader && record.is_candidate;
+        let may_have_led = record.sends > 0 || (!has_leader && record.is_candidate);
         let node = &self.nodes[self.me];
         let mut pending = node.pending.requests.iter().filter(|request| request.origin != Origin::Stopped);
         is_initial
@@ -50,14 +50,15 @@ impl Auditor<'_> {
             return Ok(());
         }
         let Some(previous) = request.index else { return Ok(()) };
-        let mut terms = request.entry_terms.iter().peekable();
+        // Each element is a run of entries with one term, as `(number of entries up to the run's end, term)`.
+        let mut term_runs = request.entry_terms.iter().peekable();
         for (nth, command) in (1..).zip(&request.commands) {
-            terms.next_if(|(last, _)| *last < nth);
-            let Some((_, term)) = terms.peek().filter(|(_, term)| *term > 0) else { continue };
+            term_runs.next_if(|(run_end, _)| *run_end < nth);
+            let Some((_, term)) = term_runs.peek().filter(|(_, term)| *term > 0) else { continue };
             let entry = EntryId { term: *term, index: previous + i64::from(nth) };
-            let (known, first) = *self.commands.known.entry(entry).or_insert((*command, self.event as u32));
+            let (known, first_event) = *self.commands.known.entry(entry).or_insert((*command, self.event as u32));
             if known != *command {
-                return Err(self.violation(Act::ChangesCommand { entry }, &[first as usize]));
+                return Err(self.violation(Act::ChangesCommand { entry }, &[first_event as usize]));
             }
         }
         Ok(())

@@ -26,11 +26,13 @@ impl Auditor<'_> {
         if !self.log.nodes[self.me].starts_with(char::is_alphabetic) {
             sentence[..1].make_ascii_uppercase();
         }
+
         let depends_on_log = matches!(rule, Rule::Local(AcknowledgedEntriesStay | VotesGoToUpToDateLogs));
         let shorter_request = if depends_on_log { shorter_request } else { None };
         if depends_on_log {
             sentence += &self.describe_entry_loss(shorter_request, restart);
         }
+
         let may_have_restarted = self.segment.lines_up_to(event).any(|line| line.may_follow_restart);
         let has_not_restarted = restart.is_none() && self.survey.logs_restarts && !may_have_restarted;
         match rule {
@@ -46,6 +48,7 @@ impl Auditor<'_> {
             }
             _ => {}
         }
+
         let scenario = match rule {
             Rule::Local(TermsNeverGoBack) => "raft-entries-before-term",
             Rule::Local(OneVotePerTerm | OneLeaderPerTerm) if has_not_restarted => "raft-election",
@@ -61,6 +64,7 @@ impl Auditor<'_> {
             Rule::Local(CommitsAreOfTheLeadersTerm) => "raft-commit-older-term",
             Rule::Local(CommitsAreConfirmed) => "raft-commit-to-log-length",
         };
+
         evidence.extend(restart.into_iter().chain(shorter_request));
         evidence.retain(|earlier| *earlier < event);
         evidence.sort_unstable();
@@ -110,10 +114,14 @@ impl Auditor<'_> {
         } else {
             "by truncating its log at the shorter AppendEntries"
         };
-        let with_location = |(event, how): (Option<usize>, _)| Some(format!("{how} ({})", self.log.location(event?)));
-        let causes = Vec::from_iter(
-            [(shorter_request, truncation), (restart, "at its restart")].into_iter().filter_map(with_location),
-        );
+
+        let mut causes = Vec::new();
+        if let Some(event) = shorter_request {
+            causes.push(format!("{truncation} ({})", self.log.location(event)));
+        }
+        if let Some(event) = restart {
+            causes.push(format!("at its restart ({})", self.log.location(event)));
+        }
         if causes.is_empty() { String::new() } else { format!(" It may have lost entries {}.", causes.join(", or ")) }
     }
 }

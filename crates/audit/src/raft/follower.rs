@@ -111,11 +111,9 @@ impl<'a> Auditor<'a> {
         let matches = node.pending.matches(reply, self.log.lines[self.event].call);
         // Up to this term, the reply may answer a request that is unlogged or evicted.
         let unknown_until = node.unlogged_until.max(node.evicted_until);
-        let is_matched = matches.by_id || unknown_until == 0 || reply.term > unknown_until;
-        // A rejection has the node's own term, which can be later than that of its request.
-        let is_early_rejection = reply.success != Some(true) && unknown_until > 0 && reply.term <= unknown_until + 1;
-        let may_lack_requests = !matches.by_id && (!is_matched || is_early_rejection);
+        let may_lack_requests = !matches.by_id && may_answer_unknown_request(reply, unknown_until);
         self.allow_for_reply(reply, &matches);
+
         let is_from_current_life = self.is_reply_from_current_life(&matches.requests);
         let is_likely = self.interpretation == Interpretation::Likely
             && matches.requests.iter().all(|request| request.message.term > unknown_until);
@@ -126,6 +124,7 @@ impl<'a> Auditor<'a> {
         if reply.success != Some(false) && self.attribution.origin != Origin::Stopped {
             self.record_acceptance(reply, &matches.requests, &accepted);
         }
+
         if is_checkable {
             self.attribution.origin = Origin::Current;
             self.check_reply(reply, &matches, &accepted)?;
@@ -137,6 +136,7 @@ impl<'a> Auditor<'a> {
                 self.coverage.early_reply.get_or_insert(self.event);
             }
         }
+
         // The vote's term is still certain: an older request cannot get this vote, and no newer request is missing.
         let has_reply_term = |request: &Request<'_>| request.message.term == reply.term;
         let grants = reply.class == Class::VoteReply && reply.success == Some(true) && !matches.has_pre_vote;
@@ -200,6 +200,7 @@ impl<'a> Auditor<'a> {
         if term <= 0 {
             return Ok(());
         }
+
         let Some(oldest) = requests.iter().min_by_key(|request| request.term_bound.term) else {
             return Ok(());
         };
@@ -215,6 +216,7 @@ impl<'a> Auditor<'a> {
         if is_success && let Some(rejection) = self.node().rejection.take() {
             return Err(rejection);
         }
+
         match (reply.class, reply.success, requests) {
             (Class::VoteReply, Some(true), _) if term == highest => {
                 self.check_granted_vote(term, reply.to.into(), requests)
@@ -252,14 +254,18 @@ impl<'a> Auditor<'a> {
         if requests.iter().any(|request| request.message.term != term) {
             return Ok(());
         }
-        let stored = |request: &Request<'_>| {
+
+        let last_stored = |request: &Request<'_>| {
             let last = request.message.last_entry().filter(|last| reply.index.is_none_or(|index| last.index <= index));
             last.zip(Some(request.event))
         };
         // If the node has certainly stored all of `accepted`, the longest counts. Otherwise assume the shortest match.
         let are_all_certain = !accepted.is_empty() && accepted.iter().all(|request| !request.is_ambiguous);
-        let stored =
-            if are_all_certain { accepted.iter().map(stored).max() } else { requests.iter().map(stored).min() };
+        let stored = if are_all_certain {
+            accepted.iter().map(last_stored).max()
+        } else {
+            requests.iter().map(last_stored).min()
+        };
         if let Some((last, request)) = stored.flatten() {
             self.raise_log_bound(term, last, Some(request));
         }
@@ -294,24 +300,20 @@ impl<'a> Auditor<'a> {
             return Ok(());
         }
         let Some((log_bound, previous)) = request.log_bound.zip(message.entry_id()) else { return Ok(()) };
-        // A correct node can reject a request that a newer one has overtaken. If the request has an unknown field,
-        // which may be a sequence number, only a higher commit index proves that it is the newest.
-        let is_newer = |commit: i64| {
-            commit > request.leader_commit || commit == request.leader_commit && !message.has_unknown_fields
-        };
-        let is_latest = self.node().last_leader_request == Some(request.event)
-            && message.entries.is_some()
-            && message.end_index() >= self.survey.terms.entry(self.me, message.term).received
-            && message.commit.map_or(!message.has_unknown_fields, is_newer);
+
+        // A correct node can reject a request that a newer one has overtaken.
+        let is_latest = self.is_latest_request(request);
         let has_entry = previous.term > 0 && log_bound.term_at(self.log, previous.index) == Some(previous.term);
         let is_unset = message.entries == Some(0) && self.log.conventions.may_reject_all_heartbeats;
         if reply.term != message.term || !is_latest || !has_entry || is_unset {
             return Ok(());
         }
+
         // A correct node can also reject entries that its snapshot covers, which may be all that it has committed.
         if self.commit_bound_before(request).is_none_or(|committed| previous.index <= committed) {
             return Ok(());
         }
+
         let [entries, stored] = log_bound.evidence();
         let mut violation =
             self.violation(Act::RejectsAcknowledged { previous, term }, &[entries, stored, request.event]);
@@ -323,4 +325,28 @@ impl<'a> Auditor<'a> {
         }
         Err(violation)
     }
+
+    /// Returns whether `request` is certainly the newest that the node has received from its leader.
+    fn is_latest_request(&mut self, request: &Request<'_>) -> bool {
+        let message = request.message;
+        if self.node().last_leader_request != Some(request.event) || message.entries.is_none() {
+            return false;
+        }
+        if message.end_index() < self.survey.terms.entry(self.me, message.term).received {
+            return false;
+        }
+        match message.commit {
+            Some(commit) if commit != request.leader_commit => commit > request.leader_commit,
+            // An unknown field may be a sequence number that marks the request as old.
+            _ => !message.has_unknown_fields,
+        }
+    }
+}
+
+/// Returns whether `reply` may answer an unlogged or evicted request. Those have terms up to `unknown_until`, which is
+/// 0 if there are none.
+fn may_answer_unknown_request(reply: &Message, unknown_until: i64) -> bool {
+    // A rejection has the node's own term, which can be later than that of its request.
+    let max_reply_term = if reply.success == Some(true) { unknown_until } else { unknown_until + 1 };
+    unknown_until > 0 && reply.term <= max_reply_term
 }

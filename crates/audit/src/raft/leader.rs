@@ -20,6 +20,7 @@ impl Auditor<'_> {
         let event = self.event;
         let call = self.log.lines[self.event].call;
         if call != NONE {
+            // An RPC ID that different requests share identifies none of them.
             let is_same = |other: &usize| self.log.lines[*other].message == self.log.lines[event].message;
             self.calls.entry(call).and_modify(|other| *other = other.filter(is_same)).or_insert(Some(event));
         }
@@ -38,6 +39,7 @@ impl Auditor<'_> {
         if !self.is_from_current_life() {
             return Ok(());
         }
+
         // A request may be logged long after it was made, but not after a restart.
         let TermBound { term: earlier, event } = self.node().term_at_restart;
         self.check(RaftAct::ActsInTerm { term, obeys: false, earlier }, &[event])?;
@@ -75,7 +77,9 @@ impl Auditor<'_> {
     /// Checks a request that only a leader may send.
     fn check_leader_request(&mut self, request: &Message) -> CheckResult {
         let term = request.term;
-        if !std::mem::replace(&mut self.survey.terms.entry(self.me, term).leads, true) {
+        let record = self.survey.terms.entry(self.me, term);
+        if !record.leads {
+            record.leads = true;
             self.check_election(term)?;
             self.node().uncounted_terms.insert(term);
         }
@@ -84,12 +88,14 @@ impl Auditor<'_> {
             self.check(RaftAct::SharesTerm { term, first: self.log.lines[first].node.into() }, &[first])?;
         }
         self.compare_commands(request)?;
+
         // Some programs give the length of the log as its last index.
         if let Some((lowest, _)) = &mut self.survey.terms.entry(self.me, term).last_index
             && request.term_at(*lowest) == Some(term)
         {
             *lowest -= 1;
         }
+
         // A leader may send entries before it writes them.
         let must_keep_entries = self.survey.logs_restarts || request.commit >= Some(request.end_index());
         if must_keep_entries && let Some(last) = request.last_entry() {
@@ -107,6 +113,7 @@ impl Auditor<'_> {
         }
         let record = self.survey.terms.entry(self.me, term);
         let has_asked = record.peers.iter().any(|peer| peer.is_voter);
+        // If the log shows no request for a vote, every peer counts as a voter.
         let electorate = record.peers.iter().filter(|peer| peer.is_voter || !has_asked || peer.vote.is_some());
         let voters = electorate.clone().filter(|peer| peer.vote.is_some());
         let evidence: Vec<usize> = voters.clone().filter_map(|peer| peer.vote).chain(record.candidacy).collect();
@@ -118,9 +125,10 @@ impl Auditor<'_> {
     /// Records that the node may have accepted any of `requests`. It has certainly accepted one of them, and all of
     /// `accepted`.
     pub(super) fn record_acceptance(&mut self, reply: &Message, requests: &[Request<'_>], accepted: &[Request<'_>]) {
-        let ends =
-            |requests: &[Request<'_>]| Vec::from_iter(requests.iter().map(|request| request.message.end_index()));
-        let certain = ends(accepted).into_iter().max().or(ends(requests).into_iter().min()).unwrap_or(0);
+        let longest_accepted = accepted.iter().map(|request| request.message.end_index()).max();
+        let shortest_possible = requests.iter().map(|request| request.message.end_index()).min();
+        let certain_index = longest_accepted.or(shortest_possible).unwrap_or(0);
+
         for request in requests.iter().filter(|request| request.origin != Origin::Stopped) {
             let message = request.message;
             let peer = self.survey.terms.entry(message.from.into(), message.term).peer(message.to);
@@ -129,12 +137,12 @@ impl Auditor<'_> {
                 Class::Vote => peer.has_granted = true,
                 Class::Append | Class::Snapshot => {
                     peer.accepted = peer.accepted.max(end);
-                    peer.certainly_accepted = peer.certainly_accepted.max(certain);
+                    peer.certainly_accepted = peer.certainly_accepted.max(certain_index);
                 }
                 _ => continue,
             }
             // If the reply's term differs from the request's, its receipt cannot be matched later, so credit it now.
-            let hides_term = reply.term < message.term || reply.term > message.term && reply.success == Some(true);
+            let hides_term = reply.term < message.term || (reply.term > message.term && reply.success == Some(true));
             if hides_term && request.call == NONE && self.segment.is_chronological {
                 self.credit(reply, message.term, end);
             }
@@ -197,6 +205,8 @@ impl Auditor<'_> {
             && self.survey.receives(if is_vote { Class::Vote } else { Class::Append })
             && (unknown_until == 0 || reply.term > unknown_until)
             && self.damaged_until < Some(reply.term);
+
+        // Without the sender's side of the log, assume that it has accepted everything that was sent to it.
         let (end, is_ambiguous) = if is_sender_fully_logged {
             (match_index_or(reply, peer.accepted), peer.accepted.index > peer.certainly_accepted)
         } else {
@@ -208,6 +218,7 @@ impl Auditor<'_> {
         if !is_vote || peer.has_granted || !is_sender_fully_logged {
             self.credit(reply, reply.term, end);
         }
+
         // A reply with a stale term may also answer a request of any later term.
         let may_be_stale = self.survey.has_stale_replies || !self.survey.is_logged[sender] || unknown_until > 0;
         if !is_sender_fully_logged && (may_be_stale || !is_own_term || self.damaged_until.is_some()) {

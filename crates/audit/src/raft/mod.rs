@@ -118,42 +118,33 @@ pub(super) fn report(log: &Log) -> Report {
         }
         let is_described = stalled == Some(run.events.start);
         let before = earlier_runs.clone();
-        let segments = run.split();
-        let mut has_ambiguous_lines = segments.len() > 1;
-        let mut is_one_run = segments.len() == 1;
-        let mut attributions = None;
-        for segment in segments {
-            earlier_runs.has_survivors |=
-                earlier_runs.exist && !segment.has_life_ids() && signs::is_earlier_cluster_running(&segment);
-            if finding.is_none() {
-                let pass = check_segment(&segment, &earlier_runs, Interpretation::Strict, &mut coverage);
-                has_ambiguous_lines |= pass.has_ambiguous_lines;
-                is_one_run &= pass.is_one_run;
-                finding = pass.finding;
-                attributions = Some(pass.attributions);
-            }
-            earlier_runs = earlier_runs.after(&segment);
-        }
+        let pass = check_run_strictly(run, &mut earlier_runs, &mut coverage);
+        let Pass { mut attributions, has_ambiguous_lines, is_one_run, .. } = pass;
+        finding = pass.finding;
+
         if let Some(finding) = finding.take_if(|finding| depends_on_guessed_name(log, finding)) {
             report.suspicions.push(Suspicion { finding, guess: GUESSED_NAMES.guess, remedy: GUESSED_NAMES.remedy });
             continue;
         }
+
         if finding.is_some() {
             break;
         }
         // If several clusters print at once, no interpretation is likely enough to report.
-        if has_ambiguous_lines && !earlier_runs.has_survivors {
+        if earlier_runs.has_survivors {
+            continue;
+        }
+
+        if has_ambiguous_lines {
             let pass = check_segment(run, &before, Interpretation::Likely, &mut Coverage::default());
             report.suspicions.extend(pass.finding.and_then(|finding| suspicion(run, finding, is_one_run)));
-            attributions = Some(pass.attributions);
+            attributions = pass.attributions;
         }
-        if is_described
-            && !earlier_runs.has_survivors
-            && let Some(attributions) = attributions
-        {
+        if is_described {
             report.stall = stall::facts(run, &attributions);
         }
     }
+
     let (mut checked, unchecked) = coverage.summarize(log, &report.suspicions);
     // The audit stops at a finding, so no rule was checked throughout.
     if finding.is_some() {
@@ -161,6 +152,29 @@ pub(super) fn report(log: &Log) -> Report {
     }
     report.suspicions.truncate(MAX_SUSPICIONS);
     Report { audit: Audit { is_raft: true, finding, checked, unchecked }, ..report }
+}
+
+/// Checks the segments of `run` up to the first finding, and adds all of them to `earlier_runs`. The result has the
+/// attributions of the last segment that was checked.
+fn check_run_strictly(run: &Segment<'_>, earlier_runs: &mut EarlierRuns, coverage: &mut Coverage) -> Pass {
+    let segments = run.split();
+    let mut last_pass: Option<Pass> = None;
+    for segment in &segments {
+        if earlier_runs.exist && !segment.has_life_ids() && signs::is_earlier_cluster_running(segment) {
+            earlier_runs.has_survivors = true;
+        }
+        if last_pass.as_ref().is_none_or(|pass| pass.finding.is_none()) {
+            last_pass = Some(check_segment(segment, earlier_runs, Interpretation::Strict, coverage));
+        }
+        *earlier_runs = std::mem::take(earlier_runs).after(segment);
+    }
+
+    let mut pass = last_pass.expect("a run has at least one segment");
+    if segments.len() > 1 {
+        pass.has_ambiguous_lines = true;
+        pass.is_one_run = false;
+    }
+    pass
 }
 
 /// Turns a finding of the second pass into a suspicion, unless an unreadable message may explain it.

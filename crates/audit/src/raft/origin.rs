@@ -9,6 +9,7 @@ use super::delivery::{self, Proof};
 use super::segment::{self, EarlierRuns, Segment};
 use super::survey::Survey;
 use crate::class::Class;
+use crate::message::Message;
 use crate::{Detail, Kind, Line, NONE};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -75,13 +76,15 @@ fn by_life(segment: &Segment<'_>) -> Vec<Attribution> {
     let mut current = vec![NONE; segment.log.nodes.len()];
     let mut crashed = BTreeSet::new();
     let mut replaced = BTreeSet::new();
-    let attribution = |(event, line): (usize, &Line)| {
+    let mut attributions = Vec::with_capacity(segment.events.len());
+    for (event, line) in segment.lines() {
         let current = &mut current[usize::from(line.node)];
         // A life that started before the log begins counts only if one of its messages is delivered.
         let was_running =
-            started.contains(&line.life) || alive_until.contains_key(&line.life) && !started.contains(current);
+            started.contains(&line.life) || (alive_until.contains_key(&line.life) && !started.contains(current));
         if line.life != *current && line.life != NONE && was_running && !replaced.contains(&line.life) {
-            replaced.insert(std::mem::replace(current, line.life));
+            replaced.insert(*current);
+            *current = line.life;
         }
         let origin = match line.life {
             NONE => Origin::Uncertain,
@@ -92,9 +95,10 @@ fn by_life(segment: &Segment<'_>) -> Vec<Attribution> {
         if line.kind == Kind::Crash {
             crashed.insert(line.life);
         }
-        Attribution { origin, is_durable: alive_until.get(&line.life) >= Some(&event), life: *current }
-    };
-    segment.lines().map(attribution).collect()
+        let is_durable = alive_until.get(&line.life) >= Some(&event);
+        attributions.push(Attribution { origin, is_durable, life: *current });
+    }
+    attributions
 }
 
 /// Attributes lines that have no `life` field.
@@ -104,7 +108,6 @@ fn by_inference(
     survey: &Survey,
     interpretation: Interpretation,
 ) -> Vec<Attribution> {
-    let log = segment.log;
     let is_strict = interpretation == Interpretation::Strict;
     let lives = lives(segment, is_strict);
     let deliveries = delivery::prove(segment, earlier_runs, survey, &lives);
@@ -114,74 +117,145 @@ fn by_inference(
             segment.lines().zip(&lives).filter(|((_, line), _)| line.kind == Kind::Send && segment.is_paired(line));
         alive_until.extend(arrived.map(|((event, line), life)| ((line.node, *life), event)));
     }
-    // Test output may be an excerpt, and killed nodes keep sending long after the next test has begun.
-    let cannot_be_excerpt = survey.has_starts && survey.is_fresh && !log.has_test_output;
-    let is_only_run = survey.is_first_run && (!is_strict || cannot_be_excerpt);
-    let seems_only_run = !is_strict && survey.has_starts && !survey.has_stale_output.contains(&true);
-    let has_own_commits = survey.is_first_run && survey.logs_restarts && (survey.is_fresh || !log.has_test_output);
-    let likely_commits = if is_strict { BTreeSet::new() } else { likely_commits(segment, &lives) };
-    let mut unanswered = UnansweredRequests::new(segment, earlier_runs, survey);
-    let mut is_down = vec![false; log.nodes.len()];
-    let mut elections = BTreeSet::new();
-    let knows_elections =
-        survey.is_fresh && segment.is_chronological && survey.first_gaps.is_empty() && survey.sends(Class::Vote);
 
+    let mut inference = Inference::new(segment, earlier_runs, survey, is_strict, &lives);
     let mut attributions = Vec::with_capacity(lives.len());
-    for (((event, line), life), proof) in segment.lines().zip(lives).zip(deliveries.proofs) {
-        let is_down = &mut is_down[usize::from(line.node)];
-        match line.kind {
-            Kind::Crash => *is_down = true,
-            Kind::Restart => *is_down = false,
-            _ => {}
+    for (offset, (event, line)) in segment.lines().enumerate() {
+        let life = lives[offset];
+        let proof = deliveries.proofs[offset];
+        let mut origin = inference.next_origin(event, line, life, proof);
+        if is_strict && survey.has_other_cluster {
+            origin = origin.min(Origin::Uncertain);
         }
-        let has_arrived = proof == Proof::Alive || !is_strict && segment.is_paired(line);
-        let is_only_life = (is_only_run || seems_only_run) && life == 0 && !*is_down;
-        let current_if = |is_certain: bool| if is_certain { Origin::Current } else { Origin::Uncertain };
-        let origin = match (line.kind, log.message(event).filter(|message| message.class.is_raft())) {
-            (Kind::Commit, _) => {
-                let exceeds_earlier_runs =
-                    earlier_runs.highest_index.is_some_and(|index| line.index > index + 1) && survey.has_starts;
-                current_if(has_own_commits || exceeds_earlier_runs || likely_commits.contains(&event))
-            }
-            (_, None) => Origin::Current,
-            (Kind::Receive, Some(message)) => {
-                unanswered.receive(message.class.is_request(), (message.to, message.from));
-                let is_logged = survey.is_logged[usize::from(message.from)];
-                let lacks_election = message.class.claims_term() && is_logged && !elections.contains(&message.term);
-                let is_left_over = proof == Proof::LeftOver || lacks_election && !segment.is_paired(line);
-                if is_only_life || has_arrived || (!is_strict && !is_logged) {
-                    current_if(!*is_down)
-                } else if knows_elections && is_left_over {
-                    Origin::Stopped
-                } else {
-                    Origin::Uncertain
-                }
-            }
-            (_, Some(request)) if request.class.is_request() => {
-                if request.class == Class::Vote {
-                    elections.insert(request.term);
-                }
-                let is_stray = survey.has_other_cluster && !elections.contains(&request.term);
-                current_if((has_arrived || is_only_life) && !is_stray)
-            }
-            (_, Some(reply)) => {
-                let may_be_from_earlier_run = unanswered.record_reply((reply.from, reply.to));
-                if may_be_from_earlier_run && is_strict && !line.has_id {
-                    Origin::Uncertain
-                } else if proof == Proof::Alive {
-                    Origin::Current
-                } else if (survey.logs_restarts || is_only_run || has_arrived) && !*is_down {
-                    Origin::SameAsRequest
-                } else {
-                    Origin::Uncertain
-                }
-            }
-        };
-        let origin = if is_strict && survey.has_other_cluster { origin.min(Origin::Uncertain) } else { origin };
-        let is_durable = line.kind == Kind::Send && has_arrived || alive_until.get(&(line.node, life)) >= Some(&event);
+
+        let is_delivered_send = line.kind == Kind::Send && inference.has_arrived(line, proof);
+        let is_durable = is_delivered_send || alive_until.get(&(line.node, life)) >= Some(&event);
         attributions.push(Attribution { origin, is_durable, life });
     }
     attributions
+}
+
+/// Infers the origins of a segment's lines, which it must be given in order.
+struct Inference<'a> {
+    segment: &'a Segment<'a>,
+    earlier_runs: &'a EarlierRuns,
+    survey: &'a Survey,
+    /// Whether only proof counts. Otherwise the most likely origin is chosen.
+    is_strict: bool,
+    /// Whether no other run precedes the segment.
+    is_only_run: bool,
+    /// Whether an earlier run may exist, but is assumed to print nothing.
+    seems_only_run: bool,
+    likely_commits: BTreeSet<usize>,
+    unanswered: UnansweredRequests,
+    is_down: Vec<bool>,
+    election_terms: BTreeSet<i64>,
+}
+
+impl<'a> Inference<'a> {
+    fn new(
+        segment: &'a Segment<'a>,
+        earlier_runs: &'a EarlierRuns,
+        survey: &'a Survey,
+        is_strict: bool,
+        lives: &[u32],
+    ) -> Self {
+        // Test output may be an excerpt, and killed nodes keep sending long after the next test has begun.
+        let cannot_be_excerpt = survey.has_starts && survey.is_fresh && !segment.log.has_test_output;
+        Inference {
+            segment,
+            earlier_runs,
+            survey,
+            is_strict,
+            is_only_run: survey.is_first_run && (!is_strict || cannot_be_excerpt),
+            seems_only_run: !is_strict && survey.has_starts && !survey.has_stale_output.contains(&true),
+            likely_commits: if is_strict { BTreeSet::new() } else { likely_commits(segment, lives) },
+            unanswered: UnansweredRequests::new(segment, earlier_runs, survey),
+            is_down: vec![false; segment.log.nodes.len()],
+            election_terms: BTreeSet::new(),
+        }
+    }
+
+    fn next_origin(&mut self, event: usize, line: &Line, life: u32, proof: Proof) -> Origin {
+        let node = usize::from(line.node);
+        match line.kind {
+            Kind::Crash => self.is_down[node] = true,
+            Kind::Restart => self.is_down[node] = false,
+            Kind::Commit => return self.commit_origin(event, line.index),
+            Kind::Send | Kind::Receive => {}
+        }
+        let Some(message) = self.segment.log.message(event).filter(|message| message.class.is_raft()) else {
+            return Origin::Current;
+        };
+
+        let is_only_life = (self.is_only_run || self.seems_only_run) && life == 0 && !self.is_down[node];
+        let is_alive = is_only_life || self.has_arrived(line, proof);
+        if line.kind == Kind::Receive {
+            self.receipt_origin(line, message, proof, is_alive)
+        } else if message.class.is_request() {
+            self.request_origin(message, is_alive)
+        } else {
+            self.reply_origin(line, message, proof)
+        }
+    }
+
+    fn has_arrived(&self, line: &Line, proof: Proof) -> bool {
+        proof == Proof::Alive || (!self.is_strict && self.segment.is_paired(line))
+    }
+
+    /// Attributes a commit to the current life if no node of an earlier run can have printed it.
+    fn commit_origin(&self, event: usize, index: i64) -> Origin {
+        let survey = self.survey;
+        let may_be_excerpt = !survey.is_fresh && self.segment.log.has_test_output;
+        let has_no_earlier_run = survey.is_first_run && survey.logs_restarts && !may_be_excerpt;
+        let exceeds_earlier_runs =
+            self.earlier_runs.highest_index.is_some_and(|highest| index > highest + 1) && survey.has_starts;
+        current_if(has_no_earlier_run || exceeds_earlier_runs || self.likely_commits.contains(&event))
+    }
+
+    fn receipt_origin(&mut self, line: &Line, message: &Message, proof: Proof, is_alive: bool) -> Origin {
+        self.unanswered.receive(message.class.is_request(), (message.to, message.from));
+        let survey = self.survey;
+        let is_sender_logged = survey.is_logged[usize::from(message.from)];
+        if is_alive || (!self.is_strict && !is_sender_logged) {
+            return current_if(!self.is_down[usize::from(line.node)]);
+        }
+
+        // A request that nobody has sent in this run, in a term without an election, is from an earlier run.
+        let lacks_election =
+            message.class.claims_term() && is_sender_logged && !self.election_terms.contains(&message.term);
+        let is_left_over = proof == Proof::LeftOver || (lacks_election && !self.segment.is_paired(line));
+        let shows_all_elections = survey.is_fresh
+            && self.segment.is_chronological
+            && survey.first_gaps.is_empty()
+            && survey.sends(Class::Vote);
+        if shows_all_elections && is_left_over { Origin::Stopped } else { Origin::Uncertain }
+    }
+
+    fn request_origin(&mut self, request: &Message, is_alive: bool) -> Origin {
+        if request.class == Class::Vote {
+            self.election_terms.insert(request.term);
+        }
+        let may_be_from_other_cluster = self.survey.has_other_cluster && !self.election_terms.contains(&request.term);
+        current_if(is_alive && !may_be_from_other_cluster)
+    }
+
+    fn reply_origin(&mut self, line: &Line, reply: &Message, proof: Proof) -> Origin {
+        let may_be_from_earlier_run = self.unanswered.record_reply((reply.from, reply.to));
+        if may_be_from_earlier_run && self.is_strict && !line.has_id {
+            return Origin::Uncertain;
+        }
+        if proof == Proof::Alive {
+            return Origin::Current;
+        }
+
+        let can_track_life = self.survey.logs_restarts || self.is_only_run || self.has_arrived(line, proof);
+        if can_track_life && !self.is_down[usize::from(line.node)] { Origin::SameAsRequest } else { Origin::Uncertain }
+    }
+}
+
+fn current_if(is_certain: bool) -> Origin {
+    if is_certain { Origin::Current } else { Origin::Uncertain }
 }
 
 /// Returns the life of each event's node. It is 0 at first, and grows where the node may have restarted.

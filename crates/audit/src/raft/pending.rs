@@ -44,11 +44,24 @@ pub(super) struct Matches<'a> {
     pub has_pre_vote: bool,
 }
 
+impl Matches<'_> {
+    fn contains(&self, request: &Request<'_>) -> bool {
+        self.requests.binary_search_by_key(&request.event, |matched| matched.event).is_ok()
+    }
+}
+
+/// One peer's election requests, or its replication requests. A reply answers a request on its own link.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct Link {
+    peer: u16,
+    is_election: bool,
+}
+
 #[derive(Clone, Default)]
 pub(super) struct Pending<'a> {
     pub requests: Vec<Request<'a>>,
-    /// For each rejection that is not matched yet: its receiver, and whether it rejects a vote.
-    rejections: Vec<(u16, bool)>,
+    /// The link of each rejection that is not matched with a request yet.
+    rejections: Vec<Link>,
 }
 
 impl<'a> Pending<'a> {
@@ -100,36 +113,47 @@ impl<'a> Pending<'a> {
             self.requests.retain(|request| request.event != first.event);
             return if is_rejection { Vec::new() } else { vec![Request { is_ambiguous, ..*first }] };
         }
-        let link = (reply.to, reply.class.is_election());
-        let is_match = |request: &Request<'_>| {
-            matches.requests.binary_search_by_key(&request.event, |matched| matched.event).is_ok()
-        };
+
+        let link = Link { peer: reply.to, is_election: reply.class.is_election() };
         let mut accepted = Vec::new();
-        if is_rejection {
-            if self.rejections.len() < MAX_PENDING {
-                self.rejections.push(link);
+        if !is_rejection {
+            let are_all_assigned = self.assign_reply(matches, is_ambiguous);
+            if are_all_assigned && !may_lack_requests {
+                accepted.extend(self.requests.extract_if(.., |request| matches.contains(request)));
             }
-        } else {
-            let mut matching: Vec<_> = self.requests.iter_mut().filter(|request| is_match(request)).collect();
-            for request in &mut matching {
-                request.is_ambiguous |= is_ambiguous;
-            }
-            let unassigned = matching.iter_mut().filter(|request| !request.is_assigned);
-            if let Some(oldest) = unassigned.min_by_key(|request| request.message.term) {
-                oldest.is_assigned = true;
-            }
-            if matching.iter().all(|request| request.is_assigned) && !may_lack_requests {
-                accepted.extend(self.requests.extract_if(.., |request| is_match(request)));
-            }
+        } else if self.rejections.len() < MAX_PENDING {
+            self.rejections.push(link);
         }
-        // Once there is a rejection for each unassigned request on this link, all of its requests are answered.
-        let is_related = |request: &Request<'_>| (request.message.from, request.message.class.is_election()) == link;
-        let unassigned = self.requests.iter().filter(|request| is_related(request) && !request.is_assigned).count();
-        if unassigned <= self.rejections.iter().filter(|rejection| **rejection == link).count() && !may_lack_requests {
-            self.requests.retain(|request| !is_related(request));
-            self.rejections.retain(|rejection| *rejection != link);
+        if !may_lack_requests {
+            self.clear_if_answered(link);
         }
         accepted
+    }
+
+    /// Assigns a reply to the unassigned match with the lowest term. Returns whether every match now has a reply.
+    fn assign_reply(&mut self, matches: &Matches<'a>, is_ambiguous: bool) -> bool {
+        let mut matching: Vec<_> = self.requests.iter_mut().filter(|request| matches.contains(request)).collect();
+        for request in &mut matching {
+            request.is_ambiguous |= is_ambiguous;
+        }
+        let unassigned = matching.iter_mut().filter(|request| !request.is_assigned);
+        if let Some(oldest) = unassigned.min_by_key(|request| request.message.term) {
+            oldest.is_assigned = true;
+        }
+        matching.iter().all(|request| request.is_assigned)
+    }
+
+    /// Removes all requests on `link` once there is a rejection for each unassigned request.
+    fn clear_if_answered(&mut self, link: Link) {
+        let is_on_link = |request: &Request<'_>| {
+            request.message.from == link.peer && request.message.class.is_election() == link.is_election
+        };
+        let unassigned = self.requests.iter().filter(|request| is_on_link(request) && !request.is_assigned).count();
+        let rejections = self.rejections.iter().filter(|rejection| **rejection == link).count();
+        if unassigned <= rejections {
+            self.requests.retain(|request| !is_on_link(request));
+            self.rejections.retain(|rejection| *rejection != link);
+        }
     }
 }
 

@@ -80,6 +80,10 @@ impl<'a> Segment<'a> {
     /// Returns whether a file has a request for votes in the first term after other traffic, as if another run began
     /// there.
     pub fn may_hide_runs(&self) -> bool {
+        if self.has_life_ids() {
+            return false;
+        }
+
         let is_first_election =
             |message: &Message| message.class.is_election() && message.term <= self.log.conventions.first_term;
         let mut first_other_line = BTreeMap::new();
@@ -89,10 +93,9 @@ impl<'a> Segment<'a> {
         }
         let mut votes =
             self.messages().filter(|(_, line, message)| line.kind == Kind::Send && message.class == Class::Vote);
-        !self.has_life_ids()
-            && votes.any(|(_, line, vote)| {
-                is_first_election(vote) && first_other_line.get(&line.file).is_some_and(|first| *first < line.number)
-            })
+        votes.any(|(_, line, vote)| {
+            is_first_election(vote) && first_other_line.get(&line.file).is_some_and(|first| *first < line.number)
+        })
     }
 
     /// Returns whether another run may begin in unread lines between the events `earlier` and `later`.
@@ -122,8 +125,11 @@ impl<'a> Segment<'a> {
             let message = self.log.message(event).filter(|message| message.class.claims_term());
             let is_first_election = |request: &Message| request.class == Class::Vote && request.term <= first_term;
             shows_starts &= !line.may_follow_restart;
+
             let may_begin = match line.kind {
+                // A node that has already exchanged messages starts with an empty disk.
                 Kind::Restart => line.detail == Detail::FirstStart && active.contains(&line.node),
+                // Without reliable `start` lines, the only sign of a new run is a repeat of the first election.
                 Kind::Send => {
                     !shows_starts
                         && self.is_chronological
@@ -138,6 +144,7 @@ impl<'a> Segment<'a> {
                 active = BTreeSet::new();
                 is_past_first_election = false;
             }
+
             // No test ends during its first election, so another run can begin only after that election.
             let is_later = |message: &Message| {
                 message.class.is_raft() && (!message.class.is_election() || message.term > first_term)

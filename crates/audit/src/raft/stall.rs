@@ -31,22 +31,27 @@ struct Repeats {
 }
 
 /// The highest index that is committed, and the event in which that first shows.
-type Commit = Option<(i64, usize)>;
+#[derive(Clone, Copy)]
+struct Commit {
+    index: i64,
+    event: usize,
+}
 
 /// Returns the last commit of the whole cluster, and that of each node.
-fn last_commits(run: &Segment<'_>, attributions: &Attributions) -> (Commit, Vec<Commit>) {
+fn last_commits(run: &Segment<'_>, attributions: &Attributions) -> (Option<Commit>, Vec<Option<Commit>>) {
     let log = run.log;
-    let mut last: Commit = None;
-    let mut by_node: Vec<Commit> = vec![None; log.nodes.len()];
+    let mut last: Option<Commit> = None;
+    let mut by_node: Vec<Option<Commit>> = vec![None; log.nodes.len()];
     for (event, line) in run.lines().filter(|(event, _)| attributions.of(*event).origin == Origin::Current) {
         let index = match (line.kind, log.message(event)) {
             (Kind::Commit, _) => line.index(),
             (Kind::Send, Some(request)) if request.class.is_from_leader() => request.commit,
             _ => None,
         };
-        for commit in [&mut last, &mut by_node[usize::from(line.node)]] {
-            if let Some(index) = index.filter(|index| *index > commit.map_or(0, |(highest, _)| highest)) {
-                *commit = Some((index, event));
+        let Some(index) = index else { continue };
+        for highest in [&mut last, &mut by_node[usize::from(line.node)]] {
+            if index > highest.map_or(0, |commit| commit.index) {
+                *highest = Some(Commit { index, event });
             }
         }
     }
@@ -57,30 +62,30 @@ fn last_commits(run: &Segment<'_>, attributions: &Attributions) -> (Commit, Vec<
 pub(super) fn facts(run: &Segment<'_>, attributions: &Attributions) -> Vec<Fact> {
     let log = run.log;
     let (last, by_node) = last_commits(run, attributions);
-    let since = last.map_or(run.events.start, |(_, event)| event);
+    let since = last.map_or(run.events.start, |commit| commit.event);
     let mut repeated = elections(run, attributions, since);
     // One follower can be stuck while the others commit.
     let has_commit_lines = run.lines().any(|(_, line)| line.kind == Kind::Commit);
-    let last_commit_event = |node: u16| {
-        if !has_commit_lines {
-            return since;
-        }
-        by_node[usize::from(node)].map_or(run.events.start, |(_, event)| event)
+    let since_by_node: Vec<usize> = if has_commit_lines {
+        by_node.iter().map(|commit| commit.map_or(run.events.start, |commit| commit.event)).collect()
+    } else {
+        vec![since; by_node.len()]
     };
-    repeated.extend(rejections(run, attributions, &last_commit_event));
-    repeated.extend(uncommitted(run, attributions, since, last.map_or(0, |(index, _)| index)));
+    repeated.extend(rejections(run, attributions, &since_by_node));
+    repeated.extend(uncommitted(run, attributions, since, last.map_or(0, |commit| commit.index)));
+
     let first_cited = repeated.iter().filter_map(|fact| fact.event).fold(since, usize::min);
     if repeated.is_empty() || !is_fully_read(run, attributions, first_cited) || !shows_commits(run, attributions, last)
     {
         return Vec::new();
     }
     let sentence = match last {
-        Some((index, event)) => {
+        Some(Commit { index, event }) => {
             format!("The last commit is that of index {index}, by {}.", log.name(log.lines[event].node.into()))
         }
         None => "The nodes start, and none of them commits an entry.".to_owned(),
     };
-    [Fact { sentence, event: last.map(|(_, event)| event) }].into_iter().chain(repeated).collect()
+    [Fact { sentence, event: last.map(|commit| commit.event) }].into_iter().chain(repeated).collect()
 }
 
 /// Returns whether the audit has understood the events and the answers of all nodes from the event `since` on.
@@ -94,8 +99,8 @@ fn is_fully_read(run: &Segment<'_>, attributions: &Attributions, since: usize) -
 }
 
 /// Returns whether a commit after `last` would be visible, either in `leaderCommit` or in a `commit` line.
-fn shows_commits(run: &Segment<'_>, attributions: &Attributions, last: Commit) -> bool {
-    let (index, since) = last.unwrap_or((0, run.events.start));
+fn shows_commits(run: &Segment<'_>, attributions: &Attributions, last: Option<Commit>) -> bool {
+    let Commit { index, event: since } = last.unwrap_or(Commit { index: 0, event: run.events.start });
     let mut appends = messages_since(run, attributions, since).filter(|(.., message)| message.class == Class::Append);
     let commits = run
         .lines()
@@ -114,30 +119,40 @@ fn messages_since<'a>(
         .map(|(event, line, message)| (event, line.kind, message))
 }
 
+struct Election {
+    first_request: usize,
+    has_winner: bool,
+}
+
 /// Describes the repeated elections from the event `since` on: first those without a winner, then those with one.
 fn elections(run: &Segment<'_>, attributions: &Attributions, since: usize) -> Vec<Fact> {
-    // For each term: its first request for a vote, and whether it has a leader.
-    let mut terms: BTreeMap<i64, (usize, bool)> = BTreeMap::new();
+    let mut terms: BTreeMap<i64, Election> = BTreeMap::new();
     let mut granted = 0;
     let mut rejected = 0;
     for (event, _, message) in messages_since(run, attributions, since).filter(|(_, kind, _)| *kind == Kind::Send) {
         match message.class {
             Class::Vote if attributions.of(event).origin == Origin::Current => {
-                terms.entry(message.term).or_insert((event, false));
+                terms.entry(message.term).or_insert(Election { first_request: event, has_winner: false });
             }
             Class::VoteReply if message.success == Some(true) => granted += 1,
             Class::VoteReply => rejected += 1,
             class if class.is_from_leader() => {
-                if let Some((_, has_leader)) = terms.get_mut(&message.term) {
-                    *has_leader = true;
+                if let Some(election) = terms.get_mut(&message.term) {
+                    election.has_winner = true;
                 }
             }
             _ => {}
         }
     }
-    let fact = |has_winner: bool| {
-        let selected: Vec<_> = terms.iter().filter(|(_, (_, is_won))| *is_won == has_winner).collect();
-        let [(first, (event, _)), .., (last, _)] = selected[..] else { return None };
+
+    let mut facts = Vec::new();
+    for has_winner in [false, true] {
+        let selected: Vec<_> = terms.iter().filter(|(_, election)| election.has_winner == has_winner).collect();
+        if selected.len() < MIN_ELECTIONS {
+            continue;
+        }
+        let (first, first_election) = selected[0];
+        let (last, _) = selected[selected.len() - 1];
         let [first, last] = [first, last].map(|term| term - run.log.conventions.term_shift);
         let elections = format!("After that, {} elections in the terms {first} to {last}", selected.len());
         let mut sentence = if has_winner {
@@ -151,13 +166,13 @@ fn elections(run: &Segment<'_>, attributions: &Attributions, since: usize) -> Ve
         if granted > 0 && !run.log.messages.iter().any(|message| message.class.is_from_leader()) {
             sentence += " If the log leaves out AppendEntries, it cannot show a winner or its commits.";
         }
-        (selected.len() >= MIN_ELECTIONS).then_some(Fact { sentence, event: Some(*event) })
-    };
-    [false, true].into_iter().filter_map(fact).collect()
+        facts.push(Fact { sentence, event: Some(first_election.first_request) });
+    }
+    facts
 }
 
-/// Describes the most frequent rejections of AppendEntries. `since` returns the event from which to count for a node.
-fn rejections(run: &Segment<'_>, attributions: &Attributions, since: &dyn Fn(u16) -> usize) -> Vec<Fact> {
+/// Describes the most frequent rejections of AppendEntries. `since` has the event from which to count for each node.
+fn rejections(run: &Segment<'_>, attributions: &Attributions, since: &[usize]) -> Vec<Fact> {
     let log = run.log;
     // The latest request for each `(follower, leader, RPC ID)`.
     let mut requests: BTreeMap<(u16, u16, u32), &Message> = BTreeMap::new();
@@ -172,7 +187,7 @@ fn rejections(run: &Segment<'_>, attributions: &Attributions, since: &dyn Fn(u16
                 let key = (message.from, message.to, call);
                 let request = if call == NONE { requests.get(&key).copied() } else { requests.remove(&key) };
                 match message.success {
-                    Some(false) if event >= since(message.from) => {
+                    Some(false) if event >= since[usize::from(message.from)] => {
                         let of_index = links.entry(link).or_default().entry(request.and_then(|request| request.index));
                         of_index.or_insert(Repeats { times: 0, first: event }).times += 1;
                     }
@@ -184,44 +199,56 @@ fn rejections(run: &Segment<'_>, attributions: &Attributions, since: &dyn Fn(u16
             _ => {}
         }
     }
-    let fact = |((from, to), by_index): ((u16, u16), BTreeMap<Option<i64>, Repeats>)| {
-        let all: usize = by_index.values().map(|repeats| repeats.times).sum();
-        let (index, commonest) = by_index.iter().max_by_key(|(_, repeats)| repeats.times)?;
-        let follower = log.name(from.into());
-        let leader = log.name(to.into());
-        let indices: Vec<_> = by_index.keys().flatten().collect();
-        let steps = indices.windows(2).filter(|pair| pair[1] - pair[0] == 1).count();
-        let backs_up_one_by_one = steps >= MIN_MESSAGES && 2 * steps > indices.len() && 2 * commonest.times < all;
-        let detail = match index {
-            _ if backs_up_one_by_one => {
-                let number = indices.len();
-                let lowest = indices[0];
-                let highest = indices[indices.len() - 1];
-                format!(", with {number} previous indices from {lowest} to {highest}, mostly one entry apart")
-            }
-            Some(index) if commonest.times == all => format!(", always with the previous index {index}"),
-            Some(index) if commonest.times > 1 => {
-                format!(", {} times with the previous index {index}", commonest.times)
-            }
-            _ => String::new(),
-        };
-        let sentence =
-            format!("Since its own last commit, {follower} refuses an AppendEntries of {leader} {all} times{detail}.");
-        (all >= MIN_MESSAGES).then_some((all, Fact { sentence, event: Some(commonest.first) }))
+    let facts = links.iter().filter_map(|(&(from, to), by_index)| describe_rejections(log, from, to, by_index));
+    most_frequent(facts.collect())
+}
+
+/// Returns the number of rejections that `from` has sent to `to` and their description, if there are enough of them.
+fn describe_rejections(
+    log: &Log,
+    from: u16,
+    to: u16,
+    by_index: &BTreeMap<Option<i64>, Repeats>,
+) -> Option<(usize, Fact)> {
+    let all: usize = by_index.values().map(|repeats| repeats.times).sum();
+    let (index, commonest) = by_index.iter().max_by_key(|(_, repeats)| repeats.times)?;
+    let follower = log.name(from.into());
+    let leader = log.name(to.into());
+
+    // A leader that decrements `nextIndex` by one tries mostly adjacent indices, and no single index dominates.
+    let indices: Vec<_> = by_index.keys().flatten().collect();
+    let adjacent_pairs = indices.windows(2).filter(|pair| pair[1] - pair[0] == 1).count();
+    let backs_up_one_by_one =
+        adjacent_pairs >= MIN_MESSAGES && 2 * adjacent_pairs > indices.len() && 2 * commonest.times < all;
+    let detail = match index {
+        _ if backs_up_one_by_one => {
+            let number = indices.len();
+            let lowest = indices[0];
+            let highest = indices[indices.len() - 1];
+            format!(", with {number} previous indices from {lowest} to {highest}, mostly one entry apart")
+        }
+        Some(index) if commonest.times == all => format!(", always with the previous index {index}"),
+        Some(index) if commonest.times > 1 => {
+            format!(", {} times with the previous index {index}", commonest.times)
+        }
+        _ => String::new(),
     };
-    most_frequent(links.into_iter().filter_map(fact).collect())
+    let sentence =
+        format!("Since its own last commit, {follower} refuses an AppendEntries of {leader} {all} times{detail}.");
+    (all >= MIN_MESSAGES).then_some((all, Fact { sentence, event: Some(commonest.first) }))
+}
+
+/// The requests of one leader, the last index in them, and the replies that it receives.
+struct Attempts {
+    requests: Repeats,
+    last: i64,
+    accepted: usize,
+    rejected: usize,
+    acceptors: BTreeSet<u16>,
 }
 
 /// Describes the leaders that keep sending entries beyond `committed` without committing them.
 fn uncommitted(run: &Segment<'_>, attributions: &Attributions, since: usize, committed: i64) -> Vec<Fact> {
-    /// The requests of one leader, the last index in them, and the replies that it receives.
-    struct Attempts {
-        requests: Repeats,
-        last: i64,
-        accepted: usize,
-        rejected: usize,
-        acceptors: BTreeSet<u16>,
-    }
     // A leader that announces a later commit makes progress, even if the log does not prove who printed that line.
     let announcements =
         messages_since(run, attributions, since).filter(|(.., message)| message.commit > Some(committed));
@@ -247,32 +274,41 @@ fn uncommitted(run: &Segment<'_>, attributions: &Attributions, since: usize, com
             }
         }
     }
+
     let logs_replies =
         run.messages().any(|(_, line, message)| line.kind == Kind::Receive && message.class == Class::AppendReply);
     let min_requests = MIN_MESSAGES * run.log.nodes.len().saturating_sub(1).max(1);
-    let fact = |(leader, Attempts { requests, last, accepted, rejected, acceptors }): (u16, Attempts)| {
-        let replies = if logs_replies {
-            format!(
-                "receives {} and {}",
-                pluralize(accepted, "acceptance", "acceptances"),
-                pluralize(rejected, "refusal", "refusals")
-            )
-        } else {
-            "no receipt of a reply is logged".to_owned()
-        };
-        let mut sentence = format!(
-            "After that, {} sends {} AppendEntries for a log that reaches index {last}, and {replies}.",
-            run.log.name(leader.into()),
-            requests.times,
-        );
-        if !acceptors.is_empty() {
-            let names: Vec<_> = acceptors.into_iter().map(|node| run.log.name(node.into())).collect();
-            let subject = if accepted == 1 { "The acceptance comes" } else { "The acceptances come" };
-            sentence += &format!(" {subject} from {}.", names.join(" and "));
+    let mut facts = Vec::new();
+    for (leader, attempts) in leaders {
+        if attempts.requests.times >= min_requests {
+            facts.push((attempts.requests.times, describe_attempts(run, leader, attempts, logs_replies)));
         }
-        (requests.times >= min_requests).then_some((requests.times, Fact { sentence, event: Some(requests.first) }))
+    }
+    most_frequent(facts)
+}
+
+fn describe_attempts(run: &Segment<'_>, leader: u16, attempts: Attempts, logs_replies: bool) -> Fact {
+    let Attempts { requests, last, accepted, rejected, acceptors } = attempts;
+    let replies = if logs_replies {
+        format!(
+            "receives {} and {}",
+            pluralize(accepted, "acceptance", "acceptances"),
+            pluralize(rejected, "refusal", "refusals")
+        )
+    } else {
+        "no receipt of a reply is logged".to_owned()
     };
-    most_frequent(leaders.into_iter().filter_map(fact).collect())
+    let mut sentence = format!(
+        "After that, {} sends {} AppendEntries for a log that reaches index {last}, and {replies}.",
+        run.log.name(leader.into()),
+        requests.times,
+    );
+    if !acceptors.is_empty() {
+        let names: Vec<_> = acceptors.into_iter().map(|node| run.log.name(node.into())).collect();
+        let subject = if accepted == 1 { "The acceptance comes" } else { "The acceptances come" };
+        sentence += &format!(" {subject} from {}.", names.join(" and "));
+    }
+    Fact { sentence, event: Some(requests.first) }
 }
 
 fn most_frequent(mut facts: Vec<(usize, Fact)>) -> Vec<Fact> {

@@ -3,6 +3,7 @@
 //! Before any rule is checked, this pass finds out which nodes are members, whether the log shows their whole history,
 //! and whether the nodes of an earlier run, such as the previous test, are still printing.
 
+mod history;
 pub(super) mod signs;
 
 use super::segment::{EarlierRuns, Segment};
@@ -12,6 +13,7 @@ use crate::json::UNBOUNDED;
 use crate::message::Message;
 use crate::{Detail, Kind};
 use consensus_simulation::properties::local_rules::raft::EntryId;
+use history::{has_unreachable_term, initial_state, unlogged_terms};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) struct Survey {
@@ -75,33 +77,16 @@ impl Survey {
             received: 0,
         };
         survey.read_lines(segment);
-        // A node is active if it sends or receives a request whose send and receipt are both in the segment.
-        let mut is_active = vec![false; nodes];
-        for (_, line, message) in segment.messages() {
-            is_active[usize::from(line.node)] |= segment.is_paired(line) && message.class.is_request();
-            let class_bit: u16 = 1 << message.class as u16;
-            if line.kind == Kind::Send {
-                survey.sent |= class_bit;
-            } else {
-                survey.received |= class_bit;
-            }
-        }
+        survey.read_classes(segment);
         if !segment.has_life_ids() {
             survey.has_stale_output = signs::find_stale_output(segment, &survey);
         }
         survey.is_first_run = !earlier_runs.exist && !survey.has_stale_output.contains(&true);
-        let may_follow_run = (!survey.is_first_run || segment.log.has_test_output) && !segment.has_life_ids();
-        // An earlier run may have had more nodes, and its threads can still ask them for votes.
-        let is_member = |node: usize| {
-            if survey.is_started[node] {
-                true
-            } else if may_follow_run {
-                is_active[node] && !survey.has_starts
-            } else {
-                is_active[node] || !survey.is_logged[node]
-            }
-        };
-        survey.read_messages(segment, &Vec::from_iter((0..nodes).map(is_member)));
+
+        let is_active = active_nodes(segment);
+        let is_member = survey.members(segment, &is_active);
+        survey.read_messages(segment, &is_member);
+
         survey.is_fresh = if survey.has_starts {
             survey.trusts_starts(segment, earlier_runs, &is_active)
         } else {
@@ -111,17 +96,63 @@ impl Survey {
             let is_complete = survey.is_fresh && (survey.is_started[node] || !survey.has_starts);
             survey.unlogged_terms[node] = if is_complete { 0 } else { unlogged_term };
         }
+        survey.has_other_cluster = earlier_runs.has_survivors || survey.may_mix_clusters(segment, &is_active);
+        survey
+    }
+
+    /// Returns whether the output of an earlier run may be mistaken for output of this segment.
+    fn may_follow_run(&self, segment: &Segment<'_>) -> bool {
+        (!self.is_first_run || segment.log.has_test_output) && !segment.has_life_ids()
+    }
+
+    /// Returns, for each node, whether it belongs to the segment's cluster.
+    fn members(&self, segment: &Segment<'_>, is_active: &[bool]) -> Vec<bool> {
+        let may_follow_run = self.may_follow_run(segment);
+        let is_member = |node: usize| {
+            if self.is_started[node] {
+                true
+            } else if may_follow_run {
+                // An earlier run may have had more nodes, and its threads can still ask them for votes.
+                is_active[node] && !self.has_starts
+            } else {
+                is_active[node] || !self.is_logged[node]
+            }
+        };
+        (0..is_active.len()).map(is_member).collect()
+    }
+
+    /// Returns whether the segment shows signs of holding the events of more than one cluster.
+    fn may_mix_clusters(&self, segment: &Segment<'_>, is_active: &[bool]) -> bool {
+        if !segment.is_chronological {
+            let may_span_runs = segment.has_guessed_start || (!self.has_starts && segment.may_hide_runs());
+            if may_span_runs {
+                return true;
+            }
+        }
+        let starts_after_other_run = self.has_starts && self.is_fresh && self.may_follow_run(segment);
+        if !starts_after_other_run {
+            return false;
+        }
+
         // Within one file, a receipt that precedes its send may belong to a message of an earlier run.
         let first_file = segment.log.lines[segment.events.start].file;
         let is_disordered = !segment.is_chronological && segment.lines().all(|(_, line)| line.file == first_file);
-        let has_unstarted_nodes = (0..nodes).any(|node| is_active[node] && !survey.is_started[node]);
-        let seems_mixed = || is_disordered || has_unstarted_nodes || has_unreachable_term(segment);
-        let may_span_runs = || segment.has_guessed_start || (!survey.has_starts && segment.may_hide_runs());
-        let starts_after_other_run = survey.has_starts && survey.is_fresh && may_follow_run;
-        survey.has_other_cluster = earlier_runs.has_survivors
-            || (!segment.is_chronological && may_span_runs())
-            || (starts_after_other_run && seems_mixed());
-        survey
+        is_disordered || !self.have_all_started(is_active) || has_unreachable_term(segment)
+    }
+
+    fn have_all_started(&self, is_active: &[bool]) -> bool {
+        (0..is_active.len()).all(|node| !is_active[node] || self.is_started[node])
+    }
+
+    /// Records which classes of message are sent and received.
+    fn read_classes(&mut self, segment: &Segment<'_>) {
+        for (_, line, message) in segment.messages() {
+            if line.kind == Kind::Send {
+                self.sent |= class_bit(message.class);
+            } else {
+                self.received |= class_bit(message.class);
+            }
+        }
     }
 
     /// Records which nodes are logged and started, and where lines are damaged.
@@ -163,8 +194,9 @@ impl Survey {
             self.has_stale_replies |= line.kind == Kind::Send
                 && message.success == Some(true)
                 && latest_request.is_some_and(|request| request.from == message.to && request.term > message.term);
+
             // Count each request once: at its send, or at its receipt if the send is not logged.
-            if !message.class.claims_term() || line.kind == Kind::Receive && segment.is_paired(line) {
+            if !message.class.claims_term() || (line.kind == Kind::Receive && segment.is_paired(line)) {
                 continue;
             }
             let record = self.terms.entry(message.from.into(), message.term);
@@ -192,11 +224,10 @@ impl Survey {
 
     /// Returns whether a `start` means an empty disk. A program may also log it where a node only restarts.
     fn trusts_starts(&self, segment: &Segment<'_>, earlier_runs: &EarlierRuns, is_active: &[bool]) -> bool {
-        let have_all_started = (0..is_active.len()).all(|node| !is_active[node] || self.is_started[node]);
         let votes = segment.messages().filter(|(_, _, message)| message.class == Class::Vote);
         let first_term = votes.map(|(_, _, vote)| vote.term).min();
         let is_first = !earlier_runs.exist && segment.log.lines[segment.events.start].detail == Detail::FirstStart;
-        if have_all_started {
+        if self.have_all_started(is_active) {
             is_first || first_term.is_some_and(|term| term <= segment.log.conventions.first_term)
         } else {
             is_first && first_term == Some(1)
@@ -207,145 +238,61 @@ impl Survey {
     /// of each leader.
     fn begins_with_first_election(&self, segment: &Segment<'_>) -> bool {
         let mut paired = segment.messages().filter(|(_, line, _)| segment.is_paired(line)).peekable();
-        let is_first =
-            |message: &Message| message.class.is_request() && message.class.is_election() && message.term <= 1;
-        let has_asked_all = |event: usize, leader: &Message| {
-            self.terms.get(leader.from.into(), leader.term).is_some_and(|TermRecord { candidacy, peers, .. }| {
-                candidacy.is_some_and(|asked| asked < event)
-                    && peers.len() > 1
-                    && peers.iter().all(|peer| peer.is_voter)
-            })
-        };
-        let mut leaders = BTreeSet::new();
-        let has_known_leader = |(event, _, message): (usize, _, &Message)| match message.class {
-            Class::Vote => message.log_term.is_none_or(|term| term == 0 || leaders.contains(&term)),
-            class if class.is_from_leader() => {
-                let is_new_leader = leaders.insert(message.term);
-                !is_new_leader || has_asked_all(event, message)
+        let Some(&(_, _, first)) = paired.peek() else { return false };
+        let opens_first_election = first.class.is_request() && first.class.is_election() && first.term <= 1;
+        if segment.has_guessed_start || !opens_first_election {
+            return false;
+        }
+
+        let mut terms_with_leader = BTreeSet::new();
+        for (event, _, message) in paired {
+            if message.class.is_from_leader() {
+                let is_new_leader = terms_with_leader.insert(message.term);
+                if is_new_leader && !self.has_campaigned_before(event, message) {
+                    return false;
+                }
+            } else if message.class == Class::Vote {
+                let has_unexplained_entry =
+                    message.log_term.is_some_and(|term| term != 0 && !terms_with_leader.contains(&term));
+                if has_unexplained_entry {
+                    return false;
+                }
             }
-            _ => true,
-        };
+        }
+
+        // If the program logs sends at all, a receipt without one shows that the beginning is missing.
         let mut receipts = segment.messages().filter(|(_, line, _)| line.kind == Kind::Receive);
-        !segment.has_guessed_start
-            && paired.peek().is_some_and(|(.., first)| is_first(first))
-            && paired.all(has_known_leader)
-            && receipts.all(|(_, line, _)| segment.is_paired(line) || self.sent == 0)
+        self.sent == 0 || receipts.all(|(_, line, _)| segment.is_paired(line))
+    }
+
+    /// Returns whether the sender of `request` began its campaign before `event`, and asks all its peers for a vote.
+    fn has_campaigned_before(&self, event: usize, request: &Message) -> bool {
+        let Some(TermRecord { candidacy, peers, .. }) = self.terms.get(request.from.into(), request.term) else {
+            return false;
+        };
+        candidacy.is_some_and(|asked| asked < event) && peers.len() > 1 && peers.iter().all(|peer| peer.is_voter)
     }
 
     /// Returns whether the segment has a send of this class. Otherwise the program may not log them.
     pub fn sends(&self, class: Class) -> bool {
-        self.sent & 1 << class as u16 != 0
+        self.sent & class_bit(class) != 0
     }
 
     /// Returns whether the segment has a receipt of this class. Otherwise the program may not log them.
     pub fn receives(&self, class: Class) -> bool {
-        self.received & 1 << class as u16 != 0
+        self.received & class_bit(class) != 0
     }
 }
 
-/// Returns the term of the first election, and the last index of the entries that precede it.
-fn initial_state(segment: &Segment<'_>) -> EntryId {
-    let requests = segment.messages().filter(|(_, _, message)| matches!(message.class, Class::Vote | Class::Append));
-    let paired = requests.filter(|(_, line, _)| segment.is_paired(line)).map(|(.., message)| message);
-    let term = paired.clone().map(|message| message.term).min().unwrap_or(1);
-    let is_older = |message: &&Message| {
-        message.log_term.is_some_and(|log_term| log_term < term)
-            || (message.class == Class::Vote && message.term == term)
-    };
-    EntryId { term, index: paired.filter(is_older).filter_map(|message| message.index).fold(0, i64::max) }
+fn class_bit(class: Class) -> u16 {
+    1 << class as u16
 }
 
-/// Returns, for each node, the last term in which it may have received a message before the segment.
-///
-/// That is the highest term up to the node's first delivered message, or a later term whose election is not in the
-/// segment.
-fn unlogged_terms(segment: &Segment<'_>) -> Vec<i64> {
-    let nodes = segment.log.nodes.len();
-    let mut unlogged_terms = vec![UNBOUNDED; nodes];
-    let mut has_restarted = vec![false; nodes];
-    let mut highest = 0;
-    let mut missed_election_term = 0;
-    let mut elections = Elections::default();
-    for (event, line) in segment.lines() {
-        let node = usize::from(line.node);
-        has_restarted[node] |= line.kind == Kind::Restart;
-        let is_pre_vote = |class| matches!(class, Class::PreVote | Class::PreVoteReply);
-        let Some(message) =
-            segment.log.message(event).filter(|message| message.class.is_raft() && !is_pre_vote(message.class))
-        else {
-            continue;
-        };
-        let requests_vote = line.kind == Kind::Send && message.class == Class::Vote;
-        if requests_vote {
-            elections.candidates.entry(message.term).or_default().insert(message.from);
-        }
-        missed_election_term = missed_election_term.max(elections.term_without_campaign(message).unwrap_or(0));
-        if line.kind == Kind::Send && !segment.is_paired(line) {
-            continue;
-        }
-        if line.kind == Kind::Send && unlogged_terms[node] == UNBOUNDED {
-            let term = if requests_vote && has_restarted[node] {
-                // A node restarts as a follower, so it has entered this term after the restart.
-                message.term - 1
-            } else if message.class.is_request() {
-                // A thread can print a request after its node has entered the next term.
-                message.term + 1
-            } else {
-                message.term
-            };
-            unlogged_terms[node] = highest.max(term).max(1);
-        }
-        highest = highest.max(message.term);
-        if !elections.candidates.contains_key(&message.term) {
-            missed_election_term = missed_election_term.max(message.term);
-        }
+/// Returns, for each node, whether it sends or receives a request whose send and receipt are both in the segment.
+fn active_nodes(segment: &Segment<'_>) -> Vec<bool> {
+    let mut is_active = vec![false; segment.log.nodes.len()];
+    for (_, line, message) in segment.messages() {
+        is_active[usize::from(line.node)] |= segment.is_paired(line) && message.class.is_request();
     }
-    unlogged_terms.into_iter().map(|unlogged_term| unlogged_term.max(missed_election_term)).collect()
-}
-
-/// The elections that a segment has shown so far.
-#[derive(Default)]
-struct Elections {
-    /// The nodes that have requested votes in each term.
-    candidates: BTreeMap<i64, BTreeSet<u16>>,
-    /// The terms that one of those candidates has won.
-    won: BTreeSet<i64>,
-}
-
-impl Elections {
-    /// Returns the highest term that had a leader according to `message`, but whose leader's campaign is missing.
-    ///
-    /// Another node's campaign does not count: a lagging node can request votes in a term that already has a leader.
-    fn term_without_campaign(&mut self, message: &Message) -> Option<i64> {
-        let led_term = message.class.is_from_leader().then_some(message.term);
-        let terms = led_term.into_iter().chain(message.log_term);
-        let has_campaigned = |term: &i64| self.candidates.get(term).is_some_and(|nodes| nodes.contains(&message.from));
-        self.won.extend(terms.clone().filter(has_campaigned));
-        terms.filter(|term| !self.won.contains(term)).max()
-    }
-}
-
-/// Returns whether a request arrives whose term a cluster that has just started cannot have reached.
-fn has_unreachable_term(segment: &Segment<'_>) -> bool {
-    let requests =
-        segment.messages().filter(|(_, line, message)| line.kind == Kind::Send && message.class.claims_term());
-    let mut elections = BTreeSet::new();
-    // The highest term in which a vote has been requested without an election in the term before.
-    let mut skipped_to = 0;
-    for (_, line, request) in requests {
-        let is_vote = request.class == Class::Vote;
-        if is_vote {
-            elections.insert(request.term);
-        }
-        if !segment.is_paired(line) {
-            continue;
-        }
-        if !elections.contains(&request.term) || is_vote && request.term < skipped_to {
-            return true;
-        }
-        if is_vote && !elections.contains(&(request.term - 1)) {
-            skipped_to = request.term;
-        }
-    }
-    false
+    is_active
 }

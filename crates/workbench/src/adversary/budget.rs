@@ -144,6 +144,7 @@ impl FaultBudget {
         let stays = condition("stays")?;
         let has_specific_goal =
             goal.is_some() || scenario.script.iter().any(|step| matches!(step.verb, Verb::Expect { .. }));
+
         let with_size = |nodes| Scenario { nodes, ..scenario.clone() }.try_checked();
         let mut sizes: Vec<u8> = match size_range {
             Some(sizes) => {
@@ -151,6 +152,7 @@ impl FaultBudget {
                     .map_err(|cause| PlanError::ClusterSize(object.field_error("nodes", Box::new(cause))))?;
                 sizes.collect()
             }
+            // The exercise's conditions may hold only for its own cluster size.
             None if has_specific_goal || stays.is_some() => vec![scenario.nodes],
             None => {
                 others.sizes.iter().copied().filter(|nodes| with_size(*nodes).is_ok()).chain([scenario.nodes]).collect()
@@ -160,14 +162,7 @@ impl FaultBudget {
         sizes.dedup();
         let largest = sizes[sizes.len() - 1];
 
-        let network = scenario.network;
-        // Synchronous rounds and connection-based links cannot be simulated without time.
-        let supports_untimed = network.model != Model::Synchronous && network.links == Links::AnyOrder;
-        let untimed_by_default = others.ignores_time || network.model == Model::Asynchronous;
-        let untimed = object.try_optional("untimed", "true or false", Value::as_bool)?;
-        if untimed == Some(true) && !supports_untimed {
-            return Err(PlanError::UntimedUnsupported { path: object.path_of("untimed").to_string() });
-        }
+        let ignores_time = read_untimed(&object, &scenario, others)?;
         let is_linearizable = scenario.protocol.promises.contains(&Name::Linearizability.text());
         Ok(FaultBudget {
             seeds,
@@ -179,7 +174,7 @@ impl FaultBudget {
                 .unwrap_or(DEFAULT_UNTIL_MS),
             requests: object.try_integer("requests", "a number", 0, MAX_REQUESTS)?.unwrap_or(0),
             down: object.try_integer("down", "a number of nodes", 0, u64::from(largest) - 1)?.unwrap_or(0),
-            ignores_time: untimed.unwrap_or(untimed_by_default && supports_untimed),
+            ignores_time,
             has_reads: is_linearizable && !has_specific_goal && program.answers_reads(scenario.nodes),
             has_specific_goal,
             sizes,
@@ -207,7 +202,8 @@ impl FaultBudget {
 
     /// Returns the time after the last fault within which the program must make progress.
     pub fn deadline_ms(&self) -> u64 {
-        self.scenario.protocol.liveness_bound.0
+        let (deadline_ms, _) = self.scenario.protocol.liveness_bound;
+        deadline_ms
     }
 
     /// Returns a scenario with a random cluster size, seed and state machine. It has no script and no time limit.
@@ -295,4 +291,17 @@ impl FaultBudget {
             format!(", and with faults in the first {} ms ({})", self.until_ms, list(&names))
         }
     }
+}
+
+/// Reads the field `untimed`, which says whether to include untimed runs.
+fn read_untimed(object: &Object<'_>, scenario: &Scenario, others: &OtherTests) -> Result<bool, PlanError> {
+    let network = scenario.network;
+    // Synchronous rounds and connection-based links cannot be simulated without time.
+    let supports_untimed = network.model != Model::Synchronous && network.links == Links::AnyOrder;
+    let untimed_by_default = others.ignores_time || network.model == Model::Asynchronous;
+    let untimed = object.try_optional("untimed", "true or false", Value::as_bool)?;
+    if untimed == Some(true) && !supports_untimed {
+        return Err(PlanError::UntimedUnsupported { path: object.path_of("untimed").to_string() });
+    }
+    Ok(untimed.unwrap_or(untimed_by_default && supports_untimed))
 }

@@ -152,7 +152,8 @@ impl Run {
     pub fn advance(&mut self, until_us: u64) -> bool {
         self.last_handler = None;
         let next = self.world.next_at().unwrap_or(u64::MAX);
-        let is_due = self.add_exercise_steps(next.min(until_us)) > 0 || next <= until_us;
+        let added_steps = self.add_exercise_steps(next.min(until_us));
+        let is_due = added_steps > 0 || next <= until_us;
         if !is_due || !self.world.step() {
             self.waited_us = self.waited_us.max(until_us);
             return false;
@@ -178,8 +179,11 @@ impl Run {
     pub fn perform(&mut self, action: &Action) {
         let Some(verb) = action.as_verb(&self.world) else { return };
         // A step at a whole millisecond would come before the other events of its instant.
-        let next = self.now() + 1;
-        self.add_at(next + u64::from(next.is_multiple_of(MS)), verb);
+        let mut at_us = self.now() + 1;
+        if at_us.is_multiple_of(MS) {
+            at_us += 1;
+        }
+        self.add_at(at_us, verb);
     }
 
     /// Appends a step at the future time `at_us`, after any earlier steps of the exercise.

@@ -75,11 +75,11 @@ impl RunObserver {
     /// Advances the node's vector clock, and records a new read. Call this before stamping the handler's messages.
     pub fn record_call(&mut self, call: &LastCall) {
         self.call_count += 1;
-        let own = Arc::make_mut(&mut self.clocks[call.node.index()]);
-        for (known, received) in own.iter_mut().zip(call.stamp.clock.iter().flat_map(|clock| clock.iter())) {
+        let node_clock = Arc::make_mut(&mut self.clocks[call.node.index()]);
+        for (known, received) in node_clock.iter_mut().zip(call.stamp.clock.iter().flat_map(|clock| clock.iter())) {
             *known = (*known).max(*received);
         }
-        own[call.node.index()] = self.call_count;
+        node_clock[call.node.index()] = self.call_count;
         if let Some(read) = call.read
             && self.reads.iter().all(|(known, _)| *known != read)
         {

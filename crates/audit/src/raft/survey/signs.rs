@@ -36,74 +36,116 @@ pub(super) fn find_stale_output(segment: &Segment<'_>, survey: &Survey) -> Vec<b
     let appends = requests.filter(|(.., request)| request.class == Class::Append);
     let highest_index =
         appends.map(|(.., append)| append.end_index()).max().unwrap_or(0) + log.conventions.commit_line_offset;
+
+    let mut detector = Detector {
+        segment,
+        survey,
+        delivered,
+        highest_index,
+        candidacies: BTreeSet::new(),
+        election_terms: BTreeSet::new(),
+        terms_with_leader: BTreeSet::new(),
+        is_damaged: false,
+    };
     let mut nodes = vec![Node::default(); log.nodes.len()];
-    let mut candidacies = BTreeSet::new();
-    let mut terms_with_leader = BTreeSet::new();
-    let mut elections = BTreeSet::new();
-    let mut is_damaged = false;
-    let is_sign = |(event, line): &(usize, &Line)| {
-        let node = &mut nodes[usize::from(line.node)];
-        is_damaged |= line.lost_events > 0;
+    let mut has_stale_output = vec![false; log.nodes.len()];
+    for (event, line) in segment.lines() {
+        let node = usize::from(line.node);
+        has_stale_output[node] |= detector.observe(&mut nodes[node], event, line);
+    }
+    has_stale_output
+}
+
+/// Follows a segment line by line. Each `observe` method records a line, and returns whether it seems stale.
+struct Detector<'a> {
+    segment: &'a Segment<'a>,
+    survey: &'a Survey,
+    /// The sender and the term of each request that is delivered anywhere in the segment.
+    delivered: BTreeSet<(u16, i64)>,
+    /// The highest index that a `commit` line of this run can have.
+    highest_index: i64,
+    /// The node and the term of each campaign so far.
+    candidacies: BTreeSet<(u16, i64)>,
+    election_terms: BTreeSet<i64>,
+    terms_with_leader: BTreeSet<i64>,
+    /// Whether a send may have been lost in an unreadable line.
+    is_damaged: bool,
+}
+
+impl Detector<'_> {
+    fn observe(&mut self, node: &mut Node, event: usize, line: &Line) -> bool {
+        self.is_damaged |= line.lost_events > 0;
         node.has_started |= line.detail == Detail::FirstStart;
-        if survey.is_started[usize::from(line.node)] && !node.has_started {
+        let precedes_start = self.survey.is_started[usize::from(line.node)] && !node.has_started;
+        if precedes_start {
             return true;
         }
-        let message = log.message(*event).filter(|message| message.class.is_raft());
+
+        let message = self.segment.log.message(event).filter(|message| message.class.is_raft());
         if let Some(message) = message.filter(|message| message.class.is_from_leader()) {
-            terms_with_leader.insert(message.term);
+            self.terms_with_leader.insert(message.term);
         }
         match (line.kind, message) {
-            (Kind::Receive, Some(message)) => {
-                node.term = node.term.max(message.term);
-                if message.class.claims_term() {
-                    node.last_request_term = message.term;
-                }
-                let is_logged = survey.is_logged[usize::from(message.from)] && survey.sends(message.class);
-                is_logged && !segment.is_paired(line) && !is_damaged
-            }
+            (Kind::Receive, Some(message)) => self.observe_receipt(node, line, message),
             _ if node.has_crashed => false,
-            (Kind::Send, Some(request)) if request.class.claims_term() => {
-                let key = (request.from, request.term);
-                let is_unexpected = if request.class.is_from_leader() && !elections.contains(&request.term) {
-                    // The node leads a term that has had no election.
-                    true
-                } else if delivered.contains(&key) {
-                    // The term has decreased, so the undelivered requests came from a stopped node.
-                    request.term < node.undelivered_term
-                } else if request.class == Class::Vote {
-                    request.term > node.term + 1 || has_unknown_entry(request, survey, &terms_with_leader)
-                } else {
-                    !candidacies.contains(&key)
-                };
-                if request.class == Class::Vote {
-                    candidacies.insert(key);
-                    elections.insert(request.term);
-                }
-                node.term = node.term.max(request.term);
-                if !delivered.contains(&key) {
-                    node.undelivered_term = node.undelivered_term.max(request.term);
-                }
-                is_unexpected
-            }
+            (Kind::Send, Some(request)) if request.class.claims_term() => self.observe_request(node, request),
+            // The node accepts a lower term than that of the undelivered requests, so a stopped node has sent those.
             (Kind::Send, Some(reply)) => reply.success == Some(true) && node.last_request_term < node.undelivered_term,
-            (Kind::Commit, _) => {
-                let is_repeated = node.commit.replace(line.index) >= Some(line.index);
-                let is_early =
-                    terms_with_leader.is_empty() && line.index > survey.initial.index && segment.is_chronological;
-                is_early || log.has_test_output && (is_repeated || line.index > highest_index)
-            }
+            (Kind::Commit, _) => self.observe_commit(node, line.index),
             (Kind::Crash | Kind::Restart, _) => {
                 node.has_crashed = line.detail != Detail::FirstStart;
                 false
             }
             _ => false,
         }
-    };
-    let mut has_sign = vec![false; log.nodes.len()];
-    for (_, line) in segment.lines().filter(is_sign) {
-        has_sign[usize::from(line.node)] = true;
     }
-    has_sign
+
+    fn observe_receipt(&self, node: &mut Node, line: &Line, message: &Message) -> bool {
+        node.term = node.term.max(message.term);
+        if message.class.claims_term() {
+            node.last_request_term = message.term;
+        }
+        let expects_send =
+            self.survey.is_logged[usize::from(message.from)] && self.survey.sends(message.class) && !self.is_damaged;
+        expects_send && !self.segment.is_paired(line)
+    }
+
+    fn observe_request(&mut self, node: &mut Node, request: &Message) -> bool {
+        let sender_and_term = (request.from, request.term);
+        let is_delivered = self.delivered.contains(&sender_and_term);
+        let is_stale = if request.class.is_from_leader() && !self.election_terms.contains(&request.term) {
+            // The node leads a term that has had no election.
+            true
+        } else if is_delivered {
+            // The term has decreased, so the undelivered requests came from a stopped node.
+            request.term < node.undelivered_term
+        } else if request.class == Class::Vote {
+            request.term > node.term + 1 || has_unknown_entry(request, self.survey, &self.terms_with_leader)
+        } else {
+            !self.candidacies.contains(&sender_and_term)
+        };
+
+        if request.class == Class::Vote {
+            self.candidacies.insert(sender_and_term);
+            self.election_terms.insert(request.term);
+        }
+        node.term = node.term.max(request.term);
+        if !is_delivered {
+            node.undelivered_term = node.undelivered_term.max(request.term);
+        }
+        is_stale
+    }
+
+    fn observe_commit(&self, node: &mut Node, index: i64) -> bool {
+        let is_repeated = node.commit.is_some_and(|previous| previous >= index);
+        node.commit = Some(index);
+
+        let precedes_first_leader = self.segment.is_chronological && self.terms_with_leader.is_empty();
+        if precedes_first_leader && index > self.survey.initial.index {
+            return true;
+        }
+        self.segment.log.has_test_output && (is_repeated || index > self.highest_index)
+    }
 }
 
 /// Returns whether an earlier cluster is still running: after a new cluster has elected its first leader, nodes still

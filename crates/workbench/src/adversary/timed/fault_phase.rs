@@ -27,6 +27,13 @@ enum Trigger {
     Quiet,
 }
 
+/// A pause between two moves, which lasts until `until_us` unless its trigger ends it earlier.
+#[derive(Clone, Copy)]
+struct Wait {
+    trigger: Trigger,
+    until_us: u64,
+}
+
 /// A timed run during fault injection.
 #[derive(Clone)]
 pub struct FaultPhase {
@@ -34,8 +41,7 @@ pub struct FaultPhase {
     pub(super) profile: Profile,
     pub(super) random: Random,
     message_faults: MessageFaults,
-    /// The current wait: its trigger, and the time in µs at which it ends at the latest.
-    wait: Option<(Trigger, u64)>,
+    wait: Option<Wait>,
     /// The number of moves made so far.
     moves: u64,
     /// The last handler that changed something or ended a wait.
@@ -86,7 +92,8 @@ impl FaultPhase {
 
     /// Returns a copy of this run that continues for a few more moves with new random parameters.
     pub fn branch(&self, budget: &FaultBudget, mut random: Random) -> FaultPhase {
-        let mut profile = Profile::draw(budget, self.run.size(), true, &mut random);
+        let is_small = true;
+        let mut profile = Profile::draw(budget, self.run.size(), is_small, &mut random);
         profile.moves = self.moves + random.within(0, 4);
         profile.commands = (self.run.commands + random.within(0, 2)).max(1).min(budget.requests);
         FaultPhase { profile, random, wait: None, ..self.clone() }
@@ -110,7 +117,7 @@ impl FaultPhase {
             self.run.perform(&action);
         } else if let Some(action) = self.run.queue.pop_front() {
             self.run.perform(&action);
-        } else if let Some((trigger, until_us)) = self.wait {
+        } else if let Some(Wait { trigger, until_us }) = self.wait {
             let quiet_us = if trigger == Trigger::Quiet { self.quiet_since_us + QUIET_MS * MS } else { u64::MAX };
             let stepped = self.run.advance(until_us.min(end_us).min(quiet_us));
             if !stepped {
@@ -148,7 +155,7 @@ impl FaultPhase {
             Impact::Change => Chance::in_16(4),
             Impact::Milestone => Chance::HALF,
         };
-        if let Some((Trigger::Handler(watched), _)) = self.wait
+        if let Some(Wait { trigger: Trigger::Handler(watched), .. }) = self.wait
             && watched.is_none_or(|watched| watched == node)
             && trigger_chance.occurs(&mut self.random)
         {
@@ -164,6 +171,8 @@ impl FaultPhase {
         let now = self.run.now();
         let has_outage = self.cut_off.is_some() || self.run.world.up().len() < self.run.size().into();
         let has_sent_commands = self.run.commands >= self.profile.commands.min(1);
+
+        // The width of each range is the probability of that kind of wait, in sixteenths.
         let (trigger, wait_ms) = match random.below(16) {
             _ if self.profile.has_long_outage && has_outage && has_sent_commands => {
                 // Once per run, let an outage last 1 to 16 times `LONG_OUTAGE_MS`.
@@ -181,7 +190,7 @@ impl FaultPhase {
             11..=13 => (Trigger::None, random.within(SHORT_WAIT_MS, max_wait_ms)),
             _ => (Trigger::Quiet, 2 * max_wait_ms),
         };
-        self.wait = Some((trigger, now + wait_ms * MS));
+        self.wait = Some(Wait { trigger, until_us: now + wait_ms * MS });
         self.quiet_since_us = now;
     }
 }

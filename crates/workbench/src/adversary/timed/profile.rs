@@ -87,21 +87,26 @@ pub struct Profile {
 impl Profile {
     /// Draws a profile for a cluster of size `nodes`. With `is_small`, it has only a few moves and commands.
     pub fn draw(budget: &FaultBudget, nodes: u8, is_small: bool, random: &mut Random) -> Profile {
+        // Commands make a run slow, so only 1 run in 16 gets many, and 4 in 16 get a medium number.
         let commands = match random.below(16) {
             _ if is_small => random.within(1, 3),
             0 => random.within(budget.requests / 3, budget.requests),
             1..=4 => random.within(4, FEW_COMMANDS),
             _ => random.within(1, 4),
         };
+
         let mut choices = Vec::new();
         for (kind, weight) in Move::weights(budget) {
             // A factor of 0 disables the fault for this run.
             let factor = if kind.is_fault() { random.one_of(&[0, 1, 1, 2]) } else { random.one_of(&[1, 1, 2]) };
             choices.extend(std::iter::repeat_n(kind, weight * factor));
         }
+
         let affected_kinds = KindSet::draw(random, budget.description.kinds.len());
         // In sixteenths. The rates are higher if only one message kind is affected.
         let fault_rates = if affected_kinds == KindSet::ALL { [0, 0, 0, 1, 2, 4] } else { [0, 0, 0, 4, 8, 12] };
+        // A `stays` condition applies after the deadline, so more runs must get that far.
+        let full_length_chance = if budget.stays.is_some() { Chance::in_16(4) } else { Chance::in_16(1) };
         let has_few_commands = commands <= FEW_COMMANDS;
         Profile {
             moves: if is_small { random.within(2, 4) } else { random.within(2, 12) },
@@ -109,8 +114,7 @@ impl Profile {
             commands: commands.min(budget.requests),
             sender: if Chance::in_16(5).occurs(random) { Some(NodeId(random.below(nodes.into()) as u8)) } else { None },
             has_long_outage: has_few_commands && budget.until_ms > LONG_OUTAGE_MS && Chance::in_16(2).occurs(random),
-            runs_to_deadline: has_few_commands
-                && Chance::in_16(if budget.stays.is_some() { 4 } else { 1 }).occurs(random),
+            runs_to_deadline: has_few_commands && full_length_chance.occurs(random),
             crash_in_write: Chance::draw_if(random, budget.allows(Fault::Crash), &[0, 0, 4]),
             affected_kinds,
             loss: Chance::draw_if(random, budget.allows(Fault::Drop), &fault_rates),

@@ -6,14 +6,14 @@
 //! interrupted at that point. In the lists passed to `one_of`, a value is repeated to make it more likely.
 
 use super::message_pool::MessagePool;
-use super::participants::Participants;
+use super::participants::{Participants, quorum_size};
 use super::profile::Profile;
 use crate::adversary::budget::FaultBudget;
 use crate::adversary::draw::{Chance, KindSet, choose};
 use crate::adversary::handler_summary::{HandlerSummary, Impact};
 use crate::adversary::run::Run;
 use crate::cluster::Nodes;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem, SettingsError, majority};
+use consensus_engine::protocol::{NodeId, NodeSet, Problem, SettingsError};
 use consensus_engine::scenario::{Action, Clients, Disk, Network, Scheduler, Verb};
 use consensus_engine::simulation::Random;
 
@@ -124,7 +124,8 @@ impl UntimedRun {
         } else if self.stale_rounds_left > 0 && !self.has_quorum(episode) {
             self.stale_rounds_left -= 1;
             self.messages.deliver_stale_replies(&mut self.run, episode.actor, &self.profile, &mut self.random);
-        } else if std::mem::take(&mut self.may_release) {
+        } else if self.may_release {
+            self.may_release = false;
             self.release(episode);
         } else if self.attempts_left > 0 {
             self.attempts_left -= 1;
@@ -152,6 +153,7 @@ impl UntimedRun {
         {
             self.messages.resume(&mut self.run, episode);
         }
+
         self.history.push(episode);
         self.episodes_left = left;
         self.deliveries_left = MAX_DELIVERIES;
@@ -159,10 +161,13 @@ impl UntimedRun {
         self.timeouts_left = 0;
         self.stale_rounds_left = self.random.below(2);
         self.extra_prompts_left = self.random.one_of(&[0, 1, 1, 2]);
-        self.attempts_left = match (same_actor && was_interrupted, self.has_quorum(episode)) {
-            (true, _) => u64::from(Chance::in_16(5).occurs(&mut self.random)),
-            (false, true) => MAX_ATTEMPTS,
-            (false, false) => self.random.within(1, 2),
+        self.attempts_left = if same_actor && was_interrupted {
+            // Usually let the actor continue its interrupted work without a new prompt.
+            u64::from(Chance::in_16(5).occurs(&mut self.random))
+        } else if self.has_quorum(episode) {
+            MAX_ATTEMPTS
+        } else {
+            self.random.within(1, 2)
         };
         if last.is_some() {
             self.reboot_some(episode, budget);
@@ -182,7 +187,7 @@ impl UntimedRun {
     }
 
     fn has_quorum(&self, episode: Participants) -> bool {
-        episode.group.len() >= self.run.world.quorum().max(majority(self.run.size().into()))
+        episode.group.len() >= quorum_size(&self.run)
     }
 
     /// Prompts the actor, and sometimes a competing node of its group.
@@ -212,13 +217,20 @@ impl UntimedRun {
         let has_request = Nodes::of(world).is_some_and(|nodes| nodes.members[node.index()].has_request);
         let leads = world.leadership(node).is_some();
         let (request_chance, burst) = match budget.problem() {
-            Problem::Consensus => (Chance::in_16(if has_request { 1 } else { 15 }), 1),
-            Problem::Replication if !leads => (Chance::in_16(u64::from(self.random.below(2) == 0)), 1),
+            // A node needs one proposal, and rarely gets a second.
+            Problem::Consensus if has_request => (Chance::in_16(1), 1),
+            Problem::Consensus => (Chance::in_16(15), 1),
+            Problem::Replication if !leads => {
+                // A follower should mostly time out, so it gets a request only 1 time in 32.
+                let sixteenths = u64::from(self.random.below(2) == 0);
+                (Chance::in_16(sixteenths), 1)
+            }
             Problem::Replication | Problem::Broadcast => (Chance::in_16(11), self.profile.burst),
         };
+
         let commands_left = budget.max_untimed_commands().saturating_sub(self.run.commands);
-        if commands_left > 0 && budget.may_send_request(node) && (!has_timer || request_chance.occurs(&mut self.random))
-        {
+        let may_request = commands_left > 0 && budget.may_send_request(node);
+        if may_request && (!has_timer || request_chance.occurs(&mut self.random)) {
             for _ in 0..self.random.within(burst.div_ceil(2), burst).min(commands_left) {
                 let value = self.run.next_command(node, budget, &mut self.random);
                 self.run.enqueue(Verb::ProposeOnce { node, value });
