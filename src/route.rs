@@ -116,14 +116,7 @@ impl Route {
     /// Parses the query and fragment of a URL, and returns the unused query parameters as the context. Accepts URLs
     /// that a mail program or a learning platform has escaped, with `%23` for `#` or `&amp;` for `&`.
     pub fn parse(address: &str) -> (Route, Context) {
-        let (query, fragment) = address.split_at(address.find('#').unwrap_or(address.len()));
-        let (query, fragment) = match link::best(address) {
-            // An escaped `#` leaves the link in the query. Move it to the fragment, unless it is a search term.
-            Some(found) if fragment.is_empty() && found.query("page").as_deref() != Some("search") => {
-                (format!("{}{}", &query[..found.span.start], found.address), found.fragment())
-            }
-            _ => (query.to_owned(), fragment.to_owned()),
-        };
+        let (query, fragment) = split_query_and_fragment(address);
         let mut query = Query::parse(&query);
         let destination = Destination::take(&mut query);
         let route = match Page::of_position_link(&fragment) {
@@ -184,6 +177,20 @@ impl Route {
     }
 }
 
+fn split_query_and_fragment(address: &str) -> (String, String) {
+    let (query, fragment) = address.split_at(address.find('#').unwrap_or(address.len()));
+
+    // An escaped `#` leaves the link in the query. Move it to the fragment, unless it is a search term.
+    if let Some(found) = link::best(address)
+        && fragment.is_empty()
+        && found.query("page").as_deref() != Some("search")
+    {
+        let query_without_link = format!("{}{}", &query[..found.span.start], found.address);
+        return (query_without_link, found.fragment());
+    }
+    (query.to_owned(), fragment.to_owned())
+}
+
 /// A built-in lesson that gained steps at its start after it was released.
 ///
 /// To keep old URLs working, the parameter `step` uses the original numbering, and `part` counts all steps.
@@ -214,7 +221,7 @@ impl Destination {
             None if step > 0 && is_extended(&id) => Destination::ReleasedStep(id, step),
             _ => Destination::Lesson(id, part.unwrap_or(step)),
         };
-        let page = query.take("page").and_then(|wanted| Page::all(query).into_iter().find(|(name, _)| *name == wanted));
+        let page = Page::take(query);
         let by_precedence = [
             query.take("practice").map(|kind| Destination::Practice(kind, seed)),
             query.take("set").map(Destination::Set),
@@ -222,7 +229,7 @@ impl Destination {
             query.take("lesson").map(lesson),
             query.take("challenge").map(Destination::Challenge),
             query.take_text("workbench").map(Destination::Workbench),
-            page.map(|(_, page)| Destination::Page(page)),
+            page.map(Destination::Page),
             query.take("scenario").map(Destination::Scenario),
             query.take("example").map(Destination::Example),
             query.take("protocol").map(Destination::Protocol),
@@ -241,26 +248,32 @@ impl Destination {
 
     /// Returns the destination's query parameters, each as `name=value`.
     pub fn parts(&self) -> Vec<String> {
-        let part = |name: &str, value: &str| format!("{name}={}", escape(value));
+        let parameter = |name: &str, value: &str| format!("{name}={}", escape(value));
         match self {
             Destination::Run | Destination::Page(Page::Position { text: Some(_), .. }) => Vec::new(),
-            Destination::Scenario(name) => vec![part("scenario", name)],
-            Destination::Example(id) => vec![part("example", id)],
-            Destination::Protocol(id) => vec![part("protocol", id)],
-            Destination::Lesson(id, step) if is_extended(id) => vec![part("lesson", id), format!("part={}", step + 1)],
-            Destination::Lesson(id, step) | Destination::ReleasedStep(id, step) => {
-                vec![part("lesson", id), format!("step={}", step + 1)]
+            Destination::Scenario(name) => vec![parameter("scenario", name)],
+            Destination::Example(id) => vec![parameter("example", id)],
+            Destination::Protocol(id) => vec![parameter("protocol", id)],
+            Destination::Lesson(id, step) if is_extended(id) => {
+                vec![parameter("lesson", id), format!("part={}", step + 1)]
             }
-            Destination::Challenge(id) => vec![part("challenge", id)],
-            Destination::Practice(kind, None) => vec![part("practice", kind)],
-            Destination::Practice(kind, Some(seed)) => vec![part("practice", kind), part("seed", seed)],
-            Destination::Set(name) => vec![part("set", name)],
-            Destination::Deck(source, slide) => vec![part("deck", source), format!("slide={}", slide + 1)],
+            Destination::Lesson(id, step) | Destination::ReleasedStep(id, step) => {
+                vec![parameter("lesson", id), format!("step={}", step + 1)]
+            }
+            Destination::Challenge(id) => vec![parameter("challenge", id)],
+            Destination::Practice(kind, None) => vec![parameter("practice", kind)],
+            Destination::Practice(kind, Some(seed)) => vec![parameter("practice", kind), parameter("seed", seed)],
+            Destination::Set(name) => vec![parameter("set", name)],
+            Destination::Deck(source, slide) => vec![parameter("deck", source), format!("slide={}", slide + 1)],
             Destination::Workbench(key) if key.is_empty() => vec!["workbench".to_owned()],
-            Destination::Workbench(key) => vec![part("workbench", key)],
+            Destination::Workbench(key) => vec![parameter("workbench", key)],
             Destination::Page(page) => {
                 let non_empty = page.settings().into_iter().filter(|(_, value)| !value.is_empty());
-                [("page", page.name())].into_iter().chain(non_empty).map(|(name, value)| part(name, value)).collect()
+                [("page", page.name())]
+                    .into_iter()
+                    .chain(non_empty)
+                    .map(|(name, value)| parameter(name, value))
+                    .collect()
             }
         }
     }
@@ -270,21 +283,28 @@ impl Page {
     /// The default map. It includes a crash, because some of its rows look the same without one.
     pub const MAP: Page = Page::Map { crash: true };
 
+    /// Removes the `page` parameter and the pages' settings from `query`, and returns the page that they describe.
+    fn take(query: &mut Query) -> Option<Page> {
+        let requested = query.take("page")?;
+        let (_, page) = Page::all(query).into_iter().find(|(name, _)| *name == requested)?;
+        Some(page)
+    }
+
     /// Returns every page with its name in the URL, and removes the pages' parameters from `query`.
     fn all(query: &mut Query) -> [(&'static str, Page); 21] {
-        let mut text = |name| query.take_text(name).unwrap_or_default();
-        let filter = Filter { protocol: text("protocol"), topic: text("topic") };
-        let crash = text("crash") == "on";
+        let mut take_text = |name| query.take_text(name).unwrap_or_default();
+        let filter = Filter { protocol: take_text("protocol"), topic: take_text("topic") };
+        let crash = take_text("crash") == "on";
         // Discard two switches from older URLs. The map now always shows the adversary and the Byzantine node.
-        text("adversary");
-        text("liar");
-        let plan = text("plan");
+        take_text("adversary");
+        take_text("liar");
+        let plan = take_text("plan");
         [
             ("lessons", Page::Lessons),
             ("practice", Page::Practice),
             ("test", Page::Test),
             ("challenges", Page::Challenges(filter.clone())),
-            ("glossary", Page::Glossary(text("term"))),
+            ("glossary", Page::Glossary(take_text("term"))),
             ("remember", Page::Remember),
             ("scenarios", Page::Scenarios(filter)),
             ("map", Page::Map { crash }),
@@ -300,15 +320,16 @@ impl Page {
             ("copy-lesson", Page::Material),
             ("homework", Page::Material),
             ("marking", Page::Marking),
-            ("draft", Page::Draft(text("draft"))),
-            ("search", Page::Search(text("q"))),
+            ("draft", Page::Draft(take_text("draft"))),
+            ("search", Page::Search(take_text("q"))),
         ]
     }
 
     /// Returns the value of the `page` parameter for this page.
     pub fn name(&self) -> &'static str {
         let mut all = Page::all(&mut Query::parse("")).into_iter();
-        all.find(|(_, page)| discriminant(page) == discriminant(self)).expect("each page has a name").0
+        let (name, _) = all.find(|(_, page)| discriminant(page) == discriminant(self)).expect("each page has a name");
+        name
     }
 
     /// Returns the page's other query parameters as `(name, value)`.

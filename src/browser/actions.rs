@@ -21,6 +21,7 @@ mod practice;
 mod snapshot;
 mod steps;
 
+pub use deck::Direction;
 pub use drafts::stored_authoring_state;
 pub use error::ActionError;
 pub use learning::use_activity;
@@ -51,6 +52,13 @@ use yew::prelude::*;
 /// The delay that *Slow down* adds to each message of a node, in microseconds.
 pub const SLOW_US: u64 = 200_000;
 const NO_EFFECT: &str = "That has no effect at this moment.";
+
+/// Whether a run starts playing as soon as it opens.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Autoplay {
+    On,
+    Off,
+}
 
 /// A cheaply cloned handle to the page's state and run. The root component provides it as a Yew context.
 #[derive(Clone)]
@@ -225,16 +233,14 @@ impl Actions {
 
     /// Executes interventions at the cursor as one undo step. Shows a notice if they are forbidden or have no effect.
     pub fn intervene_together(&self, actions: &[scenario::Action]) {
-        let has_effect = match self.playback.change(|player| act_together(player, actions)) {
-            Outcome::Changed => true,
-            Outcome::NoEffect => false,
+        match self.playback.change(|player| act_together(player, actions)) {
+            Outcome::Changed => {}
+            Outcome::NoEffect => return self.report_no_effect(),
             Outcome::Forbidden(reason) => {
                 return self.show_error(consensus_presentation::learning::words::refused(&reason));
             }
-        };
-        if !has_effect {
-            return self.report_no_effect();
         }
+
         self.advance_to_pending_message();
         self.set_notice(None);
         if let [scenario::Action::DropMessage { id }] = actions

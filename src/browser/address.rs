@@ -20,7 +20,7 @@ pub enum HistoryEntry {
 pub const PACKED_COURSE: &str = "lessons/course.json";
 
 thread_local! {
-    static CONTEXT: Context = Route::parse(&query_and_fragment()).1;
+    static CONTEXT: Context = read_context();
     static COURSE: Option<String> = parameter("lessons").or_else(|| packed_course()?.get_attribute("data-file"));
 }
 
@@ -36,12 +36,18 @@ fn query_and_fragment() -> String {
     location.search().unwrap_or_default() + &location.hash().unwrap_or_default()
 }
 
+fn read_context() -> Context {
+    let (_, context) = Route::parse(&query_and_fragment());
+    context
+}
+
 /// Returns the route in the address bar. A lecturer's course defaults to its front page, except in an iframe.
 pub fn read() -> Route {
     if course().is_some() && !embedded() {
         Route::parse_in_course(&query_and_fragment())
     } else {
-        Route::parse(&query_and_fragment()).0
+        let (route, _) = Route::parse(&query_and_fragment());
+        route
     }
 }
 
@@ -128,8 +134,12 @@ pub fn href(route: &Route) -> String {
 /// Returns an absolute URL for sharing a route. It opens the full page, and includes the student ID only for homework.
 pub fn shareable_url(route: &Route) -> String {
     let is_homework = matches!(route.destination, Destination::Challenge(_) | Destination::Set(_));
-    let context = context(|name, value| (name, value) != ("view", "embed") && (name != "student" || is_homework));
-    public_page() + &format_route(route, &context)
+    let shared_parameters = context(|name, value| match name {
+        "view" => value != "embed",
+        "student" => is_homework,
+        _ => true,
+    });
+    public_page() + &format_route(route, &shared_parameters)
 }
 
 /// Returns the page's URL without query or fragment. For a local file, returns the URL of the site that it was exported

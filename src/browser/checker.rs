@@ -251,23 +251,28 @@ impl Inner {
             return;
         }
         let Some(job) = self.job.clone() else { return };
-        let has_program = job.has_program();
+        if job.has_program() {
+            return self.run_on_page(job);
+        }
         match &self.backend {
-            Backend::Starting(..) if !has_program => {}
-            Backend::Worker(worker) if !has_program => {
+            Backend::Starting(..) => {}
+            Backend::Worker(worker) => {
                 worker.send(&Command::Start(self.search_id, job));
                 if self.paused {
                     worker.send(&Command::Pause);
                 }
             }
-            backend => {
-                if let Backend::Worker(worker) = backend {
-                    worker.send(&Command::Pause);
-                }
-                let slices = self.slices.insert(Slices::start(job, PAGE_SLICE_MS, self.on_update.clone()));
-                slices.set_paused(self.paused);
-            }
+            Backend::Page => self.run_on_page(job),
         }
+    }
+
+    fn run_on_page(&mut self, job: Job) {
+        // The worker may still be running the previous search.
+        if let Backend::Worker(worker) = &self.backend {
+            worker.send(&Command::Pause);
+        }
+        let slices = self.slices.insert(Slices::start(job, PAGE_SLICE_MS, self.on_update.clone()));
+        slices.set_paused(self.paused);
     }
 }
 

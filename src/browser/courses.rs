@@ -49,7 +49,7 @@ pub struct Course {
     /// The language of the lecturer's own texts, if the collection declares one.
     pub language: Option<String>,
     /// The ids of the shipped items that the course includes. These are always in English.
-    shipped: Vec<String>,
+    shipped_ids: Vec<String>,
     /// The load error, if the server's file failed to load and this is a cached copy.
     pub load_error: Option<String>,
     /// The title of each group, and its lessons.
@@ -57,7 +57,7 @@ pub struct Course {
     /// The title of each group, and its challenges.
     pub challenges: Vec<(String, Vec<Rc<Challenge>>)>,
     /// The shipped challenges that the lessons link to, but that the course does not list.
-    offered: Vec<Rc<Challenge>>,
+    linked_challenges: Vec<Rc<Challenge>>,
     /// The deck formed by the collection's top-level scenarios, if any.
     pub scenarios: Option<Rc<Deck>>,
     pub practice: Vec<Rc<PracticeSet>>,
@@ -89,7 +89,7 @@ impl Course {
 
     /// Returns the listed challenges, followed by those that only lessons link to.
     pub fn all_challenges(&self) -> impl Iterator<Item = &Rc<Challenge>> {
-        self.listed_challenges().chain(&self.offered)
+        self.listed_challenges().chain(&self.linked_challenges)
     }
 
     /// Returns the language of the lesson, the challenge or the practice set with this id, if it is the lecturer's own.
@@ -97,7 +97,7 @@ impl Course {
         let is_listed = self.all_lessons().any(|lesson| lesson.id == id)
             || self.listed_challenges().any(|challenge| challenge.id == id)
             || self.practice.iter().any(|set| set.id == id);
-        let is_shipped = self.shipped.iter().any(|name| name == id);
+        let is_shipped = self.shipped_ids.iter().any(|name| name == id);
         if is_listed && !is_shipped { self.language.clone() } else { None }
     }
 
@@ -176,6 +176,7 @@ fn directory(address: &str) -> &str {
 fn folder_of(address: &str) -> Folder<'_> {
     match address {
         "" | SHIPPED | address::PACKED_COURSE => Folder::Shipped,
+        // A file in the plans' folder is built in, unless the URL names it as a lecturer's course.
         _ if address.starts_with(PLANS) && address::parameter("lessons").as_deref() != Some(address) => Folder::Shipped,
         _ => Folder::Own(directory(address)),
     }
@@ -249,31 +250,39 @@ async fn read_with_folder(folder: Folder<'_>, text: &str, source: &str) -> Resul
     let title = Collection::try_from_json(text)?.title;
     let mut file = json::try_parse(text.as_bytes())?;
     let language = declared_language(&file);
-    let mut decks = Vec::new();
-    let scenarios = read_deck(text, source).await?;
-    let scenarios = scenarios.map(|deck| if source.is_empty() { attach_to_course(deck, 0, &language) } else { deck });
+
+    let mut scenarios = read_deck(text, source).await?;
+    if source.is_empty() {
+        // A local file has no URL, so its scenarios are addressed as deck 0 of the course.
+        scenarios = scenarios.map(|deck| attach_to_course(deck, 0, &language));
+    }
     // The scenarios are already loaded, so do not fetch their files again.
     file[Part::Scenario.field()] = Value::Null;
-    let shipped = gather(&mut file, folder, Shipped::Replace).await?;
-    for (number, deck) in (1..).zip(Part::Deck.items(&file)) {
-        decks.extend(read_deck(&deck.to_string(), "").await?.map(|deck| attach_to_course(deck, number, &language)));
+    let shipped_ids = gather(&mut file, folder, Shipped::Replace).await?;
+
+    let mut decks = Vec::new();
+    for (number, item) in (1..).zip(Part::Deck.items(&file)) {
+        if let Some(deck) = read_deck(&item.to_string(), "").await? {
+            decks.push(attach_to_course(deck, number, &language));
+        }
     }
-    let set = |item| PracticeSet::try_read(item).map(Rc::new);
+
+    let parse_set = |item| PracticeSet::try_read(item).map(Rc::new);
     let mut course = Course {
         title,
         language,
-        shipped,
+        shipped_ids,
         load_error: None,
         lessons: parse_groups(&file, Part::Lesson, Lesson::try_from_json)?,
         challenges: parse_groups(&file, Part::Challenge, Challenge::try_from_json)?,
-        offered: Vec::new(),
+        linked_challenges: Vec::new(),
         scenarios,
-        practice: Part::Practice.items(&file).into_iter().map(set).collect::<Result<_, _>>()?,
+        practice: Part::Practice.items(&file).into_iter().map(parse_set).collect::<Result<_, _>>()?,
         exercises: Part::Exercise.items(&file).into_iter().filter_map(ListedExercise::of).collect(),
         decks,
     };
     if source != SHIPPED {
-        course.offered = load_linked_challenges(&course).await;
+        course.linked_challenges = load_linked_challenges(&course).await;
     }
     Ok(course)
 }
@@ -299,12 +308,16 @@ fn parse_groups<T>(
     part: Part,
     parse: fn(&str) -> Result<T, DocumentError>,
 ) -> Result<Vec<Group<T>>, LoadError> {
-    let group = |group: &Value| {
-        let items = group[part.field_in_group().unwrap_or_default()].as_array().into_iter().flatten();
-        let items = items.map(|item| parse(&item.to_string()).map(Rc::new)).collect::<Result<_, _>>()?;
-        Ok((Header::read(group).title, items))
-    };
-    file[part.field()].as_array().into_iter().flatten().map(group).collect()
+    let items_field = part.field_in_group().unwrap_or_default();
+    let mut groups = Vec::new();
+    for group in file[part.field()].as_array().into_iter().flatten() {
+        let mut items = Vec::new();
+        for item in group[items_field].as_array().into_iter().flatten() {
+            items.push(Rc::new(parse(&item.to_string())?));
+        }
+        groups.push((Header::read(group).title, items));
+    }
+    Ok(groups)
 }
 
 /// Loads the shipped challenges that the lessons link to but the course does not list. Skips any that fail to load.

@@ -61,7 +61,8 @@ pub fn focus(element: Option<HtmlElement>) {
 /// Wraps a click handler to ignore the second click of a double click, since the first may have replaced the button.
 pub fn ignore_double_click(handler: impl Fn()) -> impl Fn(MouseEvent) {
     move |event| {
-        if event.detail() < 2 {
+        let click_count = event.detail();
+        if click_count < 2 {
             handler();
         }
     }
@@ -120,12 +121,21 @@ pub async fn yield_to_event_loop() {
     channel.port1().close();
 }
 
-/// Scrolls an element into view in the next frame. With `at_top`, aligns it to the top even if it is already visible.
-pub fn reveal(selector: String, at_top: bool) {
+/// Scrolls just far enough to make an element visible, in the next frame.
+pub fn reveal(selector: String) {
+    scroll_in_next_frame(selector, ScrollLogicalPosition::Nearest);
+}
+
+/// Scrolls an element to the top of the window in the next frame, even if it is already visible.
+pub fn reveal_at_top(selector: String) {
+    scroll_in_next_frame(selector, ScrollLogicalPosition::Start);
+}
+
+fn scroll_in_next_frame(selector: String, alignment: ScrollLogicalPosition) {
     let scroll = Closure::once_into_js(move || {
         if let Some(element) = find::<Element>(&selector) {
             let options = web_sys::ScrollIntoViewOptions::new();
-            options.set_block(if at_top { ScrollLogicalPosition::Start } else { ScrollLogicalPosition::Nearest });
+            options.set_block(alignment);
             element.scroll_into_view_with_scroll_into_view_options(&options);
         }
     });

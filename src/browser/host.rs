@@ -71,21 +71,24 @@ impl Remote {
     pub fn status(&self) -> Object {
         let state = self.actions.state();
         let playback = &self.actions.playback;
-        let (kind, title, step) = match &state.screen {
-            Screen::Practice(_) => ("practice", "", 0),
-            Screen::Identify(_) | Screen::Sheet(_) | Screen::Handout(..) => ("homework", "", 0),
-            Screen::Page(_) | Screen::Marks(_) => ("list", "", 0),
-            Screen::Activity(Activity::Lesson(LessonProgress { lesson, step, .. })) => {
-                ("lesson", &*lesson.title, step + 1)
-            }
-            Screen::Activity(Activity::Challenge(attempt)) => ("challenge", &*attempt.challenge.title, 0),
-            Screen::Loading(_, None) => ("loading", "", 0),
-            _ => ("run", &*state.scenario.title, 0),
+        let (kind, title) = match &state.screen {
+            Screen::Practice(_) => ("practice", ""),
+            Screen::Identify(_) | Screen::Sheet(_) | Screen::Handout(..) => ("homework", ""),
+            Screen::Page(_) | Screen::Marks(_) => ("list", ""),
+            Screen::Activity(Activity::Lesson(LessonProgress { lesson, .. })) => ("lesson", &*lesson.title),
+            Screen::Activity(Activity::Challenge(attempt)) => ("challenge", &*attempt.challenge.title),
+            Screen::Loading(_, None) => ("loading", ""),
+            _ => ("run", &*state.scenario.title),
         };
+        // Steps count from 1, and 0 means that no lesson is open.
+        let step = state.lesson().map_or(0, |progress| progress.step + 1);
         let event = playback.read(|session, _| session.world().events());
         let hash = playback.read(|session, _| session.world().trace().hash());
         let shown_us = playback.read(|_, shown_us| shown_us);
         let playing = playback.playing();
+        let beat_title = playback.query(|player| player.narrated_beats().last().map(Beat::title).unwrap_or_default());
+        let has_ended = !playing && playback.view().clock.over;
+
         let status = Object::new();
         for (name, value) in [
             ("kind", JsValue::from(kind)),
@@ -94,11 +97,8 @@ impl Remote {
             ("ms", (shown_us as f64 / MICROS_PER_MS).into()),
             ("hash", format!("{hash:016x}").into()),
             ("playing", playing.into()),
-            (
-                "beat",
-                playback.query(|player| player.narrated_beats().last().map(Beat::title).unwrap_or_default()).into(),
-            ),
-            ("ended", (!playing && playback.view().clock.over).into()),
+            ("beat", beat_title.into()),
+            ("ended", has_ended.into()),
             ("step", step.into()),
         ] {
             let _ = Reflect::set(&status, &name.into(), &value);
@@ -126,7 +126,8 @@ impl Remote {
     /// Returns the number of the WebAssembly chunk needed to open a URL.
     #[wasm_bindgen(js_name = partForAddress)]
     pub fn part_for_address(&self, address: &str) -> u8 {
-        Part::for_route(&Route::parse(address).0) as u8
+        let (route, _) = Route::parse(address);
+        Part::for_route(&route) as u8
     }
 
     /// Opens the run of a link.
@@ -154,7 +155,8 @@ impl Remote {
     /// Opens the exercise named by a URL's query and fragment. The status shows when loading has finished.
     #[wasm_bindgen(js_name = openAddress)]
     pub fn open_address(&self, address: &str) {
-        self.actions.show_route(Route::parse(address).0);
+        let (route, _) = Route::parse(address);
+        self.actions.show_route(route);
     }
 
     /// Pins the current content to the iframe, so that links to other screens open in a new tab.
@@ -168,7 +170,7 @@ impl Remote {
         self.actions.snapshot().ok()
     }
 
-    /// Restores the progress that `snapshot` returned. The same content must have just been opened.
+    /// Restores the progress that `place` returned. The same content must have just been opened.
     #[wasm_bindgen(js_name = returnTo)]
     pub fn return_to(&self, snapshot: &str) -> Result<(), JsValue> {
         self.actions.restore_snapshot(snapshot).map_err(to_exception)

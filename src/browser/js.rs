@@ -72,7 +72,12 @@ impl Run {
     /// Advances by `count` events, by default one. Returns how many were executed, which is fewer if the run ends.
     pub fn step(&mut self, count: Option<f64>) -> Result<u32, JsError> {
         let count = event_count("step", count.unwrap_or(1.0))?;
-        Ok((0..count).take_while(|_| self.session.step()).count() as u32)
+        for executed in 0..count {
+            if !self.session.step() {
+                return Ok(executed);
+            }
+        }
+        Ok(count)
     }
 
     /// Goes to the moment after `event` events, or to the end of the run if that is earlier.
@@ -147,8 +152,10 @@ impl Run {
         #[wasm_bindgen(unchecked_param_type = "(line: TraceHead | TraceEvent) => boolean | void")] each: &JsValue,
     ) -> Result<(), JsValue> {
         let each: &Function = each.dyn_ref().ok_or_else(|| JsError::new("trace expects a function"))?;
-        for line in JsonLines::new(Session::initial_world(self.session.recording()).map_err(js_error)?, self.event()) {
-            if each.call1(&JsValue::NULL, &JSON::parse(&line)?)? == JsValue::FALSE {
+        let initial_world = Session::initial_world(self.session.recording()).map_err(js_error)?;
+        for line in JsonLines::new(initial_world, self.event()) {
+            let returned = each.call1(&JsValue::NULL, &JSON::parse(&line)?)?;
+            if returned == JsValue::FALSE {
                 break;
             }
         }

@@ -19,6 +19,7 @@ const LEGACY_RECORD_KEY: &str = "shared progress";
 
 /// Returns what the learner has done so far.
 pub fn record() -> Record {
+    // Prefer this course's record. Fall back to the legacy snapshot, or to its source if no snapshot exists yet.
     let text = [&store::scoped_key(RECORD_KEY), LEGACY_RECORD_KEY, RECORD_KEY].into_iter().find_map(storage::read);
     Record::from_json(&text.unwrap_or_default())
 }

@@ -44,16 +44,24 @@ impl Part {
     /// Returns the last part needed to open `route`.
     pub fn for_route(route: &Route) -> Part {
         let has_extra_panels = Layout { perspective: None, ..route.layout } != Layout::default();
-        let for_screen = match route.destination {
-            _ if has_extra_panels => Part::Rest,
-            _ if route.layout.perspective.is_some() => Part::Embeds,
+        let for_screen = if has_extra_panels {
+            Part::Rest
+        } else if route.layout.perspective.is_some() {
+            Part::Embeds
+        } else {
+            Part::for_destination(&route.destination)
+        };
+        let for_run = route.run.as_deref().map_or(Part::First, Part::for_text);
+        for_screen.max(for_run)
+    }
+
+    fn for_destination(destination: &Destination) -> Part {
+        match destination {
             Destination::Run => Part::First,
             Destination::Scenario(_) | Destination::Protocol(_) => Part::Runs,
             Destination::Lesson(..) | Destination::ReleasedStep(..) | Destination::Deck(..) => Part::Lessons,
             _ => Part::Rest,
-        };
-        let for_run = route.run.as_deref().map_or(Part::First, Part::for_text);
-        for_screen.max(for_run)
+        }
     }
 
     /// Returns the last part needed to open a link or the text of a file.

@@ -11,7 +11,7 @@ use consensus_engine::session::Session;
 use consensus_presentation::player::Player;
 use consensus_presentation::player::pace::SLOW;
 use consensus_presentation::setup;
-use consensus_presentation::stage::traffic::DETAILED;
+use consensus_presentation::stage::traffic::DETAILED as MAX_DETAILED_MESSAGES;
 use consensus_presentation::view::{View, ViewOptions};
 use gloo::utils::window;
 use std::cell::RefCell;
@@ -217,12 +217,17 @@ impl Playback {
         let was_playing = inner.player.playing();
         inner.player.advance(now);
         let playing = inner.player.playing();
+
         let interval_elapsed = now - inner.published_at >= inner.publish_interval_ms();
-        let should_publish = inner.stale || was_playing != playing || (playing && interval_elapsed);
+        let started_or_stopped = was_playing != playing;
+        let should_publish = inner.stale || started_or_stopped || (playing && interval_elapsed);
         inner.paint(should_publish);
         let view = if should_publish { Some(inner.view_to_publish(now)) } else { None };
+
         let searching = inner.player.continue_search();
-        inner.stale |= searching;
+        if searching {
+            inner.stale = true;
+        }
         let subscriber = inner.subscriber.clone();
         // Release the borrow first, because the subscriber may use this handle.
         drop(inner);
@@ -237,7 +242,7 @@ impl Playback {
 
 impl Inner {
     fn publish_interval_ms(&self) -> f64 {
-        let has_few_messages = || self.player.session().world().in_flight().nth(DETAILED).is_none();
+        let has_few_messages = || self.player.session().world().in_flight().nth(MAX_DETAILED_MESSAGES).is_none();
         if self.player.speed() <= SLOW && has_few_messages() { SLOW_PUBLISH_INTERVAL_MS } else { PUBLISH_INTERVAL_MS }
     }
 

@@ -105,10 +105,16 @@ pub struct Material {
     pub file: Value,
     /// The parsed file, with all references resolved.
     pub source: Source,
-    /// The draft that it was made from, and the name under which the lecturer's copy has been saved.
-    pub draft: Option<(Key, String)>,
-    /// Whether students get the hints, unless the lecturer decides otherwise.
-    pub hints: bool,
+    /// `None` unless the handout is made from a draft.
+    pub draft: Option<SavedDraft>,
+    pub hints_by_default: bool,
+}
+
+/// A draft that the lecturer has downloaded as a backup.
+#[derive(PartialEq)]
+pub struct SavedDraft {
+    pub key: Key,
+    pub file_name: String,
 }
 
 /// The format in which students get a handout.
@@ -249,10 +255,18 @@ pub enum PinnedContent {
 /// The state of the authoring toolbar, with which a lecturer turns a run into teaching material.
 #[derive(Clone, Copy, Default)]
 pub struct Authoring {
-    /// The point at which students take control: the [`State::visit`] in which it was marked, and the event count.
-    pub takeover: Option<(u32, u32)>,
+    pub takeover: Option<Takeover>,
     /// The draft of the challenge whose run is being recorded again.
     pub draft: Option<Key>,
+}
+
+/// The point in a run at which students take control.
+#[derive(Clone, Copy)]
+pub struct Takeover {
+    /// The [`State::visit`] in which the lecturer marked the point.
+    pub visit: u32,
+    /// The number of events before the point.
+    pub event: u32,
 }
 
 /// The state of the root component.

@@ -9,7 +9,7 @@ use super::{Context, Page, Route};
 impl Route {
     /// Works like [`Route::parse`], except that a URL without a destination opens the list of lessons.
     pub fn parse_in_course(address: &str) -> Route {
-        let route = Route::parse(address).0;
+        let (route, _) = Route::parse(address);
         let query = address.split('#').next().unwrap_or_default();
         let has_page_parameter = Query::parse(query).take("page").is_some();
         if route == Route::default() && !has_page_parameter { Page::Lessons.into() } else { route }

@@ -7,7 +7,7 @@ use super::{ActionError, Actions};
 use crate::courses;
 use crate::drafts::{self, Key};
 use crate::route::Page;
-use crate::state::{Authoring, Screen};
+use crate::state::{Authoring, Screen, Takeover};
 use consensus_engine::learning::Challenge;
 use consensus_engine::scenario::Recording;
 use consensus_presentation::authoring::challenge::{self, words};
@@ -32,13 +32,14 @@ impl Actions {
     /// Marks the current event as the takeover, or removes the mark if it is already there.
     pub fn mark_takeover(&self) {
         let now = self.playback.read(|session, _| session.world().events());
-        let takeover = if self.takeover() == Some(now) { None } else { Some((self.state().visit, now)) };
+        let mark = Takeover { visit: self.state().visit, event: now };
+        let takeover = if self.takeover() == Some(now) { None } else { Some(mark) };
         self.set_authoring(Some(Authoring { takeover, ..self.state().authoring.unwrap_or_default() }));
     }
 
     /// Returns the number of events after which students take over, if that is marked in the current run.
     pub fn takeover(&self) -> Option<u32> {
-        let (visit, event) = self.state().authoring?.takeover?;
+        let Takeover { visit, event } = self.state().authoring?.takeover?;
         if visit != self.state().visit {
             // The mark was set in an earlier run.
             return None;
@@ -76,7 +77,8 @@ impl Actions {
             self.show_run_on(Screen::Run);
             Ok(())
         })?;
-        self.set_authoring(Some(Authoring { takeover: Some((self.state().visit, takeover)), draft: Some(key) }));
+        let mark = Takeover { visit: self.state().visit, event: takeover };
+        self.set_authoring(Some(Authoring { takeover: Some(mark), draft: Some(key) }));
         Ok(())
     }
 

@@ -22,14 +22,22 @@ pub(super) fn drafted_assignments() -> Vec<Assignment> {
     let drafts = drafts::all();
     let standalone = drafts.iter().filter_map(|(key, draft)| Entry::of_draft(*key, draft));
     let in_courses = drafts.iter().flat_map(|(_, draft)| Outline::read(draft).groups).flat_map(|group| group.entries);
-    let to_assignment = |entry: Entry| match entry.part {
-        Part::Challenge => Challenge::try_from_json(&entry.item.to_string())
-            .ok()
-            .map(|challenge| Assignment::Challenge(challenge.into())),
-        Part::Practice => PracticeSet::try_read(&entry.item).ok().map(|set| Assignment::Practice(set.into())),
+    standalone.chain(in_courses).filter_map(parse_assignment).collect()
+}
+
+/// Parses a course entry, if it is a valid challenge or practice set.
+fn parse_assignment(entry: Entry) -> Option<Assignment> {
+    match entry.part {
+        Part::Challenge => {
+            let challenge = Challenge::try_from_json(&entry.item.to_string()).ok()?;
+            Some(Assignment::Challenge(challenge.into()))
+        }
+        Part::Practice => {
+            let set = PracticeSet::try_read(&entry.item).ok()?;
+            Some(Assignment::Practice(set.into()))
+        }
         _ => None,
-    };
-    standalone.chain(in_courses).filter_map(to_assignment).collect()
+    }
 }
 
 impl Actions {
@@ -54,7 +62,9 @@ impl Actions {
 
     /// Previews the course draft `key` as students will see it, starting at `destination`.
     pub async fn preview_course(&self, key: Key, destination: Destination) -> Result<(), ActionError> {
-        let text = StudentsCopy::try_begin(&super::drafts::ready_to_save(key)?.file)?.try_text(false)?;
+        let draft = super::drafts::ready_to_save(key)?;
+        let include_hints = false;
+        let text = StudentsCopy::try_begin(&draft.file)?.try_text(include_hints)?;
         self.show_course(OpenedCourse { text, draft: Some(key) }, destination).await
     }
 
@@ -63,7 +73,7 @@ impl Actions {
     pub async fn hand_out_homework(&self, address: &str) -> Result<(), ActionError> {
         let plan = json::try_parse(courses::fetch(address).await?.as_bytes())?;
         let practice_set = &plan[Part::Practice.field()][0];
-        self.open_handout_screen(&practice_set.to_string(), None, false).await
+        self.open_handout_screen(&practice_set.to_string()).await
     }
 
     /// Makes a preview or a local file this tab's course, and navigates to `destination`.

@@ -19,22 +19,31 @@ use std::rc::Rc;
 /// The storage key of the deck that the user last opened from a file.
 const DECK_KEY: &str = "deck";
 
+/// A direction in which to move through a deck.
+#[derive(Clone, Copy)]
+pub enum Direction {
+    Back,
+    Forward,
+}
+
 impl Actions {
     /// Plays to the next beat, or goes to the next slide after the last beat. Shows a notice if there is neither. A
     /// slide ends when its beats start to repeat.
     pub fn next_beat(&self) {
         let slide = self.slide();
         let play = if slide.is_some() { Player::play_to_next_stop } else { Player::next_beat };
-        if !self.shows_plain_slide() && self.playback.change(play) {
+        let has_moved = !self.shows_plain_slide() && self.playback.change(play);
+        if has_moved {
             if dom::reduced_motion() {
                 self.playback.pause();
             }
             return self.set_notice(None);
         }
         match slide {
-            Some(location) => {
-                self.show_slide_or_notify(self.adjacent_slide(&location, 1, Entry::Beginning), words::LAST)
-            }
+            Some(location) => self.show_slide_or_notify(
+                self.adjacent_slide(&location, Direction::Forward, Entry::Beginning),
+                words::LAST,
+            ),
             None => self.notify(self.explain_last_beat()),
         }
     }
@@ -54,11 +63,14 @@ impl Actions {
     /// Goes to the previous beat, or to the end of the previous slide. Shows a notice if there is neither.
     pub fn previous_beat(&self) {
         let slide = self.slide();
-        if !self.shows_plain_slide() && self.playback.change(Player::previous_beat) {
+        let has_moved = !self.shows_plain_slide() && self.playback.change(Player::previous_beat);
+        if has_moved {
             return self.set_notice(None);
         }
         match slide {
-            Some(location) => self.show_slide_or_notify(self.adjacent_slide(&location, -1, Entry::End), words::FIRST),
+            Some(location) => {
+                self.show_slide_or_notify(self.adjacent_slide(&location, Direction::Back, Entry::End), words::FIRST)
+            }
             None => self.notify(labels::AT_START.to_owned()),
         }
     }
@@ -74,15 +86,24 @@ impl Actions {
         }
     }
 
-    /// Returns the next slide for an `offset` of 1, or the previous one for -1. At either end of a deck, continues in
-    /// the adjacent deck of the course.
-    pub fn adjacent_slide(&self, location: &Place, offset: isize, entry: Entry) -> Option<Place> {
-        location.turned(offset, entry.clone()).or_else(|| {
-            let course = self.state().course.clone()?.ok()?;
-            let deck_index = course.decks.iter().position(|deck| deck.source == location.deck.source)?;
-            let deck = course.decks.get(deck_index.checked_add_signed(offset)?)?.clone();
-            Some(Place { slide: if offset < 0 { deck.slides.len() - 1 } else { 0 }, deck, entry })
-        })
+    /// Returns the next or the previous slide. At either end of a deck, continues in the course's adjacent deck.
+    pub fn adjacent_slide(&self, location: &Place, direction: Direction, entry: Entry) -> Option<Place> {
+        let offset: isize = match direction {
+            Direction::Back => -1,
+            Direction::Forward => 1,
+        };
+        if let Some(in_same_deck) = location.turned(offset, entry.clone()) {
+            return Some(in_same_deck);
+        }
+
+        let course = self.state().course.clone()?.ok()?;
+        let deck_index = course.decks.iter().position(|deck| deck.source == location.deck.source)?;
+        let deck = course.decks.get(deck_index.checked_add_signed(offset)?)?.clone();
+        let slide = match direction {
+            Direction::Back => deck.slides.len() - 1,
+            Direction::Forward => 0,
+        };
+        Some(Place { deck, slide, entry })
     }
 
     fn show_slide_or_notify(&self, location: Option<Place>, message: &str) {

@@ -5,7 +5,7 @@ use super::{ActionError, Actions};
 use crate::download::save;
 use crate::drafts::{self, Key};
 use crate::route::{Page, Route};
-use crate::state::Authoring;
+use crate::state::{Authoring, SavedDraft};
 use crate::{courses, dom, storage};
 use consensus_presentation::authoring::challenge::{self, Review};
 use consensus_presentation::authoring::steps::lesson;
@@ -94,8 +94,8 @@ impl Actions {
             // Only the validation is needed here.
             Review::try_begin(&draft)?;
         }
-        let (name, text) = self.download_lecturer_copy(key)?;
-        self.open_handout_screen(&text, Some((key, name)), challenge::gives_hints(&draft)).await
+        let (file_name, text) = self.download_lecturer_copy(key)?;
+        self.show_handout(&text, Some(SavedDraft { key, file_name }), challenge::gives_hints(&draft)).await
     }
 
     /// Opens the authoring toolbar with this state, or closes it for `None`.

@@ -4,7 +4,7 @@
 //! *handout* is the students' copy of it, without solutions.
 
 use super::course::drafted_assignments;
-use super::homework::{markable_assignments, open_for_marking};
+use super::homework::{is_handout, markable_assignments, open_for_marking};
 use super::{ActionError, Actions};
 use crate::courses::{self, OpenedCourse};
 use crate::drafts::{self, Key};
@@ -20,7 +20,7 @@ use consensus_engine::scenario::{Scenario, bounds, json, link, program};
 use consensus_presentation::authoring::internal::{Fields, Header};
 use consensus_presentation::authoring::{Draft, Kind};
 use consensus_presentation::collection::Part;
-use consensus_presentation::homework::Assignment;
+use consensus_presentation::homework::{Assignment, Source};
 use consensus_presentation::marks::Class;
 use consensus_presentation::outline::{self, Outline};
 use consensus_presentation::record::{self, Record};
@@ -40,16 +40,20 @@ async fn extract_json(bytes: &[u8]) -> Result<Option<String>, ActionError> {
         // A ZIP file may be a spreadsheet, for which a later step has a better error message.
         return if is_html { Err(ActionError::NoCourseInFile) } else { Ok(None) };
     };
+    unwrap_single_item(text).map(Some)
+}
+
+/// Returns the JSON of the only item in the course `text`, if the course is just a wrapper: it has that item's title,
+/// and no draft of its own. Otherwise returns `text`.
+fn unwrap_single_item(text: String) -> Result<String, ActionError> {
     let all_drafts = drafts::all();
     let file = json::try_parse(text.as_bytes())?;
     let course = outline::try_reopen(&text, &all_drafts)?;
     let items: Vec<_> = Part::ALL.into_iter().flat_map(|part| part.items(&file)).collect();
-    Ok(Some(match items[..] {
-        [item] if item["title"] == file["title"] && outline::find_existing_draft(&course, &all_drafts).is_none() => {
-            item.to_string()
-        }
-        _ => text,
-    }))
+    let [item] = items[..] else { return Ok(text) };
+
+    let is_wrapper = item["title"] == file["title"] && outline::find_existing_draft(&course, &all_drafts).is_none();
+    Ok(if is_wrapper { item.to_string() } else { text })
 }
 
 /// Returns the draft from which the handout of a challenge was made. The draft may have changed since.
@@ -57,18 +61,19 @@ fn source_draft(handout: &str) -> Option<Key> {
     let all_drafts = drafts::all();
     let outline = Outline::read(&outline::try_reopen(handout, &all_drafts).ok()?);
     let entry = outline.entries().next()?;
-    let is_source = |key: &Key| drafts::handed_out(*key).is_some_and(|version| version.file["id"] == entry.item["id"]);
-    entry.draft.or_else(|| all_drafts.into_iter().map(|(key, _)| key).find(is_source))
-}
+    if entry.draft.is_some() {
+        return entry.draft;
+    }
 
-fn is_handout(assignment: &Assignment) -> bool {
-    assignment.challenge().is_some_and(|challenge| challenge.handout)
+    // No current draft matches, so look among the versions that were handed out.
+    let is_source = |key: &Key| drafts::handed_out(*key).is_some_and(|version| version.file["id"] == entry.item["id"]);
+    all_drafts.into_iter().map(|(key, _)| key).find(is_source)
 }
 
 /// Returns the assignments that submissions can be marked against, in order of preference: files opened since the page
 /// loaded stay first, and drafts precede the site's challenges and handouts.
 fn marking_candidates(course: &courses::Course) -> Vec<Assignment> {
-    let mut candidates = markable_assignments(&mut course.all_challenges().cloned());
+    let mut candidates = markable_assignments(course.all_challenges().cloned());
     let ranks_after_drafts = |assignment: &Assignment| {
         assignment.challenge().is_some_and(|challenge| challenge.handout || courses::site_has_challenge(challenge))
     };
@@ -101,7 +106,6 @@ impl Actions {
         let Some(text) = extract_json(bytes).await? else { return self.open_course_file(bytes).await };
         input::try_check_size(text.len() as u64, bounds::FILE_BYTES)?;
         let file = json::try_parse(text.as_bytes())?;
-        let screen = self.state().screen.clone();
         let part = Part::of(&file);
         match part {
             Some(Part::Scenario) => return self.open_run_file(&text),
@@ -112,32 +116,46 @@ impl Actions {
             None if file.get("title").is_none() => return self.open_course_file(bytes).await,
             _ => {}
         }
-        if screen.destination() == Destination::Page(Page::Marking)
-            && let source = open_for_marking(&text).await?
-            && !source.assignments.is_empty()
-        {
-            if let Screen::Marks(class) = screen
-                && let Some(table) = &class.file
-            {
-                // Mark the open submissions again, now that more assignments are known.
-                return self.open_course_file(table).await;
+
+        let screen = self.state().screen.clone();
+        if screen.destination() == Destination::Page(Page::Marking) {
+            let source = open_for_marking(&text).await?;
+            if !source.assignments.is_empty() {
+                return self.continue_marking(&screen, &source).await;
             }
-            self.notify(sections::words::open_for_marking(source.title()));
-            return Ok(());
         }
+
         let header = Header::read(&file);
         if header.handout
             && let Some(key) = source_draft(&text)
         {
             self.navigate(Page::Draft(key.to_string()));
-        } else if header.handout || part == Some(Part::Practice) {
-            self.open_handout_screen(&text, None, false).await?;
-        } else {
-            match Draft::try_from_file(&text)? {
-                draft if draft.kind == Kind::Course => self.edit_course(&text)?,
-                draft => self.open_draft(draft),
-            }
+            return Ok(());
         }
+        if header.handout || part == Some(Part::Practice) {
+            return self.open_handout_screen(&text).await;
+        }
+        self.open_in_editor(&text)
+    }
+
+    /// Marks the open submissions again, now that the assignments in `source` are known. If no submissions are open,
+    /// asks for them.
+    async fn continue_marking(&self, screen: &Screen, source: &Source) -> Result<(), ActionError> {
+        if let Screen::Marks(class) = screen
+            && let Some(table) = &class.file
+        {
+            return self.open_course_file(table).await;
+        }
+        self.notify(sections::words::open_for_marking(source.title()));
+        Ok(())
+    }
+
+    fn open_in_editor(&self, text: &str) -> Result<(), ActionError> {
+        let draft = Draft::try_from_file(text)?;
+        if draft.kind == Kind::Course {
+            return self.edit_course(text);
+        }
+        self.open_draft(draft);
         Ok(())
     }
 
@@ -159,29 +177,36 @@ impl Actions {
         if !json::resembles(&text) {
             return self.open_submissions(bytes).await;
         }
-        match self.open_exercise(&text)? {
-            Some(Document::Collection(_)) => {
-                let file = json::try_parse(text.as_bytes())?;
-                let is_deck = Part::ALL.iter().all(|part| *part == Part::Scenario || file.get(part.field()).is_none());
-                if !is_deck {
-                    let opened = OpenedCourse { text: text.into_owned(), draft: None };
-                    return self.show_course(opened, Destination::Page(Page::Lessons)).await;
-                }
-                if let Some(deck) = courses::read_deck(&text, "").await? {
-                    self.store_deck(&text);
-                    self.open_deck(deck);
-                }
-            }
-            Some(Document::Progress(_)) => {
-                let added = learner::update(|record| record.merge(&Record::from_json(&text)));
-                self.navigate(Page::Lessons);
-                if !learner::is_persisted() {
-                    return Err(ActionError::ProgressNotStored);
-                }
-                self.notify(record::words::merged(added));
-            }
-            _ => {}
+        match self.open_if_activity(&text)? {
+            Some(Document::Collection(_)) => self.open_collection(&text).await,
+            Some(Document::Progress(_)) => self.import_progress(&text),
+            _ => Ok(()),
         }
+    }
+
+    /// Opens a collection as a course, or as a slide deck if it contains only scenarios.
+    async fn open_collection(&self, text: &str) -> Result<(), ActionError> {
+        let file = json::try_parse(text.as_bytes())?;
+        let is_course = Part::ALL.iter().any(|part| *part != Part::Scenario && file.get(part.field()).is_some());
+        if is_course {
+            let opened = OpenedCourse { text: text.to_owned(), draft: None };
+            return self.show_course(opened, Destination::Page(Page::Lessons)).await;
+        }
+        if let Some(deck) = courses::read_deck(text, "").await? {
+            self.store_deck(text);
+            self.open_deck(deck);
+        }
+        Ok(())
+    }
+
+    /// Merges an exported progress file into the learner's record.
+    fn import_progress(&self, text: &str) -> Result<(), ActionError> {
+        let added = learner::update(|record| record.merge(&Record::from_json(text)));
+        self.navigate(Page::Lessons);
+        if !learner::is_persisted() {
+            return Err(ActionError::ProgressNotStored);
+        }
+        self.notify(record::words::merged(added));
         Ok(())
     }
 
@@ -196,16 +221,18 @@ impl Actions {
             Err(_) => true,
         };
         if is_run {
-            return self.open_run_file(&text).map(|()| self.playback.pause());
+            self.open_run_file(&text)?;
+            self.playback.pause();
+            return Ok(());
         }
-        match self.open_exercise(&text)? {
+        match self.open_if_activity(&text)? {
             None => Ok(()),
             Some(_) => Err(ActionError::NotEmbeddable),
         }
     }
 
     /// Opens a lesson, a challenge or a practice set and returns `None`. Any other document is returned unopened.
-    fn open_exercise(&self, text: &str) -> Result<Option<Document>, ActionError> {
+    fn open_if_activity(&self, text: &str) -> Result<Option<Document>, ActionError> {
         if json::try_parse(text.as_bytes()).is_ok_and(|json| PracticeSet::resembles(&json)) {
             self.visit(|| self.open_practice_set(text).unwrap_or(Ok(())))?;
             return Ok(None);

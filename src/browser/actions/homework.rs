@@ -7,8 +7,7 @@ use super::challenge::drafted_challenges;
 use super::navigation::OpenScreen;
 use super::{ActionError, Actions};
 use crate::address::{self, HistoryEntry};
-use crate::drafts::Key;
-use crate::state::{Activity, Material, Screen};
+use crate::state::{Activity, Material, SavedDraft, Screen};
 use crate::{courses, results};
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::internal::Stamp;
@@ -27,16 +26,26 @@ thread_local! {
 
 /// Returns the assignments that submissions can be marked against, in order of preference: opened files, drafts, then
 /// `others`. Handouts are moved to the end.
-pub(super) fn markable_assignments(others: &mut dyn Iterator<Item = Rc<Challenge>>) -> Vec<Assignment> {
+pub(super) fn markable_assignments(others: impl Iterator<Item = Rc<Challenge>>) -> Vec<Assignment> {
     let others = drafted_challenges()
         .chain(others)
         .filter(|challenge| student_of(&challenge.scenario).is_none())
         .map(Assignment::Challenge);
     let all = OPENED.with_borrow(Vec::clone).into_iter().chain(others);
-    let (handouts, mut originals): (Vec<_>, Vec<_>) =
-        all.partition(|assignment| matches!(assignment, Assignment::Challenge(assignment) if assignment.handout));
+    let (handouts, mut originals): (Vec<_>, Vec<_>) = all.partition(is_handout);
     originals.extend(handouts);
     originals
+}
+
+pub(super) fn is_handout(assignment: &Assignment) -> bool {
+    assignment.challenge().is_some_and(|challenge| challenge.handout)
+}
+
+/// Finds the challenge from which a student's instance was made: among the opened files, or else the drafts.
+fn find_original_challenge(id: &str) -> Option<Rc<Challenge>> {
+    let opened = OPENED
+        .with_borrow(|all| all.iter().filter_map(Assignment::challenge).find(|challenge| challenge.id == id).cloned());
+    opened.or_else(|| drafted_challenges().find(|draft| draft.id == id))
 }
 
 fn record_opened(assignment: Assignment) {
@@ -50,7 +59,8 @@ impl Actions {
     /// Returns the challenge as `student` plays it. If it is personal and the student is unknown, asks for the ID
     /// instead.
     pub(super) fn instance_for(&self, challenge: Rc<Challenge>, student: Option<Student>) -> Option<Rc<Challenge>> {
-        if student_of(&challenge.scenario).is_some() {
+        let is_already_an_instance = student_of(&challenge.scenario).is_some();
+        if is_already_an_instance {
             return Some(challenge);
         }
         // Trying out a draft must not make marking prefer it to the version that students have.
@@ -77,20 +87,14 @@ impl Actions {
 
     /// Asks for another ID for the current challenge or practice set. The back button returns to the current work.
     pub fn change_student(&self) {
-        let find_opened = |id: &str| {
-            OPENED.with_borrow(|all| {
-                all.iter().filter_map(Assignment::challenge).find(|challenge| challenge.id == id).cloned()
-            })
-        };
         let screen = match &self.state().screen {
-            Screen::Sheet(sheet) => Some(Screen::Sheet(Sheet::new(sheet.set.clone(), None))),
+            Screen::Sheet(sheet) => Screen::Sheet(Sheet::new(sheet.set.clone(), None)),
             Screen::Activity(Activity::Challenge(attempt)) => {
-                let id = &attempt.challenge.id;
-                find_opened(id).or_else(|| drafted_challenges().find(|draft| draft.id == *id)).map(Screen::Identify)
+                let Some(original) = find_original_challenge(&attempt.challenge.id) else { return };
+                Screen::Identify(original)
             }
-            _ => None,
+            _ => return,
         };
-        let Some(screen) = screen else { return };
         self.save_to_history();
         address::write(&screen.destination().into(), HistoryEntry::New);
         self.set_screen(screen);
@@ -131,10 +135,13 @@ impl Actions {
     /// Opens the file of a practice set. Returns `None` if `text` is not such a file.
     pub(super) fn open_practice_set(&self, text: &str) -> Option<Result<(), ActionError>> {
         let json = json::try_parse(text.as_bytes()).ok().filter(PracticeSet::resembles)?;
-        Some(PracticeSet::try_read(&json).map_err(ActionError::from).map(Rc::new).map(|set| {
-            record_opened(Assignment::Practice(set.clone()));
-            self.set_sheet(Sheet::new(set, None));
-        }))
+        let set = match PracticeSet::try_read(&json) {
+            Ok(set) => Rc::new(set),
+            Err(error) => return Some(Err(error.into())),
+        };
+        record_opened(Assignment::Practice(set.clone()));
+        self.set_sheet(Sheet::new(set, None));
+        Some(Ok(()))
     }
 
     /// Opens a link to a practice set. Returns `None` if `text` is not such a link.
@@ -151,17 +158,22 @@ impl Actions {
         Ok(Box::new(move || actions.open_practice_set(&text).unwrap_or(Err(wrong_file_error))))
     }
 
-    /// Opens the screen that exports a file for students. `draft` holds the key of the source draft and the file name
-    /// of the lecturer's copy. `hints` is whether hints are included by default.
-    pub(super) async fn open_handout_screen(
+    /// Opens the screen that exports the students' copy of a file.
+    pub(super) async fn open_handout_screen(&self, text: &str) -> Result<(), ActionError> {
+        let hints_by_default = false;
+        self.show_handout(text, None, hints_by_default).await
+    }
+
+    /// Works like [`Self::open_handout_screen`], for a file that may come from a draft.
+    pub(super) async fn show_handout(
         &self,
         text: &str,
-        draft: Option<(Key, String)>,
-        hints: bool,
+        draft: Option<SavedDraft>,
+        hints_by_default: bool,
     ) -> Result<(), ActionError> {
         let file = json::try_parse(text.as_bytes())?;
         let source = open_for_marking(text).await?;
-        self.visit_screen(Screen::Handout(Rc::new(Material { file, source, draft, hints })));
+        self.visit_screen(Screen::Handout(Rc::new(Material { file, source, draft, hints_by_default })));
         Ok(())
     }
 }

@@ -3,23 +3,22 @@
 //! A *link* is a run encoded as text. All screens share one player, so the run of the main playground screen is
 //! *suspended* (saved) while another screen is open. The *workbench* is the editor for protocols written in JavaScript.
 
+mod layout;
+mod runs;
+
 use super::{ActionError, Actions};
 use crate::address::{self, HistoryEntry};
 use crate::dom;
 use crate::route::{Destination, Dialog, Layout, Page, Pane, Route};
 use crate::sections::{Section, words};
-use crate::state::{Activity, LookaheadStatus, Notice, Overlay, Screen, SuspendedRun, WorkbenchStatus};
-use consensus_engine::internal::protocol_id;
-use consensus_engine::protocol::{NodeId, Problem};
+use crate::state::{Activity, LookaheadStatus, Overlay, Screen, WorkbenchStatus};
 use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{RecordingError, Scenario, library, link};
-use consensus_engine::session::Session;
+use consensus_engine::scenario::{RecordingError, library};
 use consensus_presentation::clients::{self, history_file::JudgedHistory};
 use consensus_presentation::compare::Kind;
-use consensus_presentation::details::Details;
 use consensus_presentation::glossary::{self, Tool};
 use consensus_presentation::player::Player;
-use consensus_presentation::{figure, setup, workbench};
+use consensus_presentation::setup;
 use std::mem::discriminant;
 use std::rc::Rc;
 
@@ -29,12 +28,14 @@ impl Actions {
         let state = self.state();
         let mut route = Route { destination: state.screen.destination(), run: None, layout: state.layout };
         match (&state.screen, &state.bench) {
-            (Screen::Loading(route, _), _) => return Ok(route.clone()),
+            (Screen::Loading(requested, _), _) => return Ok(requested.clone()),
             (Screen::Sheet(sheet), _) => route.run = Some(sheet.link()),
             (_, WorkbenchStatus::Waiting(link)) => route.run.clone_from(link),
+            // Keep the author's solution out of the URL while the learner watches it.
             (Screen::Activity(Activity::Challenge(attempt)), _) if attempt.helped.watching => {
                 route.run.clone_from(&state.own_attempt);
             }
+            // The URL of a lesson step has no run, and a solved challenge keeps the link of its solution.
             (Screen::Activity(activity), _) if activity.has_own_address() => {
                 if let Some(solved) = activity.solved() {
                     route = Route { destination: route.destination, ..Route::of_link(solved) };
@@ -92,8 +93,7 @@ impl Actions {
             return self.check_in_place();
         }
         self.save_to_history();
-        let shares_history_entry = previous.shares_history_entry(&route);
-        address::write(&route, if shares_history_entry { HistoryEntry::Same } else { HistoryEntry::New });
+        write_next_route(&previous, &route);
         self.show_route(route);
         // A notice may mean that the route was rejected, so make the URL match the screen.
         if self.state().notice.is_some() {
@@ -116,13 +116,13 @@ impl Actions {
     /// Switches to another view of the run. The back button returns to the previous view.
     pub fn show_pane(&self, pane: Pane) {
         let state = self.state();
-        let is_new = discriminant(&pane) != discriminant(&state.layout.pane)
-            && matches!(state.screen, Screen::Run | Screen::Activity(_));
-        if is_new {
+        let is_other_pane = discriminant(&pane) != discriminant(&state.layout.pane);
+        let adds_history_entry = is_other_pane && matches!(state.screen, Screen::Run | Screen::Activity(_));
+        if adds_history_entry {
             self.save_to_history();
         }
         self.set_pane(pane);
-        if is_new {
+        if adds_history_entry {
             address::write(&self.route(), HistoryEntry::New);
         }
     }
@@ -134,8 +134,7 @@ impl Actions {
         self.save_to_history();
         self.suspend_run();
         open()?;
-        let shares_history_entry = previous.shares_history_entry(&self.route());
-        address::write(&self.route(), if shares_history_entry { HistoryEntry::Same } else { HistoryEntry::New });
+        write_next_route(&previous, &self.route());
         dom::scroll_to_top();
         Ok(())
     }
@@ -148,22 +147,6 @@ impl Actions {
         });
     }
 
-    /// Saves the playground's run if it is on screen, so that *Play* can return to it.
-    fn suspend_run(&self) {
-        if matches!(self.state().screen, Screen::Run) {
-            let recording = Some(Rc::new(self.playback.read(|session, _| session.recording())));
-            let link = self.playback.query(Player::try_link).ok();
-            let playing = self.playback.playing();
-            self.update(|state| state.suspended = SuspendedRun { recording, link, playing, replaced: false });
-        }
-    }
-
-    /// Returns whether a link leads back to the playground's own run from another screen.
-    fn is_suspended(&self, link: &str) -> bool {
-        let state = self.state();
-        !matches!(state.screen, Screen::Run) && state.suspended.link.as_deref() == Some(link)
-    }
-
     /// Pauses the run and switches to `screen`, without changing the history.
     pub fn set_screen(&self, screen: Screen) {
         self.playback.pause();
@@ -173,33 +156,40 @@ impl Actions {
     /// Opens a route that is already in the address bar, and shows any error as a notice.
     pub fn show_route(&self, route: Route) {
         // If only the pane differs, do not reopen the run: that would lose its branches and the learner's answers.
-        let state = self.state();
-        let shown = self.route();
-        if state.has_run()
-            && route.layout.pane != shown.layout.pane
-            && (&route.destination, &route.run) == (&shown.destination, &shown.run)
-        {
+        if self.differs_only_in_pane(&route) {
             self.update(|state| {
                 state.layout = Layout::default();
                 state.overlay = None;
             });
             return self.apply_layout(route.layout);
         }
+
         self.suspend_run();
-        let visit = self.state().visit;
-        let opened = self.open_route(&route);
-        if let (Ok(()), Some(progress)) = (&opened, address::progress()) {
+        let previous_visit = self.state().visit;
+        if let Err(error) = self.open_route(&route) {
+            // Fall back to the playground if the failure left nothing to show.
+            let has_opened_screen = self.state().visit != previous_visit;
+            if !has_opened_screen && !self.state().has_run() {
+                self.resume_suspended_run();
+            }
+            return self.show_error(error);
+        }
+
+        if let Some(progress) = address::progress() {
             self.restore_progress(&progress);
         }
-        // Rewrite the URL in its canonical form. The untouched default run keeps the bare URL.
-        if opened.is_ok() && (route != Route::default() || !self.is_untouched_default_run()) {
+        // Rewrite the URL in its canonical form.
+        let keeps_bare_url = route == Route::default() && self.is_untouched_default_run();
+        if !keeps_bare_url {
             self.save_to_history();
         }
-        // Fall back to the playground if the failure left nothing to show.
-        if opened.is_err() && self.state().visit == visit && !self.state().has_run() {
-            self.resume_suspended_run();
-        }
-        self.report_error(opened);
+    }
+
+    /// Returns whether `route` shows the current run in another pane.
+    fn differs_only_in_pane(&self, route: &Route) -> bool {
+        let current = self.route();
+        let is_same_run = route.destination == current.destination && route.run == current.run;
+        self.state().has_run() && is_same_run && route.layout.pane != current.layout.pane
     }
 
     fn open_route(&self, route: &Route) -> Result<(), ActionError> {
@@ -228,7 +218,8 @@ impl Actions {
             (Destination::Workbench(key), None) => self.enter_workbench(Screen::Workbench(key.clone()), None),
             (Destination::Practice(kind, seed), _) => self.open_named_practice(kind, seed.as_deref())?,
             (Destination::Page(Page::Histories), _) => {
-                self.set_screen(Screen::History(Rc::new(JudgedHistory::try_of_file(clients::words::EXAMPLE)?), None));
+                let example = JudgedHistory::try_of_file(clients::words::EXAMPLE)?;
+                self.set_screen(Screen::History(Rc::new(example), None));
             }
             (Destination::Page(page), _) => self.set_screen(Screen::Page(page.clone())),
             (Destination::Lesson(..) | Destination::ReleasedStep(..) | Destination::Challenge(_), _)
@@ -295,168 +286,12 @@ impl Actions {
             actions.save_to_history();
         });
     }
+}
 
-    /// Starts a run in the playground.
-    fn start_in_playground(&self, scenario: &Scenario) -> Result<(), ActionError> {
-        self.playback.change(|player| player.try_start(scenario))?;
-        self.show_run_on(Screen::Run);
-        if !address::embedded() {
-            self.play();
-            self.playback.change(Player::tell_even_rounds);
-        }
-        Ok(())
-    }
-
-    /// Returns to the playground's suspended run, or to the default run if that cannot be restored.
-    fn resume_suspended_run(&self) {
-        let SuspendedRun { recording, playing, replaced, .. } = self.state().suspended.clone();
-        // Reopening loses the run's branches, so do it only if the player has had another run since.
-        if replaced {
-            let restored = recording
-                .is_some_and(|suspended| self.playback.change(|player| player.try_open((*suspended).clone())).is_ok());
-            if !restored {
-                self.playback.change(crate::playback::open_first_run);
-            }
-        }
-        self.show_run_on(Screen::Run);
-        self.playback.change(if playing { Player::play } else { Player::pause });
-    }
-
-    /// Opens a link or a scenario file on `screen`. JavaScript in it waits for the user's consent. Links to practice
-    /// sets and to positions (typed cluster states) open their own screens.
-    pub fn open_link(&self, text: &str, screen: Screen) -> Result<(), ActionError> {
-        if !consensus_engine::scenario::json::resembles(text)
-            && let Some(page) = Page::of_position_link(text)
-        {
-            self.set_screen(Screen::Page(page));
-            return Ok(());
-        }
-        if protocol_id(text).is_none()
-            && let Some(opened) = self.open_sheet(text)
-        {
-            return opened;
-        }
-        if consensus_engine::scenario::program::peek(text).is_some() {
-            self.enter_workbench(screen, Some(text.to_owned()));
-            return Ok(());
-        }
-        self.open_trusted_link(text, screen)
-    }
-
-    /// Opens a link or a scenario file that carries no program, or one that the user has agreed to run.
-    pub fn open_trusted_link(&self, text: &str, screen: Screen) -> Result<(), ActionError> {
-        let warning = self.open_recording(text)?;
-        self.show_run_on(screen);
-        self.set_notice(warning.map(|warning| Notice::Warning(warning.to_string())));
-        self.apply_layout(Route::of_link(text).layout);
-        Ok(())
-    }
-
-    /// Loads the run of a link or a scenario file into the player. Returns the link decoder's warning, if any.
-    fn open_recording(&self, text: &str) -> Result<Option<link::Notice>, ActionError> {
-        if consensus_engine::scenario::json::resembles(text) {
-            let scenario = Scenario::try_from_json(text)?;
-            self.playback.change(|player| player.try_start(&scenario))?;
-            return Ok(None);
-        }
-        let (recording, warning) = link::try_decode(text)?;
-        self.playback.change(|player| player.try_open(recording))?;
-        Ok(warning)
-    }
-
-    /// Shows the run that was just loaded into the player, staying on the current screen if that can show it.
-    pub fn show_run(&self) {
-        self.show_run_on(self.state().screen.clone());
-    }
-
-    /// Shows the run of a session in a lesson or a challenge.
-    pub(super) fn show_session(&self, session: Session, activity: Activity) {
-        self.playback.change(|player| player.take(session));
-        self.show_run_on(Screen::Run);
-        self.show_activity(activity);
-    }
-
-    /// Shows the player's run. A slide can show any run; otherwise a JavaScript protocol opens in the workbench, and a
-    /// built-in one in the playground.
-    pub(super) fn show_run_on(&self, screen: Screen) {
-        let scenario = Rc::new(self.playback.scenario());
-        // An iframe shows the run of a JavaScript protocol without the editor.
-        let needs_workbench = workbench::is_script(scenario.protocol) && !address::embedded();
-        let screen = match screen {
-            Screen::Slide(_) => screen,
-            Screen::Workbench(_) if needs_workbench => screen,
-            _ if needs_workbench => Screen::Workbench(String::new()),
-            _ => Screen::Run,
-        };
-        self.playback.set_options(|options| {
-            options.details = None;
-            options.perspective = None;
-        });
-        self.update(|state| {
-            state.open(screen);
-            state.bench = if needs_workbench { WorkbenchStatus::Running } else { WorkbenchStatus::Closed };
-            if scenario.protocol.problem == Problem::Broadcast {
-                state.lookahead = None;
-            }
-            state.scenario = scenario;
-            state.suspended.replaced = true;
-        });
-        self.playback.publish();
-    }
-
-    /// Applies a layout from a URL, ignoring the parts that are invalid for the current run.
-    fn apply_layout(&self, requested: Layout) {
-        let state = self.state();
-        if !state.has_run() || requested == Layout::default() {
-            return;
-        }
-        let (event_count, message_count) =
-            self.playback.read(|session, _| (session.world().events(), session.world().trace().messages.len()));
-        let exists = |node: &NodeId| node.0 < state.scenario.nodes;
-        let mut layout = Layout { perspective: requested.perspective.filter(exists), ..Layout::default() };
-        if address::embedded() {
-            return self.update(|state| state.layout = layout);
-        }
-        layout.pane = match requested.pane {
-            Pane::Compare(kind) if !Kind::of(&state.scenario).contains(&kind) => {
-                self.show_error(words::NO_COMPARISON);
-                Pane::Stage
-            }
-            pane => pane,
-        };
-        if matches!(layout.pane, Pane::Compare(_)) {
-            layout.fault = requested.fault;
-        }
-        if layout.pane == Pane::Diagram {
-            layout.explained = requested.explained.filter(|event| *event < event_count);
-            layout.clocks = requested.clocks;
-        }
-        if matches!(layout.pane, Pane::Stage | Pane::Diagram) {
-            layout.details = requested.details.filter(|details| match details {
-                Details::Node(node) => exists(node),
-                Details::Message(id) => (*id as usize) < message_count,
-                Details::Algorithm(node) => node.iter().all(exists) && !workbench::is_script(state.scenario.protocol),
-                _ => true,
-            });
-        }
-        self.update(|state| state.layout = layout);
-        if let Some(dialog) = requested.dialog {
-            self.open_dialog(dialog);
-        }
-    }
-
-    fn open_dialog(&self, dialog: Dialog) {
-        match dialog {
-            Dialog::Share => self.share(),
-            Dialog::Check => self.open(Overlay::Check),
-            Dialog::Settings => self.open(Overlay::Settings),
-            Dialog::Networks => self.open(Overlay::Models),
-            Dialog::Partition => self.open(Overlay::Partition),
-            Dialog::Figure => self.open(Overlay::Figure(figure::Request::default())),
-            Dialog::Keys => self.open(Overlay::Keys),
-            Dialog::More => self.open(Overlay::More),
-        }
-    }
+/// Writes `next` to the address bar. Adds a history entry unless the two routes share one.
+fn write_next_route(previous: &Route, next: &Route) {
+    let entry = if previous.shares_history_entry(next) { HistoryEntry::Same } else { HistoryEntry::New };
+    address::write(next, entry);
 }
 
 /// A closure that opens a screen whose files have been loaded. The caller drops it if the user has navigated away.

@@ -1,6 +1,6 @@
 //! Actions for *positions*: cluster states that the user types, such as the logs from an exam question.
 
-use super::{ActionError, Actions};
+use super::{ActionError, Actions, Autoplay};
 use crate::address;
 use crate::route::{Page, Route};
 use consensus_engine::scenario::Scenario;
@@ -14,11 +14,11 @@ impl Actions {
 
     /// Opens a run that demonstrates the answer to a position, and shows any error as a notice. An iframe that is tied
     /// to one embedded item opens the run in a new tab.
-    pub fn open_evidence(&self, scenario_json: &str, autoplay: bool) {
+    pub fn open_evidence(&self, scenario_json: &str, autoplay: Autoplay) {
         self.report_error(self.try_open_evidence(scenario_json, autoplay));
     }
 
-    fn try_open_evidence(&self, scenario_json: &str, autoplay: bool) -> Result<(), ActionError> {
+    fn try_open_evidence(&self, scenario_json: &str, autoplay: Autoplay) -> Result<(), ActionError> {
         let scenario = Scenario::try_from_json(scenario_json)?;
         if self.has_embedded_item() {
             // Load the run only to get its link.
@@ -29,7 +29,7 @@ impl Actions {
             return Ok(());
         }
         self.start(scenario)?;
-        if !autoplay {
+        if autoplay == Autoplay::Off {
             self.playback.pause();
         }
         Ok(())

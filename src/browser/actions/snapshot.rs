@@ -1,4 +1,4 @@
-//! Saves and restores the user's *place*: a JSON snapshot of the screen, the lesson progress and the playback state.
+//! Saves and restores a JSON *snapshot* of the screen, the lesson progress and the playback state.
 //!
 //! The browser's history stores the snapshot across a reload. For an embedded playground the host page stores it, so
 //! that it can remove the iframe and recreate it later.
@@ -6,8 +6,8 @@
 use super::{ActionError, Actions};
 use crate::route::{Context, Destination, Page, Route};
 use crate::state::{Activity, LessonProgress, Screen};
-use consensus_engine::learning::Lesson;
 use consensus_engine::learning::lesson::{Answer, Feedback};
+use consensus_engine::learning::{Challenge, Lesson};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{link, program};
 use consensus_presentation::learning::course::pages;
@@ -19,6 +19,7 @@ use consensus_presentation::practice::Kind;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
+/// The content of a snapshot.
 #[derive(Serialize, Deserialize)]
 struct Place {
     /// The URL of the screen, with its run and layout. Unlike a lesson's usual URL, it always includes the run.
@@ -53,7 +54,7 @@ enum AnswerFields {
 }
 
 impl Actions {
-    /// Returns a snapshot of the user's place as JSON. Fails if the run cannot be encoded as a link.
+    /// Returns the current snapshot as JSON. Fails if the run cannot be encoded as a link.
     pub fn snapshot(&self) -> Result<String, ActionError> {
         let state = self.state();
         let mut route = self.shown_route()?;
@@ -79,10 +80,10 @@ impl Actions {
         serde_json::to_string(&snapshot).map_err(ActionError::Snapshot)
     }
 
-    /// Restores a [snapshot](Actions::place) in an iframe, paused. The iframe must already show the same embedded item.
+    /// Restores a snapshot in an iframe, paused. The iframe must already show the same embedded item.
     pub fn restore_snapshot(&self, text: &str) -> Result<(), ActionError> {
         let snapshot: Place = serde_json::from_str(text).map_err(ActionError::Snapshot)?;
-        let route = Route::parse(&snapshot.address).0;
+        let (route, _) = Route::parse(&snapshot.address);
         let state = self.state();
         if let (Some(progress), Some(step)) = (state.lesson(), snapshot.step) {
             self.restore_step(&progress.lesson, step, &snapshot)?;
@@ -91,6 +92,22 @@ impl Actions {
             Screen::Identify(challenge) => Some(challenge),
             _ => state.activity().and_then(Activity::challenged),
         };
+        self.restore_screen(&route, challenge, snapshot.hints)?;
+
+        if self.state().has_run() {
+            self.update(|state| state.layout = route.layout);
+            self.restore_playback(&snapshot);
+        }
+        Ok(())
+    }
+
+    /// Opens the content of a snapshot's route. `challenge` is the challenge that the iframe shows, if any.
+    fn restore_screen(
+        &self,
+        route: &Route,
+        challenge: Option<&Rc<Challenge>>,
+        hint_count: usize,
+    ) -> Result<(), ActionError> {
         match (&route.destination, &route.run, challenge) {
             (Destination::Practice(kind, Some(seed)), ..) => {
                 if let Some(kind) = Kind::find(kind) {
@@ -99,27 +116,24 @@ impl Actions {
             }
             (Destination::Page(page @ Page::Position { .. }), ..) => self.set_screen(Screen::Page(page.clone())),
             (Destination::Challenge(_), Some(_), Some(challenge)) => {
-                self.update(|state| state.hints = Some((route.destination.clone(), snapshot.hints)));
+                self.update(|state| state.hints = Some((route.destination.clone(), hint_count)));
                 self.open_solved(challenge.clone(), &route.fragment());
             }
+            // A run with a JavaScript program must go through `open_link` below, which asks for consent.
             (Destination::Run | Destination::Lesson(..), Some(run), None) if program::peek(run).is_none() => {
                 self.restore_run(run)?;
             }
             (_, Some(_), _) => self.open_link(&route.fragment(), Screen::Run)?,
             (_, None, _) => {}
         }
-        if self.state().has_run() {
-            self.update(|state| state.layout = route.layout);
-            self.restore_playback(&snapshot);
-        }
         Ok(())
     }
 
-    /// Applies a [snapshot](Actions::place) to the screen that was just opened from its URL. Ignores a snapshot that is
+    /// Applies a snapshot to the screen that was just opened from its URL. Ignores a snapshot that is
     /// malformed, or whose lesson step now has a different scenario.
     pub(super) fn restore_progress(&self, text: &str) {
         let Ok(snapshot) = serde_json::from_str::<Place>(text) else { return };
-        let route = Route::parse(&snapshot.address).0;
+        let (route, _) = Route::parse(&snapshot.address);
         let state = self.state();
         if !state.has_run() || route.destination != state.screen.destination() {
             return;

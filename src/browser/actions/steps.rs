@@ -32,7 +32,11 @@ impl Actions {
             };
             self.report_error(self.visit(open));
         }
-        self.playback.change(|player| (0..offer.late_by).for_each(|_| player.step()));
+        self.playback.change(|player| {
+            for _ in 0..offer.late_by {
+                player.step();
+            }
+        });
         self.set_notice(None);
         self.open(Overlay::Ask(Rc::new(offer)));
     }
@@ -46,16 +50,15 @@ impl Actions {
 
     /// Adds a step or a slide to `draft`, or to a new draft for `None`, and opens the dialog for editing its text.
     pub fn add_part(&self, kind: Kind, draft: Option<Key>, part: Value) {
-        let mut index = 0;
-        let key = match (draft, kind) {
-            (None, Kind::Lesson) => drafts::add(Draft::new(kind, lesson::new(part, dom::random_seed()))),
-            (None, _) => drafts::add(Draft::new(kind, slide::deck(part))),
-            (Some(key), _) => {
-                let add = if kind == Kind::Lesson { lesson::add } else { slide::add };
-                self.edit_draft(key, None, |draft| index = add(&mut draft.file, part));
-                key
-            }
+        let Some(key) = draft else {
+            let file = if kind == Kind::Lesson { lesson::new(part, dom::random_seed()) } else { slide::deck(part) };
+            let key = drafts::add(Draft::new(kind, file));
+            return self.open(Overlay::Added(key, 0));
         };
+
+        let add = if kind == Kind::Lesson { lesson::add } else { slide::add };
+        let mut index = 0;
+        self.edit_draft(key, None, |draft| index = add(&mut draft.file, part));
         self.open(Overlay::Added(key, index));
     }
 

@@ -7,6 +7,8 @@ use std::f64::consts::TAU;
 const FAINT_OPACITY: f64 = 0.3;
 /// The opacity of the background that marks an interval without a leader.
 const SHADE_OPACITY: f64 = 0.13;
+/// How far text is drawn below its anchor, in pixels.
+const TEXT_OFFSET: f64 = 0.5;
 const NORMAL_WEIGHT: u32 = 400;
 const BOLD_WEIGHT: u32 = 650;
 
@@ -86,7 +88,7 @@ fn add_to_path(surface: &Surface, palette: &Palette, form: &Form) {
                 Align::Right => "right",
             });
             let anchor = text.anchor();
-            let _ = ctx.fill_text_with_max_width(&text.words, anchor.x, anchor.y + 0.5, text.area.width);
+            let _ = ctx.fill_text_with_max_width(&text.words, anchor.x, anchor.y + TEXT_OFFSET, text.area.width);
         }
     }
 }
@@ -100,13 +102,12 @@ fn colour(palette: &Palette, ink: Ink) -> &str {
         Ink::Guide => &palette.way,
         Ink::Shade | Ink::Alarm => &palette.no,
         Ink::Vote => &palette.vote,
-        Ink::Command(colour) => palette.client_colours(Some(colour)).1,
+        Ink::Command(colour) => palette.client_line(Some(colour)),
     }
 }
 
 /// Returns the light fill colour of a command, or the background colour for any other ink.
 fn pale_colour(palette: &Palette, ink: Ink) -> &str {
     let client_colour = if let Ink::Command(colour) = ink { Some(colour) } else { None };
-    let (fill, _) = palette.client_colours(client_colour);
-    fill
+    palette.client_fill(client_colour)
 }

@@ -20,6 +20,11 @@ const SELECTION_LINE_WIDTH: f64 = 3.0;
 const LINE_WIDTH: f64 = 2.0;
 const CORNER_RADIUS: f64 = 3.0;
 const MIN_ARROW_LENGTH: f64 = 7.0;
+const ARROW_OVERLAP: f64 = 1.0;
+/// Keeps a border, which is centred on the outline, inside the icon's area.
+const BORDER_INSET: f64 = LINE_WIDTH / 2.0;
+const REJECTION_INSET: f64 = 2.0;
+const TEXT_OFFSET: f64 = 1.0;
 const STACK_OFFSET: f64 = 4.0;
 const STACK_INSET: f64 = 3.0;
 const UNCOMMITTED_DASHES: &[f64] = &[3.0, 4.0];
@@ -31,13 +36,21 @@ const QUESTION_MARK_SCALE: f64 = 1.3;
 const TICK_SCALE: f64 = 0.42;
 const CROSS_SCALE: f64 = 0.36;
 
+/// A command's corner radius, relative to its height.
+const COMMAND_CORNER_RATIO: f64 = 0.17;
+/// The size of the hexagon on an unnamed command, relative to the corner radius.
+const HEXAGON_RATIO: f64 = 1.2;
+/// An arrowhead's width, relative to its length.
+const ARROW_WIDTH_RATIO: f64 = 0.9;
+const FONT_WEIGHT: u32 = 650;
+
 /// Returns the line colour of a message. `client_colour` is the colour index of the command that it carries, if any.
 pub fn colour(palette: &Palette, glyph: Glyph, client_colour: Option<u8>) -> &str {
     match glyph {
         Glyph::Ask | Glyph::Yes => &palette.vote,
         Glyph::No => &palette.no,
         Glyph::Stored => &palette.soft,
-        _ => palette.client_colours(client_colour).1,
+        _ => palette.client_line(client_colour),
     }
 }
 
@@ -49,17 +62,30 @@ pub fn paint(surface: &Surface, palette: &Palette, marks: &[Mark]) {
         ctx.set_line_width(SELECTION_LINE_WIDTH);
         fill_and_stroke(surface, &palette.paper, &palette.ink);
     }
+    paint_bare_arrowheads(surface, palette, marks);
+    for mark in marks.iter().filter(|mark| mark.sign.glyph != Glyph::Plain) {
+        ctx.set_global_alpha(if mark.faint { FAINT_OPACITY } else { 1.0 });
+        paint_icon(surface, palette, mark);
+    }
+    ctx.set_global_alpha(1.0);
+}
+
+/// Paints the messages that have no icon.
+fn paint_bare_arrowheads(surface: &Surface, palette: &Palette, marks: &[Mark]) {
+    let ctx = &surface.ctx;
     // Changing the colour and filling are slow, so all arrowheads of one colour are filled together.
     let mut plain: Vec<&Mark> = marks.iter().filter(|mark| mark.sign.glyph == Glyph::Plain).collect();
     plain.sort_by_key(|mark| (mark.faint, mark.sign.colour));
     for batch in plain.chunk_by(|one, other| (one.faint, one.sign.colour) == (other.faint, other.sign.colour)) {
-        let faint = batch[0].faint;
         let client_colour = batch[0].sign.colour;
-        ctx.set_global_alpha(match (faint, client_colour) {
-            (true, _) => FAINT_OPACITY,
-            (false, None) => HEARTBEAT_OPACITY,
-            (false, Some(_)) => 1.0,
-        });
+        let opacity = if batch[0].faint {
+            FAINT_OPACITY
+        } else if client_colour.is_none() {
+            HEARTBEAT_OPACITY
+        } else {
+            1.0
+        };
+        ctx.set_global_alpha(opacity);
         ctx.set_fill_style_str(colour(palette, Glyph::Plain, client_colour));
         ctx.begin_path();
         for mark in batch {
@@ -67,11 +93,6 @@ pub fn paint(surface: &Surface, palette: &Palette, marks: &[Mark]) {
         }
         ctx.fill();
     }
-    for mark in marks.iter().filter(|mark| mark.sign.glyph != Glyph::Plain) {
-        ctx.set_global_alpha(if mark.faint { FAINT_OPACITY } else { 1.0 });
-        paint_icon(surface, palette, mark);
-    }
-    ctx.set_global_alpha(1.0);
 }
 
 /// Returns the point `distance` ahead of a mark's centre, in its direction of travel.
@@ -85,11 +106,17 @@ fn paint_direction(surface: &Surface, mark: &Mark, colour: &str) {
     let half_height = mark.area.height / 2.0;
     let Point { x, y } = mark.direction;
     let is_round = matches!(mark.sign.glyph, Glyph::Ask | Glyph::Yes | Glyph::Stored) && mark.sign.vote.is_none();
-    let edge_distance =
-        if is_round { half_height } else { (mark.area.width / 2.0 / x.abs()).min(half_height / y.abs()) };
+    let edge_distance = if is_round {
+        half_height
+    } else {
+        // A ray from the centre leaves a rectangle through whichever edge it reaches first.
+        let to_side = mark.area.width / 2.0 / x.abs();
+        let to_top_or_bottom = half_height / y.abs();
+        to_side.min(to_top_or_bottom)
+    };
     let length = (ARROW_SCALE * half_height).max(MIN_ARROW_LENGTH);
     surface.ctx.begin_path();
-    arrowhead(surface, point_ahead(mark, edge_distance + length), mark.direction, length + 1.0);
+    arrowhead(surface, point_ahead(mark, edge_distance + length), mark.direction, length + ARROW_OVERLAP);
     surface.ctx.set_fill_style_str(colour);
     surface.ctx.fill();
 }
@@ -99,7 +126,6 @@ fn paint_icon(surface: &Surface, palette: &Palette, mark: &Mark) {
     let ctx = &surface.ctx;
     let area = mark.area;
     let glyph = mark.sign.glyph;
-    let centre = area.middle();
     let half_height = area.height / 2.0;
     let line_colour = colour(palette, glyph, mark.sign.colour);
     if mark.pointed {
@@ -109,14 +135,23 @@ fn paint_icon(surface: &Surface, palette: &Palette, mark: &Mark) {
     match glyph {
         Glyph::Command => return paint_command(surface, palette, mark),
         Glyph::Commit => rounded_rect(surface, area, CORNER_RADIUS),
-        Glyph::No => rounded_rect(surface, area.grown(-2.0), CORNER_RADIUS),
-        _ => rounded_rect(surface, area.grown(-1.0), half_height - 1.0),
+        Glyph::No => rounded_rect(surface, area.grown(-REJECTION_INSET), CORNER_RADIUS),
+        _ => rounded_rect(surface, area.grown(-BORDER_INSET), half_height - BORDER_INSET),
     }
     match glyph {
-        Glyph::Commit => fill_and_stroke(surface, palette.client_colours(mark.sign.colour).0, line_colour),
+        Glyph::Commit => fill_and_stroke(surface, palette.client_fill(mark.sign.colour), line_colour),
         Glyph::Stored => fill_and_stroke(surface, &palette.paper, &palette.ink),
         _ => fill_and_stroke(surface, line_colour, line_colour),
     }
+    paint_symbol(surface, palette, mark);
+}
+
+/// Paints the value voted for on an icon, or else a question mark, a tick or a cross.
+fn paint_symbol(surface: &Surface, palette: &Palette, mark: &Mark) {
+    let ctx = &surface.ctx;
+    let glyph = mark.sign.glyph;
+    let centre = mark.area.middle();
+    let half_height = mark.area.height / 2.0;
     if let Some(vote) = &mark.sign.vote {
         let ink = if glyph == Glyph::Stored { &palette.ink } else { &palette.on_mark };
         return paint_text(surface, palette, vote, centre, mark.font, ink);
@@ -135,9 +170,10 @@ fn paint_icon(surface: &Surface, palette: &Palette, mark: &Mark) {
 /// a stack.
 fn paint_command(surface: &Surface, palette: &Palette, Mark { area, sign, font, .. }: &Mark) {
     let ctx = &surface.ctx;
-    let (fill, line_colour) = palette.client_colours(sign.colour);
-    let radius = 0.17 * area.height;
-    let mut area = area.grown(-1.0);
+    let fill = palette.client_fill(sign.colour);
+    let line_colour = palette.client_line(sign.colour);
+    let radius = COMMAND_CORNER_RATIO * area.height;
+    let mut area = area.grown(-BORDER_INSET);
     if sign.more > 0 {
         area.height -= STACK_OFFSET;
         rounded_rect(
@@ -148,6 +184,8 @@ fn paint_command(surface: &Surface, palette: &Palette, Mark { area, sign, font, 
         fill_and_stroke(surface, &palette.paper, line_colour);
         area.y += STACK_OFFSET;
     }
+
+    // Paint an opaque background first, so that nothing shows through a pale fill.
     rounded_rect(surface, area, radius);
     ctx.set_fill_style_str(&palette.paper);
     ctx.fill();
@@ -156,16 +194,18 @@ fn paint_command(surface: &Surface, palette: &Palette, Mark { area, sign, font, 
     ctx.set_fill_style_str(fill);
     ctx.fill();
     ctx.set_global_alpha(alpha);
+
     ctx.set_stroke_style_str(line_colour);
     surface.dash(if sign.committed { &[] } else { UNCOMMITTED_DASHES });
     ctx.stroke();
     surface.dash(&[]);
+
     let centre = area.middle();
     if let Some(name) = &sign.name {
         return paint_text(surface, palette, name, centre, *font, &palette.ink);
     }
     ctx.begin_path();
-    surface.trace(&Path::hexagon(centre, 1.2 * radius));
+    surface.trace(&Path::hexagon(centre, HEXAGON_RATIO * radius));
     ctx.set_fill_style_str(&palette.ink);
     ctx.fill();
 }
@@ -182,16 +222,16 @@ fn fill_and_stroke(surface: &Surface, fill: &str, stroke: &str) {
 }
 
 fn paint_text(surface: &Surface, palette: &Palette, text: &str, centre: Point, size: f64, colour: &str) {
-    surface.ctx.set_font(&format!("650 {size:.1}px {}", palette.font));
+    surface.ctx.set_font(&format!("{FONT_WEIGHT} {size:.1}px {}", palette.font));
     surface.ctx.set_text_align("center");
     surface.ctx.set_fill_style_str(colour);
-    let _ = surface.ctx.fill_text(text, centre.x, centre.y + 1.0);
+    let _ = surface.ctx.fill_text(text, centre.x, centre.y + TEXT_OFFSET);
 }
 
 /// Adds an arrowhead to the path.
 pub fn arrowhead(surface: &Surface, tip: Point, direction: Point, length: f64) {
     let back = Point { x: -direction.x, y: -direction.y };
-    surface.trace(&Path::arrowhead(tip, back, length, 0.9 * length));
+    surface.trace(&Path::arrowhead(tip, back, length, ARROW_WIDTH_RATIO * length));
 }
 
 /// Paints a cross with the current line width.

@@ -118,14 +118,14 @@ impl Paint for MessagePainter {
 }
 
 impl MessagePainter {
-    fn paint_flow(&self, scene: &Scene<'_>, flow: &Flow, font: f64) {
+    fn paint_flow(&self, scene: &Scene<'_>, flow: &Flow, font_size: f64) {
         let ctx = &self.surface.ctx;
         let palette = scene.palette;
         ctx.set_text_baseline("middle");
         ctx.set_line_cap("round");
         ctx.set_line_join("round");
         self.paint_highlights(scene, flow);
-        let width = (font / FONT_TO_LINE_RATIO).max(MIN_LINE_WIDTH);
+        let width = (font_size / FONT_TO_LINE_RATIO).max(MIN_LINE_WIDTH);
         ctx.set_stroke_style_str(&palette.way);
         ctx.set_line_width(THIN_PATH_WIDTH * width);
         ctx.begin_path();
@@ -137,7 +137,7 @@ impl MessagePainter {
             self.paint_way(scene, way, width);
         }
         icons::paint(&self.surface, palette, &flow.marks);
-        self.paint_countdowns_and_labels(scene, flow, font);
+        self.paint_countdowns_and_labels(scene, flow, font_size);
     }
 
     fn paint_highlights(&self, scene: &Scene<'_>, flow: &Flow) {
@@ -153,14 +153,14 @@ impl MessagePainter {
         ctx.set_global_alpha(1.0);
     }
 
-    fn paint_countdowns_and_labels(&self, scene: &Scene<'_>, flow: &Flow, font: f64) {
+    fn paint_countdowns_and_labels(&self, scene: &Scene<'_>, flow: &Flow, font_size: f64) {
         let ctx = &self.surface.ctx;
         let palette = scene.palette;
         if flow.labels.is_empty() && flow.countdowns.is_empty() {
             return;
         }
-        ctx.set_font(&format!("400 {font:.1}px {}", palette.font));
-        let line_height = LINE * font;
+        ctx.set_font(&format!("400 {font_size:.1}px {}", palette.font));
+        let line_height = LINE * font_size;
         for countdown in &flow.countdowns {
             let bar = countdown.bar;
             let area = countdown.area;
@@ -224,7 +224,9 @@ impl MessagePainter {
             let length = ARROWHEAD_LENGTH * width;
             let tip = arc.at(1.0);
             ctx.begin_path();
-            icons::arrowhead(&self.surface, tip, arc.direction(1.0 - length / 2.0 / arc.length()), length);
+            // Align the arrowhead with the curve at the arrowhead's midpoint.
+            let midpoint_fraction = 1.0 - length / 2.0 / arc.length();
+            icons::arrowhead(&self.surface, tip, arc.direction(midpoint_fraction), length);
             ctx.set_fill_style_str(colour);
             ctx.fill();
         }
@@ -239,7 +241,8 @@ impl MessagePainter {
         let add_quarter = |centre: Point, radius_x: f64, from: f64, to: f64| {
             let _ = ctx.ellipse_with_anticlockwise(centre.x, centre.y, radius_x, radius_y, 0.0, from, to, !upwards);
         };
-        // The canvas measures angles clockwise from the right.
+        // The canvas measures angles clockwise from the right. The arc starts at the top of the first ellipse (or the
+        // bottom, going upwards), and joins the second ellipse at its leftmost point, the angle π.
         let start_angle = PI + FRAC_PI_2 * signed_radius_y.signum();
         ctx.move_to(first.x, first.y - signed_radius_y);
         add_quarter(first, first_radius_x, start_angle, PI);

@@ -57,9 +57,14 @@ pub struct Palette {
     pub no: String,
     /// A symbol drawn on top of the `vote` or `no` colour.
     pub on_mark: String,
-    /// The fill colour and the darker line colour of each client.
-    clients: Vec<(String, String)>,
+    clients: Vec<ClientColours>,
     pub font: String,
+}
+
+#[derive(Clone, Debug)]
+struct ClientColours {
+    fill: String,
+    line: String,
 }
 
 impl Palette {
@@ -86,15 +91,34 @@ impl Palette {
             vote: read("vote"),
             no: read("no"),
             on_mark: read("on-mark"),
-            clients: (0..COLOURS).map(|i| (read(&format!("own-{i}")), read(&format!("own-{i}-line")))).collect(),
+            clients: (0..COLOURS)
+                .map(|index| ClientColours {
+                    fill: read(&format!("own-{index}")),
+                    line: read(&format!("own-{index}-line")),
+                })
+                .collect(),
             font: body_style.and_then(|style| style.get_property_value("font-family").ok()).unwrap_or_default(),
         };
         probe.remove();
     }
 
-    /// Returns the fill and line colours for a client's colour index, or neutral colours for `None`.
-    pub fn client_colours(&self, colour: Option<u8>) -> (&str, &str) {
-        let client = colour.and_then(|index| self.clients.get(usize::from(index)));
-        client.map_or((&self.paper, &self.soft), |(fill, line)| (fill, line))
+    /// Returns the light fill colour for a client's colour index, or the background colour for `None`.
+    pub fn client_fill(&self, index: Option<u8>) -> &str {
+        match self.client(index) {
+            Some(colours) => &colours.fill,
+            None => &self.paper,
+        }
+    }
+
+    /// Returns the darker line colour for a client's colour index, or a neutral colour for `None`.
+    pub fn client_line(&self, index: Option<u8>) -> &str {
+        match self.client(index) {
+            Some(colours) => &colours.line,
+            None => &self.soft,
+        }
+    }
+
+    fn client(&self, index: Option<u8>) -> Option<&ClientColours> {
+        self.clients.get(usize::from(index?))
     }
 }

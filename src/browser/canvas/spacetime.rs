@@ -77,7 +77,9 @@ impl Viewport {
         let offset = if self.has_event_axis() { (u64::from(event) + 1) * STEP } else { time_us };
         let width = self.width.get();
         let from = self.from.get();
-        if !(from + width / 10..=from + width / 10 * 9).contains(&offset) {
+        let tenth = width / 10;
+        let middle = (from + tenth)..=(from + 9 * tenth);
+        if !middle.contains(&offset) {
             self.fixed.set(Some(offset.saturating_sub(width / 2)));
         }
     }
@@ -128,35 +130,9 @@ impl SpaceTime {
         (0..nodes).map(row).collect()
     }
 
-    /// Zooms in while paused if an election is too short for its labels to fit, unless the user has chosen the view.
-    fn auto_zoom(&mut self, scene: &Scene<'_>, window: &mut Window) {
-        let is_set_by_user = window.steps
-            || window.rounds
-            || self.viewport.fixed.get().is_some()
-            || ![INITIAL_WIDTH_US, self.auto_width].contains(&window.width);
-        let inputs = Some((scene.shown, window.size.0));
-        let is_narrating = scene.narration.beat.is_some() && scene.narration.progress < 1.0;
-        if is_set_by_user || self.auto_width_inputs == inputs || is_narrating {
-            return;
-        }
-        window.width = INITIAL_WIDTH_US;
-        if !scene.narration.playing {
-            window.width = self.diagram.fitting_width(scene.session, window);
-        }
-        self.auto_width = window.width;
-        self.auto_width_inputs = inputs;
-        self.viewport.width.set(window.width);
-    }
-}
-
-impl Paint for SpaceTime {
-    fn paint(&mut self, scene: &Scene<'_>) {
-        let session = scene.session;
+    /// Collects the inputs of the diagram's layout, except for the left edge, which depends on the zoom.
+    fn diagram_window(&self, scene: &Scene<'_>, rows: Vec<f64>) -> Window {
         let viewport = &self.viewport;
-        if !self.surface.clear() {
-            return;
-        }
-        let Some(rows) = self.row_centres(session.scenario().nodes) else { return };
         let mut window = Window::default();
         // `Window` is non-exhaustive, so its fields are set one by one.
         window.width = viewport.width.get();
@@ -173,6 +149,41 @@ impl Paint for SpaceTime {
         window.clocks = viewport.clocks.get();
         window.rounds = viewport.has_round_axis();
         window.back = viewport.back.get();
+        window
+    }
+
+    /// Zooms in while paused if an election is too short for its labels to fit, unless the user has chosen the view.
+    fn auto_zoom(&mut self, scene: &Scene<'_>, window: &mut Window) {
+        let has_time_axis = !window.steps && !window.rounds;
+        let is_zoomed_by_user = window.width != INITIAL_WIDTH_US && window.width != self.auto_width;
+        let is_pinned = self.viewport.fixed.get().is_some();
+        if !has_time_axis || is_zoomed_by_user || is_pinned {
+            return;
+        }
+
+        let inputs = Some((scene.shown, self.surface.width));
+        let is_narrating = scene.narration.beat.is_some() && scene.narration.progress < 1.0;
+        if self.auto_width_inputs == inputs || is_narrating {
+            return;
+        }
+        window.width = INITIAL_WIDTH_US;
+        if !scene.narration.playing {
+            window.width = self.diagram.fitting_width(scene.session, window);
+        }
+        self.auto_width = window.width;
+        self.auto_width_inputs = inputs;
+        self.viewport.width.set(window.width);
+    }
+}
+
+impl Paint for SpaceTime {
+    fn paint(&mut self, scene: &Scene<'_>) {
+        let session = scene.session;
+        if !self.surface.clear() {
+            return;
+        }
+        let Some(rows) = self.row_centres(session.scenario().nodes) else { return };
+        let mut window = self.diagram_window(scene, rows);
         self.auto_zoom(scene, &mut window);
         let viewport = &self.viewport;
         let now = if window.steps { u64::from(session.world().events()) * STEP } else { scene.shown };

@@ -30,10 +30,11 @@ impl Surface {
             return false;
         }
         let ratio = window().device_pixel_ratio().clamp(1.0, MAX_PIXEL_RATIO);
-        let pixels = ((width * ratio).round() as u32, (height * ratio).round() as u32);
-        if (self.canvas.width(), self.canvas.height()) != pixels {
-            self.canvas.set_width(pixels.0);
-            self.canvas.set_height(pixels.1);
+        let bitmap_width = (width * ratio).round() as u32;
+        let bitmap_height = (height * ratio).round() as u32;
+        if self.canvas.width() != bitmap_width || self.canvas.height() != bitmap_height {
+            self.canvas.set_width(bitmap_width);
+            self.canvas.set_height(bitmap_height);
         }
         (self.width, self.height) = (width, height);
         let _ = self.ctx.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);

@@ -144,6 +144,7 @@ impl Search for WalkSearch {
 
     fn progress(&self, ms: f64) -> Finding {
         let progress = self.walks.progress();
+        // Zero remaining walks tells the page that a failing walk is being shrunk.
         let waiting = if progress.shortening { 0 } else { (self.count - progress.walks).max(1) };
         let rate = rate_per_second(progress.steps, ms);
         Finding::Progress(SearchProgress {
@@ -303,27 +304,33 @@ impl Search for LookaheadSearch {
 }
 
 /// Counts in how many rounds Ben-Or's protocol decides: scheduled at random, and by an adversary.
-struct RoundsSearch([DecisionRounds; 2]);
+struct RoundsSearch {
+    random: DecisionRounds,
+    adversarial: DecisionRounds,
+}
 
 impl RoundsSearch {
     fn new(scenario: &Scenario, seeds: u32) -> RoundsSearch {
-        let schedulers = [Scheduler::Random, Scheduler::Adversary];
-        RoundsSearch(schedulers.map(|scheduler| DecisionRounds::new(scenario, scheduler, seeds)))
+        RoundsSearch {
+            random: DecisionRounds::new(scenario, Scheduler::Random, seeds),
+            adversarial: DecisionRounds::new(scenario, Scheduler::Adversary, seeds),
+        }
     }
 }
 
 impl Search for RoundsSearch {
     fn run(&mut self, _budget: u32) -> bool {
-        let has_more_seeds = self.0.each_mut().map(|rounds| rounds.run_next_seed().unwrap_or(false));
-        has_more_seeds == [true; 2]
+        let random_has_more = self.random.run_next_seed().unwrap_or(false);
+        let adversarial_has_more = self.adversarial.run_next_seed().unwrap_or(false);
+        random_has_more && adversarial_has_more
     }
 
     fn answer(&self) -> Finding {
-        let counts = self.0.each_ref().map(DecisionRounds::counts);
+        let counts = [self.random.counts(), self.adversarial.counts()];
         let round_count = counts.iter().map(|(rounds, _)| rounds.len()).max().unwrap_or(0);
         let in_round = |round: usize| counts.map(|(rounds, _)| rounds.get(round).copied().unwrap_or(0));
         Finding::Rounds(Rounds {
-            seeds: self.0[0].done(),
+            seeds: self.random.done(),
             undecided: counts.map(|(_, undecided)| undecided),
             decided: (0..round_count).map(in_round).collect(),
         })

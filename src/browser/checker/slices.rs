@@ -95,6 +95,17 @@ fn after_events(callback: impl FnOnce() + 'static) -> EventListener {
     listener
 }
 
+/// Doubles the budget after a batch of states that was too quick, and halves it after one that was too slow.
+fn adjusted_budget(budget: u32, batch_ms: f64, slice_ms: f64) -> u32 {
+    if batch_ms < slice_ms / MAX_CLOCK_CHECKS {
+        (budget * 2).min(MAX_BUDGET)
+    } else if batch_ms > slice_ms / MIN_CLOCK_CHECKS {
+        (budget / 2).max(1)
+    } else {
+        budget
+    }
+}
+
 impl SearchState {
     /// Runs one slice. Returns a progress update, followed by the answer if the search has finished.
     fn run_slice(&mut self) -> Vec<Update> {
@@ -115,12 +126,7 @@ impl SearchState {
             has_more = search.run(self.budget);
             let batch_start = elapsed;
             elapsed = Date::now() - start;
-            let batch_ms = elapsed - batch_start;
-            if batch_ms < self.slice_ms / MAX_CLOCK_CHECKS {
-                self.budget = (self.budget * 2).min(MAX_BUDGET);
-            } else if batch_ms > self.slice_ms / MIN_CLOCK_CHECKS {
-                self.budget = (self.budget / 2).max(1);
-            }
+            self.budget = adjusted_budget(self.budget, elapsed - batch_start, self.slice_ms);
             if search.must_report() {
                 break;
             }

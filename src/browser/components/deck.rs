@@ -1,7 +1,7 @@
 //! The navigation bar of a slide deck, and helpers that put a slide's title into the headline above its run.
 //! A [`Place`] identifies one slide of a deck, and a *beat* is one narrated step of a run.
 
-use crate::actions::Actions;
+use crate::actions::{Actions, Direction};
 use crate::state::{Screen, State, WorkbenchStatus};
 use consensus_presentation::deck::internal::{Deck, Place, shows_own_words, under_title};
 use consensus_presentation::deck::{Entry, words};
@@ -66,7 +66,7 @@ pub fn navigation_bar(actions: &Actions, location: &Place) -> Html {
             } else {
                 <b lang={location.deck.language.clone()}>{ &location.deck.title }</b>
             }
-            { slide_button(words::PREVIOUS, "‹", actions.adjacent_slide(location, -1, Entry::Beginning)) }
+            { slide_button(words::PREVIOUS, "‹", actions.adjacent_slide(location, Direction::Back, Entry::Beginning)) }
             <span aria-live="polite">
                 { words::place(location.slide, location.deck.slides.len()) }
                 // Announce a text-only slide here. The page's live region announces slides with a run.
@@ -76,7 +76,7 @@ pub fn navigation_bar(actions: &Actions, location: &Place) -> Html {
                     </span>
                 }
             </span>
-            { slide_button(words::NEXT, "›", actions.adjacent_slide(location, 1, Entry::Beginning)) }
+            { slide_button(words::NEXT, "›", actions.adjacent_slide(location, Direction::Forward, Entry::Beginning)) }
             <button type="button" class="icon" aria-label={words::LEAVE} title={words::LEAVE}
                 onclick={actions.on(Actions::leave_deck)}>{ "×" }</button>
         </nav>

@@ -21,7 +21,7 @@ pub fn AllTerms(AllTermsProps { term, course }: &AllTermsProps) -> Html {
     // Scroll again once the course has loaded, because the added lesson links shift the entries.
     use_effect_with((glossary::find(term), course.is_some()), |(entry, _)| {
         if let Some(entry) = entry {
-            dom::reveal(format!("#term-{}", entry.id), true);
+            dom::reveal_at_top(format!("#term-{}", entry.id));
         }
     });
     let oninput = dom::bind(&query, dom::value);

@@ -10,7 +10,7 @@ use crate::actions::{ActionError, Actions, use_actions};
 use crate::download::save;
 use crate::files::JavaScriptError;
 use crate::route::{Page, Route};
-use crate::state::{HandoutFormat, Material};
+use crate::state::{HandoutFormat, Material, SavedDraft};
 use crate::{courses, dom, files, single_file};
 use consensus_engine::learning::class;
 use consensus_engine::scenario::json;
@@ -49,7 +49,7 @@ pub fn screen(material: &Rc<Material>) -> Html {
         <section class="lessons hand-out">
             <p class="where">
                 <b>{ material.source.title() }</b>
-                if let Some((key, _)) = material.draft {
+                if let Some(SavedDraft { key, .. }) = material.draft {
                     <Link class="link" id="back-to-editor" to={Page::Draft(key.to_string())}>
                         { authoring::words::BACK_TO_EDITOR }
                     </Link>
@@ -74,7 +74,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
     let update = use_force_update();
     let source = &material.source;
     let shared_copy = use_mut_ref(|| StudentsCopy::try_begin(&material.file));
-    let keep_hints = use_state(|| material.hints);
+    let keep_hints = use_state(|| material.hints_by_default);
     let format = use_state(|| HandoutFormat::Page);
     let list = use_state(|| None::<ClassList>);
     let status = use_state(String::new);
@@ -140,7 +140,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
     html! {
         <>
             <h1>{ words::READY }</h1>
-            if let Some((_, name)) = &material.draft {
+            if let Some(SavedDraft { file_name: name, .. }) = &material.draft {
                 <p class="lead">{ outline::words::internal::own_copy_saved(name) }</p>
             } else if has_challenge {
                 <p class="lead">{ words::STUDENTS_COPY }</p>

@@ -164,7 +164,7 @@ pub fn Stage(props: &StageProps) -> Html {
     // Scroll an opened inbox into view. This must come after `use_sizes`, which makes the page tall enough for it.
     use_effect_with(board.tray.map(|(node, _)| node), |tray| {
         if tray.is_some() {
-            dom::reveal(".tray".to_owned(), false);
+            dom::reveal(".tray".to_owned());
         }
     });
     painter::use_gutter(&shared, &board, measured.is_some());
@@ -231,9 +231,9 @@ fn use_reveal_result(has_result_on_phone: bool) {
     use_effect_with(has_result_on_phone, |has_result| {
         // An iframe must not scroll the page that embeds it.
         if *has_result && dom::may_take_focus() {
-            dom::reveal(".board".to_owned(), false);
+            dom::reveal(".board".to_owned());
             // Reveal the verdict last, so that it stays visible if there is no space for both.
-            dom::reveal("h1".to_owned(), false);
+            dom::reveal("h1".to_owned());
         }
     });
 }

@@ -29,6 +29,33 @@ pub enum Folder<'a> {
     Copies,
 }
 
+impl Folder<'_> {
+    fn is_shipped(self) -> bool {
+        !matches!(self, Folder::Own(_))
+    }
+
+    /// Returns the URL of a file. The path of a shipped file is already relative to the site.
+    fn address_of(self, location: &Place) -> String {
+        let path = escape(&location.path);
+        if location.shipped {
+            return path;
+        }
+        match self {
+            Folder::Own(folder) => format!("{folder}{path}"),
+            Folder::Shipped | Folder::Copies => format!("lessons/{path}"),
+        }
+    }
+
+    /// Starts to fetch a file.
+    fn request(self, location: &Place) -> JsFuture {
+        let address = self.address_of(location);
+        JsFuture::from(match self {
+            Folder::Copies => files::bundled_copy(&address),
+            Folder::Own(_) | Folder::Shipped => files::file(&address),
+        })
+    }
+}
+
 /// The results of fetching the files that a collection refers to.
 pub struct Fetched {
     files: Files,
@@ -39,36 +66,45 @@ pub struct Fetched {
 impl Fetched {
     /// Fetches all files of a collection concurrently. Each round tries the next location of those still missing.
     pub async fn for_collection(collection: &Value, folder: Folder<'_>) -> Result<Fetched, LoadError> {
-        let request = if matches!(folder, Folder::Copies) { files::bundled_copy } else { files::file };
-        let (folder, shipped_first) = if let Folder::Own(path) = folder { (path, false) } else { ("lessons/", true) };
-        let address =
-            |location: &Place| format!("{}{}", if location.shipped { "" } else { folder }, escape(&location.path));
-        let mut fetched = Fetched { files: Files::new(shipped_first), failures: Vec::new() };
-        while let wanted = fetched.files.wanted(collection)
-            && !wanted.is_empty()
-        {
-            let requests: Vec<_> = wanted.iter().map(|location| JsFuture::from(request(&address(location)))).collect();
-            for (location, request) in wanted.into_iter().zip(requests) {
-                let text = match request.await.map(Response::unchecked_from_js) {
-                    Ok(response) if HTTP_CLIENT_ERRORS.contains(&response.status()) => {
-                        // The file may be next to a local collection, where the page cannot read it.
-                        if shipped_first {
-                            let error = LoadError::NotOnSite { path: location.path.clone() };
-                            fetched.failures.push((location.path.clone(), error));
-                        }
-                        None
-                    }
-                    Ok(response) => Some(read_body(&address(&location), response).await?),
-                    // Try the other locations: when offline, a file that does not exist also gives a network error.
-                    Err(error) => {
-                        fetched.failures.push((location.path.clone(), JavaScriptError::new(error).into()));
-                        None
-                    }
-                };
+        let mut fetched = Fetched { files: Files::new(folder.is_shipped()), failures: Vec::new() };
+        loop {
+            let missing = fetched.files.wanted(collection);
+            if missing.is_empty() {
+                return Ok(fetched);
+            }
+
+            let requests: Vec<_> = missing.iter().map(|location| folder.request(location)).collect();
+            for (location, request) in missing.into_iter().zip(requests) {
+                let text = fetched.receive(request, &location, folder).await?;
                 fetched.files.insert(location, text);
             }
         }
-        Ok(fetched)
+    }
+
+    /// Awaits one file. Returns `None` if its next location should be tried.
+    async fn receive(
+        &mut self,
+        request: JsFuture,
+        location: &Place,
+        folder: Folder<'_>,
+    ) -> Result<Option<String>, LoadError> {
+        let response = match request.await {
+            Ok(response) => Response::unchecked_from_js(response),
+            // Do not give up yet: when offline, a file that does not exist also gives a network error.
+            Err(error) => {
+                self.failures.push((location.path.clone(), JavaScriptError::new(error).into()));
+                return Ok(None);
+            }
+        };
+        if HTTP_CLIENT_ERRORS.contains(&response.status()) {
+            // The file may be next to a local collection, where the page cannot read it.
+            if folder.is_shipped() {
+                let error = LoadError::NotOnSite { path: location.path.clone() };
+                self.failures.push((location.path.clone(), error));
+            }
+            return Ok(None);
+        }
+        read_body(&folder.address_of(location), response).await.map(Some)
     }
 
     /// Calls `reader` with a lookup function for the fetched files. If it fails because a file could not be fetched,

@@ -40,7 +40,7 @@ pub fn site_has_challenge(challenge: &Challenge) -> bool {
 
 /// Returns whether the course's item may be a build-time copy, without the site owner's edits.
 fn is_bundled_copy(course: &Course, id: &str) -> bool {
-    !is_custom() && course.shipped.iter().any(|name| name == id)
+    !is_custom() && course.shipped_ids.iter().any(|name| name == id)
 }
 
 /// Reloads the shipped course with the site owner's edits. Returns `course` if it is a lecturer's or if loading fails.
@@ -75,7 +75,10 @@ pub async fn find_lesson(course: &Course, id: &str) -> Result<Option<Rc<Lesson>>
     Ok(match (listed, stored_file()) {
         (Some(listed), _) if is_bundled_copy(course, id) => {
             let edited = load_file().await?;
-            edited.inspect(|item| register(Part::Lesson, &item.id, &item.title)).or(Some(listed))
+            if let Some(item) = &edited {
+                register(Part::Lesson, &item.id, &item.title);
+            }
+            edited.or(Some(listed))
         }
         (None, Some(Document::Lesson(opened))) if opened.id == id => Some(Rc::new(*opened)),
         // The playground may suggest a shipped lesson that the lecturer's course does not list.
@@ -90,7 +93,10 @@ pub async fn find_challenge(course: &Course, id: &str) -> Result<Option<Rc<Chall
     Ok(match (listed, stored_file()) {
         (Some(listed), _) if is_bundled_copy(course, id) => {
             let edited = load_shipped_item("challenges", id, Challenge::try_from_json).await?;
-            edited.inspect(|item| register(Part::Challenge, &item.id, &item.title)).or(Some(listed))
+            if let Some(item) = &edited {
+                register(Part::Challenge, &item.id, &item.title);
+            }
+            edited.or(Some(listed))
         }
         (None, Some(Document::Challenge(opened))) if opened.id == id => Some(Rc::new(*opened)),
         (listed, _) => listed,

@@ -14,18 +14,23 @@ thread_local! {
 /// Returns an identifier for the lecturer's course, or `None` for the built-in course. A hosted course is identified by
 /// its path. A course in a file is identified by its title, because its path changes with each download or upload.
 fn scope() -> Option<String> {
-    let bytes = match (stored_course(), address::parameter("lessons")) {
-        (Some(opened), _) => opened.text.clone().into_bytes(),
-        (None, Some(lessons)) => {
-            let path = window().location().pathname().ok()?;
-            return Some(format!("{}{lessons}", path.strip_suffix(&address::file_name())?));
-        }
-        (None, None) => {
-            let base64 = address::packed_course()?.text_content()?;
-            window().atob(&base64).ok()?.chars().map(|byte| byte as u8).collect()
-        }
-    };
-    json::try_parse(&bytes).ok()?["title"].as_str().map(str::to_owned)
+    if let Some(opened) = stored_course() {
+        return course_title(opened.text.as_bytes());
+    }
+    if let Some(course_path) = address::parameter("lessons") {
+        let page_path = window().location().pathname().ok()?;
+        let directory = page_path.strip_suffix(&address::file_name())?;
+        return Some(format!("{directory}{course_path}"));
+    }
+
+    fn course_title(file: &[u8]) -> Option<String> {
+        json::try_parse(file).ok()?["title"].as_str().map(str::to_owned)
+    }
+
+    // An exported HTML file contains its course as Base64. `atob` returns one character per byte.
+    let base64 = address::packed_course()?.text_content()?;
+    let bytes: Vec<u8> = window().atob(&base64).ok()?.chars().map(|byte| byte as u8).collect();
+    course_title(&bytes)
 }
 
 /// Recomputes the scope after the page has switched to another course.

@@ -95,7 +95,8 @@ impl Run {
         #[wasm_bindgen(unchecked_optional_param_type = "FigureOptions")] options: JsValue,
     ) -> Result<Vec<String>, JsError> {
         let ExportSettings { request, choices, .. } = parse_settings(&options)?;
-        Ok(Figure::try_with(&self.session, 0, &request, &choices).map_err(js_error)?.advice().to_vec())
+        let figure = Figure::try_with(&self.session, 0, &request, &choices).map_err(js_error)?;
+        Ok(figure.advice().to_vec())
     }
 
     /// Returns one slide per beat, all with the same size and layout. The cursor stays where it is.
@@ -135,11 +136,6 @@ impl ExportSettings {
     fn set(&mut self, name: &str, value: &JsValue) -> Result<(), JsError> {
         let ExportSettings { request, choices, mermaid } = self;
         let invalid = |expected: &str| invalid_option(name, expected);
-        let as_bool = || value.as_bool().ok_or_else(|| invalid("true or false"));
-        let as_integer = || match value.as_f64() {
-            Some(number) if number.fract() == 0.0 => Ok(number as u64),
-            _ => Err(invalid("a whole number")),
-        };
         let text = value.as_string();
         match (name, text.as_deref()) {
             ("figure", Some("rows")) => request.kind = Some(Kind::Rows),
@@ -152,19 +148,15 @@ impl ExportSettings {
             ("format", _) => return Err(invalid("\"svg\" or \"mermaid\"")),
             ("from" | "fromEvent", _) => set_endpoint(&mut request.from, name, value)?,
             ("to" | "toEvent", _) => set_endpoint(&mut request.to, name, value)?,
-            ("steps", _) => request.steps = Some(as_bool()?),
-            ("rounds", _) => choices.rounds = as_bool()?,
-            ("episode", _) => choices.episode = Some(as_integer()? as usize),
-            ("columns", _) => request.columns = Some(as_integer()?),
-            ("messages", _) => {
-                let names =
-                    value.dyn_ref::<Array>().and_then(|names| names.iter().map(|item| item.as_string()).collect());
-                choices.messages = Some(names.ok_or_else(|| invalid("an array of strings"))?);
-            }
-            ("heartbeats", _) => choices.heartbeats = Some(as_bool()?),
-            ("widthMm", _) => choices.width_mm = Some(as_integer()?),
-            ("bare", _) => choices.bare = as_bool()?,
-            ("slide", _) => choices.slide = as_bool()?,
+            ("steps", _) => request.steps = Some(read_bool(name, value)?),
+            ("rounds", _) => choices.rounds = read_bool(name, value)?,
+            ("episode", _) => choices.episode = Some(read_integer(name, value)? as usize),
+            ("columns", _) => request.columns = Some(read_integer(name, value)?),
+            ("messages", _) => choices.messages = Some(read_strings(name, value)?),
+            ("heartbeats", _) => choices.heartbeats = Some(read_bool(name, value)?),
+            ("widthMm", _) => choices.width_mm = Some(read_integer(name, value)?),
+            ("bare", _) => choices.bare = read_bool(name, value)?,
+            ("slide", _) => choices.slide = read_bool(name, value)?,
             ("title", _) => request.title = Some(text.ok_or_else(|| invalid("a string"))?),
             _ => return Err(js_error(format!("export has no option \"{name}\""))),
         }
@@ -185,6 +177,23 @@ fn set_endpoint(endpoint: &mut Option<Moment>, name: &str, value: &JsValue) -> R
     };
     *endpoint = Some(moment);
     Ok(())
+}
+
+fn read_bool(name: &str, value: &JsValue) -> Result<bool, JsError> {
+    value.as_bool().ok_or_else(|| invalid_option(name, "true or false"))
+}
+
+fn read_integer(name: &str, value: &JsValue) -> Result<u64, JsError> {
+    match value.as_f64() {
+        Some(number) if number.fract() == 0.0 => Ok(number as u64),
+        _ => Err(invalid_option(name, "a whole number")),
+    }
+}
+
+fn read_strings(name: &str, value: &JsValue) -> Result<Vec<String>, JsError> {
+    let invalid = || invalid_option(name, "an array of strings");
+    let items = value.dyn_ref::<Array>().ok_or_else(invalid)?;
+    items.iter().map(|item| item.as_string().ok_or_else(invalid)).collect()
 }
 
 fn invalid_option(name: &str, expected: &str) -> JsError {

@@ -9,12 +9,13 @@ pub mod drafts;
 pub mod editor;
 mod error;
 pub mod model;
+mod reports;
 pub mod summary;
 pub mod task;
 mod trials;
 pub mod words;
 
-use crate::actions::Actions;
+use crate::actions::{Actions, Autoplay};
 use crate::address::{self, HistoryEntry};
 use crate::route::{Destination, Route};
 use crate::state::{Screen, WorkbenchStatus};
@@ -23,7 +24,7 @@ use consensus_presentation::workbench::words::not_loaded;
 use consensus_workbench::Scope;
 use drafts::Work;
 use error::TaskError;
-use model::{Document, Note, Workbench};
+use model::{Document, Note, Trust, Workbench};
 use std::rc::Rc;
 use summary::{Offer, Summary};
 use task::Task;
@@ -116,23 +117,35 @@ impl Actions {
             }
         });
         self.change_bench(|bench| bench.task = task.clone());
-        match shared_run.and_then(|text| Some((program::peek(&text)?.code, text))) {
-            // The back button or a dialog has led to another run of the program that is already on the stage.
-            Some((code, text)) if is_already_open && running_code.as_ref() == Some(&code) => self.put_on_stage(&text),
-            Some((code, text)) => self.open_program(text, &code),
-            None => {
-                self.show_draft();
-                self.permit_code();
-                // A draft that has never run may have been copied from someone else, so wait for a click on Run.
-                let code = self.bench().code.clone();
-                if task.trusts(&code) {
-                    self.begin_run(code == task.starter);
-                }
+
+        if let Some(text) = shared_run
+            && let Some(source) = program::peek(&text)
+        {
+            if is_already_open && running_code.as_ref() == Some(&source.code) {
+                // The back button or a dialog has led to another run of the program that is already on the stage.
+                self.put_on_stage(&text);
+            } else {
+                self.open_program(text, &source.code);
             }
+        } else {
+            self.resume_draft(&task);
         }
+
         self.save_to_history();
         if let Some(error) = load_error {
             self.show_error(error);
+        }
+    }
+
+    /// Shows the visitor's draft, and starts a run if its code is trusted.
+    fn resume_draft(&self, task: &Task) {
+        self.show_draft();
+        self.permit_code();
+        // A draft that has never run may have been copied from someone else, so wait for a click on Run.
+        let code = self.bench().code.clone();
+        if task.trusts(&code) {
+            let autoplay = if code == task.starter { Autoplay::On } else { Autoplay::Off };
+            self.begin_run(autoplay);
         }
     }
 
@@ -158,7 +171,7 @@ impl Actions {
         }
         self.cancel_trial();
         self.change_bench(|bench| bench.permitted = false);
-        self.set_summary(Summary { offers: vec![Offer::Agree], ..Summary::new(words::CONSENT.0, words::CONSENT.1) });
+        self.set_summary(Summary { offers: vec![Offer::Agree], ..Summary::from(words::CONSENT) });
     }
 
     /// Performs the action of a button in the workbench's header.
@@ -174,7 +187,7 @@ impl Actions {
             }
             Offer::Stop => self.stop_trial(),
             Offer::GoTo(line) => self.bench().editor.go_to(*line),
-            Offer::Play(link, _) => self.replay(link),
+            Offer::Play { link, .. } => self.replay(link),
             Offer::Shorten(steps) => self.shorten(*steps),
             Offer::Next(exercise) => self.navigate(Destination::Workbench(exercise.id.clone())),
         }
@@ -213,9 +226,10 @@ impl Actions {
     fn on_code_edited(&self, code: String) {
         let bench = self.bench();
         Work::update(&bench.task.key, |work| {
-            let is_from_other_tab = |draft: &String| Some(draft) != bench.last_synced_draft.as_ref() && *draft != code;
-            if let Some(draft) = work.code.replace(code.clone()).filter(is_from_other_tab) {
-                work.keep(draft);
+            let Some(stored) = work.code.replace(code.clone()) else { return };
+            let is_from_other_tab = bench.last_synced_draft.as_ref() != Some(&stored);
+            if is_from_other_tab && stored != code {
+                work.keep(stored);
             }
         });
         self.change_bench(|bench| {
@@ -226,8 +240,8 @@ impl Actions {
         self.set_editor_note(run_is_outdated.then_some(words::EDITED));
     }
 
-    /// Replaces the draft, and archives the previous one. If `is_trusted`, the new code runs without asking.
-    pub fn replace_draft(&self, code: &str, is_trusted: bool) {
+    /// Replaces the draft, and archives the previous one. Runs the new code if it needs no consent.
+    pub fn replace_draft(&self, code: &str, trust: Trust) {
         if self.bench().guest.is_some() {
             self.show_draft();
         }
@@ -239,8 +253,8 @@ impl Actions {
         before.editor.replace(code);
         self.permit_code();
         self.set_failing_run(None);
-        if is_trusted || before.has_consent_for(code) || drafts::is_own(&before.task.key, code) {
-            self.begin_run(true);
+        if trust == Trust::Trusted || before.has_consent_for(code) || drafts::is_own(&before.task.key, code) {
+            self.begin_run(Autoplay::On);
         } else {
             // Remove the shared link from the URL, or a reload would ask for consent again.
             address::write(&self.state().screen.destination().into(), HistoryEntry::New);
@@ -260,12 +274,14 @@ impl Actions {
             bench.tests = bench.tests.fresh();
         });
         let bench = self.bench();
-        let (title, task) =
-            bench.task.exercise.as_ref().map_or(words::DEFAULT_TASK, |exercise| (&exercise.title, &exercise.task));
-        self.set_summary(match bench.guest {
-            Some(_) => Summary::new(words::GUEST.0, words::GUEST.1),
-            None => Summary { shows_task: true, ..Summary::new(title, task.lines().next().unwrap_or_default()) },
-        });
+        if bench.guest.is_some() {
+            return self.set_summary(Summary::from(words::GUEST));
+        }
+        let summary = match &bench.task.exercise {
+            Some(exercise) => Summary::new(&exercise.title, exercise.task.lines().next().unwrap_or_default()),
+            None => Summary::from(words::DEFAULT_TASK),
+        };
+        self.set_summary(Summary { shows_task: true, ..summary });
     }
 
     /// Sets the status line below the editor. `None` restores the default text.

@@ -36,6 +36,14 @@ pub(super) struct Document {
     pub read_only: bool,
 }
 
+/// Whether code that is loaded into the editor may run without asking.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Trust {
+    Trusted,
+    /// The code runs at once only if the visitor has run or approved it before.
+    Untrusted,
+}
+
 /// A status line below the editor.
 #[derive(Clone)]
 pub enum Note {

@@ -1,7 +1,7 @@
 //! The content of the header above the protocol editor: the task or a test result, and buttons for the next action.
 
 use super::catalogue::CatalogueEntry;
-use super::words::count;
+use super::words::{Heading, count};
 
 /// The text and the buttons of the header.
 #[derive(Clone, Default)]
@@ -15,8 +15,16 @@ pub struct Summary {
     pub offers: Vec<Offer>,
     /// Whether `lead` is the first paragraph of the task's description.
     pub shows_task: bool,
-    /// For a test result: the tested code, and the title to show instead once that code has been edited.
-    pub about: Option<(String, String)>,
+    /// `None` unless the summary is a test result.
+    pub tested: Option<TestedCode>,
+}
+
+/// The code to which a test result applies.
+#[derive(Clone)]
+pub struct TestedCode {
+    pub code: String,
+    /// Replaces the summary's title once the code has been edited.
+    pub outdated_title: String,
 }
 
 /// An action that the header offers as a button.
@@ -28,8 +36,8 @@ pub enum Offer {
     Stop,
     /// Moves the editor's cursor to this line.
     GoTo(u32),
-    /// Replays a failing run, given its link and its number of steps.
-    Play(String, u32),
+    /// Replays a failing run.
+    Play { link: String, steps: u32 },
     /// Searches for a failing run shorter than this number of steps.
     Shorten(u32),
     /// Opens the next exercise.
@@ -42,11 +50,17 @@ impl Offer {
             Offer::Agree => "Run this program".to_owned(),
             Offer::Stop => "Stop".to_owned(),
             Offer::GoTo(line) => format!("Go to line {line}"),
-            Offer::Play(_, 1) => "Play this step".to_owned(),
-            Offer::Play(_, steps) => format!("Play these {}", count(*steps as usize, "step")),
+            Offer::Play { steps: 1, .. } => "Play this step".to_owned(),
+            Offer::Play { steps, .. } => format!("Play these {}", count(*steps as usize, "step")),
             Offer::Shorten(_) => "Look for a shorter run".to_owned(),
             Offer::Next(exercise) => format!("Next: {}", exercise.title),
         }
+    }
+}
+
+impl From<Heading> for Summary {
+    fn from(heading: Heading) -> Summary {
+        Summary::new(heading.title, heading.lead)
     }
 }
 
@@ -56,8 +70,11 @@ impl Summary {
     }
 
     /// Marks the summary as a test result for `code`. `outdated_title` replaces the title once that code is edited.
-    pub fn about(self, code: &str, outdated_title: &str) -> Summary {
-        Summary { about: Some((code.to_owned(), outdated_title.to_owned())), ..self }
+    pub fn for_code(self, code: &str, outdated_title: &str) -> Summary {
+        Summary {
+            tested: Some(TestedCode { code: code.to_owned(), outdated_title: outdated_title.to_owned() }),
+            ..self
+        }
     }
 
     /// Returns whether a test is running.

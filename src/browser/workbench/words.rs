@@ -11,12 +11,26 @@ use serde_json::Value;
 /// The maximum length of the first line in a preview of code.
 const MAX_PREVIEW_CHARS: usize = 60;
 
+/// A title, and the paragraph below it.
+pub struct Heading {
+    pub title: &'static str,
+    pub lead: &'static str,
+}
+
+/// The text for a passed test.
+pub struct PassText {
+    pub title: &'static str,
+    pub lead: &'static str,
+    /// Replaces the title once the code has been edited.
+    pub outdated_title: &'static str,
+}
+
 /// The header when no exercise is open.
-pub const DEFAULT_TASK: (&str, &str) = (
-    "Write your own protocol",
-    "Each node runs these handlers. Run shows one run. Check tries every order of events within bounds, and longer random \
+pub const DEFAULT_TASK: Heading = Heading {
+    title: "Write your own protocol",
+    lead: "Each node runs these handlers. Run shows one run. Check tries every order of events within bounds, and longer random \
      ones, to find one that breaks a promise.",
-);
+};
 
 // The editor panel.
 pub const CODE: &str = "The code";
@@ -39,12 +53,12 @@ pub fn warning(warning: &Value) -> String {
 }
 
 // A program that someone has shared in a link.
-pub const CONSENT: (&str, &str) = (
-    "This run needs a program. Do you want to run it?",
-    "Its code is shown below, and has not run yet. It would run in a sandbox, without access to this page, your storage \
+pub const CONSENT: Heading = Heading {
+    title: "This run needs a program. Do you want to run it?",
+    lead: "Its code is shown below, and has not run yet. It would run in a sandbox, without access to this page, your storage \
      or the network.",
-);
-pub const GUEST: (&str, &str) = ("A shared protocol", "Step through its run, or test it.");
+};
+pub const GUEST: Heading = Heading { title: "A shared protocol", lead: "Step through its run, or test it." };
 pub const THEIRS: &str = "The shared program";
 pub const READ_ONLY: &str = "This code is read-only. Your own draft is unchanged.";
 pub const COPY: &str = "Edit a copy";
@@ -85,17 +99,19 @@ pub const FAULTS: &str = "Try random faults";
 pub const CHECK: &str = "Check";
 pub const WORKING: &str = "The test is running";
 pub const TRYING_FIRST: &str = "Trying the last failing run …";
-pub const STOPPED: (&str, &str) =
-    ("The test was stopped.", "It had found no failing run so far, but that is not a pass.");
+pub const STOPPED: Heading =
+    Heading { title: "The test was stopped.", lead: "It had found no failing run so far, but that is not a pass." };
 pub const NOT_TESTED: &str = "The code could not be tested.";
 pub const FAILED_WITHOUT_RUN: &str = "The test has failed.";
 pub const FAILED_WITHOUT_RUN_EARLIER: &str = "An earlier version failed the test.";
-pub const RUNNING: (&str, &str) =
-    ("One run of many", "A single run proves little. Try random faults and Check look for one that fails.");
-pub const FIXED: (&str, &str) = (
-    "The last failure has not come back.",
-    "Its run passes now, or its steps no longer fit your code. Here is another run. Try random faults and Check look further.",
-);
+pub const RUNNING: Heading = Heading {
+    title: "One run of many",
+    lead: "A single run proves little. Try random faults and Check look for one that fails.",
+};
+pub const FIXED: Heading = Heading {
+    title: "The last failure has not come back.",
+    lead: "Its run passes now, or its steps no longer fit your code. Here is another run. Try random faults and Check look further.",
+};
 pub const FIXED_EARLIER: &str = "With an earlier version, the last failure did not come back.";
 pub const DOES_NOT_LOAD_EARLIER: &str = "An earlier version did not load.";
 pub const SHORTEST: &str = "Within its bounds, the checker found no failing run with fewer steps.";
@@ -109,24 +125,23 @@ pub fn progress_title(scope: Scope) -> &'static str {
     if scope == Scope::Faults { "Trying random faults …" } else { "Checking …" }
 }
 
-/// Returns the text for a passed test: the title, the description, and the title once the code has been edited.
-pub fn passed(scope: Scope) -> [&'static str; 3] {
+pub fn passed(scope: Scope) -> PassText {
     match scope {
-        Scope::Faults => [
-            "No run with random faults failed.",
-            "These runs are a sample. Check also tries the rare orders of events.",
-            "An earlier version passed the runs with random faults.",
-        ],
-        Scope::Check => [
-            "The check found no failing run.",
-            "That holds within these bounds. Progress is tested by Try random faults.",
-            "An earlier version passed the check.",
-        ],
-        _ => [
-            "The exercise is passed.",
-            "These tests found no failure, which does not prove that there is none.",
-            "An earlier version passed the exercise.",
-        ],
+        Scope::Faults => PassText {
+            title: "No run with random faults failed.",
+            lead: "These runs are a sample. Check also tries the rare orders of events.",
+            outdated_title: "An earlier version passed the runs with random faults.",
+        },
+        Scope::Check => PassText {
+            title: "The check found no failing run.",
+            lead: "That holds within these bounds. Progress is tested by Try random faults.",
+            outdated_title: "An earlier version passed the check.",
+        },
+        _ => PassText {
+            title: "The exercise is passed.",
+            lead: "These tests found no failure, which does not prove that there is none.",
+            outdated_title: "An earlier version passed the exercise.",
+        },
     }
 }
 

@@ -7,17 +7,21 @@
 //! index, and "confirmed" for committed. A `term` parameter is the protocol's word for a term, such as "view" or
 //! "epoch".
 
+mod single_value;
+
 pub use consensus_presentation::headline::words::*;
+pub use single_value::{
+    BEN_OR, FLOODSET, FLOODSET_GOAL, NEVER_DECIDED, TOO_LATE, UNDECIDED, attempt, coins, could_go_on, decided,
+    disagree, floods, hidden, ignored, insist, proposers, reason, voting,
+};
 
 use consensus_engine::diagnosis::Diagnosis;
 use consensus_engine::internal::english;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem, SettingValue};
 use consensus_engine::scenario::Scenario;
-use consensus_presentation::colour::Label;
-use consensus_presentation::english::{count, nodes, number, thousands, upper};
+use consensus_presentation::english::{count, nodes, number, upper};
 use consensus_presentation::perspective::LastSeen;
 use consensus_presentation::protocols::broadcast::orders::Orders;
-use consensus_presentation::protocols::paxos::attempts::{Attempt, Attempts};
 use consensus_presentation::stage::cluster::{Cluster, Node};
 use consensus_presentation::stage::logs::Logs;
 use consensus_presentation::stage::violation::{BrokenGuarantee, Disagreement};
@@ -153,22 +157,24 @@ pub fn nobody_leads(last: Option<NodeId>, crashed: NodeSet) -> String {
 
 /// Explains how the scenario's protocol elects a leader.
 pub fn election(scenario: &Scenario, quorum: usize, node_count: usize) -> String {
-    let enough = format!("{} of {}", number(quorum), number(node_count));
+    let quorum_text = format!("{} of {}", number(quorum), number(node_count));
     match scenario.protocol.id {
         "vr" => {
-            format!("The nodes take turns: if the leader is silent, the next one takes over as soon as {enough} agree.")
+            format!(
+                "The nodes take turns: if the leader is silent, the next one takes over as soon as {quorum_text} agree."
+            )
         }
-        "zab" => format!("Every node votes for the node with the newest history. With {enough} votes, it leads."),
+        "zab" => format!("Every node votes for the node with the newest history. With {quorum_text} votes, it leads."),
         "multi-paxos" => {
             format!(
-                "A node that hears from no leader asks the others to follow it. If {enough} promise that, it leads."
+                "A node that hears from no leader asks the others to follow it. If {quorum_text} promise that, it leads."
             )
         }
         _ => {
             let uses_pre_vote = !scenario.settings.contains(&("pre_vote", SettingValue::Flag(false)));
             let pre_vote = if uses_pre_vote { ", after a trial vote that does not count" } else { "" };
             format!(
-                "A node that hears from no leader asks the others for their votes{pre_vote}. With {enough} votes, it leads."
+                "A node that hears from no leader asks the others for their votes{pre_vote}. With {quorum_text} votes, it leads."
             )
         }
     }
@@ -255,22 +261,27 @@ pub fn stuck(diagnosis: &Diagnosis, cluster: &Cluster, logs: &Logs) -> (String, 
 
 /// Describes a violated property. Returns the title and a two-part explanation, whose first part is always empty.
 pub fn broken(guarantee: &BrokenGuarantee, problem: Problem) -> (String, (String, String)) {
-    let Some(Disagreement { place, sides: [(one, first), (other, second)], told, .. }) = &guarantee.disagreement else {
+    let Some(Disagreement { place: index, sides, told: client_was_told, .. }) = &guarantee.disagreement else {
         return (
             format!("A guarantee is broken: {}.", guarantee.name),
             (String::new(), format!("{}.", upper(&plainly(&guarantee.why)))),
         );
     };
+    let [(first_node, first_value), (second_node, second_value)] = sides;
     let title = match problem {
-        Problem::Consensus => disagree((*one, first), (*other, second)),
-        Problem::Replication => format!("{one} and {other} confirmed different commands in place {place}."),
-        Problem::Broadcast => format!("{one} and {other} delivered different messages in place {place}."),
-    };
-    let explanation = match (problem, told) {
-        (Problem::Replication, true) => {
-            format!("A client was told that {first} is confirmed. {other} has {second} in its place.")
+        Problem::Consensus => disagree((*first_node, first_value), (*second_node, second_value)),
+        Problem::Replication => {
+            format!("{first_node} and {second_node} confirmed different commands in place {index}.")
         }
-        (Problem::Replication, false) => format!("{one} has {first}, and {other} has {second}."),
+        Problem::Broadcast => format!("{first_node} and {second_node} delivered different messages in place {index}."),
+    };
+    let explanation = match (problem, client_was_told) {
+        (Problem::Replication, true) => {
+            format!("A client was told that {first_value} is confirmed. {second_node} has {second_value} in its place.")
+        }
+        (Problem::Replication, false) => {
+            format!("{first_node} has {first_value}, and {second_node} has {second_value}.")
+        }
         _ => format!("{BROKEN}: {}. {SHOULD_HOLD}{}.", guarantee.name, guarantee.says),
     };
     (title, (String::new(), explanation))
@@ -278,7 +289,7 @@ pub fn broken(guarantee: &BrokenGuarantee, problem: Problem) -> (String, (String
 
 /// Replaces the papers' terminology in `sentence` with the wording for beginners.
 pub fn plainly(sentence: &str) -> String {
-    let words = [
+    let replacements = [
         ("committed", "confirmed"),
         ("at index", "in place"),
         ("in the log", "in the list"),
@@ -286,198 +297,27 @@ pub fn plainly(sentence: &str) -> String {
         (", which may have caused it: ", ". "),
         ("was in the past of", "was known to"),
     ];
-    words.iter().fold(sentence.to_owned(), |sentence, (technical, simple)| sentence.replace(technical, simple))
-}
-
-/// No value is decided.
-pub const UNDECIDED: &str = "Nothing is decided yet.";
-/// An adversary keeps the run undecided.
-pub const NEVER_DECIDED: &str = "Every message arrives. No node crashes. Still nothing is decided.";
-/// Explains how the adversary prevents a decision.
-pub const TOO_LATE: &str = "An adversary chooses which message arrives next. Whenever a ballot is about to succeed, it lets the other node begin a new one.";
-/// Explains, at the end of an undecided run, that the ballots could continue forever.
-pub fn could_go_on(attempts: usize) -> String {
-    format!("The page stops after {} ballots. The nodes could go on like this for ever.", thousands(attempts))
-}
-
-/// Says which nodes propose a value.
-pub fn proposers(proposers: NodeSet) -> String {
-    match proposers.len() {
-        0 => "The nodes must agree on one of the proposed values.".to_owned(),
-        1 => format!("{} proposes a value. The nodes must agree on one.", nodes(proposers)),
-        _ => format!("{} propose different values. The nodes must agree on one.", nodes(proposers)),
-    }
-}
-
-/// Describes the progress of `attempt`, the latest Paxos ballot.
-pub fn attempt(attempt: &Attempt, attempts: &Attempts) -> (String, String) {
-    let Attempt { proposer, wanted, proposes, .. } = attempt;
-    let enough = format!("{} of the {}", number(attempts.need), number(attempt.acceptors.len()));
-    match (wanted, proposes) {
-        (Some(wanted), Some(value)) if attempt.gave_up() => {
-            let (wanted, value) = (&wanted.text, &value.text);
-            let before = attempt.because_of().map(|node| format!("{node} had already accepted {value}. "));
-            (
-                format!("{proposer} wanted {wanted}. It had to propose {value}."),
-                format!(
-                    "{}{proposer} cannot rule out that {value} was chosen, so it must repeat {value}.",
-                    before.unwrap_or_default()
-                ),
-            )
-        }
-        (_, Some(value)) if attempt.chosen => (
-            format!("{} is chosen.", upper(&value.text)),
-            format!(
-                "{} nodes have accepted it in one ballot. From now on, every proposer will hear of it.",
-                upper(&enough)
-            ),
-        ),
-        (_, Some(value)) => (
-            format!("{proposer} proposes {}.", value.text),
-            format!("The value is chosen as soon as {enough} nodes have accepted it in this ballot."),
-        ),
-        (wanted, None) => (
-            match wanted {
-                Some(value) => format!("{proposer} wants {}. May it propose?", value.text),
-                None => format!("{proposer} asks whether it may propose."),
-            },
-            format!("It needs the promises of {enough} nodes. Each one says what it has accepted before."),
-        ),
-    }
-}
-
-/// Explains why the successful Paxos ballot proposed the value that it did.
-pub fn reason(chosen: &Attempt, quorum: usize) -> String {
-    let Attempt { proposer, wanted, proposes, .. } = chosen;
-    match (wanted, proposes) {
-        (Some(wanted), Some(value)) if chosen.gave_up() => {
-            format!(
-                "{proposer} wanted {}, but had to repeat {}, the newest value that it heard of.",
-                wanted.text, value.text
-            )
-        }
-        (_, Some(Label { text, .. })) => {
-            let asked = format!("{proposer} first asked what had been accepted.");
-            match chosen.because_of() {
-                Some(_) => {
-                    let late = chosen.ignored_late().map_or(String::new(), |(node, other)| {
-                        format!(" {node} had accepted {}, but its answer came later.", other.text)
-                    });
-                    let heard = nodes(chosen.heard());
-                    format!(
-                        "{asked} In the answers of {heard}, the newest value was {text}. So it had to propose {text}.{late}"
-                    )
-                }
-                None => format!(
-                    "{asked} {} nodes answered: nothing yet. So it could propose its own value, {text}.",
-                    upper(&number(quorum))
-                ),
-            }
-        }
-        _ => String::new(),
-    }
-}
-
-/// Says that a proposer broke the Paxos rule by ignoring a value that `node` had accepted.
-pub fn ignored(attempt: &Attempt, node: NodeId, value: &str) -> String {
-    format!(
-        "{} ignored that {node} had accepted {value}. If {value} had been chosen already, there could now be two decisions.",
-        attempt.proposer
-    )
-}
-
-/// Says that two nodes have decided different values.
-pub fn disagree(one: (NodeId, &str), other: (NodeId, &str)) -> String {
-    format!("{} decided {}, and {} decided {}.", one.0, one.1, other.0, other.1)
-}
-
-/// Returns the label of the button that disables the rule that a proposer must adopt an accepted value.
-pub fn insist(attempt: &Attempt) -> String {
-    let wanted = attempt.wanted.as_ref().map_or("its value", |value| &*value.text);
-    format!("Let {} insist on {wanted}", attempt.proposer)
-}
-
-/// Says which nodes have decided `value`. `correct` is false for a deliberately broken variant of the protocol.
-pub fn decided(deciders: NodeSet, node_count: usize, value: &str, correct: bool) -> (String, String) {
-    if deciders.len() == node_count {
-        return (
-            format!("All {} decided {value}.", number(node_count)),
-            "One value on every node: consensus. It is final.".to_owned(),
-        );
-    }
-    let verb = if deciders.len() == 1 { "has" } else { "have" };
-    let explanation = if correct { "No other value can be decided any more. The other nodes will follow." } else { "" };
-    (format!("{} {verb} decided {value}.", nodes(deciders)), explanation.to_owned())
-}
-
-/// How FloodSet works.
-pub const FLOODSET: &str = "In each round, every node tells the others all that it knows.";
-/// What FloodSet waits for.
-pub const FLOODSET_GOAL: &str =
-    "After the last round, all know the same values, even if nodes have crashed. They decide the one that came first.";
-
-/// Returns the title for a round of FloodSet.
-pub fn floods(round: u64) -> String {
-    format!("Round {round}: every node says what it knows.")
-}
-
-/// Explains that crashes have hidden a value in every FloodSet round but the last.
-pub fn hidden(value: &str, rounds: usize, crashes: usize) -> (String, String) {
-    let title = format!(
-        "{} can hide {value} for {}, but not for {}.",
-        upper(&count(crashes, "crash", "crashes")),
-        count(rounds - 1, "round", "rounds"),
-        number(rounds)
-    );
-    (title, format!("{FLOODSET} Follow the path of {value}."))
-}
-
-/// How Ben-Or works.
-pub const BEN_OR: &str =
-    "No leader, no clock. A value needs the votes of more than half of the nodes. Who hears of too few tosses a coin.";
-
-/// Summarizes the votes for 0 and for 1 in a round of Ben-Or.
-pub fn voting([zeros, ones]: [usize; 2], nodes: usize) -> String {
-    let (more, fewer) = (zeros.max(ones), zeros.min(ones));
-    let tally = format!("{} against {}", upper(&number(more)), number(fewer));
-    let has_majority = 2 * more > nodes;
-    match fewer {
-        0 if has_majority => "All votes are the same. Now the nodes can decide.".to_owned(),
-        _ if has_majority => {
-            format!("{tally}. A node that hears of {} equal votes follows them.", number(nodes / 2 + 1))
-        }
-        _ if more + fewer < nodes => format!("{tally}, so far."),
-        _ => format!("{tally}: no majority, so they toss coins."),
-    }
-}
-
-/// Says how many rounds and coin tosses Ben-Or needed to decide.
-pub fn coins(coins: usize, rounds: u64) -> String {
-    let rounds = count(rounds as usize, "round", "rounds");
-    match coins {
-        0 => format!("It took {rounds} and no coin. No leader, no clock."),
-        _ => format!("It took {rounds} and {}. No leader, no clock.", count(coins, "coin", "coins")),
-    }
+    replacements.iter().fold(sentence.to_owned(), |sentence, (technical, simple)| sentence.replace(technical, simple))
 }
 
 /// Says whether the nodes have delivered the broadcast messages in the same order.
 pub fn broadcast(node_count: usize, orders: &Orders) -> (String, String) {
-    let same = count(orders.common, "message", "messages");
+    let messages = count(orders.common, "message", "messages");
     match (orders.common, orders.orders, orders.sequencer) {
         (0 | 1, ..) => (
             format!("{} nodes send messages to each other.", upper(&number(node_count))),
             "Does every node get them in the same order?".to_owned(),
         ),
         (_, 1, Some(node)) => (
-            format!("The same {same}, in one order."),
+            format!("The same {messages}, in one order."),
             format!("{node} gives every message a number. All nodes follow these numbers: total order broadcast."),
         ),
         (_, 1, None) => (
-            format!("The same {same}, in one order so far."),
+            format!("The same {messages}, in one order so far."),
             "This protocol does not promise one order. Others may still arrive in different orders.".to_owned(),
         ),
         (_, different, _) => (
-            format!("The same {same}, in {} orders.", number(different)),
+            format!("The same {messages}, in {} orders.", number(different)),
             "Where two lines cross, two nodes disagree about the order of two messages.".to_owned(),
         ),
     }

@@ -28,9 +28,10 @@ pub fn has_changed(challenge: &Challenge) -> bool {
 /// Returns whether the learner's solution was for another version. Earlier releases stored no version, so the saved
 /// solution is also graded again.
 pub fn is_outdated(challenge: &Challenge) -> bool {
-    learner::record().has_challenge(&challenge.id)
-        && (has_changed(challenge)
-            || learner::solved_link(challenge).is_some_and(|saved| fails_grading(challenge, &saved)))
+    if !learner::record().has_challenge(&challenge.id) {
+        return false;
+    }
+    has_changed(challenge) || learner::solved_link(challenge).is_some_and(|saved| fails_grading(challenge, &saved))
 }
 
 /// Returns whether the run in a link misses the goal. A claim that the challenge is impossible is not graded.

@@ -39,7 +39,7 @@ pub fn Events(EventsProps { opened: SharedLog(opened) }: &EventsProps) -> Html {
     let is_first_render = use_mut_ref(|| true);
     use_effect_with(selection.scope, move |_| {
         if !is_first_render.replace(false) {
-            dom::reveal(".log-events [aria-pressed=true]".to_owned(), false);
+            dom::reveal(".log-events [aria-pressed=true]".to_owned());
         }
     });
 

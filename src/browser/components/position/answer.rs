@@ -2,7 +2,7 @@
 //! state is reachable. It consists of findings and a *storyboard*, a series of snapshots of a run that reaches it.
 
 use super::board::{self, Annotations};
-use crate::actions::Actions;
+use crate::actions::{Actions, Autoplay};
 use crate::checker::position::FullSearch;
 use consensus_position::internal::{Answer, Cell, Detail, Effort, Finding, Panel, Position, answer};
 use consensus_presentation::internal::position::{figure, words};
@@ -85,8 +85,7 @@ impl Findings {
                     { before }
                     <button type="button" class="link" title={words::OPENS_RUN}
                         onclick={self.actions.on_with(proof.run.scenario.clone(), |actions, run| {
-                            let autoplay = true;
-                            actions.open_evidence(&run, autoplay)
+                            actions.open_evidence(&run, Autoplay::On)
                         })}>
                         { &proof.words }
                     </button>

@@ -11,7 +11,7 @@ mod editing;
 mod text;
 
 use super::link::Link;
-use crate::actions::{Actions, use_actions};
+use crate::actions::{Actions, Autoplay, use_actions};
 use crate::dom;
 use crate::route::Page;
 use crate::sections::words::EDIT_STATE;
@@ -203,7 +203,9 @@ fn buttons(actions: &Actions, answer: &Answer, is_editor: bool, disabled: bool) 
         <div class="position-buttons">
             if let Some(run) = &answer.witness {
                 <button type="button" class="button" {disabled}
-                    onclick={actions.on_with(run.scenario.clone(), |actions, run| actions.open_evidence(&run, false))}>
+                    onclick={actions.on_with(run.scenario.clone(), |actions, run| {
+                        actions.open_evidence(&run, Autoplay::Off)
+                    })}>
                     { words::PLAY_ON }
                 </button>
             }

@@ -6,7 +6,7 @@ use crate::components::link::Link;
 use crate::download::save;
 use crate::route::{Destination, Page};
 use crate::state::Overlay;
-use crate::workbench::model::{Note, Workbench};
+use crate::workbench::model::{Note, Trust, Workbench};
 use crate::workbench::{drafts, words};
 use consensus_workbench::Exercise;
 use std::rc::Rc;
@@ -38,7 +38,7 @@ pub fn Code(CodeProps { bench: SharedWorkbench(bench) }: &CodeProps) -> Html {
     let key = &bench.task.key;
     let exercise = bench.task.exercise.as_ref();
     let replace_button = |label: &'static str, code: &str| {
-        let onclick = actions.on_with(code.to_owned(), |actions, code| actions.replace_draft(&code, false));
+        let onclick = actions.on_with(code.to_owned(), |actions, code| actions.replace_draft(&code, Trust::Untrusted));
         html! { <button type="button" class="link" {onclick}>{ label }</button> }
     };
     let download = {

@@ -77,7 +77,7 @@ fn duplicate_report_class(actions: &Actions, bench: &Workbench) -> Option<&'stat
         let world = session.world();
         if is_in_header(world.failure().map(|failure| failure.sentence)) {
             Some("told-error")
-        } else if bench.summary.about.is_some() && is_in_header(run::violation(world)) {
+        } else if bench.summary.tested.is_some() && is_in_header(run::violation(world)) {
             Some("told-violation")
         } else {
             None
@@ -89,8 +89,8 @@ fn duplicate_report_class(actions: &Actions, bench: &Workbench) -> Option<&'stat
 fn header(actions: &Actions, bench: &Workbench) -> Html {
     let summary = &bench.summary;
     // A verdict gets a different title once the code that it judged has been edited.
-    let outdated_verdict = summary.about.as_ref().filter(|(code, _)| !bench.shows(code));
-    let title = outdated_verdict.map_or(&summary.title, |(_, title)| title);
+    let outdated_verdict = summary.tested.as_ref().filter(|tested| !bench.shows(&tested.code));
+    let title = outdated_verdict.map_or(&summary.title, |tested| &tested.outdated_title);
     let offer_button = |(index, offer): (usize, &Offer)| {
         let actions = actions.clone();
         let label = offer.label();

@@ -5,19 +5,18 @@ use crate::components::dialog::Dialog;
 use crate::components::file::OpenBytes;
 use crate::workbench::catalogue::{CATALOGUE, CatalogueEntry};
 use crate::workbench::drafts::Work;
-use crate::workbench::model::Workbench;
+use crate::workbench::model::{Trust, Workbench};
 use crate::workbench::words;
 use consensus_engine::scenario::bounds;
 use consensus_workbench::submission;
 use std::fmt::Display;
 use yew::prelude::*;
 
-/// Closes the dialog and replaces the draft with `code`, or shows the error below the editor. With `auto_run`, the code
-/// may run without the user asking for it.
-fn load_code(actions: &Actions, code: Result<String, impl Display>, auto_run: bool) {
+/// Closes the dialog and replaces the draft with `code`, or shows the error below the editor.
+fn load_code(actions: &Actions, code: Result<String, impl Display>, trust: Trust) {
     actions.close();
     match code {
-        Ok(code) => actions.replace_draft(&code, auto_run),
+        Ok(code) => actions.replace_draft(&code, trust),
         Err(error) => actions.set_editor_note(Some(&error.to_string())),
     }
 }
@@ -30,10 +29,10 @@ fn card(title: &str, description: &str, onclick: Callback<MouseEvent>) -> Html {
 pub fn dialog(actions: &Actions, bench: &Workbench) -> Html {
     let task = &bench.task;
     let Work { earlier, pass, .. } = Work::of(&bench.task.key);
-    let load_on_click = |code: String, auto_run| {
-        actions.on_with((code, auto_run), |actions, (code, auto_run)| {
+    let load_on_click = |code: String, trust| {
+        actions.on_with((code, trust), |actions, (code, trust)| {
             actions.close();
-            actions.replace_draft(&code, auto_run);
+            actions.replace_draft(&code, trust);
         })
     };
     let template_card = |template: &'static CatalogueEntry| {
@@ -44,8 +43,7 @@ pub fn dialog(actions: &Actions, bench: &Workbench) -> Html {
                 let code = template.load().await;
                 // Ignore the result if the user navigated away during the download.
                 if actions.state().visit == visit {
-                    let auto_run = true;
-                    load_code(&actions, code, auto_run);
+                    load_code(&actions, code, Trust::Trusted);
                 }
             });
         };
@@ -53,8 +51,8 @@ pub fn dialog(actions: &Actions, bench: &Workbench) -> Html {
     };
 
     // Saved versions and files may hold anyone's code, so they do not run until the user asks.
-    let auto_run = false;
-    let version_card = |title: &str, code: String| card(title, &words::outline(&code), load_on_click(code, auto_run));
+    let version_card =
+        |title: &str, code: String| card(title, &words::outline(&code), load_on_click(code, Trust::Untrusted));
     let mut versions = Vec::new();
     if let Some(pass) = pass {
         versions.push(version_card(words::PASSED_VERSION, pass.code));
@@ -62,11 +60,10 @@ pub fn dialog(actions: &Actions, bench: &Workbench) -> Html {
     for version in earlier {
         versions.push(version_card(&words::version(version.at), version.code));
     }
-    let open = actions.handler(|actions, bytes: Vec<u8>| {
-        let auto_run = false;
-        load_code(actions, submission::try_code(&bytes), auto_run)
-    });
+    let open =
+        actions.handler(|actions, bytes: Vec<u8>| load_code(actions, submission::try_code(&bytes), Trust::Untrusted));
 
+    let starter_trust = if task.is_built_in { Trust::Trusted } else { Trust::Untrusted };
     let (starter_title, starter_description) = words::STARTER;
     html! {
         <Dialog key="templates" title={words::START_FROM}>
@@ -74,7 +71,7 @@ pub fn dialog(actions: &Actions, bench: &Workbench) -> Html {
                 <div class="cards">
                     if task.exercise.is_some() {
                         { card(starter_title, starter_description,
-                            load_on_click(task.starter.clone(), task.is_built_in)) }
+                            load_on_click(task.starter.clone(), starter_trust)) }
                     }
                     { for CATALOGUE.templates.iter().map(template_card) }
                 </div>

@@ -1,0 +1,140 @@
+//! Actions that move through a lesson, take the learner's answers, and store passed steps in the learner's [`Record`].
+//!
+//! A lesson is a sequence of steps, each with a text, a question or tasks about a simulated run.
+
+use super::{bookmark, passed_step};
+use crate::actions::{ActionError, Actions};
+use crate::route::Page;
+use crate::state::{Activity, LessonProgress, Screen};
+use crate::{address, learner, results};
+use consensus_engine::learning::Lesson;
+use consensus_engine::learning::lesson::{Answer, Exercise};
+use consensus_engine::protocol::NodeId;
+use consensus_engine::session::Session;
+use consensus_engine::simulation::World;
+use consensus_presentation::learning::right_answer::RightAnswer;
+use consensus_presentation::player::Player;
+use consensus_presentation::record::Record;
+use consensus_presentation::record::internal::{end, next_page, pass};
+use serde_json::json;
+use std::rc::Rc;
+
+impl Actions {
+    /// Shows a lesson at the requested step, or where the learner left off.
+    pub fn begin_lesson(&self, lesson: Rc<Lesson>, requested_step: Option<usize>) -> Result<(), ActionError> {
+        let step = bookmark::initial_step(&lesson, requested_step);
+        self.set_step(lesson, step)
+    }
+
+    /// Goes to a step of a lesson.
+    pub fn open_step(&self, lesson: Rc<Lesson>, step: usize) {
+        self.report_error(self.visit(|| self.set_step(lesson, step)));
+    }
+
+    /// Shows a step of a lesson with its run. The run starts playing if the step has tasks.
+    pub fn set_step(&self, lesson: Rc<Lesson>, step: usize) -> Result<(), ActionError> {
+        let activity = Activity::lesson(lesson.clone(), step);
+        let is_next_step =
+            self.state().lesson().is_some_and(|earlier| earlier.lesson.id == lesson.id && earlier.step + 1 == step);
+        // A step without its own run continues the previous one. A learner who jumped here has no such run, and gets
+        // the author's solution to the most recent tasks.
+        let mut session = lesson.try_open(step)?;
+        if session.is_none() && !is_next_step {
+            session = (0..step).rev().find_map(|earlier| lesson.try_solved(earlier).ok());
+        }
+
+        match session {
+            Some(session) => self.show_session(session, activity),
+            None => {
+                self.set_screen(Screen::Activity(activity.clone()));
+                self.show_activity(activity);
+            }
+        }
+        match lesson.steps.get(step).map(|step| &step.exercise) {
+            Some(Exercise::Question(question)) => {
+                self.playback.change(|player| player.set_pace(&question.until));
+                self.playback.change(Player::ask);
+            }
+            Some(Exercise::Tasks { .. }) => self.play(),
+            _ => {}
+        }
+        bookmark::set(&lesson, step);
+        Ok(())
+    }
+
+    /// Goes to the next step, or to the list of lessons after the last one.
+    pub fn next_step(&self, lesson: Rc<Lesson>, step: usize) {
+        // A quick click can arrive before `use_activity` has recorded the pass.
+        self.record_pass();
+        // An embedded lesson ignores saved progress, so that it skips no steps.
+        let record = if address::embedded() { Record::default() } else { learner::record() };
+        if let Some(next) = next_page(&record, &lesson, step) {
+            return self.open_step(lesson, next);
+        }
+        self.end_lesson(&lesson);
+        if self.has_embedded_item() {
+            return self.notify(consensus_presentation::labels::host::END_OF_LESSON.to_owned());
+        }
+        self.navigate(Page::Lessons);
+    }
+
+    /// Records the current lesson step as passed, if the learner has passed it.
+    pub(super) fn record_pass(&self) {
+        if let Some((id, step)) = passed_step(&self.state()) {
+            learner::update(|record| pass(record, &id, &[step]));
+        }
+    }
+
+    /// Records and announces that the learner has reached the end of a lesson, even if some steps were not passed.
+    pub fn end_lesson(&self, lesson: &Lesson) {
+        let done = learner::update(|record| end(record, lesson));
+        bookmark::clear(lesson);
+        results::announce(&json!({"kind": "lesson", "id": lesson.id, "done": done}));
+    }
+
+    /// Answers the question of the lesson, or a part of it.
+    pub fn answer(&self, answer: Answer) {
+        self.update(|state| {
+            if let Screen::Activity(Activity::Lesson(progress)) = &mut state.screen {
+                progress.answer(answer);
+            }
+        });
+        // Record a correct answer now, because the learner may leave before the run reaches the verdict.
+        if let Some(progress) = self.state().lesson()
+            && progress.answered()
+            && progress.will_be_right()
+        {
+            learner::update(|record| pass(record, &progress.lesson.id, &[progress.step]));
+        }
+    }
+
+    /// Answers the lesson's question with the command at `index` in the log of `node`.
+    pub fn answer_with_command(&self, node: NodeId, index: u64) {
+        let value = self.playback.read(|session, _| {
+            let world = session.world();
+            Some(world.values().show(world.cluster().log_entry(node, index)?.command.value))
+        });
+        if let Some(value) = value {
+            self.answer(Answer::Command(value));
+        }
+    }
+
+    /// Answers the lesson's question with the current event, and seeks to the correct one.
+    pub fn answer_with_current_event(&self, progress: &LessonProgress) {
+        let Some((progress, correct_event)) = self.playback.read(|session, _| progress.pointed(session)) else {
+            return;
+        };
+        self.playback.seek(correct_event);
+        self.show_feedback(progress, Session::head);
+    }
+
+    /// Shows the feedback on an answer, and the correct answer if it was wrong. `world` selects the simulation state
+    /// against which the answer was graded.
+    pub(super) fn show_feedback(&self, progress: LessonProgress, world: fn(&Session) -> &World) {
+        let is_wrong = progress.feedback.as_ref().is_some_and(|reply| !reply.right);
+        let question = if is_wrong { progress.question() } else { None };
+        let right = self.playback.read(|session, _| RightAnswer::of(question?, world(session)));
+        self.update(|state| state.right_answer = right);
+        self.set_activity(Activity::Lesson(progress));
+    }
+}
