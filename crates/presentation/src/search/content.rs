@@ -27,14 +27,16 @@ impl Index {
         for entry in ENTRIES {
             let names: Vec<&str> = entry.other_names().chain([entry.term]).collect();
             let item = Item::new(Kind::Term, Target::Term(entry.id), entry.term, entry.meaning);
-            let item = item.with_context(if entry.further_reading().is_some() { words::NOT_SIMULATED } else { "" });
-            index.add(item.with_name(without_parenthetical(entry.term)).with_aliases(&names));
+            let context = if entry.further_reading().is_some() { words::NOT_SIMULATED } else { "" };
+            index.add(item.with_context(context).with_name(without_parenthetical(entry.term)).with_aliases(&names));
         }
+
         for kind in KINDS {
             let item = Item::new(Kind::Practice, Target::Practice(kind.id), kind.title, kind.about);
             let keywords = format!("{} {}", kind.id, words::PRACTICE_KEYWORDS);
             index.add(item.with_context(kind.topic).with_keywords(&keywords));
         }
+
         for (label, about) in words::RUN_SETTINGS {
             let target = Target::Setting { protocol: None, label: (*label).to_owned() };
             index.add(Item::new(Kind::Setting, target, label, about).with_context(setting_words::TITLE));
@@ -55,6 +57,7 @@ impl Index {
             self.add(item.with_name(setting.name).with_context(title));
         }
         for (block, line) in protocol.pseudocode().into_iter().flat_map(|code| code.lines()) {
+            // The line appears only while this setting is on.
             let needs = match (block.part, line.switch) {
                 (Part::Extension(setting), _) | (_, Some(Switch::With(setting))) => Some(setting),
                 _ => None,
@@ -76,28 +79,30 @@ impl Index {
             }
             _ => scenario.watch.clone(),
         };
-        let item = |target, text: &str| Item::new(Kind::Scenario, target, &scenario.title, text);
+
+        let scenario_item = |target, text: &str| Item::new(Kind::Scenario, target, &scenario.title, text);
         for entry in ENTRIES {
             let example = entry.example();
             if example.scenario == Some(shipped.stem) && example.tool.is_none() {
-                let item = item(Target::Example(entry.id), if example.note.is_empty() { &text } else { example.note });
+                let description = if example.note.is_empty() { text.as_str() } else { example.note };
+                let item = scenario_item(Target::Example(entry.id), description);
                 self.add(
                     item.with_name(without_parenthetical(entry.term)).with_context(&words::example_of(entry.term)),
                 );
             }
         }
-        let item = item(Target::Scenario(shipped.stem), &text);
+        let item = scenario_item(Target::Scenario(shipped.stem), &text);
         self.add(item.with_keywords(shipped.stem).with_context(scenario.protocol.title));
     }
 
     /// Adds a lesson with its steps and takeaways. The feedback on its questions is not indexed.
     pub fn add_lesson(&mut self, lesson: &Lesson) {
-        let item = |page, text: &str| {
+        let page_item = |page, text: &str| {
             Item::new(Kind::Lesson, Target::Lesson { id: lesson.id.clone(), page }, &lesson.title, text)
         };
         let terms: Vec<&str> = lesson.remember.iter().map(|takeaway| takeaway.term.as_str()).collect();
         let keywords = format!("{} {}", lesson.id, terms.join(" "));
-        self.add(item(0, &lesson.summary).with_aliases(&terms).with_keywords(&keywords));
+        self.add(page_item(0, &lesson.summary).with_aliases(&terms).with_keywords(&keywords));
         for (page, step) in lesson.steps.iter().enumerate() {
             let exercise = match &step.exercise {
                 Exercise::Question(question) => question.ask.clone(),
@@ -105,10 +110,10 @@ impl Index {
                 Exercise::Read | Exercise::Challenges(_) => String::new(),
             };
             let text = format!("{} {exercise}", step.text);
-            self.add(item(page, text.trim()).without_name().with_context(&words::step(page)));
+            self.add(page_item(page, text.trim()).without_name().with_context(&words::step(page)));
         }
         for takeaway in &lesson.remember {
-            let item = item(pages(lesson) - 1, &format!("{}: {}", takeaway.term, takeaway.statement));
+            let item = page_item(pages(lesson) - 1, &format!("{}: {}", takeaway.term, takeaway.statement));
             let context = crate::teaching::learning::words::REMEMBER;
             self.add(item.without_name().with_keywords(&takeaway.term).with_context(context));
         }

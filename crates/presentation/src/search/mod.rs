@@ -45,6 +45,21 @@ impl Word {
     fn is_topic(&self) -> bool {
         self.occurrences.iter().any(|occurrence| occurrence.weight >= KEYWORD_WEIGHT)
     }
+
+    /// Records an occurrence that is spelled `form`. Repetitions within one item are merged into one occurrence.
+    fn record(&mut self, form: &str, occurrence: Occurrence) {
+        if form.len() > self.longest.len() {
+            self.longest = form.to_owned();
+        }
+        match self.occurrences.last_mut() {
+            Some(last) if last.item == occurrence.item => {
+                let repeated_weight = (last.weight + REPETITION_BONUS).min(MAX_TEXT_WEIGHT);
+                last.weight = last.weight.max(occurrence.weight).max(repeated_weight);
+                last.offset = last.offset.or(occurrence.offset);
+            }
+            _ => self.occurrences.push(occurrence),
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -61,17 +76,7 @@ impl Index {
         let item_index = self.items.len();
         let mut record = |form: &str, weight: u32, offset: Option<usize>| {
             let word = self.vocabulary.entry(tokens::stem(form)).or_default();
-            if form.len() > word.longest.len() {
-                word.longest = form.to_owned();
-            }
-            match word.occurrences.last_mut().filter(|last| last.item == item_index) {
-                Some(last) => {
-                    let repeated_weight = (last.weight + REPETITION_BONUS).min(MAX_TEXT_WEIGHT);
-                    last.weight = last.weight.max(weight).max(repeated_weight);
-                    last.offset = last.offset.or(offset);
-                }
-                None => word.occurrences.push(Occurrence { item: item_index, weight, offset }),
-            }
+            word.record(form, Occurrence { item: item_index, weight, offset });
         };
         for token in tokens::with_compounds(&item.name) {
             // Part of a compound weighs less: for "vote", "Pre-vote" should rank below "Grant the vote?".

@@ -1,6 +1,6 @@
 //! Runs a search query: matches its words against the vocabulary, ranks the items, and highlights the matches.
 
-use super::item::{Item, Kind, Target};
+use super::item::{Item, Kind, Target, Tier};
 use super::{Index, MAX_TEXT_WEIGHT, Word, tokens, words};
 use std::cmp::Reverse;
 use std::ops::Range;
@@ -105,6 +105,14 @@ impl ItemMatch {
     }
 }
 
+/// The sort key of a matching item. Fields are compared in order, and the best item sorts first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    tier: Tier,
+    score: Reverse<u32>,
+    item_index: usize,
+}
+
 /// How the whole index matches a query.
 struct Matches<'a> {
     index: &'a Index,
@@ -149,7 +157,7 @@ impl Matches<'_> {
         };
         let coverage_bonus = NAME_COVERAGE_BONUS * matched_stems as u32 / stems.len().max(1) as u32;
         let is_exact = joined_name == joined_query || aliases.iter().any(|alias| alias == joined_query);
-        coverage_bonus + if is_exact { EXACT_NAME_BONUS } else { 0 }
+        if is_exact { coverage_bonus + EXACT_NAME_BONUS } else { coverage_bonus }
     }
 
     /// Returns the indexes of the matching items, best first.
@@ -160,6 +168,7 @@ impl Matches<'_> {
         let mut ranked = Vec::new();
         for (item_index, found) in self.by_item.iter().enumerate() {
             let matched = found.matched_word_count();
+            // Skip an item that matches fewer than half as many query words as the best item.
             if 2 * matched < max_matched {
                 continue;
             }
@@ -169,12 +178,14 @@ impl Matches<'_> {
             if matched == max_matched || query_has_name {
                 let weight = found.scores.iter().sum::<u32>() / max_matched as u32;
                 let score = weight + item.kind.bonus() + self.name_bonus(item, &joined_query);
-                let tier = item.tier(weight > MAX_TEXT_WEIGHT, found.is_incidental());
-                ranked.push((tier, Reverse(score), item_index));
+                // Only a match in the name or the keywords can weigh more than any match in the text.
+                let is_about_query = weight > MAX_TEXT_WEIGHT;
+                let tier = item.tier(is_about_query, found.is_incidental());
+                ranked.push(Rank { tier, score: Reverse(score), item_index });
             }
         }
         ranked.sort();
-        ranked.into_iter().map(|(.., item_index)| item_index).collect()
+        ranked.into_iter().map(|rank| rank.item_index).collect()
     }
 
     /// Picks the items to show from `ranked`, without duplicates and with a limit for each kind.
@@ -207,14 +218,34 @@ impl Matches<'_> {
     fn hit(&self, item_index: usize) -> Hit {
         let item = &self.index.items[item_index];
         let offset = self.by_item[item_index].anchor.map_or(0, |anchor| anchor.offset);
-        let is_matched = |stem: &str| self.contains_stem(stem);
         Hit {
             kind: item.kind,
-            title: highlight(item.title.clone(), &is_matched),
+            title: self.highlight(item.title.clone()),
             context: item.context.clone(),
-            excerpt: highlight(excerpt(&item.text, offset), &is_matched),
+            excerpt: self.highlight(excerpt(&item.text, offset)),
             target: item.target.clone(),
         }
+    }
+
+    /// Highlights the words of `text` that the query matches.
+    fn highlight(&self, text: String) -> Marked {
+        // Tokens can overlap, so flag single bytes first, and then merge adjacent flags into ranges.
+        let mut marked = vec![false; text.len()];
+        for token in tokens::with_compounds(&text) {
+            if self.contains_stem(&tokens::stem(&token.form)) {
+                marked[token.range].fill(true);
+            }
+        }
+
+        let mut marks = Vec::new();
+        let mut start = 0;
+        for run in marked.chunk_by(bool::eq) {
+            if run[0] {
+                marks.push(start..start + run.len());
+            }
+            start += run.len();
+        }
+        Marked { text, marks }
     }
 }
 
@@ -303,30 +334,19 @@ fn differ_by_one_edit(left: &str, right: &str) -> bool {
 
 /// Returns the part of `text` around the byte `offset`, cut at word boundaries.
 fn excerpt(text: &str, offset: usize) -> String {
-    let space_before = |byte: usize| text.as_bytes()[..byte].iter().rposition(|byte| *byte == b' ');
-    let start = if offset < EXCERPT_BYTES - LEAD_BYTES {
+    let bytes = text.as_bytes();
+    let is_match_near_start = offset < EXCERPT_BYTES - LEAD_BYTES;
+    let start = if is_match_near_start {
         0
     } else {
-        space_before(offset - LEAD_BYTES).map_or(0, |space| space + 1)
+        let previous_space = bytes[..offset - LEAD_BYTES].iter().rposition(|byte| *byte == b' ');
+        previous_space.map_or(0, |space| space + 1)
     };
-    let min_end = (start + EXCERPT_BYTES).max(offset).min(text.len());
-    let end =
-        text.as_bytes()[min_end..].iter().position(|byte| *byte == b' ').map_or(text.len(), |more| min_end + more);
-    format!("{}{}{}", if start > 0 { "… " } else { "" }, &text[start..end], if end < text.len() { " …" } else { "" })
-}
 
-fn highlight(text: String, is_matched: &dyn Fn(&str) -> bool) -> Marked {
-    let mut marked = vec![false; text.len()];
-    for token in tokens::with_compounds(&text).into_iter().filter(|token| is_matched(&tokens::stem(&token.form))) {
-        marked[token.range].fill(true);
-    }
-    let mut marks = Vec::new();
-    let mut start = 0;
-    for run in marked.chunk_by(bool::eq) {
-        if run[0] {
-            marks.push(start..start + run.len());
-        }
-        start += run.len();
-    }
-    Marked { text, marks }
+    let min_end = (start + EXCERPT_BYTES).max(offset).min(text.len());
+    let end = (min_end..text.len()).find(|&index| bytes[index] == b' ').unwrap_or(text.len());
+
+    let prefix = if start > 0 { "… " } else { "" };
+    let suffix = if end < text.len() { " …" } else { "" };
+    format!("{prefix}{}{suffix}", &text[start..end])
 }

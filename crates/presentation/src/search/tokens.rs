@@ -54,25 +54,31 @@ pub fn with_formulas(text: &str) -> Vec<Token> {
     let words = split(text);
     let mut tokens = Vec::new();
     let mut follows_operator = false;
-    for (index, first) in words.iter().enumerate() {
-        let count_before = tokens.len();
-        let mut form = first.form.clone();
-        for pair in words[index..].windows(2).take(MAX_OPERANDS - 1) {
-            let Some(sign) = operator(text, &pair[0], &pair[1]) else { break };
-            form = format!("{form}{sign}{}", pair[1].form);
-            tokens.push(Token {
-                form: form.clone(),
-                range: first.range.start..pair[1].range.end,
-                is_in_compound: false,
-            });
-        }
-        let precedes_operator = tokens.len() > count_before;
-        if !(follows_operator || precedes_operator) || first.form.chars().count() > 1 {
-            tokens.push(first.clone());
+    for (index, word) in words.iter().enumerate() {
+        let formulas = leading_formulas(text, &words[index..]);
+        let precedes_operator = !formulas.is_empty();
+        tokens.extend(formulas);
+
+        let is_operand = follows_operator || precedes_operator;
+        if !is_operand || word.form.chars().count() > 1 {
+            tokens.push(word.clone());
         }
         follows_operator = precedes_operator;
     }
     tokens
+}
+
+/// Returns the formulas that start at the first of `words`, shortest first.
+fn leading_formulas(text: &str, words: &[Token]) -> Vec<Token> {
+    let start = words[0].range.start;
+    let mut form = words[0].form.clone();
+    let mut formulas = Vec::new();
+    for (left, right) in words.iter().zip(&words[1..]).take(MAX_OPERANDS - 1) {
+        let Some(sign) = operator(text, left, right) else { break };
+        form = format!("{form}{sign}{}", right.form);
+        formulas.push(Token { form: form.clone(), range: start..right.range.end, is_in_compound: false });
+    }
+    formulas
 }
 
 /// Returns the words and formulas, followed by a token for each joined pair: "pre-vote" gives "pre", "vote" and
@@ -92,6 +98,8 @@ pub fn with_compounds(text: &str) -> Vec<Token> {
 /// Returns the singular of a regular plural. Other words may lose an "s", which does no harm: queries lose it too.
 pub fn stem(form: &str) -> String {
     let ends_with_any = |endings: &[&str]| endings.iter().any(|ending| form.ends_with(ending));
+    // "Entries" gives "entry", "crashes" gives "crash", and "votes" gives "vote". The minimum lengths protect short
+    // words: "ties" must not become "ty", nor "has" become "ha".
     match form.len() {
         5.. if ends_with_any(&["ies"]) => format!("{}y", &form[..form.len() - 3]),
         5.. if ends_with_any(&["shes", "ches", "sses", "xes"]) => form[..form.len() - 2].to_owned(),

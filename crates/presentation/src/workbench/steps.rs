@@ -7,13 +7,13 @@ use super::words;
 use consensus_engine::internal::trace::{TraceEvent, Tracer};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::session::{Session, describe};
-use consensus_engine::simulation::{EventKind, MilestoneKind, World};
+use consensus_engine::simulation::{Event, EventKind, MilestoneKind, World};
 use consensus_stage::colour::{Label, Names};
 use consensus_stage::details::node::{NodeDetail, Variable, WorldBefore};
 use consensus_stage::english::upper;
 use consensus_stage::state::run;
 use consensus_workbench::internal::answers_to_reads;
-use consensus_workbench::{broken_rule, event_that_lost_goal, is_step};
+use consensus_workbench::{Activity, broken_rule, event_that_lost_goal, is_step};
 
 /// A run of at most this many events is listed in full.
 const MAX_EVENTS_IN_FULL: u32 = 150;
@@ -55,6 +55,26 @@ pub struct StepDetail {
     pub time: Option<String>,
 }
 
+impl StepDetail {
+    /// Describes `event`, the last event of `world`. `activity` is the record of the handler that ran, if any.
+    fn new(world: &World, event: &Event, activity: Option<&Activity>, read_answers: Vec<String>) -> StepDetail {
+        let mut detail = StepDetail::default();
+        let mut changes = Vec::new();
+        if let Some(activity) = activity {
+            detail.message.clone_from(&activity.message);
+            changes.extend_from_slice(&activity.changes);
+        }
+        changes.extend(read_answers);
+        if !changes.is_empty() {
+            detail.changes = Some(format!("{} {}.", event.node, changes.join(" and ")));
+        }
+        if is_step(event) && !world.network().manual() {
+            detail.time = Some(format!("{} ms", event.at / 1000));
+        }
+        detail
+    }
+}
+
 /// The steps around the cursor.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Steps {
@@ -70,7 +90,8 @@ pub struct Steps {
 impl Steps {
     /// Returns the steps around the cursor, as far as the run has been simulated.
     pub fn of(session: &Session) -> Steps {
-        Steps::with_details(session).0
+        let (steps, _details) = Steps::with_details(session);
+        steps
     }
 
     /// Returns the steps around the cursor, and the details of each row.
@@ -129,41 +150,46 @@ impl Step {
         let TraceEvent { event, number, .. } = *traced;
         let activity = consensus_workbench::activity(world);
         let is_numbered = is_step(&event);
-        let (message, changes) = activity.clone().map(|call| (call.message, call.changes)).unwrap_or_default();
-        let answers = answers_to_reads(world);
-        let has_answered = !answers.is_empty();
-        let changes = [changes, answers].concat();
-        let mut detail = StepDetail { message, changes: None, time: None };
-        if !changes.is_empty() {
-            detail.changes = Some(format!("{} {}.", event.node, changes.join(" and ")));
-        }
-        if is_numbered && !world.network().manual() {
-            detail.time = Some(format!("{} ms", event.at / 1000));
-        }
+        let read_answers = answers_to_reads(world);
+        let has_answered = !read_answers.is_empty();
+        let detail = StepDetail::new(world, &event, activity.as_ref(), read_answers);
         let (handler, logs) = activity.map_or((None, Vec::new()), |call| (Some(call.handler.to_string()), call.logs));
         let (effect, commands) = describe_effect(world, traced);
+
         let has_output = has_answered || !effect.is_empty() || !logs.is_empty();
         let is_listed = is_numbered || fails || has_output || event.kind == EventKind::Arrive;
         if !is_listed {
             return None;
         }
-        *step_count += u32::from(is_numbered);
-        let fault_detail = run::detail(world, number);
-        let interrupts_write =
-            fault_detail.is_empty() && event.kind == EventKind::Crash && writing.contains(event.node);
-        let text = upper(&describe(world, &event)) + if interrupts_write { words::UNWRITTEN } else { &fault_detail };
+
+        if is_numbered {
+            *step_count += 1;
+        }
         let names = Names::new(world.values());
         let row = Step {
             event: number,
             number: is_numbered.then_some(*step_count),
             node: event.node,
-            text: text + &effect,
+            text: describe_event(world, traced, writing) + &effect,
             commands: commands.into_iter().map(|command| names.label(command)).collect(),
             handler,
             logs,
             fails,
         };
         Some((row, detail))
+    }
+}
+
+/// Returns the beginning of a row's text. `writing` has the nodes with a pending disk write before the event.
+fn describe_event(world: &World, traced: &TraceEvent, writing: NodeSet) -> String {
+    let event = &traced.event;
+    let description = upper(&describe(world, event));
+    let fault_detail = run::detail(world, traced.number);
+    let interrupts_write = event.kind == EventKind::Crash && writing.contains(event.node);
+    if fault_detail.is_empty() && interrupts_write {
+        description + words::UNWRITTEN
+    } else {
+        description + &fault_detail
     }
 }
 

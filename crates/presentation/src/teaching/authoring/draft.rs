@@ -65,6 +65,7 @@ impl Draft {
         } else if has_field("steps") {
             Kind::Lesson
         } else if has_field("protocol") || has_field("starter") || has_field("questions") || !has_field("title") {
+            // A scenario, a programming exercise, a practice set or an unknown format.
             return Err(DraftError::NoEditor);
         } else if file.as_object().is_some_and(is_deck) {
             Kind::Slides
@@ -108,14 +109,35 @@ impl Draft {
     /// Sets the value at a JSON pointer whose parent exists. `null` removes a field or an element.
     pub fn set(&mut self, pointer: &str, value: Value) {
         let Some((parent, name)) = pointer.rsplit_once('/') else { return };
-        match (self.file.pointer_mut(parent), name.parse::<usize>()) {
-            (Some(Value::Object(fields)), _) if value.is_null() => _ = fields.shift_remove(name),
-            (Some(Value::Object(fields)), _) => _ = fields.insert(name.to_owned(), value),
-            (Some(Value::Array(items)), Ok(index)) if index < items.len() && value.is_null() => _ = items.remove(index),
-            (Some(Value::Array(items)), Ok(index)) if index < items.len() => items[index] = value,
-            (Some(Value::Array(items)), Ok(_)) if !value.is_null() => items.push(value),
+        match self.file.pointer_mut(parent) {
+            Some(Value::Object(fields)) => {
+                if value.is_null() {
+                    fields.shift_remove(name);
+                } else {
+                    fields.insert(name.to_owned(), value);
+                }
+            }
+            Some(Value::Array(items)) => {
+                if let Ok(index) = name.parse() {
+                    set_element(items, index, value);
+                }
+            }
             _ => {}
         }
+    }
+}
+
+/// Replaces the element at `index`, or appends `value` if there is no such element. `null` removes the element.
+fn set_element(items: &mut Vec<Value>, index: usize, value: Value) {
+    let exists = index < items.len();
+    if value.is_null() {
+        if exists {
+            items.remove(index);
+        }
+    } else if exists {
+        items[index] = value;
+    } else {
+        items.push(value);
     }
 }
 

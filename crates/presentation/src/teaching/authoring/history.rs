@@ -31,12 +31,15 @@ impl History {
 
     fn drop_oldest_over_limit(&mut self) {
         let mut bytes = 0;
-        let fits = |draft: &&Draft| {
+        let mut kept = 0;
+        for draft in self.past.iter().rev().take(MAX_CHANGES) {
             bytes += draft.file.to_string().len() + draft.notes.to_string().len();
-            bytes <= MAX_BYTES
-        };
-        let kept = self.past.iter().rev().take(MAX_CHANGES).take_while(fits).count().max(1);
-        self.past.drain(..self.past.len().saturating_sub(kept));
+            if bytes > MAX_BYTES && kept > 0 {
+                break;
+            }
+            kept += 1;
+        }
+        self.past.drain(..self.past.len() - kept);
     }
 
     pub fn can_undo(&self) -> bool {

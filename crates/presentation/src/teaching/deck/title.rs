@@ -19,7 +19,8 @@ pub fn shows_own_words(player: &Player) -> bool {
 pub fn under_title(title: &str, headline: &Headline, player: &Player) -> Headline {
     let names_violation =
         player.narrated_beats().last().is_some_and(|beat| matches!(beat.claim, BeatClaim::Violated { .. }));
-    let text = format!("{} {}", headline.lead.0, headline.lead.1).trim().to_owned();
+    let (lead_start, lead_rest) = &headline.lead;
+    let text = format!("{lead_start} {lead_rest}").trim().to_owned();
     let lead = if headline.title == title {
         headline.lead.clone()
     } else if !shows_own_words(player) {

@@ -47,10 +47,11 @@ impl Activity {
             }
         };
         let listed_by_author = self.help()?.dead_ends.iter().find(|dead_end| holds(&dead_end.when, world));
-        let cause = listed_by_author
-            .map(|dead_end| dead_end.text.clone())
-            .or_else(|| run.goals.iter().find_map(|goal| run.why_unreachable(goal)))
-            .or_else(|| run.why_stuck().map(str::to_owned))?;
+        // Prefer the author's explanation to a generated one.
+        let cause = match listed_by_author {
+            Some(dead_end) => dead_end.text.clone(),
+            None => run.why_lost()?,
+        };
         let has_unmet_goal = run.goals.iter().any(|goal| !holds(goal, world));
         has_unmet_goal.then_some(cause)
     }
@@ -84,6 +85,14 @@ impl Run<'_> {
         holds(&Condition::Number { of: quantity, least: min, most: u64::MAX }, self.world)
     }
 
+    /// Returns why a specific goal is unreachable, or else why the run cannot continue at all.
+    fn why_lost(&self) -> Option<String> {
+        if let Some(cause) = self.goals.iter().find_map(|goal| self.why_unreachable(goal)) {
+            return Some(cause);
+        }
+        self.why_stuck().map(str::to_owned)
+    }
+
     /// Returns a message if no event is scheduled and the learner cannot cause one.
     fn why_stuck(&self) -> Option<&'static str> {
         let world = self.world;
@@ -93,19 +102,28 @@ impl Run<'_> {
         if !world.network().manual() {
             return Some(words::RUN_ENDED);
         }
-        let used_up = |quantity, limit: Option<usize>| limit.is_some_and(|limit| self.at_least(quantity, limit as u64));
-        if used_up(Quantity::Interventions, self.limits.interventions) {
+        if self.is_used_up(Quantity::Interventions, self.limits.interventions) {
             return Some(words::NO_MOVE_LEFT);
         }
-        let possible = |verb: &&str| match *verb {
+        let can_continue =
+            world.in_flight().next().is_some() || self.allowed_actions.iter().any(|verb| self.can_perform(verb));
+        if can_continue { None } else { Some(words::NO_MESSAGE_LEFT) }
+    }
+
+    fn is_used_up(&self, quantity: Quantity, limit: Option<usize>) -> bool {
+        limit.is_some_and(|limit| self.at_least(quantity, limit as u64))
+    }
+
+    /// Returns whether the action named `verb` is available in the current state.
+    fn can_perform(&self, verb: &str) -> bool {
+        let world = self.world;
+        match verb {
             "deliver" | "drop" | "duplicate" | "delay" | "hold" | "settle" => world.in_flight().next().is_some(),
             "fire" => world.up().iter().any(|node| world.timers(node).next().is_some()),
-            "crash" => !used_up(Quantity::Crashes, self.limits.crashes),
+            "crash" => !self.is_used_up(Quantity::Crashes, self.limits.crashes),
             "restart" => self.nodes().any(|node| !world.up().contains(node)),
             _ => true,
-        };
-        let can_continue = world.in_flight().next().is_some() || self.allowed_actions.iter().any(possible);
-        if can_continue { None } else { Some(words::NO_MESSAGE_LEFT) }
+        }
     }
 
     /// Returns why `goal` can never hold again, or `None` if it still might.
@@ -113,41 +131,9 @@ impl Run<'_> {
         match goal {
             Condition::All(parts) => parts.iter().find_map(|part| self.why_unreachable(part)),
             Condition::Any(parts) => first_cause_if_all(parts.iter().map(|part| self.why_unreachable(part))),
-            Condition::Over { time, condition, from_us, to_us } => {
-                let has_held = |condition: &Condition| {
-                    let condition = Box::new(condition.clone());
-                    holds(
-                        &Condition::Over { time: Time::Once, condition, from_us: *from_us, to_us: *to_us },
-                        self.world,
-                    )
-                };
-                let window_has_ended = to_us.is_some_and(|end| self.world.now() > end);
-                let is_contradicted = match time {
-                    Time::Never => has_held(condition),
-                    Time::Always => has_held(&Condition::Not(condition.clone())),
-                    Time::Once if window_has_ended => !has_held(condition),
-                    Time::Once => {
-                        let cause = self.why_unreachable(condition)?;
-                        return if has_held(condition) { None } else { Some(cause) };
-                    }
-                    Time::Finally => window_has_ended && !holds(goal, self.world),
-                };
-                is_contradicted.then(|| words::contradicted(&goal.in_words(), &actual(goal, self.world)))
-            }
-            Condition::Lasting { condition, held, for_us, to_us: Some(deadline), .. } => {
-                if self.world.now() + for_us <= *deadline {
-                    return None;
-                }
-                // It is too late to start a new interval, so only a past or an ongoing one can be long enough.
-                let mut evaluation = Evaluation::before(goal.clone(), self.world);
-                let is_met = evaluation.holds(self.world);
-                let (_, intervals) = evaluation.stretches().next()?;
-                let can_finish = intervals.present.is_some_and(|ongoing| ongoing.from_us + for_us <= *deadline);
-                if is_met || can_finish {
-                    return None;
-                }
-                Some(words::too_late(&condition.as_a_state(*held), *for_us, *deadline))
-            }
+            Condition::Over { .. } => self.why_window_failed(goal),
+            Condition::Lasting { .. } => self.why_too_late(goal),
+            // A log entry can still be overwritten, unlike a delivery.
             Condition::Has { list: List::Logged, .. } => None,
             Condition::Has { node, list, value, position } => {
                 let conflicting_delivery = |node| self.conflicting_delivery(node, *list, value, *position);
@@ -162,6 +148,44 @@ impl Run<'_> {
             Condition::Number { of, most, .. } => self.why_over_limit(*of, *most),
             _ => None,
         }
+    }
+
+    /// Returns why a goal of the form "never, always, once or finally within a time window" can no longer hold.
+    fn why_window_failed(&self, goal: &Condition) -> Option<String> {
+        let Condition::Over { time, condition, from_us, to_us } = goal else { return None };
+        let has_held = |condition: &Condition| {
+            let condition = Box::new(condition.clone());
+            holds(&Condition::Over { time: Time::Once, condition, from_us: *from_us, to_us: *to_us }, self.world)
+        };
+        let window_has_ended = to_us.is_some_and(|end| self.world.now() > end);
+        let is_contradicted = match time {
+            Time::Never => has_held(condition),
+            Time::Always => has_held(&Condition::Not(condition.clone())),
+            Time::Once if window_has_ended => !has_held(condition),
+            Time::Once => {
+                let cause = self.why_unreachable(condition)?;
+                return if has_held(condition) { None } else { Some(cause) };
+            }
+            Time::Finally => window_has_ended && !holds(goal, self.world),
+        };
+        is_contradicted.then(|| words::contradicted(&goal.in_words(), &actual(goal, self.world)))
+    }
+
+    /// Returns a message if `goal` requires a state to last for some time, and its deadline is too close for that.
+    fn why_too_late(&self, goal: &Condition) -> Option<String> {
+        let Condition::Lasting { condition, held, for_us, to_us: Some(deadline), .. } = goal else { return None };
+        if self.world.now() + for_us <= *deadline {
+            return None;
+        }
+        // It is too late to start a new interval, so only a past or an ongoing one can be long enough.
+        let mut evaluation = Evaluation::before(goal.clone(), self.world);
+        let is_met = evaluation.holds(self.world);
+        let (_, intervals) = evaluation.stretches().next()?;
+        let can_finish = intervals.present.is_some_and(|ongoing| ongoing.from_us + for_us <= *deadline);
+        if is_met || can_finish {
+            return None;
+        }
+        Some(words::too_late(&condition.as_a_state(*held), *for_us, *deadline))
     }
 
     /// Returns a message if `quantity` exceeds `max` and cannot decrease again.

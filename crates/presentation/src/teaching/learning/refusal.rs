@@ -21,11 +21,12 @@ pub fn refusal(session: &Session) -> Option<String> {
     while world.events() < current.events().min(start + MAX_REPLAYED_EVENTS) {
         let event_index = world.events();
         let rules = world.step_reporting()?;
-        let mut sentences = rules.iter().map(|rule| rule.sentence(&|value| name_value(value, &world)));
-        if let Some(reason) = sentences.find_map(|sentence| sentence.strip_prefix(REJECTION_PREFIX).map(str::to_owned))
-        {
-            let event = world.trace().events.get(event_index as usize)?;
-            return Some(format!("{} refused {}: “{reason}.”", event.node, event.peer));
+        for rule in rules.iter() {
+            let description = rule.sentence(&|value| name_value(value, &world));
+            if let Some(reason) = description.strip_prefix(REJECTION_PREFIX) {
+                let event = world.trace().events.get(event_index as usize)?;
+                return Some(format!("{} refused {}: “{reason}.”", event.node, event.peer));
+            }
         }
     }
     None

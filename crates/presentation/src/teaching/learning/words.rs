@@ -199,7 +199,8 @@ pub(super) fn longest_interval(
     required_us: u64,
     ongoing_us: Option<u64>,
 ) -> String {
-    let window = match (window.0.map(duration), window.1.map(duration)) {
+    let (from_us, to_us) = window;
+    let window = match (from_us.map(duration), to_us.map(duration)) {
         (Some(from), Some(to)) => format!(", from {from} to {to}"),
         (Some(from), None) => format!(", from {from} on"),
         (None, Some(to)) => format!(", until {to}"),

@@ -41,6 +41,14 @@ pub struct Group {
     pub entries: Vec<Entry>,
 }
 
+impl Group {
+    /// Creates a group with an unlinked entry for each element of the JSON array `items`.
+    fn from_items(part: Part, title: String, items: &Value) -> Group {
+        let entries = items.as_array().into_iter().flatten().map(|item| Entry::new(part, item.clone())).collect();
+        Group { part, title, entries }
+    }
+}
+
 /// The contents of a course.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
@@ -57,26 +65,26 @@ pub fn new_course() -> Draft {
 impl Outline {
     /// Reads the outline from a course's draft. The draft's `follows` note lists the key of each entry's linked draft.
     pub fn read(draft: &Draft) -> Outline {
-        let links = draft.notes["follows"].as_array().into_iter().flatten();
-        let mut draft_keys = links.map(|key| u32::try_from(key.as_u64()?).ok());
-        let mut outline = Outline::default();
-        let mut push_group = |part, title: String, items: &Value| {
-            let to_entry = |item: &Value| Entry { part, item: item.clone(), draft: draft_keys.next().flatten() };
-            let entries = items.as_array().into_iter().flatten().map(to_entry).collect();
-            outline.groups.push(Group { part, title, entries });
-        };
+        let mut groups = Vec::new();
         for part in Part::ALL {
-            match (part.field_in_group(), &draft.file[part.field()]) {
-                (Some(field), Value::Array(groups)) => {
-                    for group in groups {
-                        push_group(part, Header::read(group).title, &group[field]);
+            let list = &draft.file[part.field()];
+            let Some(elements) = list.as_array() else { continue };
+            match part.field_in_group() {
+                Some(field) => {
+                    for group in elements {
+                        groups.push(Group::from_items(part, Header::read(group).title, &group[field]));
                     }
                 }
-                (None, items @ Value::Array(_)) => push_group(part, String::new(), items),
-                _ => {}
+                None => groups.push(Group::from_items(part, String::new(), list)),
             }
         }
-        outline
+
+        let entries = groups.iter_mut().flat_map(|group| &mut group.entries);
+        let draft_keys = draft.notes["follows"].as_array().into_iter().flatten();
+        for (entry, key) in entries.zip(draft_keys) {
+            entry.draft = key.as_u64().and_then(|key| u32::try_from(key).ok());
+        }
+        Outline { groups }
     }
 
     /// Writes the outline into a course's draft, and leaves the other fields of its file unchanged.

@@ -33,6 +33,10 @@ const DELIVERABLE_SETS: [&[usize]; 4] = [&[0, 1, 2], &[0, 1], &[0, 2], &[1, 2]];
 const UNDECIDED_CHOICES: [&str; 2] =
     ["It delivers nothing yet, and votes again without a coin", "It delivers nothing yet, and tosses a coin"];
 
+// The indexes of those two choices in the full list.
+const VOTES_WITHOUT_COIN: usize = DELIVERABLE_SETS.len();
+const TOSSES_COIN: usize = VOTES_WITHOUT_COIN + 1;
+
 /// The situation to ask about.
 #[derive(Clone, Copy, PartialEq)]
 enum Case {
@@ -58,6 +62,7 @@ fn try_random_run(random: &mut Random, case: Case) -> Option<Posed> {
 
 /// Returns what the voting message `step` proposes for the batch of `node`: "in", "out" or nothing.
 fn proposal_for(step: &Step, node: NodeId) -> Option<&'static str> {
+    // `values` has two sets of batches: first the set proposed "out", and then the set proposed "in".
     step.values.iter().position(|batches| batches.contains(node)).map(|value| ["out", "in"][value])
 }
 
@@ -88,14 +93,6 @@ fn question_at(moment: &Moment<'_, BenOrLog>, wanted: Case) -> Option<Question> 
     }
 
     let why = explain(case, to, own_step, received_step);
-    let row = |name: String, step: &Step| {
-        Row::new(name, NodeId::all(NODES).map(|node| Cell::new(node.index(), proposal_for(step, node).unwrap_or("?"))))
-    };
-    let rows = vec![
-        Row::new("command", COMMANDS.iter().enumerate().map(|(column, command)| Cell::new(column, command))),
-        row(format!("{to} has proposed"), own_step),
-        row(format!("{from} proposes"), received_step),
-    ];
     let commands_of = |batches: &[usize]| batches.iter().map(|node| COMMANDS[*node]).collect::<Vec<_>>();
     let delivery_choices =
         DELIVERABLE_SETS.map(|batches| format!("It delivers {}", english::and(commands_of(batches))));
@@ -106,10 +103,10 @@ fn question_at(moment: &Moment<'_, BenOrLog>, wanted: Case) -> Option<Question> 
              you wait for the proposals of n − f = 2 nodes, and those of {from} arrive now. A “?” proposes neither \
              “in” nor “out”."
         ),
-        table: Table { counts: "batch of", columns: labels(NodeId::all(NODES)), rows },
+        table: proposal_table(moment, own_step, received_step),
         choices: [labels(delivery_choices), labels(UNDECIDED_CHOICES)].concat(),
         answer: if delivered.is_empty() {
-            vec![DELIVERABLE_SETS.len() + usize::from(reaction.used_randomness)]
+            vec![if reaction.used_randomness { TOSSES_COIN } else { VOTES_WITHOUT_COIN }]
         } else {
             indexes_where(&DELIVERABLE_SETS, |batches| delivered == commands_of(batches))
         },
@@ -117,6 +114,20 @@ fn question_at(moment: &Moment<'_, BenOrLog>, wanted: Case) -> Option<Question> 
         handled: true,
         ..Question::default()
     })
+}
+
+/// Returns a table with a column for each batch, which shows its command and both nodes' proposals.
+fn proposal_table(moment: &Moment<'_, BenOrLog>, own_step: &Step, received_step: &Step) -> Table {
+    let Moment { from, to, .. } = *moment;
+    let row = |name: String, step: &Step| {
+        Row::new(name, NodeId::all(NODES).map(|node| Cell::new(node.index(), proposal_for(step, node).unwrap_or("?"))))
+    };
+    let rows = vec![
+        Row::new("command", COMMANDS.iter().enumerate().map(|(column, command)| Cell::new(column, command))),
+        row(format!("{to} has proposed"), own_step),
+        row(format!("{from} proposes"), received_step),
+    ];
+    Table { counts: "batch of", columns: labels(NodeId::all(NODES)), rows }
 }
 
 /// Explains what node `to` concludes about each batch from its own proposals and the received ones.

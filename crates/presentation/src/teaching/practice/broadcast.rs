@@ -35,6 +35,9 @@ const BROADCASTS_PER_RUN: u32 = 10;
 /// The maximum number of held-back messages in a question.
 const MAX_WAITING: usize = 3;
 
+/// Reliable broadcast that delivers in the order `R`.
+type OrderedBroadcast<R> = Broadcast<R, true>;
+
 /// The parts of the question that differ between FIFO and causal order.
 trait Order: DeliveryRule {
     /// The maximum time between two broadcasts. Causal chains need time to form.
@@ -97,12 +100,18 @@ fn generate<R: Order>(random: &mut Random) -> Option<Posed> {
 
 /// Returns how many messages from `node` must be delivered before `envelope`.
 fn required_deliveries<R: Order>(envelope: &Envelope<R::Stamp>, node: NodeId) -> u64 {
+    let counter = R::counter(envelope, node).unwrap_or(0);
     // The sender's own counter includes the message itself.
-    R::counter(envelope, node).unwrap_or(0) - u64::from(node == envelope.origin)
+    if node == envelope.origin { counter - 1 } else { counter }
+}
+
+/// Returns whether `earlier` must be delivered before `later`.
+fn precedes<R: Order>(earlier: &Envelope<R::Stamp>, later: &Envelope<R::Stamp>) -> bool {
+    earlier.number <= required_deliveries::<R>(later, earlier.origin)
 }
 
 /// Builds the question if the arriving message is new to its receiver and matches the `wanted` case.
-fn question_at<R: Order>(moment: &Moment<'_, Broadcast<R, true>>, wanted: Case) -> Option<Posed> {
+fn question_at<R: Order>(moment: &Moment<'_, OrderedBroadcast<R>>, wanted: Case) -> Option<Posed> {
     let (Message::Data { envelope: arriving, .. } | Message::Relay { envelope: arriving, .. }) = moment.message else {
         return None;
     };
@@ -127,16 +136,12 @@ fn question_at<R: Order>(moment: &Moment<'_, Broadcast<R, true>>, wanted: Case) 
     }
 
     let why = explain(moment, &delivered, &pending, &released);
-    let row = |envelope: &&Envelope<R::Stamp>| {
-        let cell = |node: NodeId| Some(Cell::new(node.index(), R::counter(envelope, node)?));
-        let state = if *envelope == arriving { "arrives now" } else { "is waiting" };
-        Row::new(format!("{} {state}", moment.text(envelope.command)), NodeId::all(NODES).filter_map(cell))
-            .fact("sender", envelope.origin)
-    };
-    let count_cell =
-        |node: NodeId| Cell { colour: Some(0), ..Cell::new(node.index(), count_from::<R>(&delivered, node)) };
-    let mut rows = vec![Row::new(format!("{to} has delivered"), NodeId::all(NODES).map(count_cell))];
-    rows.extend(pending.iter().map(row));
+    let mut rows = vec![delivered_row::<R>(to, &delivered)];
+    for envelope in &pending {
+        let status = if *envelope == arriving { "arrives now" } else { "is waiting" };
+        rows.push(message_row::<R>(format!("{} {status}", moment.text(envelope.command)), envelope));
+    }
+
     let question = Question {
         ask: format!("Which messages does {to} deliver now?"),
         given: format!(
@@ -151,11 +156,23 @@ fn question_at<R: Order>(moment: &Moment<'_, Broadcast<R, true>>, wanted: Case) 
         handled: true,
         ..Question::default()
     };
-    let question = question.with_answers(Broadcast::<R, true>::INFO.variants, &[R::BROKEN_VARIANT], |variant| {
+    let question = question.with_answers(OrderedBroadcast::<R>::INFO.variants, &[R::BROKEN_VARIANT], |variant| {
         let delivered = moment.react(variant).delivered;
         indexes_where(&pending, |envelope| delivered.contains(&envelope.command))
     });
     Some(question.with_position(diagram(moment, &delivered, &pending, &released)))
+}
+
+/// Returns the table row with the number of messages that `receiver` has delivered from each sender.
+fn delivered_row<R: Order>(receiver: NodeId, delivered: &[&Envelope<R::Stamp>]) -> Row {
+    let cell = |node: NodeId| Cell { colour: Some(0), ..Cell::new(node.index(), count_from::<R>(delivered, node)) };
+    Row::new(format!("{receiver} has delivered"), NodeId::all(NODES).map(cell))
+}
+
+/// Returns the table row with the counters that a message carries.
+fn message_row<R: Order>(name: String, envelope: &Envelope<R::Stamp>) -> Row {
+    let cell = |node: NodeId| Some(Cell::new(node.index(), R::counter(envelope, node)?));
+    Row::new(name, NodeId::all(NODES).filter_map(cell)).fact("sender", envelope.origin)
 }
 
 /// Counts the `envelopes` that `sender` broadcast.
@@ -165,7 +182,7 @@ fn count_from<R: Order>(envelopes: &[&Envelope<R::Stamp>], sender: NodeId) -> u6
 
 /// Explains which of the `pending` messages are `released` for delivery, and what each of the others waits for.
 fn explain<R: Order>(
-    moment: &Moment<'_, Broadcast<R, true>>,
+    moment: &Moment<'_, OrderedBroadcast<R>>,
     delivered: &[&Envelope<R::Stamp>],
     pending: &[&Envelope<R::Stamp>],
     released: &[Command],
@@ -193,28 +210,30 @@ fn explain<R: Order>(
 /// The receiver has `delivered` some messages, receives the `pending` ones, and then delivers the `released` ones.
 /// Apart from that, a node delivers only the messages that its own broadcasts depend on.
 fn diagram<R: Order>(
-    moment: &Moment<'_, Broadcast<R, true>>,
+    moment: &Moment<'_, OrderedBroadcast<R>>,
     delivered: &[&Envelope<R::Stamp>],
     pending: &[&Envelope<R::Stamp>],
     released: &[Command],
 ) -> Position {
-    let precedes =
-        |earlier: &Envelope<_>, later: &Envelope<_>| earlier.number <= required_deliveries::<R>(later, earlier.origin);
-    let is_shown = |envelope: &&Envelope<_>| {
-        delivered.iter().chain(pending).any(|known| known == envelope || precedes(envelope, known))
-    };
-    let members = NodeId::all(NODES).zip(&nodes::<Broadcast<R, true>>(moment.world).members);
-    let sent =
-        members.flat_map(|(node, member)| member.disk.envelopes.iter().filter(move |envelope| envelope.origin == node));
-    let mut shown: Vec<&Envelope<_>> = sent.filter(is_shown).collect();
+    // Draw the messages that the receiver knows, and the messages that they depend on.
+    let mut messages: Vec<&Envelope<R::Stamp>> = Vec::new();
+    for (node, member) in NodeId::all(NODES).zip(&nodes::<OrderedBroadcast<R>>(moment.world).members) {
+        messages.extend(member.disk.envelopes.iter().filter(|envelope| envelope.origin == node));
+    }
+    messages.retain(|envelope| {
+        delivered.iter().chain(pending).any(|known| known == envelope || precedes::<R>(envelope, known))
+    });
     // Sorting by the number of dependencies respects the causal order.
-    shown.sort_by_key(|envelope| NodeId::all(NODES).map(|node| required_deliveries::<R>(envelope, node)).sum::<u64>());
+    messages
+        .sort_by_key(|envelope| NodeId::all(NODES).map(|node| required_deliveries::<R>(envelope, node)).sum::<u64>());
+
     let name = |envelope: &Envelope<_>| moment.text(envelope.command);
-    let events_of = |node: NodeId| {
+    let mut events_by_node = Vec::new();
+    for node in NodeId::all(NODES) {
         let mut events = Vec::new();
-        let mut undelivered = shown.clone();
-        for broadcast in shown.iter().filter(|envelope| envelope.origin == node) {
-            let dependencies = undelivered.extract_if(.., |other| precedes(other, broadcast));
+        let mut undelivered = messages.clone();
+        for broadcast in messages.iter().filter(|envelope| envelope.origin == node) {
+            let dependencies = undelivered.extract_if(.., |other| precedes::<R>(other, broadcast));
             events.extend(dependencies.map(name).map(Event::Deliver));
             events.push(Event::Send(name(broadcast)));
         }
@@ -224,7 +243,7 @@ fn diagram<R: Order>(
             events.extend(pending.iter().map(|envelope| Event::Receive(name(envelope))));
             events.extend(released.iter().map(|command| Event::Deliver(moment.text(*command))));
         }
-        events
-    };
-    positions::diagram(NodeId::all(NODES).map(events_of))
+        events_by_node.push(events);
+    }
+    positions::diagram(events_by_node.into_iter())
 }

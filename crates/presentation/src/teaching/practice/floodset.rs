@@ -96,16 +96,7 @@ fn try_random_run(random: &mut Random, wanted: Case) -> Option<Question> {
     let simulate_variant = |variant: &str| simulate(&mut seeds.clone(), variant, &crashes, rounds);
     let session = simulate_variant("correct");
 
-    let knows = |node: NodeId, origin: NodeId| known_values(&session, node).contains(&origin.index());
-    let survivor_knows = NodeId::all(NODES).any(|node| node != first && node != second && knows(node, first));
-    let case = match (knows(subject, first), survivor_knows) {
-        (true, _) if crashes[0].last_recipient(&session).is_some_and(|recipient| recipient != subject) => Case::Relayed,
-        (false, true) if rounds == 1 => Case::Missed,
-        (false, true) => Case::Hidden,
-        (false, false) if rounds == 2 => Case::Lost,
-        _ => return None,
-    };
-    if case != wanted {
+    if classify(&session, &crashes, subject, rounds)? != wanted {
         return None;
     }
 
@@ -134,6 +125,23 @@ fn try_random_run(random: &mut Random, wanted: Case) -> Option<Question> {
     Some(question.with_answers(FloodSet::INFO.variants, &["own-only"], |variant| {
         known_values(&simulate_variant(variant), subject)
     }))
+}
+
+/// Returns what has happened to the input of the first node to crash, or `None` if no case describes it.
+fn classify(session: &Session, [first, second]: &[Crash; 2], subject: NodeId, rounds: u64) -> Option<Case> {
+    let knows_input = |node: NodeId| known_values(session, node).contains(&first.node.index());
+    if knows_input(subject) {
+        let was_relayed = first.last_recipient(session)? != subject;
+        return was_relayed.then_some(Case::Relayed);
+    }
+
+    let survivor_knows = NodeId::all(NODES).any(|node| node != first.node && node != second.node && knows_input(node));
+    match rounds {
+        1 if survivor_knows => Some(Case::Missed),
+        1 => None,
+        _ if survivor_knows => Some(Case::Hidden),
+        _ => Some(Case::Lost),
+    }
 }
 
 /// Explains how far the input of a node that crashed in round 1 has spread after `rounds` rounds.
@@ -176,7 +184,8 @@ pub(super) fn session_with_crashes(
 ) -> Session {
     for crash in crashes {
         // After its first message, a node writes to disk for 2 ms. A crash 1 ms into the round interrupts that write.
-        let at_ms = crash.round * ROUND_MS + u64::from(crash.sends_first_message);
+        let round_start_ms = crash.round * ROUND_MS;
+        let at_ms = if crash.sends_first_message { round_start_ms + 1 } else { round_start_ms };
         steps.push((at_ms, json!({"do": "crash", "node": crash.node.0})));
     }
     steps.sort_by_key(|(at_ms, _)| *at_ms);

@@ -54,22 +54,13 @@ fn try_random_run(random: &mut Random, wanted: Case) -> Option<Question> {
     let late_node = if candidate == first || candidate == second { None } else { Some(candidate) };
     // The correct protocol and its broken variant run with the same seed.
     let seeds = Random::stream(random.word(), 0);
-    let simulate = |variant: &str| {
-        let request = |node: NodeId| {
-            let at_ms = if late_node == Some(node) { ROUND_MS * 3 / 2 } else { INPUT_AT_MS };
-            (at_ms, json!({"do": "propose", "node": node.0, "value": VALUES[node.index()], "retry": false}))
-        };
-        let requests = NodeId::all(NODES).map(request).collect();
-        let mut session = session_with_crashes(&mut seeds.clone(), FloodSetLog::INFO.id, variant, requests, &crashes);
-        let after_epoch_ms = (ROUNDS_PER_EPOCH + 1) * ROUND_MS + 1;
-        session.advance(after_epoch_ms * 1000);
-        session
-    };
-    let run = simulate("correct");
+    let simulate_variant = |variant: &str| simulate(&mut seeds.clone(), variant, &crashes, late_node);
+
+    let run = simulate_variant("correct");
     let answer = delivered(&run, subject);
     let case = if !answer.contains(&first.index()) {
         Case::Lost
-    } else if delivered(&simulate(BROKEN_VARIANT), subject) == answer {
+    } else if delivered(&simulate_variant(BROKEN_VARIANT), subject) == answer {
         Case::Relayed
     } else {
         Case::LastRound
@@ -78,15 +69,7 @@ fn try_random_run(random: &mut Random, wanted: Case) -> Option<Question> {
         return None;
     }
 
-    let mut why =
-        "An epoch delivers the commands that a node had before round 1 and that reach a node that stays up.".to_owned();
-    for crash in crashes.iter().filter(|crash| crash.round == 1) {
-        why += &explain_crash(&run, crash, &crashes[1]);
-    }
-    if let Some(node) = late_node {
-        why += &format!(" {node} got {} too late, and keeps it for epoch 2.", VALUES[node.index()]);
-    }
-    why += &format!(" All nodes that are up deliver {}.", english::and(answer.iter().map(|value| VALUES[*value])));
+    let why = explain(&run, &crashes, late_node, &answer);
     let row = |node: NodeId| {
         let cells = crashes.iter().filter(|crash| crash.node == node).map(|crash| crash.cell(&run));
         let when = if late_node == Some(node) { "during round 1" } else { "before round 1" };
@@ -110,11 +93,36 @@ fn try_random_run(random: &mut Random, wanted: Case) -> Option<Question> {
         run: Some(run.recording()),
         ..Question::default()
     };
-    Some(
-        question.with_answers(FloodSetLog::INFO.variants, &[BROKEN_VARIANT], |variant| {
-            delivered(&simulate(variant), subject)
-        }),
-    )
+    Some(question.with_answers(FloodSetLog::INFO.variants, &[BROKEN_VARIANT], |variant| {
+        delivered(&simulate_variant(variant), subject)
+    }))
+}
+
+/// Simulates the first epoch. Each node gets one command before round 1, but `late_node` gets it during that round.
+fn simulate(random: &mut Random, variant: &str, crashes: &[Crash; 2], late_node: Option<NodeId>) -> Session {
+    let request = |node: NodeId| {
+        let at_ms = if late_node == Some(node) { ROUND_MS * 3 / 2 } else { INPUT_AT_MS };
+        (at_ms, json!({"do": "propose", "node": node.0, "value": VALUES[node.index()], "retry": false}))
+    };
+    let requests = NodeId::all(NODES).map(request).collect();
+    let mut session = session_with_crashes(random, FloodSetLog::INFO.id, variant, requests, crashes);
+    let after_epoch_ms = (ROUNDS_PER_EPOCH + 1) * ROUND_MS + 1;
+    session.advance(after_epoch_ms * 1000);
+    session
+}
+
+/// Explains why the epoch delivers `answer`, a list of indexes into [`VALUES`].
+fn explain(session: &Session, crashes: &[Crash; 2], late_node: Option<NodeId>, answer: &[usize]) -> String {
+    let mut why =
+        "An epoch delivers the commands that a node had before round 1 and that reach a node that stays up.".to_owned();
+    for crash in crashes.iter().filter(|crash| crash.round == 1) {
+        why += &explain_crash(session, crash, &crashes[1]);
+    }
+    if let Some(node) = late_node {
+        why += &format!(" {node} got {} too late, and keeps it for epoch 2.", VALUES[node.index()]);
+    }
+    why += &format!(" All nodes that are up deliver {}.", english::and(answer.iter().map(|value| VALUES[*value])));
+    why
 }
 
 /// Explains how far the command of a node that crashed in round 1 has spread. The text starts with a space.

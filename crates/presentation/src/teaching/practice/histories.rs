@@ -1,7 +1,7 @@
 //! Generates practice questions about a whole run: whether its deliveries satisfy FIFO, causal and total order, and
 //! whether the history of its clients is linearizable.
 
-use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels, sorted_unique};
+use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels, sorted_unique, yes_or_no};
 use super::{Kind, find_question, positions, run, words};
 use crate::teaching::topics;
 use consensus_engine::internal::english;
@@ -19,13 +19,12 @@ pub const ORDERS: Kind = Kind {
     title: "FIFO, causal, total?",
     about: "Say which orders a run keeps.",
     generate: |random| {
-        // Each case is a protocol, and whether its run should satisfy FIFO, causal and total order.
         let cases = [
-            ("reliable", [false, false, false]),
-            ("fifo", [true, false, false]),
-            ("causal", [true, true, false]),
-            ("sequencer", [false, false, true]),
-            ("sequencer", [true, true, true]),
+            OrderCase { protocol: "reliable", fifo: false, causal: false, total: false },
+            OrderCase { protocol: "fifo", fifo: true, causal: false, total: false },
+            OrderCase { protocol: "causal", fifo: true, causal: true, total: false },
+            OrderCase { protocol: "sequencer", fifo: false, causal: false, total: true },
+            OrderCase { protocol: "sequencer", fifo: true, causal: true, total: true },
         ];
         find_question(random, &cases, order_question)
     },
@@ -36,7 +35,10 @@ pub const LINEARIZABLE: Kind = Kind {
     topic: topics::CLIENTS.title,
     title: "Is it linearizable?",
     about: "Five clients read and write one register.",
-    generate: |random| find_question(random, &[true, false], linearizability_question),
+    generate: |random| {
+        let wanted_verdicts = [true, false];
+        find_question(random, &wanted_verdicts, linearizability_question)
+    },
 };
 
 const PROPERTIES: [Name; 3] = [Name::FifoOrder, Name::CausalOrder, Name::TotalOrder];
@@ -47,12 +49,27 @@ const MAX_GAP_MS: u64 = 40;
 /// How long a run is simulated. Left alone, it would stop only after a long idle period.
 const RUN_US: u64 = 1_000_000;
 
+/// A protocol to simulate, and the orders that its run should satisfy.
+#[derive(Clone, Copy)]
+struct OrderCase {
+    protocol: &'static str,
+    fifo: bool,
+    causal: bool,
+    total: bool,
+}
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum StepKind {
+    Send,
+    Deliver,
+}
+
 /// A node sends or delivers a message. The derived order is chronological.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct NodeStep {
     /// The number of the simulation event in which the step happens.
     event: u32,
-    is_delivery: bool,
+    kind: StepKind,
     /// The message's index among the node's deliveries, which orders several deliveries within one event.
     delivery_index: Option<usize>,
     command: Command,
@@ -61,27 +78,27 @@ struct NodeStep {
 /// Returns what `node` has sent and delivered, in order.
 fn steps_of(world: &World, node: NodeId) -> Vec<NodeStep> {
     let deliveries = &world.application(node).delivered;
-    let step = |event: u32, is_delivery: bool, command: Command| {
+    let step = |event: u32, kind: StepKind, command: Command| {
         let delivery_index = deliveries.iter().position(|delivery| delivery.command == command);
-        NodeStep { event, is_delivery, delivery_index, command }
+        NodeStep { event, kind, delivery_index, command }
     };
     let mut steps = Vec::new();
     for broadcast in world.clients().history().iter() {
         let (_, event) = broadcast.invoked;
         if world.trace().events[event as usize].node == node {
-            steps.push(step(event, false, broadcast.command));
+            steps.push(step(event, StepKind::Send, broadcast.command));
         }
     }
-    steps.extend(deliveries.iter().map(|delivery| step(delivery.event, true, delivery.command)));
+    steps.extend(deliveries.iter().map(|delivery| step(delivery.event, StepKind::Deliver, delivery.command)));
     sorted_unique(steps)
 }
 
-/// Simulates a random run of `protocol`, and builds the question if exactly the `wanted` [`PROPERTIES`] hold in it.
-fn order_question(random: &mut Random, (protocol, wanted): (&str, [bool; 3])) -> Option<Posed> {
+/// Simulates a random run, and builds the question if exactly the `wanted` [`PROPERTIES`] hold in it.
+fn order_question(random: &mut Random, wanted: OrderCase) -> Option<Posed> {
     let script = run::requests(random, (0..BROADCASTS).map(letters), MAX_GAP_MS);
     // Disk writes take no time, so that a node has no delivery in progress when it broadcasts.
     let fields = json!({"network": run::network(100), "disk": {"min_us": 0, "max_us": 0}, "script": script});
-    let mut session = run::session(random, protocol, NODES as u8, fields);
+    let mut session = run::session(random, wanted.protocol, NODES as u8, fields);
     session.advance(RUN_US);
     let properties = session.properties();
     let violations = PROPERTIES.map(|name| {
@@ -91,47 +108,67 @@ fn order_question(random: &mut Random, (protocol, wanted): (&str, [bool; 3])) ->
             _ => None,
         }
     });
-    if violations.map(|violation| violation.is_none()) != wanted {
+    if violations.map(|violation| violation.is_none()) != [wanted.fifo, wanted.causal, wanted.total] {
         return None;
     }
 
     let world = session.world();
-    let broadcasts: Vec<&ClientOperation> = world.clients().history().iter().collect();
-    let to_event = |step: NodeStep| {
-        let message = world.values().show(step.command.value);
-        if step.is_delivery { Event::Deliver(message) } else { Event::Send(message) }
-    };
-    let events_of = |node: NodeId| steps_of(world, node).into_iter().map(to_event).collect::<Vec<_>>();
-    let position = positions::diagram(NodeId::all(NODES).map(events_of));
-    let cell = |(column, step): (usize, NodeStep)| {
-        let plain = Cell::new(column, world.values().show(step.command.value));
-        if !step.is_delivery {
-            return Cell { note: "send".to_owned(), ..plain };
-        }
-        let message_index = broadcasts.iter().position(|broadcast| broadcast.command == step.command);
-        Cell { note: "deliver".to_owned(), colour: message_index.map(|index| index as u64), ..plain }
-    };
-    let row = |node: NodeId| Row::new(node, steps_of(world, node).into_iter().enumerate().map(cell));
-    let verdict = |(name, violation): (&Name, Option<&String>)| match (name, violation) {
-        (_, Some(why)) => format!("{} is violated: {why}.", name.text()),
-        (Name::FifoOrder, None) => "FIFO order holds: each sender’s messages are delivered as it sent them.".to_owned(),
-        (Name::CausalOrder, None) => "Causal order holds: no message is delivered before its causal past.".to_owned(),
-        (_, None) => "Total order holds: all nodes deliver in the same order.".to_owned(),
-    };
+    let position = positions::diagram(NodeId::all(NODES).map(|node| diagram_events(world, node)));
+    let verdicts: Vec<String> =
+        PROPERTIES.iter().zip(violations).map(|(name, violation)| describe_verdict(name, violation)).collect();
     let question = Question {
         ask: "Which orders does this run keep?".to_owned(),
         given: "Three messages are broadcast. Each row shows what one node sends and delivers, in its own order. The \
                 columns do not line up in time."
             .to_owned(),
-        table: Table::timeline(NodeId::all(NODES).map(row).collect()),
+        table: Table::timeline(NodeId::all(NODES).map(|node| node_row(world, node)).collect()),
         choices: labels(PROPERTIES.map(Name::text)),
         several: true,
         answer: indexes_where(&violations, Option::is_none),
-        why: PROPERTIES.iter().zip(violations).map(verdict).collect::<Vec<_>>().join(" "),
+        why: verdicts.join(" "),
         run: Some(session.recording()),
         ..Question::default()
     };
     Some(question.with_position(position))
+}
+
+/// Returns the steps of `node` as the events of a space–time diagram.
+fn diagram_events(world: &World, node: NodeId) -> Vec<Event> {
+    let to_event = |step: NodeStep| {
+        let message = world.values().show(step.command.value);
+        match step.kind {
+            StepKind::Send => Event::Send(message),
+            StepKind::Deliver => Event::Deliver(message),
+        }
+    };
+    steps_of(world, node).into_iter().map(to_event).collect()
+}
+
+/// Returns the steps of `node` as a table row. All deliveries of one message have the same colour.
+fn node_row(world: &World, node: NodeId) -> Row {
+    let mut cells = Vec::new();
+    for (column, step) in steps_of(world, node).into_iter().enumerate() {
+        let mut cell = Cell::new(column, world.values().show(step.command.value));
+        match step.kind {
+            StepKind::Send => cell.note = "send".to_owned(),
+            StepKind::Deliver => {
+                let message_index = world.clients().history().iter().position(|sent| sent.command == step.command);
+                cell.note = "deliver".to_owned();
+                cell.colour = message_index.map(|index| index as u64);
+            }
+        }
+        cells.push(cell);
+    }
+    Row::new(node, cells)
+}
+
+fn describe_verdict(name: &Name, violation: Option<&String>) -> String {
+    match (name, violation) {
+        (_, Some(why)) => format!("{} is violated: {why}.", name.text()),
+        (Name::FifoOrder, None) => "FIFO order holds: each sender’s messages are delivered as it sent them.".to_owned(),
+        (Name::CausalOrder, None) => "Causal order holds: no message is delivered before its causal past.".to_owned(),
+        (_, None) => "Total order holds: all nodes deliver in the same order.".to_owned(),
+    }
 }
 
 /// The simulation events at which a client operation starts and ends.
@@ -171,32 +208,64 @@ fn linearizability_question(random: &mut Random, want_linearizable: bool) -> Opt
     let operations: Vec<&ClientOperation> = world.clients().history().iter().collect();
     let spans: Vec<Span> = operations.iter().copied().map(Span::of).collect::<Option<_>>()?;
     let instants = sorted_unique(spans.iter().flat_map(|span| [span.start, span.end]));
+
+    // A readable history has a separate column for each start and end, and two or three overlapping operations.
     let has_simultaneous_endpoints = instants.len() < 2 * spans.len();
     let overlaps = spans.windows(2).filter(|pair| pair[1].start < pair[0].end).count();
     if is_linearizable != want_linearizable || has_simultaneous_endpoints || !(2..=3).contains(&overlaps) {
         return None;
     }
 
-    let cell = |index: usize| {
-        let ClientOperation { command, answered, .. } = *operations[index];
-        let action = world.values().operation(command.value, world.clients().machine()).action;
-        let (note, value) = match (action, answered) {
-            (Action::Write(value), _) => ("write", Some(value)),
-            (_, Some((.., Reply::Read(value)))) => ("read", value),
-            _ => ("read", None),
-        };
-        let column = |event: u32| instants.partition_point(|other| *other < event);
-        let from = column(spans[index].start);
-        let to = column(spans[index].end);
-        let text = value.map_or("empty".to_owned(), |value| world.values().show(value));
-        Cell { span: to - from + 1, note: note.to_owned(), colour: text.parse().ok(), ..Cell::new(from, text) }
+    let cells: Vec<Cell> = operations
+        .iter()
+        .zip(&spans)
+        .map(|(operation, span)| operation_cell(world, operation, span, &instants))
+        .collect();
+    let why = explain_witness(&verdict.witness, &cells)?;
+    let rows = (0..).zip(cells).map(|(index, cell)| Row::new(format!("Client {}", client_name(index)), [cell]));
+    Some(Question {
+        ask: "Is this history linearizable?".to_owned(),
+        given:
+            "Five clients use one register, which is empty at first. Each bar lasts from a request to its response, \
+                and shows the value that was written or read."
+                .to_owned(),
+        table: Table::timeline(rows.collect()),
+        choices: labels(["It is linearizable", "It is not"]),
+        answer: yes_or_no(is_linearizable),
+        why,
+        about_clients: true,
+        run: Some(session.recording()),
+        ..Question::default()
+    })
+}
+
+/// Returns the bar that shows `operation`. The table has a column for each of the sorted `instants`.
+fn operation_cell(world: &World, operation: &ClientOperation, span: &Span, instants: &[u32]) -> Cell {
+    let ClientOperation { command, answered, .. } = *operation;
+    let action = world.values().operation(command.value, world.clients().machine()).action;
+    let (note, value) = match (action, answered) {
+        (Action::Write(value), _) => ("write", Some(value)),
+        (_, Some((.., Reply::Read(value)))) => ("read", value),
+        _ => ("read", None),
     };
-    let client_name = |index: usize| letters(index as u32).to_uppercase();
+    let column = |event: u32| instants.partition_point(|other| *other < event);
+    let from = column(span.start);
+    let to = column(span.end);
+    let text = value.map_or("empty".to_owned(), |value| world.values().show(value));
+    Cell { span: to - from + 1, note: note.to_owned(), colour: text.parse().ok(), ..Cell::new(from, text) }
+}
+
+fn client_name(index: u32) -> String {
+    letters(index).to_uppercase()
+}
+
+/// Explains the checker's verdict, or returns `None` if it reached none. `cells` has one cell per operation.
+fn explain_witness(witness: &Witness, cells: &[Cell]) -> Option<String> {
     let describe_operation = |index: &u32| {
-        let Cell { note, text, .. } = cell(*index as usize);
-        format!("{} ({note} {text})", client_name(*index as usize))
+        let Cell { note, text, .. } = &cells[*index as usize];
+        format!("{} ({note} {text})", client_name(*index))
     };
-    let why = match &verdict.witness {
+    let why = match witness {
         Witness::Linearization(order) => format!(
             "In this order, every read returns the latest write, and no operation comes before one that had already \
              ended when it began: {}.",
@@ -209,19 +278,5 @@ fn linearizability_question(random: &mut Random, want_linearizable: bool) -> Opt
         ),
         Witness::Unsettled { .. } => return None,
     };
-    let row = |index: usize| Row::new(format!("Client {}", client_name(index)), [cell(index)]);
-    Some(Question {
-        ask: "Is this history linearizable?".to_owned(),
-        given:
-            "Five clients use one register, which is empty at first. Each bar lasts from a request to its response, \
-                and shows the value that was written or read."
-                .to_owned(),
-        table: Table::timeline((0..operations.len()).map(row).collect()),
-        choices: labels(["It is linearizable", "It is not"]),
-        answer: vec![usize::from(!is_linearizable)],
-        why,
-        about_clients: true,
-        run: Some(session.recording()),
-        ..Question::default()
-    })
+    Some(why)
 }

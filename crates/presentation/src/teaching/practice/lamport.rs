@@ -90,10 +90,11 @@ fn question_at(moment: &Moment<'_, Lamport>, wanted: Case) -> Option<Question> {
         origin: queued.origin,
         command: queued.command,
     });
-    let [first, second] = <[QueuedMessage; 2]>::try_from(sorted_unique(waiting.chain(arriving))).ok()?;
-    let others = || NodeId::all(NODES).filter(|node| *node != to);
+    let queue = sorted_unique(waiting.chain(arriving));
+    let [first, second] = queue[..] else { return None };
+
     // Skip the start of a run, which would give nearly the same question for every seed.
-    let is_start_of_run = others().any(|node| state.heard(node) == 0);
+    let is_start_of_run = NodeId::all(NODES).any(|node| node != to && state.heard(node) == 0);
     if is_start_of_run || !is_next_on_link(moment, sequence) {
         return None;
     }
@@ -109,20 +110,21 @@ fn question_at(moment: &Moment<'_, Lamport>, wanted: Case) -> Option<Question> {
         return None;
     }
 
-    let name = |message: QueuedMessage| moment.text(message.command);
     let why = explain(moment, &reaction, [first, second]);
     // Sort by name, so that the rows and the choices do not reveal the delivery order.
-    let mut shown = [first, second];
-    shown.sort_by_key(|message| name(*message));
-    let row = |name: String, sender: NodeId, time: u64| {
-        Row::new(name, [Cell::new(sender.index(), time)]).fact("sender", sender)
-    };
-    let heard_cells = others().map(|node| Cell { colour: Some(0), ..Cell::new(node.index(), state.heard(node)) });
-    let mut rows = vec![Row::new(format!("{to} has heard"), heard_cells)];
-    let waiting = shown.into_iter().filter(|message| Some(*message) != arriving);
-    rows.extend(waiting.map(|queued| row(format!("{} is waiting", name(queued)), queued.origin, queued.time)));
-    rows.push(row(format!("{} arrives now", arriving.map_or("An Ack".to_owned(), name)), from, time));
-    let [a, b] = shown.map(|message| message.command);
+    let mut by_name = [first, second];
+    by_name.sort_by_key(|message| moment.text(message.command));
+    let mut rows = vec![heard_row(moment)];
+    for waiting in by_name.into_iter().filter(|message| Some(*message) != arriving) {
+        let name = moment.text(waiting.command);
+        rows.push(timestamp_row(format!("{name} is waiting"), waiting.origin, waiting.time));
+    }
+
+    let arriving_name = arriving.map_or("An Ack".to_owned(), |message| moment.text(message.command));
+    rows.push(timestamp_row(format!("{arriving_name} arrives now"), from, time));
+
+    // Offer every sequence in which none, one or both of the messages could be delivered.
+    let [a, b] = by_name.map(|message| message.command);
     let outcomes = [vec![], vec![a], vec![b], vec![a, b], vec![b, a]];
     let choice = |outcome: &Vec<Command>| match outcome.len() {
         0 => "Nothing yet".to_owned(),
@@ -145,6 +147,18 @@ fn question_at(moment: &Moment<'_, Lamport>, wanted: Case) -> Option<Question> {
         let delivered = moment.react(variant).delivered;
         indexes_where(&outcomes, |outcome| *outcome == delivered)
     }))
+}
+
+/// Returns the table row with the highest timestamp that the receiver has heard from each other node.
+fn heard_row(moment: &Moment<'_, Lamport>) -> Row {
+    let state = moment.state(moment.to);
+    let others = NodeId::all(NODES).filter(|node| *node != moment.to);
+    let cells = others.map(|node| Cell { colour: Some(0), ..Cell::new(node.index(), state.heard(node)) });
+    Row::new(format!("{} has heard", moment.to), cells)
+}
+
+fn timestamp_row(name: String, sender: NodeId, time: u64) -> Row {
+    Row::new(name, [Cell::new(sender.index(), time)]).fact("sender", sender)
 }
 
 /// Explains which of the two queued messages the receiver delivers, and what the next one still waits for.

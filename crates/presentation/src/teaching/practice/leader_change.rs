@@ -7,7 +7,7 @@ use super::run::{self, NODES, QUORUM, Run};
 use super::{Kind, find_question};
 use crate::teaching::topics;
 use consensus_engine::protocol::{Command, Inspect, LogEntry, NodeId, Protocol};
-use consensus_engine::protocols::multi_paxos::{MultiPaxos, MultiPaxosMessage};
+use consensus_engine::protocols::multi_paxos::{Ballot, MultiPaxos, MultiPaxosMessage};
 use consensus_engine::protocols::vr::{Vr, VrMessage};
 use consensus_engine::protocols::zab::{Body, Txns, Zab, ZabMessage};
 use consensus_engine::simulation::Random;
@@ -74,8 +74,17 @@ enum SlotCase {
 
 const NOTHING: &str = "Nothing yet";
 
-/// The entries that an acceptor has accepted, each with its slot.
-type AcceptedEntries = Vec<(u64, LogEntry)>;
+/// The uncommitted entries that one acceptor reports in its promise.
+struct Promise {
+    node: NodeId,
+    accepted: Vec<SlotEntry>,
+}
+
+struct SlotEntry {
+    slot: u64,
+    /// The command, with the ballot in which it was accepted as its `epoch`.
+    entry: LogEntry,
+}
 
 /// Builds the question if the arriving promise completes a quorum, and some slot matches the `wanted` case.
 fn multi_paxos_question(moment: &Moment<'_, MultiPaxos>, wanted: SlotCase) -> Option<Question> {
@@ -89,48 +98,27 @@ fn multi_paxos_question(moment: &Moment<'_, MultiPaxos>, wanted: SlotCase) -> Op
     }
 
     let first_slot = after.committed + 1;
-    let mut reports = moment.received(|message| match message {
-        MultiPaxosMessage::Promise { ballot: promised, accepted, .. } if *promised == ballot => {
-            let uncommitted = accepted.iter().filter(|entry| entry.slot >= first_slot);
-            let entries = uncommitted.map(|entry| {
-                (entry.slot, LogEntry { epoch: entry.proposal.ballot.0, command: entry.proposal.command })
-            });
-            Some(entries.collect::<AcceptedEntries>())
-        }
-        _ => None,
-    });
-    let own_entries = (first_slot..=before.last).filter_map(|slot| Some((slot, moment.state(to).log_entry(slot)?)));
-    reports.insert(0, (to, own_entries.collect()));
-    if reports.len() != QUORUM {
+    let leader_entries = (first_slot..=before.last)
+        .filter_map(|slot| Some(SlotEntry { slot, entry: moment.state(to).log_entry(slot)? }));
+    let mut promises = vec![Promise { node: to, accepted: leader_entries.collect() }];
+    promises.extend(received_promises(moment, ballot, first_slot));
+    if promises.len() != QUORUM {
         return None;
     }
-    let entries = || reports.iter().flat_map(|(_, entries)| entries);
-    let last_slot = entries().map(|(slot, _)| *slot).max()?;
+
+    let reported: Vec<&SlotEntry> = promises.iter().flat_map(|promise| &promise.accepted).collect();
+    let last_slot = reported.iter().map(|report| report.slot).max()?;
     // The table also shows the first unused slot.
-    let column_count = last_slot + 2 - first_slot;
-    if column_count > MAX_ENTRIES as u64 {
+    let table_slots = first_slot..=last_slot + 1;
+    if table_slots.clone().count() > MAX_ENTRIES {
         return None;
     }
 
-    let in_slot = |slot: u64| entries().filter(move |(entry_slot, _)| *entry_slot == slot).map(|(_, entry)| *entry);
-    let has_conflict = |slot: u64| sorted_unique(in_slot(slot).map(|entry| entry.command)).len() > 1;
-    let case_of = |slot: u64| match in_slot(slot).count() {
-        0 if slot > last_slot => Some(SlotCase::Unused),
-        0 => Some(SlotCase::Gap),
-        1 => Some(SlotCase::OneReport),
-        _ if has_conflict(slot) => Some(SlotCase::Conflict),
-        _ => None,
-    };
-    let slot = (first_slot..=last_slot + 1).find(|slot| case_of(*slot) == Some(wanted))?;
-    let highest = in_slot(slot).max_by_key(|entry| entry.epoch).map(|entry| (moment.text(entry.command), entry.epoch));
-    let why = explain_slot(wanted, to, slot, last_slot, highest);
+    let slot = table_slots.clone().find(|slot| classify_slot(&reported, *slot, last_slot) == Some(wanted))?;
+    let highest = entries_in_slot(&reported, slot).into_iter().max_by_key(|entry| entry.epoch);
+    let why = explain_slot(wanted, to, slot, last_slot, highest.map(|entry| (moment.text(entry.command), entry.epoch)));
 
-    let row = |(node, entries): &(NodeId, AcceptedEntries)| {
-        let cell = |(slot, entry): &(u64, LogEntry)| moment.cells((slot - first_slot) as usize, &[*entry], "ballot");
-        let name = if *node == to { node.to_string() } else { format!("Promise of {node}") };
-        Row::new(name, entries.iter().flat_map(cell))
-    };
-    let commands = entries().map(|(_, entry)| entry.command).filter(|command| !command.is_noop());
+    let commands = reported.iter().map(|report| report.entry.command).filter(|command| !command.is_noop());
     let mut options = sorted_unique(commands.map(|command| moment.text(command)));
     options.extend([moment.text(Command::NOOP), NOTHING.to_owned()]);
     let earlier_slots =
@@ -144,8 +132,8 @@ fn multi_paxos_question(moment: &Moment<'_, MultiPaxos>, wanted: SlotCase) -> Op
         ),
         table: Table {
             counts: "slot",
-            columns: labels(first_slot..=last_slot + 1),
-            rows: reports.iter().map(row).collect(),
+            columns: labels(table_slots),
+            rows: promises.iter().map(|promise| promise_row(moment, promise, first_slot)).collect(),
         },
         choices: options.clone(),
         why,
@@ -161,6 +149,50 @@ fn multi_paxos_question(moment: &Moment<'_, MultiPaxos>, wanted: SlotCase) -> Op
         });
         indexes_where(&options, |choice| choice == proposed.as_deref().unwrap_or(NOTHING))
     }))
+}
+
+/// Returns the promises for `ballot` that the new leader has received, with their entries from `first_slot` on.
+fn received_promises(moment: &Moment<'_, MultiPaxos>, ballot: Ballot, first_slot: u64) -> Vec<Promise> {
+    let received = moment.received(|message| match message {
+        MultiPaxosMessage::Promise { ballot: promised, accepted, .. } if *promised == ballot => {
+            let mut entries = Vec::new();
+            for report in accepted.iter().filter(|report| report.slot >= first_slot) {
+                let entry = LogEntry { epoch: report.proposal.ballot.0, command: report.proposal.command };
+                entries.push(SlotEntry { slot: report.slot, entry });
+            }
+            Some(entries)
+        }
+        _ => None,
+    });
+    received.into_iter().map(|(node, accepted)| Promise { node, accepted }).collect()
+}
+
+fn entries_in_slot(reported: &[&SlotEntry], slot: u64) -> Vec<LogEntry> {
+    reported.iter().filter(|report| report.slot == slot).map(|report| report.entry).collect()
+}
+
+/// Returns the case of `slot`, or `None` if it has several reports that all agree.
+fn classify_slot(reported: &[&SlotEntry], slot: u64, last_slot: u64) -> Option<SlotCase> {
+    let entries = entries_in_slot(reported, slot);
+    let has_conflict = sorted_unique(entries.iter().map(|entry| entry.command)).len() > 1;
+    match entries.len() {
+        0 if slot > last_slot => Some(SlotCase::Unused),
+        0 => Some(SlotCase::Gap),
+        1 => Some(SlotCase::OneReport),
+        _ if has_conflict => Some(SlotCase::Conflict),
+        _ => None,
+    }
+}
+
+fn promise_row(moment: &Moment<'_, MultiPaxos>, promise: &Promise, first_slot: u64) -> Row {
+    let node = promise.node;
+    let name = if node == moment.to { node.to_string() } else { format!("Promise of {node}") };
+    let mut cells = Vec::new();
+    for report in &promise.accepted {
+        let column = (report.slot - first_slot) as usize;
+        cells.extend(moment.cells(column, &[report.entry], "ballot"));
+    }
+    Row::new(name, cells)
 }
 
 /// Explains what the new leader `to` proposes in `slot`. `highest` is the command and ballot of the report with the
@@ -242,6 +274,8 @@ fn zab_question(moment: &Moment<'_, Zab>, shorter_wins: bool) -> Option<Question
     if disk.current_epoch == disk.accepted_epoch || !moment.react("correct").sent.iter().any(is_new_leader) {
         return None;
     }
+
+    // Collect the currentEpoch and the history of each member of the quorum, including the leader.
     let mut acks = moment.received(|message| match message {
         ZabMessage::Channel { body: Body::AckEpoch { current_epoch, history, .. }, .. } => {
             Some((*current_epoch, history.clone()))
@@ -251,21 +285,8 @@ fn zab_question(moment: &Moment<'_, Zab>, shorter_wins: bool) -> Option<Question
     acks.retain(|(node, _)| promised.contains(*node) || *node == moment.from);
     acks.push((moment.to, (disk.current_epoch, disk.history.after(0))));
     acks.sort_by_key(|(node, _)| *node);
-    let report = |(node, (epoch, history)): &(NodeId, (u32, Txns))| {
-        let cells = history.iter().enumerate().map(|(column, txn)| Cell {
-            note: txn.zxid.to_string(),
-            colour: Some(txn.zxid.epoch.into()),
-            ..Cell::new(column, moment.text(txn.command))
-        });
-        let row = Row::new(node, cells).fact("currentEpoch", epoch);
-        LogReport {
-            node: *node,
-            epoch: (*epoch).into(),
-            commands: history.iter().map(|txn| txn.command).collect(),
-            row,
-        }
-    };
-    let reports: Vec<LogReport> = acks.iter().map(report).collect();
+    let reports: Vec<LogReport> =
+        acks.iter().map(|(node, (epoch, history))| zab_report(moment, *node, *epoch, history)).collect();
     if reports.len() != QUORUM {
         return None;
     }
@@ -290,6 +311,17 @@ fn zab_question(moment: &Moment<'_, Zab>, shorter_wins: bool) -> Option<Question
         ),
     };
     complete_log_question(moment, question, &reports, shorter_wins, "history-by-zxid", explain)
+}
+
+/// Builds the report of a Zab node from its currentEpoch and its history of transactions.
+fn zab_report(moment: &Moment<'_, Zab>, node: NodeId, epoch: u32, history: &Txns) -> LogReport {
+    let cells = history.iter().enumerate().map(|(column, txn)| Cell {
+        note: txn.zxid.to_string(),
+        colour: Some(txn.zxid.epoch.into()),
+        ..Cell::new(column, moment.text(txn.command))
+    });
+    let row = Row::new(node, cells).fact("currentEpoch", epoch);
+    LogReport { node, epoch: epoch.into(), commands: history.iter().map(|txn| txn.command).collect(), row }
 }
 
 /// Builds the question if the arriving DOVIEWCHANGE lets the new primary start its view.

@@ -18,10 +18,10 @@ pub const MODEL: Kind = Kind {
     about: "Four messages, of which one may be late or lost.",
     generate: |random| {
         use Outcome::{Late, Lost, OnTime};
-        // Each case is the outcome of one message, and whether that message is sent after GST.
+        use Sent::{AfterGst, BeforeGst};
         find_question(
             random,
-            &[(OnTime, false), (Late, false), (Late, true), (Lost, false), (Lost, true)],
+            &[(OnTime, BeforeGst), (Late, BeforeGst), (Late, AfterGst), (Lost, BeforeGst), (Lost, AfterGst)],
             try_random_run,
         )
     },
@@ -44,20 +44,27 @@ enum Outcome {
     Lost,
 }
 
+/// When the affected message is sent.
+#[derive(Clone, Copy, PartialEq)]
+enum Sent {
+    BeforeGst,
+    AfterGst,
+}
+
 /// Returns the strongest network model that allows `outcome`. No model allows a loss after GST, so the learner is
 /// never offered a replay of that run.
-fn network(outcome: Outcome, after_gst: bool, delta: u64) -> Value {
-    match (outcome, after_gst) {
+fn network(outcome: Outcome, sent: Sent, delta: u64) -> Value {
+    match (outcome, sent) {
         (Outcome::OnTime, _) => json!({"model": "synchronous", "min_ms": 1, "delta_ms": delta}),
-        (Outcome::Late, true) => json!({"model": "asynchronous", "min_ms": delta / 4}),
+        (Outcome::Late, Sent::AfterGst) => json!({"model": "asynchronous", "min_ms": delta / 4}),
         _ => json!({"model": "partially-synchronous", "min_ms": 1, "delta_ms": delta, "gst_ms": GST_MS}),
     }
 }
 
 /// Returns a title and a description for the replay, or `None` if no model allows the run. `delay` is the delay of the
 /// affected message `name`, or `None` if it is lost.
-fn describe_run(name: &str, delay: Option<u64>, after_gst: bool, delta: u64) -> Option<(&'static str, String)> {
-    Some(match (delay, after_gst) {
+fn describe_run(name: &str, delay: Option<u64>, sent: Sent, delta: u64) -> Option<(&'static str, String)> {
+    Some(match (delay, sent) {
         (Some(delay), _) if delay <= delta => (
             "Every message is on time",
             format!(
@@ -65,28 +72,28 @@ fn describe_run(name: &str, delay: Option<u64>, after_gst: bool, delta: u64) -> 
                  allow the same delays."
             ),
         ),
-        (Some(delay), false) => (
+        (Some(delay), Sent::BeforeGst) => (
             "A late message before GST",
             format!(
                 "Message {name} takes {delay} ms, longer than Δ = {delta} ms. This partially synchronous network \
                  allows that before its GST at {GST_MS} ms. An asynchronous network allows it at any time."
             ),
         ),
-        (Some(delay), true) => (
+        (Some(delay), Sent::AfterGst) => (
             "A late message in an asynchronous network",
             format!(
                 "Message {name} takes {delay} ms. This network is asynchronous, so it has neither Δ nor GST. With \
                  Δ = {delta} ms and GST at {GST_MS} ms, the other two models would forbid that delay."
             ),
         ),
-        (None, false) => (
+        (None, Sent::BeforeGst) => (
             "A lost message before GST",
             format!(
                 "Message {name} is lost on its way to n1. This partially synchronous network allows that before its \
                  GST at {GST_MS} ms. n0 sends no message twice, so only n0 itself delivers {name}."
             ),
         ),
-        (None, true) => return None,
+        (None, Sent::AfterGst) => return None,
     })
 }
 
@@ -117,27 +124,27 @@ fn measure_delay(world: &World, index: u32, sent_at: u64) -> Option<u64> {
 }
 
 /// Explains which models allow the `outcome` of message `name`.
-fn explain(name: &str, outcome: Outcome, after_gst: bool) -> String {
-    match (outcome, after_gst) {
+fn explain(name: &str, outcome: Outcome, sent: Sent) -> String {
+    match (outcome, sent) {
         (Outcome::OnTime, _) => {
             "Every message arrives within Δ, as the synchronous model demands. The weaker models allow \
              that too: they permit long delays, and do not demand them."
                 .to_owned()
         }
-        (Outcome::Late, false) => format!(
+        (Outcome::Late, Sent::BeforeGst) => format!(
             "Message {name} takes longer than Δ, which the synchronous model forbids. Partial synchrony allows it, \
              because it was sent before GST. The asynchronous model allows every finite delay."
         ),
-        (Outcome::Late, true) => format!(
+        (Outcome::Late, Sent::AfterGst) => format!(
             "Message {name} takes longer than Δ although it was sent after GST. Only the asynchronous model allows \
              that. Partial synchrony would allow it with a later GST, which is why no node can know that GST has \
              come."
         ),
-        (Outcome::Lost, false) => format!(
+        (Outcome::Lost, Sent::BeforeGst) => format!(
             "Message {name} is lost, which partial synchrony allows before GST. The synchronous model demands that it \
              arrives within Δ, and the asynchronous model that it arrives eventually."
         ),
-        (Outcome::Lost, true) => format!(
+        (Outcome::Lost, Sent::AfterGst) => format!(
             "Message {name} is lost after GST, when synchrony and partial synchrony both demand that it arrives within \
              Δ. The asynchronous model allows every delay, but demands that the message arrives eventually."
         ),
@@ -145,16 +152,17 @@ fn explain(name: &str, outcome: Outcome, after_gst: bool) -> String {
 }
 
 /// Simulates a run in which one message has `outcome`, before or after GST, and builds the question about it.
-fn try_random_run(random: &mut Random, (outcome, after_gst): (Outcome, bool)) -> Option<Question> {
+fn try_random_run(random: &mut Random, (outcome, sent): (Outcome, Sent)) -> Option<Question> {
+    // Δ and the send times are multiples of 10 ms, to keep the table easy to read.
     let delta = 10 * random.within(3, 6);
     // Messages 0 and 1 are sent before GST, and messages 2 and 3 after it.
-    let first_candidate = if after_gst { 2 } else { 0 };
+    let first_candidate = if sent == Sent::AfterGst { 2 } else { 0 };
     let affected = first_candidate + random.below(2) as u32;
     let send_times: Vec<u64> =
         (0..MESSAGES).map(|index| GAP_MS * u64::from(index) + 10 * random.within(1, 5)).collect();
     let script = build_script(random, &send_times, affected, outcome, delta);
     let fields = json!({
-        "network": network(outcome, after_gst, delta),
+        "network": network(outcome, sent, delta),
         "settings": {"retransmit": false},
         "disk": {"min_us": 0, "max_us": 0},
         "script": script,
@@ -169,21 +177,15 @@ fn try_random_run(random: &mut Random, (outcome, after_gst): (Outcome, bool)) ->
         return None;
     }
 
-    let all_on_time_from = |start: u64| {
-        let mut messages = send_times.iter().zip(&delays);
-        messages.all(|(sent_at, delay)| *sent_at < start || delay.is_some_and(|delay| delay <= delta))
-    };
-    let none_lost = delays.iter().all(Option::is_some);
-    // The conditions of the three models, in the order of the choices.
-    let allowed = [all_on_time_from(0), all_on_time_from(GST_MS), none_lost];
+    let allowed = models_allowing(&send_times, &delays, delta);
     let name = letters(affected);
-    let why = explain(&name, outcome, after_gst);
+    let why = explain(&name, outcome, sent);
     let row = |index: u32| {
         let sent_at = send_times[index as usize];
         let delay = delays[index as usize].map_or("lost".to_owned(), |delay| delay.to_string());
         Row::new(format!("Message {}", letters(index)), [Cell::new(0, sent_at), Cell::new(1, delay)])
     };
-    let run = describe_run(&name, delays[affected as usize], after_gst, delta).map(|(title, description)| {
+    let run = describe_run(&name, delays[affected as usize], sent, delta).map(|(title, description)| {
         let mut run = session.recording();
         run.scenario.title = title.to_owned();
         run.scenario.watch = description;
@@ -205,4 +207,14 @@ fn try_random_run(random: &mut Random, (outcome, after_gst): (Outcome, bool)) ->
         run,
         ..Question::default()
     })
+}
+
+/// Returns whether the synchronous, the partially synchronous and the asynchronous model allow `delays`, in that order.
+fn models_allowing(send_times: &[u64], delays: &[Option<u64>], delta: u64) -> [bool; 3] {
+    let all_on_time_from = |start: u64| {
+        let mut messages = send_times.iter().zip(delays);
+        messages.all(|(sent_at, delay)| *sent_at < start || delay.is_some_and(|delay| delay <= delta))
+    };
+    let none_lost = delays.iter().all(Option::is_some);
+    [all_on_time_from(0), all_on_time_from(GST_MS), none_lost]
 }

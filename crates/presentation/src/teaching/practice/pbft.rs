@@ -6,7 +6,7 @@ use super::question::{Cell, Posed, Question, Row, Table, labels};
 use super::run::{self, Run};
 use super::{Kind, find_question};
 use crate::teaching::topics;
-use consensus_engine::protocol::{NodeId, NodeSet, Protocol, liars};
+use consensus_engine::protocol::{Command, NodeId, Protocol, liars};
 use consensus_engine::protocols::pbft::{Message, Pbft, Phase};
 use consensus_engine::simulation::Random;
 use serde_json::json;
@@ -61,33 +61,24 @@ fn question_at(moment: &Moment<'_, Pbft>, wanted: Case) -> Option<Question> {
     let state = moment.state(to);
     let (sequence, command) = state.open()?;
     let voters_before = |phase| state.voters(sequence, phase, command);
-    let outcome = |variant: &str| {
-        let reaction = moment.react(variant);
-        if !reaction.delivered.is_empty() {
-            Case::Executes
-        } else if reaction.state.voters(sequence, Phase::Commit, command).contains(to) {
-            Case::Prepared
-        } else {
-            Case::Accepted
-        }
-    };
-    if voters_before(phase).contains(from) || outcome("correct") != wanted {
+    if voters_before(phase).contains(from) || outcome(moment, "correct", sequence, command) != wanted {
         return None;
     }
 
-    let count_votes_after = |counted_phase: Phase| {
-        let mut voters: NodeSet = voters_before(counted_phase);
-        if counted_phase == phase {
-            voters.insert(from);
-        }
-        // A prepared replica has cast its own COMMIT vote.
-        if counted_phase == Phase::Commit && wanted != Case::Accepted {
-            voters.insert(to);
-        }
-        voters.len()
-    };
-    let prepares = count_votes_after(Phase::Prepare);
-    let commits = count_votes_after(Phase::Commit);
+    let mut prepare_voters = voters_before(Phase::Prepare);
+    let mut commit_voters = voters_before(Phase::Commit);
+    if phase == Phase::Prepare {
+        prepare_voters.insert(from);
+    } else {
+        commit_voters.insert(from);
+    }
+    // A prepared replica has cast its own COMMIT vote.
+    if wanted != Case::Accepted {
+        commit_voters.insert(to);
+    }
+    let prepares = prepare_voters.len();
+    let commits = commit_voters.len();
+
     let f = liars::tolerable(nodes);
     let quorum = liars::quorum(nodes);
     // A waiting replica must lack exactly one vote, so that assuming too small a quorum leads to a wrong answer.
@@ -100,17 +91,7 @@ fn question_at(moment: &Moment<'_, Pbft>, wanted: Case) -> Option<Question> {
         return None;
     }
 
-    let mut why = format!(
-        "A quorum has ⌊(n + f) / 2⌋ + 1 = {quorum} replicas, so that any two quorums share an honest one. {to} has \
-         {prepares} PREPARE votes, counting the PRE-PREPARE. "
-    );
-    why += &match wanted {
-        Case::Accepted => "It needs one more to be prepared, and only a prepared replica sends COMMIT.".to_owned(),
-        Case::Prepared => {
-            format!("It is prepared, and has {commits} COMMIT votes, counting its own. It needs one more to execute.")
-        }
-        Case::Executes => format!("It is prepared, and has {commits} COMMIT votes, counting its own. So it executes."),
-    };
+    let why = explain(wanted, to, quorum, prepares, commits);
     let cell = |node: NodeId| Cell::new(node.index(), moment.text(command));
     let rows = vec![
         Row::new("PREPARE votes so far", voters_before(Phase::Prepare).iter().map(cell)),
@@ -129,5 +110,35 @@ fn question_at(moment: &Moment<'_, Pbft>, wanted: Case) -> Option<Question> {
         handled: true,
         ..Question::default()
     };
-    Some(question.with_answers(Pbft::INFO.variants, &BROKEN_VARIANTS, |variant| vec![outcome(variant) as usize]))
+    Some(question.with_answers(Pbft::INFO.variants, &BROKEN_VARIANTS, |variant| {
+        vec![outcome(moment, variant, sequence, command) as usize]
+    }))
+}
+
+/// Returns how far `command` gets when the receiver handles the arriving vote in this `variant` of PBFT.
+fn outcome(moment: &Moment<'_, Pbft>, variant: &str, sequence: u64, command: Command) -> Case {
+    let reaction = moment.react(variant);
+    if !reaction.delivered.is_empty() {
+        Case::Executes
+    } else if reaction.state.voters(sequence, Phase::Commit, command).contains(moment.to) {
+        Case::Prepared
+    } else {
+        Case::Accepted
+    }
+}
+
+/// Explains the state of replica `to` by comparing its vote counts with the `quorum` size.
+fn explain(case: Case, to: NodeId, quorum: usize, prepares: usize, commits: usize) -> String {
+    let mut why = format!(
+        "A quorum has ⌊(n + f) / 2⌋ + 1 = {quorum} replicas, so that any two quorums share an honest one. {to} has \
+         {prepares} PREPARE votes, counting the PRE-PREPARE. "
+    );
+    why += &match case {
+        Case::Accepted => "It needs one more to be prepared, and only a prepared replica sends COMMIT.".to_owned(),
+        Case::Prepared => {
+            format!("It is prepared, and has {commits} COMMIT votes, counting its own. It needs one more to execute.")
+        }
+        Case::Executes => format!("It is prepared, and has {commits} COMMIT votes, counting its own. So it executes."),
+    };
+    why
 }

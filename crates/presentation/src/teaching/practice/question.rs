@@ -160,6 +160,11 @@ pub(super) fn labels(items: impl IntoIterator<Item = impl ToString>) -> Vec<Stri
     items.into_iter().map(|item| item.to_string()).collect()
 }
 
+/// Returns the answer to a question with two choices, of which the first means "yes".
+pub(super) fn yes_or_no(is_yes: bool) -> Vec<usize> {
+    if is_yes { vec![0] } else { vec![1] }
+}
+
 /// Returns the indexes of the items that satisfy `predicate`.
 pub(super) fn indexes_where<T>(items: &[T], predicate: impl Fn(&T) -> bool) -> Vec<usize> {
     (0..items.len()).filter(|index| predicate(&items[*index])).collect()

@@ -4,7 +4,7 @@
 //! `consensus_position`. A seed must give the same logs in every release. The choice of logs may therefore depend on
 //! the solver's verdict, but never on its wording or its example runs.
 
-use super::question::{Cell, Mistake, Posed, Question, Row, Table, labels};
+use super::question::{Cell, Mistake, Posed, Question, Row, Table, labels, yes_or_no};
 use super::{Kind, find_question, positions};
 use crate::teaching::topics;
 use consensus_engine::protocol::{NodeId, Protocol};
@@ -50,29 +50,49 @@ fn conflict(one: &Log, other: &Log) -> bool {
     common_prefix_len(one, other) < one.len().min(other.len())
 }
 
+/// Returns whether the logs have the same term at some index after their first difference.
+fn violates_log_matching(one: &Log, other: &Log) -> bool {
+    one.iter().zip(other).skip(common_prefix_len(one, other)).any(|(left, right)| left == right)
+}
+
+/// Whether the leaders of a random history obey Raft's election restriction.
+#[derive(Clone, Copy, PartialEq)]
+enum Elections {
+    /// Every leader's log is at least as up to date as the logs of a majority.
+    Legal,
+    /// Any node can lead, and at least one leader must violate the restriction.
+    Illegal,
+}
+
 /// Returns the logs after three or four random terms, and the last leader. In each term, the leader appends entries,
 /// and some followers receive a prefix of its log.
 ///
-/// Without the `election_restriction`, any node can lead, and the result is `None` unless some leader violated it.
-fn random_history(random: &mut Random, nodes: usize, election_restriction: bool) -> Option<(Vec<Log>, usize)> {
+/// Returns `None` if illegal elections are wanted, but all leaders happened to be electable.
+fn random_history(random: &mut Random, nodes: usize, elections: Elections) -> Option<(Vec<Log>, usize)> {
+    let must_be_legal = elections == Elections::Legal;
     let mut logs = vec![Log::new(); nodes];
     let mut leader = 0;
     let mut is_legal = true;
     for term in 1..=random.within(3, 4) as Term {
         let candidates: Vec<usize> =
-            (0..nodes).filter(|node| !election_restriction || is_electable(&logs, &logs[*node])).collect();
+            (0..nodes).filter(|node| !must_be_legal || is_electable(&logs, &logs[*node])).collect();
         leader = random.one_of(&candidates);
         is_legal &= is_electable(&logs, &logs[leader]);
-        logs[leader].extend(vec![term; random.within(1, 2) as usize]);
+
+        let new_entry_count = random.within(1, 2) as usize;
+        logs[leader].extend(vec![term; new_entry_count]);
         let leader_log = logs[leader].clone();
         for log in &mut logs {
-            let sent = &leader_log[..random.within(0, leader_log.len() as u64) as usize];
-            if random.below(3) > 0 && !log.starts_with(sent) {
+            let sent_count = random.within(0, leader_log.len() as u64) as usize;
+            let sent = &leader_log[..sent_count];
+            // One message in three is lost.
+            let arrives = random.below(3) > 0;
+            if arrives && !log.starts_with(sent) {
                 *log = sent.to_vec();
             }
         }
     }
-    (is_legal == election_restriction).then_some((logs, leader))
+    (is_legal == must_be_legal).then_some((logs, leader))
 }
 
 fn latest_term(logs: &[Log]) -> Term {
@@ -139,7 +159,8 @@ const POSSIBLE_CASES: [PossibleCase; 10] = {
 
 /// Makes one attempt to generate three logs of up to four entries for `case`. The solver still has to confirm them.
 fn logs_for_possible_case(random: &mut Random, case: PossibleCase) -> Option<Vec<Log>> {
-    let (mut logs, _) = random_history(random, 3, case != PossibleCase::NoMajority)?;
+    let elections = if case == PossibleCase::NoMajority { Elections::Illegal } else { Elections::Legal };
+    let (mut logs, _leader) = random_history(random, 3, elections)?;
     if logs.iter().any(|log| !(1..=4).contains(&log.len())) {
         return None;
     }
@@ -151,8 +172,6 @@ fn logs_for_possible_case(random: &mut Random, case: PossibleCase) -> Option<Vec
         log[index] = term;
     }
     let has_decreasing_term = logs.iter().any(|log| !log.is_sorted());
-    let violates_log_matching =
-        |one: &Log, other: &Log| one.iter().zip(other).skip(common_prefix_len(one, other)).any(|(a, b)| a == b);
     let matches_case = match case {
         PossibleCase::Conflict | PossibleCase::NoMajority => true,
         PossibleCase::LongerButOlder => any_pair(&logs, |one, other| {
@@ -192,7 +211,7 @@ fn possible_question(random: &mut Random, case: PossibleCase) -> Option<Posed> {
         ),
         table: table(&logs),
         choices: labels(["They can occur", "They cannot"]),
-        answer: vec![usize::from(!can_occur)],
+        answer: yes_or_no(can_occur),
         why,
         mistake,
         run: answer.witness.as_ref().and_then(recording),
@@ -223,7 +242,7 @@ fn majority_prefix_len(logs: &[Log], log: &[Term]) -> usize {
 /// Makes one attempt to generate five logs for the `wanted` case, and returns them with their leader. The answer must
 /// follow from the next election alone, so that the learner need not consider later ones.
 fn logs_for_safe_case(random: &mut Random, wanted: SafeCase) -> Option<(Vec<Log>, usize)> {
-    let (logs, leader) = random_history(random, 5, true)?;
+    let (logs, leader) = random_history(random, 5, Elections::Legal)?;
     let leader_log = &logs[leader];
     let term = latest_term(&logs);
     // Every term must have an entry. Otherwise its leader could still append some, unaware of its successor.
@@ -232,6 +251,8 @@ fn logs_for_safe_case(random: &mut Random, wanted: SafeCase) -> Option<(Vec<Log>
     if !shows_every_term || !has_suitable_lengths || !any_pair(&logs, conflict) {
         return None;
     }
+
+    // The safe entries are the prefix of the leader's log that every possible next leader has too.
     let electable_logs = logs.iter().filter(|log| is_electable(&logs, log));
     let safe_len = electable_logs.map(|log| common_prefix_len(log, leader_log)).min()?;
     let safe_prefix = &leader_log[..safe_len];

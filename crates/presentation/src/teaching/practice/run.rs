@@ -22,6 +22,15 @@ const MAX_WAIT_MS: u64 = 3000;
 /// The values that the nodes propose in single-value consensus.
 const COLOURS: [&str; NODES as usize] = ["red", "green", "blue", "white", "pink"];
 
+// Upper bounds on the random waits around the isolation of a leader. They vary how far its messages get.
+const BEFORE_COMMANDS_MS: u64 = 120;
+const REPLICATION_MS: u64 = 90;
+const BEFORE_EARLY_PARTITION_MS: u64 = 15;
+const AFTER_PARTITION_MS: u64 = 80;
+
+/// The time between two commands to the same leader.
+const COMMAND_GAP_MS: u64 = 2;
+
 /// Creates a session with a random seed. `fields` are the scenario's JSON fields that depend on the kind of question.
 pub fn session(random: &mut Random, protocol: &str, nodes: u8, mut fields: Value) -> Session {
     fields["version"] = json!(1);
@@ -108,7 +117,7 @@ impl<'a> Run<'a> {
                 self.session.perform(Verb::ProposeOnce { node, value });
             }
             let leader_count = self.session.world().leaderships().len();
-            self.play_until(MAX_WAIT_MS, &|world| world.leaderships().len() > leader_count)?;
+            self.play_until(MAX_WAIT_MS, |world| world.leaderships().len() > leader_count)?;
             if let Some(leader) = self.session.world().leaderships().last().map(|leadership| leadership.node) {
                 let companion = NodeId(random.below(NODES.into()) as u8);
                 isolated = [leader, companion].into_iter().collect();
@@ -122,16 +131,17 @@ impl<'a> Run<'a> {
     /// leader of a replicated log then gets more commands, which it cannot commit.
     fn isolate(&mut self, random: &mut Random, leader: NodeId, minority: NodeSet) -> ControlFlow<Posed> {
         let has_log = self.problem == Problem::Replication;
+        // Two of three leaders get time to replicate some commands.
         let replicates_first = has_log && random.below(3) > 0;
         if replicates_first {
-            self.play_for(random.below(120))?;
+            self.play_for(random.below(BEFORE_COMMANDS_MS))?;
             self.send_commands(random, leader)?;
-            self.play_for(random.below(90))?;
+            self.play_for(random.below(REPLICATION_MS))?;
         } else {
-            self.play_for(random.below(15))?;
+            self.play_for(random.below(BEFORE_EARLY_PARTITION_MS))?;
         }
         self.session.perform(Verb::Partition { groups: vec![minority] });
-        if has_log { self.send_commands(random, leader) } else { self.play_for(random.below(80)) }
+        if has_log { self.send_commands(random, leader) } else { self.play_for(random.below(AFTER_PARTITION_MS)) }
     }
 
     /// Submits up to two new commands to `node`.
@@ -139,27 +149,21 @@ impl<'a> Run<'a> {
         for _ in 0..random.below(3) {
             self.session.perform(Verb::ProposeOnce { node, value: letters(self.commands_sent) });
             self.commands_sent += 1;
-            self.play_for(2)?;
+            self.play_for(COMMAND_GAP_MS)?;
         }
         Continue(())
     }
 
     fn play_for(&mut self, duration_ms: u64) -> ControlFlow<Posed> {
-        self.play_until(duration_ms, &|_| false)
+        self.play_until(duration_ms, |_| false)
     }
 
     /// Plays until `is_done` holds, for at most `max_ms`.
-    fn play_until(&mut self, max_ms: u64, is_done: &dyn Fn(&World) -> bool) -> ControlFlow<Posed> {
+    fn play_until(&mut self, max_ms: u64, is_done: impl Fn(&World) -> bool) -> ControlFlow<Posed> {
         let end_us = self.session.world().now() + max_ms * 1000;
         while !is_done(self.session.world()) && self.session.next_at().is_some_and(|at| at <= end_us) {
-            let is_watched = |kind: u8| self.watched[usize::from(kind)];
-            let next_event_at = self.session.next_at();
-            let world = self.session.world();
             // Clone the world only if the next event may be a watched arrival. Most events are not.
-            let may_arrive = world
-                .in_flight()
-                .any(|(_, flight)| is_watched(flight.kind) && Some(flight.arrives_at) <= next_event_at);
-            let before = if may_arrive { Some(world.clone()) } else { None };
+            let before = if self.is_watched_arrival_due() { Some(self.session.world().clone()) } else { None };
             if !self.session.step() {
                 break;
             }
@@ -169,6 +173,15 @@ impl<'a> Run<'a> {
             }
         }
         Continue(())
+    }
+
+    /// Returns whether a watched message is due no later than the next event.
+    fn is_watched_arrival_due(&mut self) -> bool {
+        let Some(next_event_at) = self.session.next_at() else { return false };
+        self.session
+            .world()
+            .in_flight()
+            .any(|(_, flight)| self.watched[usize::from(flight.kind)] && flight.arrives_at <= next_event_at)
     }
 
     /// Calls `ask` if the last event was a watched arrival. `before` is the world before that event.

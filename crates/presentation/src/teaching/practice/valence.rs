@@ -101,6 +101,7 @@ fn question_at(session: &Session, wanted: Case) -> Option<Posed> {
     let acceptances: Vec<(u64, String)> = NodeId::all(NODES).filter_map(accepted).collect();
     let outcomes = MAJORITIES.map(|majority| outcome_with(world, majority.map(NodeId)));
     let is_bivalent = sorted_unique(outcomes.iter().map(|outcome| &outcome.value)).len() > 1;
+    // Two of the three nodes are a majority, so it is enough to look for a duplicate.
     let majority_shares_value = sorted_unique(acceptances.iter().map(|(_, value)| value)).len() < acceptances.len();
     let is_chosen = sorted_unique(&acceptances).len() < acceptances.len();
     let (case, conclusion) = match (is_bivalent, is_chosen) {
@@ -123,23 +124,17 @@ fn question_at(session: &Session, wanted: Case) -> Option<Posed> {
         [true, true] => 2,
         [false, false] => return None,
     };
-    let row = |node: NodeId| {
-        // Leave the cells uncoloured, because the values are themselves names of colours.
-        let plain = |cell: Cell| Cell { colour: None, ..cell };
-        let cell = accepted(node).map(|(ballot, value)| plain(Cell::new(0, value).with_epoch("ballot", ballot)));
-        let row = Row::new(node, cell);
-        match PROPOSERS.iter().find(|(proposer, _)| *proposer == node) {
-            Some((_, value)) => row.fact("own value", value),
-            None => row,
-        }
-    };
     let question = Question {
         ask: "Which decisions are still possible?".to_owned(),
         given: "Three nodes run Paxos. No node has decided. Some earlier messages were lost, and none is in flight. \
                 (FLP needs no losses: a very late message has the same effect.) n0 and n2 can start higher ballots, \
                 whose messages may take any time. The table shows what each acceptor has accepted last."
             .to_owned(),
-        table: Table { counts: "", columns: labels(["accepted"]), rows: NodeId::all(NODES).map(row).collect() },
+        table: Table {
+            counts: "",
+            columns: labels(["accepted"]),
+            rows: NodeId::all(NODES).map(|node| acceptor_row(world, node)).collect(),
+        },
         choices: labels(["Only red: univalent", "Only blue: univalent", "Red and blue: bivalent"]),
         answer: vec![answer],
         why: format!("{} {conclusion}", outcomes.map(|outcome| outcome.reason).join(" ")),
@@ -148,4 +143,16 @@ fn question_at(session: &Session, wanted: Case) -> Option<Posed> {
     };
     let acceptors = NodeId::all(NODES).map(|node| Some(positions::acceptor(None, accepted(node))));
     Some(question.with_position(positions::acceptors(acceptors)))
+}
+
+/// Returns the table row with what `node` accepted last, and its own value if it is a proposer.
+fn acceptor_row(world: &World, node: NodeId) -> Row {
+    // Leave the cell uncoloured, because the values are themselves names of colours.
+    let cell = last_accepted(world, node)
+        .map(|(ballot, value)| Cell { colour: None, ..Cell::new(0, value).with_epoch("ballot", ballot) });
+    let row = Row::new(node, cell);
+    match PROPOSERS.iter().find(|(proposer, _)| *proposer == node) {
+        Some((_, value)) => row.fact("own value", value),
+        None => row,
+    }
 }

@@ -96,7 +96,8 @@ pub fn to_retry(record: &Record, lesson: &Lesson) -> Vec<usize> {
 pub fn next_lesson<'a>(record: &Record, groups: &'a [(String, Vec<Rc<Lesson>>)]) -> Option<&'a Rc<Lesson>> {
     groups.iter().find_map(|(_, lessons)| {
         let mut unfinished = lessons.iter().filter(|lesson| !record.has_lesson(&lesson.id));
-        unfinished.clone().find(|lesson| to_retry(record, lesson).is_empty()).or(unfinished.next())
+        let first_new = unfinished.clone().find(|lesson| to_retry(record, lesson).is_empty());
+        first_new.or_else(|| unfinished.next())
     })
 }
 
@@ -121,6 +122,14 @@ pub fn posed(item: &Item) -> Option<Posed> {
     item.posed()
 }
 
+/// The sort key of a topic to review. Fields are compared in order, and the most urgent topic sorts first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct ReviewOrder {
+    is_satisfactory: bool,
+    success_per_mille: u32,
+    lesson_index: usize,
+}
+
 /// Returns the topics with a wrong answer in `test`, weakest first. Ties follow the order of `lessons`.
 pub fn ranked(test: &Test, record: &Record, lessons: &[&Rc<Lesson>]) -> Vec<Weakness> {
     let mut weaknesses = test.weaknesses(record);
@@ -128,7 +137,7 @@ pub fn ranked(test: &Test, record: &Record, lessons: &[&Rc<Lesson>]) -> Vec<Weak
         // Estimate the success rate by Laplace's rule of succession, so that 0 of 2 ranks as weaker than 0 of 1.
         let success_per_mille = 1000 * (overall.right + 1) / (overall.answered + 2);
         let lesson_index = lessons.iter().position(|lesson| lesson.id == topic.lesson).unwrap_or(lessons.len());
-        (!overall.is_weak(), success_per_mille, lesson_index)
+        ReviewOrder { is_satisfactory: !overall.is_weak(), success_per_mille, lesson_index }
     });
     weaknesses
 }

@@ -224,25 +224,8 @@ impl Record {
         other.lessons.iter().for_each(|id| self.finish_lesson(id));
         other.challenges.iter().for_each(|id| self.solve_challenge(id));
         other.passed.iter().for_each(|(id, pages)| internal::pass(self, id, pages));
-        for (id, page) in other.stops.iter().rev().filter(|(id, _)| !before.has_lesson(id)) {
-            match self.stops.iter_mut().find(|(lesson_id, _)| lesson_id == id) {
-                Some((_, own_page)) => *own_page = (*own_page).max(*page),
-                None => self.stops.insert(0, (id.clone(), *page)),
-            }
-        }
-        for answer in other.answers.iter().rev() {
-            if !self.has_answered(&answer.kind, answer.seed) && self.answer_count(&answer.kind) < KEPT_ANSWERS {
-                self.answers.insert(0, answer.clone());
-            }
-        }
-        // Import a mistake only along with a new wrong answer. Otherwise this record may already have cleared it.
-        let new_answers = &self.answers[..self.answers.len() - before.answers.len()];
-        for mistake in other.mistakes.iter().rev() {
-            let is_new = new_answers.iter().any(|answer| answer.kind == mistake.kind && !answer.right);
-            if is_new && self.mistakes.iter().all(|existing| existing.kind != mistake.kind) {
-                self.mistakes.insert(0, mistake.clone());
-            }
-        }
+        self.merge_last_opened_pages(other, &before);
+        let new_answer_count = self.merge_answers(other);
         if let Some(other_test) = &other.test
             && self.test.as_ref().is_none_or(|own_test| other_test.continues(own_test))
         {
@@ -251,8 +234,38 @@ impl Record {
         Added {
             lessons: self.lessons.len() - before.lessons.len(),
             challenges: self.challenges.len() - before.challenges.len(),
-            answers: new_answers.len(),
+            answers: new_answer_count,
             anything: *self != before,
         }
+    }
+
+    /// Keeps the later page of each lesson that was unfinished `before` the merge.
+    fn merge_last_opened_pages(&mut self, other: &Record, before: &Record) {
+        for (id, page) in other.stops.iter().rev().filter(|(id, _)| !before.has_lesson(id)) {
+            match self.stops.iter_mut().find(|(lesson_id, _)| lesson_id == id) {
+                Some((_, own_page)) => *own_page = (*own_page).max(*page),
+                None => self.stops.insert(0, (id.clone(), *page)),
+            }
+        }
+    }
+
+    /// Prepends the answers and mistakes that only `other` has. Returns the number of added answers.
+    fn merge_answers(&mut self, other: &Record) -> usize {
+        let old_count = self.answers.len();
+        for answer in other.answers.iter().rev() {
+            if !self.has_answered(&answer.kind, answer.seed) && self.answer_count(&answer.kind) < KEPT_ANSWERS {
+                self.answers.insert(0, answer.clone());
+            }
+        }
+
+        // Import a mistake only along with a new wrong answer. Otherwise this record may already have cleared it.
+        let new_answers = &self.answers[..self.answers.len() - old_count];
+        for mistake in other.mistakes.iter().rev() {
+            let is_new = new_answers.iter().any(|answer| answer.kind == mistake.kind && !answer.right);
+            if is_new && self.mistakes.iter().all(|existing| existing.kind != mistake.kind) {
+                self.mistakes.insert(0, mistake.clone());
+            }
+        }
+        new_answers.len()
     }
 }

@@ -69,8 +69,13 @@ impl Weakness {
         let practises_kind = |lesson: &Lesson| {
             lesson.steps.iter().flat_map(|step| &step.practice).any(|practice| practice.kind == self.kind.id)
         };
-        let relevant = lessons.into_iter().filter(|lesson| practises_kind(lesson) || lesson.id == self.topic.lesson);
-        relevant.min_by_key(|lesson| (!practises_kind(lesson), lesson.id != self.topic.lesson))
+        let is_main = |lesson: &Lesson| lesson.id == self.topic.lesson;
+        let (practising, others): (Vec<_>, Vec<_>) = lessons.into_iter().partition(|lesson| practises_kind(lesson));
+        match practising.first() {
+            // If several lessons practise this kind, prefer the main lesson.
+            Some(&first) => Some(practising.iter().copied().find(|lesson| is_main(lesson)).unwrap_or(first)),
+            None => others.into_iter().find(|lesson| is_main(lesson)),
+        }
     }
 }
 
@@ -81,6 +86,7 @@ impl Test {
         let mut kinds = record.mistakes();
         kinds.truncate(MAX_REVIEWED_MISTAKES);
         let review_count = kinds.len();
+
         shuffle(&mut pool, random);
         for (topic, quota) in topic_quotas(record, random) {
             let picked = kinds.iter().filter(|kind| kind.topic == topic.title).count();
@@ -92,11 +98,14 @@ impl Test {
             }
         }
         shuffle(&mut kinds[review_count..], random);
+
+        // Give each question a seed that the learner has not seen, counting up from a random start.
         let mut items: Vec<Item> = Vec::new();
         for kind in kinds {
             let is_unused =
                 |seed: &u64| !record.has_answered(kind.id, *seed) && items.iter().all(|item| item.seed != *seed);
-            let seed = (random.below(SEED_BOUND)..).find(is_unused).unwrap_or_default();
+            let first_seed = random.below(SEED_BOUND);
+            let seed = (first_seed..).find(is_unused).unwrap_or_default();
             items.push(Item { kind, seed, comes_back: items.len() < review_count, right: None });
         }
         Test { items }

@@ -71,17 +71,24 @@ impl Goal {
     /// Returns the JSON condition for a time window. `from_ms` is when students take control, so that they cannot win
     /// by rewinding and changing the setup.
     fn within(&self, from_ms: u64, to_ms: Option<u64>) -> Value {
-        let (quantifier, for_ms, to_ms) = match *self {
-            Goal::NoLeader(ms) | Goal::Apart(ms) => ("never", Some(ms), None),
-            Goal::Stalled(ms) => ("always", Some(ms), None),
-            Goal::NoDelivery(ms) => ("never", None, Some(from_ms.saturating_add(ms))),
-            _ => ("once", None, to_ms),
+        let state = self.state();
+        let mut condition = match *self {
+            Goal::NoLeader(ms) | Goal::Apart(ms) => json!({"never": state, "for_ms": ms}),
+            Goal::Stalled(ms) => json!({"always": state, "for_ms": ms}),
+            Goal::NoDelivery(_) => json!({"never": state}),
+            _ => json!({"once": state}),
         };
-        let mut condition = json!({quantifier: self.state()});
-        for (field, ms) in [("for_ms", for_ms), ("from_ms", (from_ms > 0).then_some(from_ms)), ("to_ms", to_ms)] {
-            if let Some(ms) = ms {
-                condition[field] = ms.into();
-            }
+        if from_ms > 0 {
+            condition["from_ms"] = from_ms.into();
+        }
+
+        let end_ms = match *self {
+            Goal::NoLeader(_) | Goal::Apart(_) | Goal::Stalled(_) => None,
+            Goal::NoDelivery(ms) => Some(from_ms.saturating_add(ms)),
+            _ => to_ms,
+        };
+        if let Some(end_ms) = end_ms {
+            condition["to_ms"] = end_ms.into();
         }
         condition
     }
@@ -101,8 +108,9 @@ impl Goal {
             (None, None) => Goal::of_state(condition.get("once").unwrap_or(condition))?,
         };
         // A condition that was written by hand may ask for more than the goal does.
-        let is_exact = goal.within(from_ms, to_ms) == *condition || !goal.lasts() && goal.state() == *condition;
-        is_exact.then_some(goal)
+        let matches_with_window = goal.within(from_ms, to_ms) == *condition;
+        let matches_bare_state = !goal.lasts() && goal.state() == *condition;
+        if matches_with_window || matches_bare_state { Some(goal) } else { None }
     }
 
     /// Reads a goal without a duration from the JSON that [`Goal::state`] writes. Ignores any further fields.

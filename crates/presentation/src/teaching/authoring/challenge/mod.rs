@@ -58,22 +58,29 @@ pub fn try_from_run(run: &Recording, takeover: Option<u32>, tag: u16) -> Result<
         try_set_run(&mut draft, run, takeover).map(|()| draft)
     };
     let first_attempt = with_takeover(takeover);
-    let reproduces_violation = |draft: &Draft| not_repeated(draft).is_none();
-    if takeover.is_some()
-        || !run.interventions.is_empty()
-        || first_attempt.as_ref().is_ok_and(reproduces_violation)
-        || violated_in(run).is_empty()
-    {
+    let is_chosen_by_lecturer = takeover.is_some() || !run.interventions.is_empty();
+    if is_chosen_by_lecturer {
         return first_attempt;
     }
-    // A script can act faster than a student can. Try later takeovers, which leave the fast part in the setup.
-    let has_violation_goal =
-        |draft: &Draft| matches!(Goal::of(&ChallengeFile::read(&draft.file).goal), Some(Goal::Violated(_)));
-    let later_takeovers = split::script_step_events(run).into_iter().take(MAX_TAKEOVER_ATTEMPTS);
-    later_takeovers
-        .filter_map(|event| with_takeover(Some(event)).ok())
-        .find(has_violation_goal)
-        .map_or(first_attempt, Ok)
+    let reproduces_run = first_attempt.as_ref().is_ok_and(|draft| not_repeated(draft).is_none());
+    if reproduces_run || violated_in(run).is_empty() {
+        return first_attempt;
+    }
+
+    // The script violates a property, but the solution does not, because a script can act faster than a student.
+    // Try later takeovers, which leave the fast part in the setup.
+    for event in split::script_step_events(run).into_iter().take(MAX_TAKEOVER_ATTEMPTS) {
+        if let Ok(candidate) = with_takeover(Some(event))
+            && matches!(current_goal(&candidate), Some(Goal::Violated(_)))
+        {
+            return Ok(candidate);
+        }
+    }
+    first_attempt
+}
+
+fn current_goal(draft: &Draft) -> Option<Goal> {
+    Goal::of(&ChallengeFile::read(&draft.file).goal)
 }
 
 /// Returns the properties that a run violates, up to its cursor or to the end of its script.
@@ -81,7 +88,12 @@ fn violated_in(run: &Recording) -> Vec<Name> {
     let Ok(mut world) = Session::initial_world(run.clone()) else { return Vec::new() };
     let cursor = run.cursor.unwrap_or(u64::MAX);
     let is_manual = world.network().manual();
-    while (u64::from(world.events()) < cursor || is_manual || world.scripted()) && world.step() {}
+    loop {
+        let should_continue = u64::from(world.events()) < cursor || is_manual || world.scripted();
+        if !should_continue || !world.step() {
+            break;
+        }
+    }
     proposals::violated(&world)
 }
 
@@ -103,45 +115,66 @@ pub fn try_from_shipped(text: &str, tag: u16) -> Result<Draft, DocumentError> {
 pub fn try_set_run(draft: &mut Draft, run: &Recording, takeover: Option<u32>) -> Result<(), ChallengeError> {
     let split = split::split_run(run, takeover)?;
     let mut next = draft.clone();
-    let variant = |Header { protocol, variant, .. }| (protocol, variant);
-    ChallengeFile::edit(&mut next.file, |file| {
-        let scenario = split.scenario.to_value();
-        if variant(Header::read(&scenario)) != variant(Header::read(&file.scenario)) {
-            file.rules = rule_choices(&split.scenario);
-        }
-        file.scenario = scenario;
-        file.allow = Some(allowed::for_solution(&split.solution));
-        file.solution = Scenario { script: split.solution, ..split.scenario }.to_value()["script"].take();
-        // These fields describe the previous run.
-        (file.impossible, file.why, file.twin, file.dead_ends) = Default::default();
-    });
+    let takeover_event = split.takeover;
+    ChallengeFile::edit(&mut next.file, |file| store_run(file, split));
+
     let proposed = proposals(&next);
-    let reproduces_violation = proposed.iter().any(|proposal| matches!(proposal.goal, Goal::Violated(_)));
-    let happens_without_moves =
-        |name: &Name| scenario(&next).is_some_and(|setup| violated_in(&Recording::new(setup)).contains(name));
-    let lost_violation =
-        violated_in(run).into_iter().find(|name| !reproduces_violation && !happens_without_moves(name));
+    let lost_violation = unreproduced_violation(&next, run, &proposed);
     ChallengeNotes::edit(&mut next.notes, |notes| {
         notes.run = link::encode_for_worker(run).ok();
-        notes.takeover = Some(split.takeover);
+        notes.takeover = Some(takeover_event);
         notes.not_repeated = lost_violation.map(|name| name.text().to_owned());
     });
 
-    // Use the first goal that passes the review, starting with the current one.
-    let goal = Goal::of(&ChallengeFile::read(&next.file).goal);
-    let kept = goal.map_or_else(|| next.clone(), |goal| with_goal(&next, &goal));
-    let mut candidates = std::iter::once(kept).chain(proposed.iter().map(|proposal| with_goal(&next, &proposal.goal)));
-    let mut next = candidates.find(|next| Review::try_begin(next).is_ok()).ok_or(ChallengeError::NoGoalReached)?;
+    next = with_first_valid_goal(&next, &proposed).ok_or(ChallengeError::NoGoalReached)?;
     next.file = refresh_default_texts(draft, next.file);
     *draft = next;
     Ok(())
+}
+
+/// Writes the scenario, the solution and the moves that the solution needs into `file`.
+fn store_run(file: &mut ChallengeFile, split: split::SplitRun) {
+    let scenario = split.scenario.to_value();
+    let old = Header::read(&file.scenario);
+    let new = Header::read(&scenario);
+    if new.protocol != old.protocol || new.variant != old.variant {
+        file.rules = rule_choices(&split.scenario);
+    }
+    file.scenario = scenario;
+    file.allow = Some(allowed::for_solution(&split.solution));
+    // A solution has the JSON format of a scenario's script.
+    file.solution = Scenario { script: split.solution, ..split.scenario }.to_value()["script"].take();
+    // Clear the fields that describe the previous run.
+    (file.impossible, file.why, file.twin, file.dead_ends) = Default::default();
+}
+
+/// Returns a property that the lecturer's moves in `run` violate, unless the draft's solution causes a violation too.
+fn unreproduced_violation(draft: &Draft, run: &Recording, proposed: &[Proposal]) -> Option<Name> {
+    if proposed.iter().any(|proposal| matches!(proposal.goal, Goal::Violated(_))) {
+        return None;
+    }
+    let happens_without_moves =
+        |name: &Name| scenario(draft).is_some_and(|setup| violated_in(&Recording::new(setup)).contains(name));
+    violated_in(run).into_iter().find(|name| !happens_without_moves(name))
+}
+
+/// Returns the draft with the first goal that passes the review, trying its current goal before the `proposed` goals.
+fn with_first_valid_goal(draft: &Draft, proposed: &[Proposal]) -> Option<Draft> {
+    let with_current_goal = match current_goal(draft) {
+        // Rewrite the condition, because its time window depends on the scenario.
+        Some(goal) => with_goal(draft, &goal),
+        None => draft.clone(),
+    };
+    let alternatives = proposed.iter().map(|proposal| with_goal(draft, &proposal.goal));
+    std::iter::once(with_current_goal).chain(alternatives).find(|candidate| Review::try_begin(candidate).is_ok())
 }
 
 /// Returns the run that a draft was made from, and the number of events before the takeover. If that run was not
 /// stored, replays the solution.
 pub fn try_run_of(draft: &Draft) -> Result<(Recording, u32), ChallengeError> {
     if let ChallengeNotes { run: Some(run), takeover: Some(takeover), .. } = ChallengeNotes::read(&draft.notes) {
-        return Ok((link::decode_from_worker(&run)?.0, takeover));
+        let (recording, ..) = link::decode_from_worker(&run)?;
+        return Ok((recording, takeover));
     }
     let challenge = Challenge::try_from_json(&without_goal(draft).to_string())?;
     Ok((challenge.try_solved()?, challenge.try_open()?.world().events()))

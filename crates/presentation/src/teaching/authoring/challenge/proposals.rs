@@ -97,15 +97,21 @@ fn candidates(world: &World) -> Vec<Goal> {
         let liveness = world.properties(None).into_iter().filter(|property| property.liveness);
         goals.extend(liveness.filter_map(|property| Name::of(property.name)).map(Goal::Stuck));
     }
-    let general = [
-        (Goal::Differ, !is_consensus),
-        (Goal::NoLeader(0), has_leaders && is_timed),
-        (Goal::Leaders(0), has_leaders),
-        (Goal::NoDelivery(0), is_timed),
-        (Goal::Stalled(0), is_timed),
-        (Goal::Apart(0), protocol.problem == Problem::Broadcast && is_timed),
-    ];
-    goals.extend(general.into_iter().filter_map(|(goal, applies)| applies.then_some(goal)));
+    if !is_consensus {
+        goals.push(Goal::Differ);
+    }
+    if has_leaders && is_timed {
+        goals.push(Goal::NoLeader(0));
+    }
+    if has_leaders {
+        goals.push(Goal::Leaders(0));
+    }
+    if is_timed {
+        goals.extend([Goal::NoDelivery(0), Goal::Stalled(0)]);
+    }
+    if is_timed && protocol.problem == Problem::Broadcast {
+        goals.push(Goal::Apart(0));
+    }
     for first_delivery in nodes().filter_map(|node| world.application(node).delivered.iter().next()) {
         let goal = Goal::Decided(world.values().show(first_delivery.command.value));
         if is_consensus && !goals.contains(&goal) {
@@ -129,37 +135,56 @@ fn candidates(world: &World) -> Vec<Goal> {
 fn max_reached(goal: &Goal, world: &World) -> u64 {
     let scenario = world.scenario();
     let nodes = NodeId::all(scenario.nodes.into());
-    let parse = |json: Value| Condition::try_from_json(&json.to_string(), scenario.nodes).ok();
-    let leaderships = || world.leaderships().iter();
     match goal {
         Goal::Differ => holds(&Condition::Lists(Lists::Differ), world).into(),
-        Goal::Leaders(_) => {
-            let leaders_at = |time: u64| {
-                leaderships().filter(|tenure| tenure.from <= time && tenure.to.is_none_or(|to| to > time)).count()
-            };
-            leaderships().map(|tenure| leaders_at(tenure.from)).max().unwrap_or(0) as u64
-        }
-        Goal::Leads(node) => leaderships().any(|tenure| tenure.node == *node).into(),
+        Goal::Leaders(_) => max_simultaneous_leaders(world) as u64,
+        Goal::Leads(node) => world.leaderships().iter().any(|tenure| tenure.node == *node).into(),
         Goal::Epoch(_) => nodes.filter_map(|node| Some(world.cluster().summary(node)?.epoch)).max().unwrap_or(0),
         Goal::Delivered(_) => nodes.map(|node| world.application(node).applied).max().unwrap_or(0),
-        Goal::NoDelivery(_) => {
-            let opens_at_us = scenario.opens_at_us.unwrap_or(0);
-            let first_delivery = parse(goal.state()).and_then(|delivers| {
-                let mut replay = world.try_at_start().ok()?;
-                evaluation::run_until(delivers, &mut replay).then(|| replay.now())
-            });
-            // The goal's time window is inclusive, so it must end just before the first delivery.
-            first_delivery.map_or(world.now(), |at| at.saturating_sub(1)).saturating_sub(opens_at_us) / 1000
-        }
+        Goal::NoDelivery(_) => ms_without_delivery(world),
         _ if goal.lasts() => {
-            let lasting = parse(goal.with_number(1).condition(scenario));
+            let lasting = parse_condition(scenario, goal.with_number(1).condition(scenario));
             let longest = lasting.and_then(|condition| evaluation::longest_stretch(&condition, world));
             longest.map_or(0, |interval| interval.length_us() / 1000)
         }
         // Once true, these conditions stay true, so checking the final state is enough.
-        Goal::Violated(_) | Goal::Decided(_) => parse(goal.state()).is_some_and(|state| holds(&state, world)).into(),
-        _ => parse(goal.condition(scenario)).is_some_and(|condition| holds(&condition, world)).into(),
+        Goal::Violated(_) | Goal::Decided(_) => {
+            parse_condition(scenario, goal.state()).is_some_and(|state| holds(&state, world)).into()
+        }
+        _ => {
+            parse_condition(scenario, goal.condition(scenario)).is_some_and(|condition| holds(&condition, world)).into()
+        }
     }
+}
+
+fn parse_condition(scenario: &Scenario, json: Value) -> Option<Condition> {
+    Condition::try_from_json(&json.to_string(), scenario.nodes).ok()
+}
+
+fn max_simultaneous_leaders(world: &World) -> usize {
+    let tenures = world.leaderships();
+    let leaders_at =
+        |time: u64| tenures.iter().filter(|tenure| tenure.from <= time && tenure.to.is_none_or(|to| to > time)).count();
+    // The count rises only when a tenure begins.
+    tenures.iter().map(|tenure| leaders_at(tenure.from)).max().unwrap_or(0)
+}
+
+/// Returns the time from when students take control until the first delivery, or else until the end of the run.
+fn ms_without_delivery(world: &World) -> u64 {
+    let end_us = match first_delivery_us(world) {
+        // The goal's time window is inclusive, so it must end just before the delivery.
+        Some(at_us) => at_us.saturating_sub(1),
+        None => world.now(),
+    };
+    end_us.saturating_sub(world.scenario().opens_at_us.unwrap_or(0)) / 1000
+}
+
+/// Replays the run to find the time of its first delivery.
+fn first_delivery_us(world: &World) -> Option<u64> {
+    let has_delivered = parse_condition(world.scenario(), Goal::Delivered(1).state())?;
+    let mut replay = world.try_at_start().ok()?;
+    let is_reached = evaluation::run_until(has_delivered, &mut replay);
+    is_reached.then(|| replay.now())
 }
 
 impl Proposal {

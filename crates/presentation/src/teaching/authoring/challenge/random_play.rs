@@ -36,7 +36,8 @@ pub(super) fn attempt(challenge: &Challenge, seed: u64) -> Option<Session> {
         if challenge.scenario.network.scheduler == Scheduler::Manual {
             session.run_pending_events();
         } else {
-            session.advance(session.world().now().max(opens_at_us) + random.below(spread_us / move_count + 1));
+            let gap_us = random.below(spread_us / move_count + 1);
+            session.advance(session.world().now().max(opens_at_us) + gap_us);
         }
         let verb = pick(&challenge.allow, &mut random)?;
         let action = random_action(verb, session.world(), &mut random);
@@ -52,46 +53,60 @@ fn pick<T: Copy>(items: &[T], random: &mut Random) -> Option<T> {
     items.get(random.below(items.len().max(1) as u64) as usize).copied()
 }
 
+fn pick_node(nodes: &[NodeId], random: &mut Random, is_eligible: impl Fn(NodeId) -> bool) -> Option<NodeId> {
+    let eligible: Vec<NodeId> = nodes.iter().copied().filter(|node| is_eligible(*node)).collect();
+    pick(&eligible, random)
+}
+
+/// Assigns each node to one of two or three groups at random.
+fn random_partition(nodes: &[NodeId], random: &mut Random) -> Verb {
+    let mut groups = vec![NodeSet::default(); 3];
+    let group_count = random.within(2, 3);
+    for member in nodes {
+        _ = groups[random.below(group_count) as usize].insert(*member);
+    }
+    groups.retain(|group| !group.is_empty());
+    Verb::Partition { groups }
+}
+
 /// Returns a random move of the kind `verb`, or `None` if there is no node, message or timer to apply it to.
 fn random_action(verb: &str, world: &World, random: &mut Random) -> Option<Action> {
     let nodes: Vec<NodeId> = NodeId::all(world.scenario().nodes.into()).collect();
-    let nodes_where =
-        |predicate: &dyn Fn(NodeId) -> bool| nodes.iter().copied().filter(|node| predicate(*node)).collect::<Vec<_>>();
-    let node = pick(&nodes_where(&|node| world.up().contains(node)), random)?;
-    let other = pick(&nodes_where(&|other| other != node), random);
-    let id = pick(&world.in_flight().map(|(_, message)| message.id).collect::<Vec<_>>(), random);
+    // Draw the common parameters first. Each verb uses only some of them.
+    let node = pick_node(&nodes, random, |node| world.up().contains(node))?;
+    let other = pick_node(&nodes, random, |other| other != node);
+    let in_flight: Vec<_> = world.in_flight().map(|(_, message)| message.id).collect();
+    let message_id = pick(&in_flight, random);
     let by_us = random.within(1, 5) * DELAY_UNIT_US;
-    Some(Action::Step(match verb {
-        "deliver" => return Some(Action::DeliverMessage { id: id? }),
-        "drop" => return Some(Action::DropMessage { id: id? }),
-        "duplicate" => return Some(Action::DuplicateMessage { id: id? }),
-        "delay" => return Some(Action::DelayMessage { id: id?, by_us }),
-        "hold" => return Some(Action::HoldMessage { id: id? }),
+
+    let step = match verb {
+        "deliver" => return Some(Action::DeliverMessage { id: message_id? }),
+        "drop" => return Some(Action::DropMessage { id: message_id? }),
+        "duplicate" => return Some(Action::DuplicateMessage { id: message_id? }),
+        "delay" => return Some(Action::DelayMessage { id: message_id?, by_us }),
+        "hold" => return Some(Action::HoldMessage { id: message_id? }),
         "crash" => Verb::Crash { node },
         "restart" => {
-            Verb::Restart { node: pick(&nodes_where(&|id| !world.up().contains(id)), random)?, disk_lost: false }
+            let crashed = pick_node(&nodes, random, |node| !world.up().contains(node))?;
+            Verb::Restart { node: crashed, disk_lost: false }
         }
         "pause" => Verb::Pause { node },
-        "resume" => Verb::Resume { node: pick(&nodes_where(&|candidate| world.paused(candidate)), random)? },
+        "resume" => Verb::Resume { node: pick_node(&nodes, random, |node| world.paused(node))? },
         "slow" => Verb::Slow { node, by_us },
         "skew" => Verb::Skew { node, by_us: by_us as i64, ppm: 0 },
-        "partition" => {
-            let mut groups = vec![NodeSet::default(); 3];
-            let group_count = random.within(2, 3);
-            for member in &nodes {
-                _ = groups[random.below(group_count) as usize].insert(*member);
-            }
-            groups.retain(|group| !group.is_empty());
-            Verb::Partition { groups }
-        }
+        "partition" => random_partition(&nodes, random),
         "heal" => Verb::Heal,
         "cut" => Verb::Cut { from: node, to: other? },
         "join" => Verb::Join { from: node, to: other? },
         "propose" => {
             Verb::Propose { node, value: pick(world.scenario().protocol.values, random).unwrap_or("x").into() }
         }
-        "fire" => Verb::Fire { node, timer: pick(&Vec::from_iter(world.timers(node).map(|(id, ..)| id)), random)? },
+        "fire" => {
+            let timers: Vec<_> = world.timers(node).map(|(id, ..)| id).collect();
+            Verb::Fire { node, timer: pick(&timers, random)? }
+        }
         "settle" => Verb::Settle,
         _ => return None,
-    }))
+    };
+    Some(Action::Step(step))
 }

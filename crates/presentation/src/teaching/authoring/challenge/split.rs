@@ -40,16 +40,21 @@ pub struct Takeover {
 /// before each move.
 pub fn takeovers(run: &Recording, marked: u32) -> Vec<Takeover> {
     let Ok(mut world) = Session::initial_world(run.clone()) else { return Vec::new() };
-    let moves = run.interventions.iter().map(|intervention| (intervention.event as u32, Some(&intervention.action)));
-    let mut moments: Vec<_> = moves.chain([(0, None), (marked, None)]).collect();
-    moments.sort_by_key(|(event, _)| *event);
-    moments.dedup_by_key(|(event, _)| *event);
-    let moment = |(event, next_move): (u32, Option<&Action>)| {
+    let mut events: Vec<u32> = run.interventions.iter().map(|intervention| intervention.event as u32).collect();
+    events.extend([0, marked]);
+    events.sort();
+    events.dedup();
+
+    let is_manual = run.scenario.network.scheduler == Scheduler::Manual;
+    let mut takeovers = Vec::new();
+    for event in events {
         step_to(&mut world, event);
-        let at_us = (run.scenario.network.scheduler != Scheduler::Manual).then(|| world.now());
-        Takeover { event, words: words::takeover(event, at_us, next_move.map(interventions::action)) }
-    };
-    number_duplicates(&moments.into_iter().map(moment).collect::<Vec<_>>())
+        let at_us = if is_manual { None } else { Some(world.now()) };
+        let next_move = run.interventions.iter().find(|intervention| intervention.event as u32 == event);
+        let move_label = next_move.map(|intervention| interventions::action(&intervention.action));
+        takeovers.push(Takeover { event, words: words::takeover(event, at_us, move_label) });
+    }
+    number_duplicates(&takeovers)
 }
 
 /// Appends a suffix such as "(2 of 3)" to labels that occur more than once.
@@ -69,7 +74,10 @@ fn number_duplicates(moments: &[Takeover]) -> Vec<Takeover> {
 /// Splits `run` after `takeover` events, by default before the first move. If the lecturer made no move after that
 /// point, the script's remaining faults become the solution.
 pub(super) fn split_run(run: &Recording, takeover: Option<u32>) -> Result<SplitRun, ChallengeError> {
-    let takeover = takeover.map_or_else(|| first_move(run), Ok)?;
+    let takeover = match takeover {
+        Some(event) => event,
+        None => first_move(run)?,
+    };
     let setup_count = run.interventions.partition_point(|intervention| intervention.event < takeover.into());
     let mut world = Session::initial_world(run.clone())?;
     let is_manual = run.scenario.network.scheduler == Scheduler::Manual;
@@ -79,28 +87,12 @@ pub(super) fn split_run(run: &Recording, takeover: Option<u32>) -> Result<SplitR
     // Build the scenario. Drop its title and description, which would reveal what students must bring about.
     let mut scenario = Scenario { title: String::new(), watch: String::new(), ..run.scenario.clone() };
     scenario.script = with_explicit_times(&scenario.script, is_manual);
-    let rest = scenario.script.split_off(world.next_step());
-    // A student's personal instance has another seed, so a setup step may have no effect there.
-    scenario.script.extend(setup_steps.into_iter().map(|step| Step { optional: true, ..step }));
-    scenario.script.sort_by_key(|step| step.at_us);
-    if !is_manual {
-        // Files store whole milliseconds, and the whole setup must have happened by the opening time.
-        let last = scenario.script.last().and_then(|step| step.at_us).unwrap_or(0);
-        scenario.opens_at_us = Some((world.now() / 1000).max(last.div_ceil(1000)) * 1000);
-    }
+    let mut remaining_script = scenario.script.split_off(world.next_step());
+    add_setup(&mut scenario, setup_steps, world.now());
 
-    // Divide the rest of the script between the solution and the scenario.
-    let rest = rest
-        .into_iter()
-        .filter(|step| !run.interventions.iter().any(|intervention| intervention.overrides(&step.verb)));
-    let has_no_moves = setup_count == run.interventions.len();
-    let is_in_solution = |step: &Step| is_move(&step.verb) && (is_manual || (has_no_moves && is_fault(&step.verb)));
-    let (mut steps, background): (Vec<Step>, Vec<Step>) = rest.partition(is_in_solution);
-    let opens_at_us = scenario.opens_at_us.unwrap_or(0);
-    let not_before_opening = |step: Step| Step { at_us: step.at_us.map(|at| at.max(opens_at_us)), ..step };
-    if !is_manual {
-        scenario.script.extend(background.into_iter().map(not_before_opening));
-    }
+    remaining_script.retain(|step| !run.interventions.iter().any(|intervention| intervention.overrides(&step.verb)));
+    let lecturer_has_moves = setup_count < run.interventions.len();
+    let mut steps = divide_script(&mut scenario, remaining_script, lecturer_has_moves);
     scenario.script.retain(|step| !matches!(step.verb, Verb::Expect { .. }));
 
     // Complete the solution with the lecturer's moves.
@@ -108,15 +100,53 @@ pub(super) fn split_run(run: &Recording, takeover: Option<u32>) -> Result<SplitR
     if let Some(step) = steps.iter().find(|step| !is_move(&step.verb)) {
         return Err(ChallengeError::UnavailableMove { verb: step.verb.clone() });
     }
+    // Students can act only after the opening time.
+    let opens_at_us = scenario.opens_at_us.unwrap_or(0);
     for step in &mut steps {
         step.at_us = if is_manual { None } else { step.at_us.map(|at| at.max(opens_at_us + 1)) };
     }
+
     step_to(&mut world, run.cursor.map_or(u32::MAX, |cursor| cursor as u32));
     let solution = replay_and_set_end(&mut scenario, steps, world.now())?;
     if solution.is_empty() {
         return Err(ChallengeError::NoMoves);
     }
     Ok(SplitRun { scenario: scenario.try_checked()?, solution, takeover })
+}
+
+/// Adds the lecturer's moves from before the takeover to the script, and sets the time at which the scenario opens.
+fn add_setup(scenario: &mut Scenario, setup_steps: Vec<Step>, takeover_us: u64) {
+    // A student's personal instance has another seed, so a setup step may have no effect there.
+    scenario.script.extend(setup_steps.into_iter().map(|step| Step { optional: true, ..step }));
+    scenario.script.sort_by_key(|step| step.at_us);
+    if scenario.network.scheduler != Scheduler::Manual {
+        // Files store whole milliseconds, and the whole setup must have happened by the opening time.
+        let last_step_us = scenario.script.last().and_then(|step| step.at_us).unwrap_or(0);
+        let opens_at_ms = (takeover_us / 1000).max(last_step_us.div_ceil(1000));
+        scenario.opens_at_us = Some(opens_at_ms * 1000);
+    }
+}
+
+/// Divides the script steps after the takeover: returns the steps that students must perform, and appends the steps
+/// that still happen automatically to `scenario`.
+fn divide_script(scenario: &mut Scenario, mut script: Vec<Step>, lecturer_has_moves: bool) -> Vec<Step> {
+    // Under the manual scheduler, nothing happens automatically.
+    if scenario.network.scheduler == Scheduler::Manual {
+        script.retain(|step| is_move(&step.verb));
+        return script;
+    }
+
+    let opens_at_us = scenario.opens_at_us.unwrap_or(0);
+    let mut solution = Vec::new();
+    for step in script {
+        if !lecturer_has_moves && is_fault(&step.verb) {
+            solution.push(step);
+        } else {
+            let at_us = step.at_us.map(|at| at.max(opens_at_us));
+            scenario.script.push(Step { at_us, ..step });
+        }
+    }
+    solution
 }
 
 fn step_to(world: &mut World, event: u32) {
@@ -194,11 +224,16 @@ fn interventions_as_steps(world: &mut World, run: &Recording, count: usize) -> R
         let verb = action
             .as_verb(world)
             .ok_or_else(|| ChallengeError::UnscriptableMove { action: intervention.action.clone() })?;
-        // A step at a whole millisecond would run before the other events at that time, so add 1 µs.
-        let at_us = (!is_manual).then(|| world.now() + u64::from(world.now().is_multiple_of(1000)));
+        let at_us = if is_manual { None } else { Some(script_time_us(world.now())) };
         steps.push(Step { at_us, verb, optional: false });
     }
     Ok(steps)
+}
+
+/// Returns the time of the script step for a move at `now_us`. A step at a whole millisecond would run before the other
+/// events at that time, so it is postponed by 1 µs.
+fn script_time_us(now_us: u64) -> u64 {
+    if now_us.is_multiple_of(1000) { now_us + 1 } else { now_us }
 }
 
 /// Returns the time from `world` until message `id` is released, in µs, rounded up to a whole millisecond.
@@ -233,9 +268,12 @@ fn replay_and_set_end(
         let last_move_us = session.world().now();
         let target_us = watched_us.clamp(last_move_us + MIN_FOLLOW_UP_US, last_move_us + MAX_FOLLOW_UP_US);
         let is_running = session.play(target_us, MAX_FOLLOW_UP_EVENTS);
-        let end = if is_running { session.world().now().min(target_us) } else { target_us };
-        let end = (2 * end).saturating_sub(opens_at_us).max(last_move_us + 1);
-        scenario.stop.at_us = Some(end.div_ceil(1_000_000).min(bounds::AT_MS / 1000) * 1_000_000);
+        let lecturer_end_us = if is_running { session.world().now().min(target_us) } else { target_us };
+
+        // Double the time after the opening: opening + 2 × (end − opening). Then round up to a whole second.
+        let student_end_us = (2 * lecturer_end_us).saturating_sub(opens_at_us).max(last_move_us + 1);
+        let end_seconds = student_end_us.div_ceil(1_000_000).min(bounds::AT_MS / 1000);
+        scenario.stop.at_us = Some(end_seconds * 1_000_000);
     }
     Ok(steps)
 }

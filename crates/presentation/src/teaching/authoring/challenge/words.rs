@@ -178,6 +178,7 @@ fn format_seconds(ms: u64) -> String {
 pub fn reached(goal: &Goal, (solved, idle): (u64, u64)) -> String {
     let show = |number: u64| {
         if goal.lasts() {
+            // From one second up, round down to a tenth of a second.
             let rounded_ms = if number < 1000 { number } else { number / 100 * 100 };
             format!("{} s", format_seconds(rounded_ms))
         } else {
@@ -241,7 +242,8 @@ fn statement_and_task(goal: &Goal, scenario: &Scenario) -> (String, String) {
 
 /// Phrases a goal as a statement.
 pub fn goal(goal: &Goal, scenario: &Scenario) -> String {
-    statement_and_task(goal, scenario).0
+    let (statement, _task) = statement_and_task(goal, scenario);
+    statement
 }
 
 /// Generates a default for each of the [`TEXTS`], truncated to its maximum length.
@@ -250,9 +252,19 @@ pub(super) fn default_texts(goal: &Goal, scenario: &Scenario, file: &ChallengeFi
     let moves: Vec<String> =
         GROUPS.iter().filter(|group| group.is_in(file)).map(|group| group.words.to_owned()).collect();
     let with_moves = format!("{task}. You may {}.", english::joined(&moves));
-    let fits = !moves.is_empty() && with_moves.chars().count() <= TEXTS[1].most;
-    let texts = [statement.clone(), if fits { with_moves } else { format!("{task}.") }, format!("{statement}.")];
-    std::array::from_fn(|index| texts[index].chars().take(TEXTS[index].most).collect())
+    let [max_title_chars, max_task_chars, max_closing_chars] = TEXTS.map(|field| field.most);
+    let lists_moves = !moves.is_empty() && with_moves.chars().count() <= max_task_chars;
+    let task_text = if lists_moves { with_moves } else { format!("{task}.") };
+    let closing_text = format!("{statement}.");
+    [
+        truncate(&statement, max_title_chars),
+        truncate(&task_text, max_task_chars),
+        truncate(&closing_text, max_closing_chars),
+    ]
+}
+
+fn truncate(text: &str, max_chars: usize) -> String {
+    text.chars().take(max_chars).collect()
 }
 
 /// Items for the playground's web page. They are not part of the supported API, and can change in any release.

@@ -97,9 +97,14 @@ pub enum TextError {
 /// Rewrites a parser error to start with a label such as "Step 3" instead of a path such as `steps[2].until`.
 fn with_readable_location(error: &DocumentError) -> String {
     let message = error.to_string();
-    let rewrite = |(list, name): (&str, &str)| {
-        let (index, rest) = message.strip_prefix(list)?.split_once(']')?;
-        Some(format!("{}: {}.", words::numbered(name, index.parse().ok()?), rest.split_once(": ")?.1))
-    };
-    [("steps[", words::STEP), ("scenarios[", words::SLIDE)].into_iter().find_map(rewrite).unwrap_or(message)
+    for (path_prefix, label) in [("steps[", words::STEP), ("scenarios[", words::SLIDE)] {
+        if let Some(after_prefix) = message.strip_prefix(path_prefix)
+            && let Some((digits, after_index)) = after_prefix.split_once(']')
+            && let Ok(index) = digits.parse()
+            && let Some((_field, cause)) = after_index.split_once(": ")
+        {
+            return format!("{}: {cause}.", words::numbered(label, index));
+        }
+    }
+    message
 }

@@ -18,6 +18,7 @@ const MAX_ID_CHARS: usize = 60;
 
 /// Returns an id that starts with `name`. Progress is stored by lesson id, so a suffix from `salt` makes it unique.
 fn unique_id(name: &str, salt: u64) -> String {
+    // The last five hexadecimal digits of the salt.
     let suffix = format!("-{:05x}", salt % 0x10_0000);
     name.chars().take(MAX_ID_CHARS - suffix.len()).chain(suffix.chars()).collect()
 }
@@ -96,8 +97,9 @@ pub fn try_arranged(lesson: &Value, order: &[usize]) -> Result<Value, LessonStep
     let uses_run =
         |index: &usize| continues(&old_steps[*index]) || StepFile::read(&old_steps[*index]).scenario.is_some();
     for (new_index, &index) in order.iter().enumerate() {
-        let keeps_predecessor = order[..new_index].iter().copied().rfind(uses_run) == (0..index).rfind(uses_run);
-        let needs_run = continues(&old_steps[index]) && !keeps_predecessor;
+        let old_predecessor = (0..index).rfind(uses_run);
+        let new_predecessor = order[..new_index].iter().copied().rfind(uses_run);
+        let needs_run = continues(&old_steps[index]) && new_predecessor != old_predecessor;
         new_steps.push(if needs_run { with_own_run(lesson, index)? } else { old_steps[index].clone() });
     }
     let mut lesson = lesson.clone();
@@ -125,13 +127,21 @@ fn with_own_run(file: &Value, index: usize) -> Result<Value, LessonStepError> {
     if opening.late_by > 0 {
         return Err(LessonStepError::Inseparable { index });
     }
+
     // If the scenario is unchanged, reuse the JSON of the earlier step that defines it.
-    let source = (0..index).rfind(|earlier| lesson.steps[*earlier].scenario.is_some());
-    let unchanged_source =
-        source.filter(|source| lesson.steps[*source].scenario.as_ref() == Some(opening.session.scenario()));
-    let original_json = unchanged_source.and_then(|source| StepFile::read(&steps(file)[source]).scenario);
-    let scenario = original_json.unwrap_or_else(|| opening.session.scenario().to_value());
-    StepFile::edit(&mut step, |step| (step.scenario, step.opens_at_ms) = (Some(scenario), opening.at_ms()));
+    let defining_step = (0..index).rfind(|earlier| lesson.steps[*earlier].scenario.is_some());
+    let scenario_json = if let Some(earlier) = defining_step
+        && lesson.steps[earlier].scenario.as_ref() == Some(opening.session.scenario())
+        && let Some(original) = StepFile::read(&steps(file)[earlier]).scenario
+    {
+        original
+    } else {
+        opening.session.scenario().to_value()
+    };
+    StepFile::edit(&mut step, |step| {
+        step.scenario = Some(scenario_json);
+        step.opens_at_ms = opening.at_ms();
+    });
     Ok(step)
 }
 

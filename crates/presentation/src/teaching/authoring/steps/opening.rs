@@ -76,7 +76,9 @@ impl Opening {
         let next = session.next_at();
         // Prefer a whole millisecond, if there is one between this instant and the next event.
         let is_between = |at: &u64| now == instant && *at >= now && next.is_none_or(|next| *at < next);
-        let rounded_us = [shown_us / 1000 * 1000, instant.next_multiple_of(1000)].into_iter().find(is_between);
+        let displayed_rounded_down = shown_us / 1000 * 1000;
+        let instant_rounded_up = instant.next_multiple_of(1000);
+        let rounded_us = [displayed_rounded_down, instant_rounded_up].into_iter().find(is_between);
         let late_by = session.world().events().saturating_sub(events);
         Ok(Opening { session, at_us: rounded_us.unwrap_or(instant), late_by })
     }
@@ -107,20 +109,27 @@ pub(super) fn realigned(session: &Session) -> Option<Session> {
         return None;
     }
     let mut moved = Session::try_new(session.scenario().clone()).ok()?;
-    let mut replay = |moved: &mut Session, interventions: &[Intervention]| {
-        interventions.iter().try_for_each(|intervention| {
-            while u64::from(original.events()) < intervention.event && original.step() {}
-            moved.advance(original.now());
-            moved.perform(intervention.action.as_verb(&original)?).then_some(())
-        })
-    };
     let (past, future) = session.interventions().split_at(session.world().interventions().len());
-    replay(&mut moved, past)?;
+    replay_interventions(&mut original, &mut moved, past)?;
     moved.advance(session.world().now());
     let cursor = moved.world().events();
-    replay(&mut moved, future)?;
+    replay_interventions(&mut original, &mut moved, future)?;
     moved.seek(cursor);
     Some(moved)
+}
+
+/// Performs each intervention in `moved`, after all events of the instant at which it happened in `original`. Returns
+/// `None` if an intervention cannot be scripted or has no effect.
+fn replay_interventions(original: &mut World, moved: &mut Session, interventions: &[Intervention]) -> Option<()> {
+    for intervention in interventions {
+        while u64::from(original.events()) < intervention.event && original.step() {}
+        moved.advance(original.now());
+        let verb = intervention.action.as_verb(original)?;
+        if !moved.perform(verb) {
+            return None;
+        }
+    }
+    Some(())
 }
 
 fn lookahead_events(scenario: &Scenario) -> u32 {
@@ -137,7 +146,10 @@ fn truncated_recording(session: &Session) -> Recording {
     while world.events() < last && world.step() {}
     let scenario = &mut recording.scenario;
     let script_end_us = scenario.script.iter().filter_map(|step| step.at_us).max().unwrap_or(0);
-    let until = (world.now().max(script_end_us) + LOOKAHEAD_US).next_multiple_of(1000).min(bounds::AT_MS * 1000);
+    let lookahead_end_us = world.now().max(script_end_us) + LOOKAHEAD_US;
+    let until = lookahead_end_us.next_multiple_of(1000).min(bounds::AT_MS * 1000);
+
+    // Stop at the time limit or at the event limit, whichever the run reaches first.
     while let Some(next) = world.next_at() {
         if next > until {
             scenario.stop.at_us = Some(until);

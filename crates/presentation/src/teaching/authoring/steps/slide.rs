@@ -9,6 +9,7 @@ use consensus_engine::learning::deck::{Narration, Run};
 use consensus_engine::learning::internal::{DeckEntry, DeckFile};
 use consensus_engine::scenario::{Recording, RecordingError, Scheduler, link};
 use consensus_engine::session::Session;
+use consensus_engine::simulation::World;
 use consensus_stage::beats::{self, Beat, Story};
 use consensus_stage::english;
 use consensus_stage::player::Player;
@@ -26,6 +27,8 @@ const LOOKBACK_EVENTS: u32 = 3000;
 const ADVERSARY_LOOKBACK_EVENTS: u32 = 200;
 /// The maximum number of stops that a new slide gets.
 const MAX_INITIAL_STOPS: usize = 8;
+/// The number of the first of the beats that end at one event.
+const FIRST_BEAT: u8 = 1;
 
 /// A beat at which a slide can begin or stop.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,9 +54,21 @@ impl Point {
         }
     }
 
+    /// Creates a point that has a name but no narration, such as the start of the run.
+    fn named(world: &World, event: u32, name: &str) -> Point {
+        let label = words::point(time_after(world, event), name);
+        Point { event, beat: FIRST_BEAT, label, explanation: String::new() }
+    }
+
     fn stop(&self) -> StopFile {
         StopFile { event: self.event, beat: self.beat }
     }
+}
+
+/// Returns the simulated time after `event_count` events, in microseconds.
+fn time_after(world: &World, event_count: u32) -> u64 {
+    let last_event = world.trace().events.get(event_count.saturating_sub(1) as usize);
+    last_event.map_or(0, |event| event.at)
 }
 
 /// Returns the JSON of a stop without custom text.
@@ -90,13 +105,13 @@ impl Outline {
     /// Returns the beats after the cursor, at least as far as `last_stop`.
     fn later_beats(session: &Session, last_stop: Option<StopFile>) -> Vec<Point> {
         let beginning = session.world().events();
-        let mut story = Story::new(session, beginning..u32::MAX);
+        let mut narration = Story::new(session, beginning..u32::MAX);
         let mut beats: Vec<Point> = Vec::new();
         for index in 0.. {
-            let Some((event, number)) = story.name_of(index) else { break };
-            let point = Point::of(&story.known()[index], number, story.time(event.saturating_sub(1)));
+            let Some((event, number)) = narration.name_of(index) else { break };
+            let point = Point::of(&narration.known()[index], number, narration.time(event.saturating_sub(1)));
             let covers_stops = beats.last().map(Point::stop) >= last_stop;
-            if covers_stops && (beats.len() >= MAX_LATER_BEATS || story.known()[index].repeats) {
+            if covers_stops && (beats.len() >= MAX_LATER_BEATS || narration.known()[index].repeats) {
                 break;
             }
             if event > beginning {
@@ -111,25 +126,21 @@ impl Outline {
         let world = session.world();
         let beginning = world.events();
         let has_adversary = world.scenario().network.scheduler == Scheduler::Adversary;
-        let start = beginning.saturating_sub(if has_adversary { ADVERSARY_LOOKBACK_EVENTS } else { LOOKBACK_EVENTS });
+        let lookback = if has_adversary { ADVERSARY_LOOKBACK_EVENTS } else { LOOKBACK_EVENTS };
         // The first events start the nodes.
-        let start = start.max(world.scenario().nodes.into());
-        let time = |event: u32| world.trace().events.get(event.saturating_sub(1) as usize).map_or(0, |event| event.at);
-        let named_point = |event: u32, name: &str| Point {
-            event,
-            beat: 1,
-            label: words::point(time(event), name),
-            explanation: String::new(),
-        };
+        let run_start = u32::from(world.scenario().nodes);
+        let start = beginning.saturating_sub(lookback).max(run_start);
+
         let earlier = if start < beginning { beats::between(session, start..beginning) } else { Vec::new() };
-        let earlier = earlier[earlier.len().saturating_sub(MAX_EARLIER_BEATS)..]
+        let recent = earlier[earlier.len().saturating_sub(MAX_EARLIER_BEATS)..]
             .iter()
             .filter(|beat| beat.events.end <= beginning);
-        let mut beginnings: Vec<_> = earlier.map(|beat| Point::of(beat, 1, time(beat.events.end))).collect();
-        if start == u32::from(world.scenario().nodes) {
-            beginnings.insert(0, named_point(start, words::START));
+        let mut beginnings: Vec<_> =
+            recent.map(|beat| Point::of(beat, FIRST_BEAT, time_after(world, beat.events.end))).collect();
+        if start == run_start {
+            beginnings.insert(0, Point::named(world, start, words::START));
         }
-        beginnings.push(named_point(beginning, words::YOUR_MOMENT));
+        beginnings.push(Point::named(world, beginning, words::YOUR_MOMENT));
         beginnings
     }
 
@@ -160,14 +171,21 @@ impl Outline {
     pub fn ending_after(&self, slide: &Value, length: usize) -> Value {
         let old_stops = self.stops(slide);
         let length = length.min(self.beats.len());
-        self.with_stops(slide, length, |index| index + 1 == length || old_stops.get(index).is_none_or(Option::is_some))
+        self.with_stops(slide, length, |index| {
+            let is_last = index + 1 == length;
+            let is_added = index >= old_stops.len();
+            is_last || is_added || old_stops[index].is_some()
+        })
     }
 
     /// Returns the slide with the stop at `beat` added or removed. The last stop cannot be removed.
     pub fn toggled(&self, slide: &Value, beat: usize) -> Value {
         let old_stops = self.stops(slide);
-        let is_toggled = |index: usize| index == beat && index + 1 < old_stops.len();
-        self.with_stops(slide, old_stops.len(), |index| old_stops[index].is_some() != is_toggled(index))
+        self.with_stops(slide, old_stops.len(), |index| {
+            let had_stop = old_stops[index].is_some();
+            let is_last = index + 1 == old_stops.len();
+            if index == beat && !is_last { !had_stop } else { had_stop }
+        })
     }
 }
 
@@ -224,7 +242,18 @@ fn with_suffix(caption: &str, suffix: &str) -> String {
     if caption.chars().count() <= space {
         format!("{caption}{suffix}")
     } else {
-        format!("{caption:.0$}…{suffix}", space - 1)
+        let truncated: String = caption.chars().take(space - 1).collect();
+        format!("{truncated}…{suffix}")
+    }
+}
+
+/// If `caption` ends with one of the `old` suffixes, replaces that suffix with its counterpart in `new`.
+fn replace_suffix(caption: &mut String, old: &[String], new: &[String]) {
+    for (old_suffix, new_suffix) in old.iter().zip(new) {
+        if let Some(base) = caption.strip_suffix(old_suffix) {
+            *caption = with_suffix(base, new_suffix);
+            return;
+        }
     }
 }
 
@@ -260,15 +289,14 @@ pub fn try_beginning_at(slide: &Value, event: u32) -> Result<Value, SlideError> 
     SlideFile::edit(&mut moved, |moved| moved.link = Some(link));
     let suffixes = caption_suffixes(slide).zip(caption_suffixes(&moved));
     SlideFile::edit(&mut moved, |SlideFile { caption, stops, .. }| {
-        if let (Some(caption), Some((old, new))) = (caption, suffixes)
-            && let Some((base, suffix)) =
-                old.iter().zip(&new).find_map(|(old, new)| Some((caption.strip_suffix(old)?, new)))
+        if let Some(caption) = caption
+            && let Some((old, new)) = suffixes
         {
-            *caption = with_suffix(base, suffix);
+            replace_suffix(caption, &old, &new);
         }
         // A slide without stops showed a single state. Make that state its end.
         if stops.is_empty() {
-            stops.push(new_stop(StopFile { event: old_beginning, beat: 1 }));
+            stops.push(new_stop(StopFile { event: old_beginning, beat: FIRST_BEAT }));
         }
         stops.retain(|stop| StopFile::read(stop).event > event);
     });
@@ -309,17 +337,24 @@ pub fn title(entry: &Value) -> String {
 
 /// Converts a deck entry that is only a scenario or a link to a captioned slide that begins at the same point.
 pub fn try_with_caption(entry: &Value) -> Result<Value, SlideError> {
+    // Use a player only to find where the entry opens. Its view, clock and initial run are placeholders.
     let options = ViewOptions { columns: 1, details: None, top: 0, perspective: None };
     let mut player = Player::new(Session::try_new(consensus_stage::setup::opening())?, options, || 0.0);
     match run(entry).ok_or(SlideError::InAnotherFile)? {
         Run::Scenario(scenario) => player.try_start(&scenario)?,
-        Run::Link(text) => player.try_open(link::try_decode(&text)?.0)?,
+        Run::Link(text) => {
+            let (recording, _) = link::try_decode(&text)?;
+            player.try_open(recording)?
+        }
     }
     player.begin_slide();
     let mut slide = at_cursor(player.session(), player.shown(), MAX_LATER_BEATS)?;
+
+    // Use the scenario's description as the text, or only its first sentence if the whole is too long.
     let description =
         if player.session().interventions().is_empty() { player.session().scenario().watch.as_str() } else { "" };
-    let candidates = [description, consensus_stage::moment::first_sentence(description).0];
+    let (first_sentence, _) = consensus_stage::moment::first_sentence(description);
+    let candidates = [description, first_sentence];
     let text = candidates.into_iter().find(|text| (1..=Narration::TEXT_CHARS).contains(&text.chars().count()));
     SlideFile::edit(&mut slide, |slide| slide.text = text.map(str::to_owned));
     Ok(slide)

@@ -128,15 +128,19 @@ pub fn of_step(lesson: &Value, index: usize) -> Vec<Field> {
     for (name, label) in words::REPLIES.into_iter().filter(|(name, _)| step.reveal.contains_key(*name)) {
         fields.push(Field::detail(label, pointer(&format!("reveal/{name}")), MAX_PARAGRAPH_CHARS));
     }
-    let mut add_list = |list: &str, length: usize, suffix: &str, label: &str, max_chars: usize| {
-        let field = |number| {
-            Field::new(words::numbered(label, number), pointer(&format!("{list}/{number}{suffix}")), max_chars)
-        };
-        fields.extend((0..length).map(field));
-    };
-    add_list("tasks", step.tasks.len(), "/text", words::TASK, MAX_TASK_CHARS);
-    add_list("hints", step.hints.len(), "", words::HINT, MAX_HINT_CHARS);
-    add_list("dead_ends", step.dead_ends.len(), "/text", words::DEAD_END, MAX_HINT_CHARS);
+
+    for task in 0..step.tasks.len() {
+        let label = words::numbered(words::TASK, task);
+        fields.push(Field::new(label, pointer(&format!("tasks/{task}/text")), MAX_TASK_CHARS));
+    }
+    for hint in 0..step.hints.len() {
+        let label = words::numbered(words::HINT, hint);
+        fields.push(Field::new(label, pointer(&format!("hints/{hint}")), MAX_HINT_CHARS));
+    }
+    for dead_end in 0..step.dead_ends.len() {
+        let label = words::numbered(words::DEAD_END, dead_end);
+        fields.push(Field::new(label, pointer(&format!("dead_ends/{dead_end}/text")), MAX_HINT_CHARS));
+    }
     if !step.tasks.is_empty() {
         fields.push(Field { optional: true, ..Field::new(words::AFTER, pointer("after"), MAX_PARAGRAPH_CHARS) });
     }

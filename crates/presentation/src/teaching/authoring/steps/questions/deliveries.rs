@@ -4,116 +4,26 @@
 //! opens. It returns `None` if the answer would be ambiguous or is already visible.
 
 use super::continuation::{Continuation, until_event};
-use super::{Answers, Candidate, count_phrase};
+use super::delivery_history::{
+    Delivery, DeliveryVerb, Item, MAX_RECENT_COMMANDS, deliveries, deliveries_through_instant, delivery_verb,
+    has_restart, nodes, recent_items,
+};
+use super::{Answers, Candidate, Choice, count_phrase};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, World};
+use consensus_engine::simulation::World;
 use consensus_stage::english;
 use consensus_stage::player::status::PlaybackStatus;
 use consensus_stage::protocols::picture::Picture;
-use consensus_stage::state::names::name_value;
 use consensus_stage::view::{View, ViewCache, ViewOptions};
 use indexmap::IndexSet;
-use serde_json::{Value, json};
+use serde_json::json;
 
 /// The maximum number of choices that name a node, a value or a message.
 const MAX_CHOICES: usize = 4;
 
-/// The number of recent commands that a question can be about.
-const MAX_RECENT_COMMANDS: usize = 12;
-
-/// A value, command or message that nodes can deliver.
-#[derive(Clone, PartialEq, Eq, Hash)]
-struct Item {
-    /// The form used in JSON conditions.
-    value: String,
-    /// The quoted name shown to students.
-    name: String,
-}
-
-impl Item {
-    fn of(value: consensus_engine::protocol::Value, world: &World) -> Item {
-        Item { value: world.values().show(value), name: format!("“{}”", name_value(value, world)) }
-    }
-
-    /// Returns the JSON condition that `node` has delivered this item. `node` is an id or a keyword such as "any".
-    fn delivered_by(&self, node: impl Into<Value>) -> Value {
-        json!({ "node": node.into(), "delivered": self.value })
-    }
-
-    /// Returns the number of the event in which `node` delivered this item.
-    fn delivery_event(&self, node: NodeId, world: &World) -> Option<u32> {
-        let mut delivered = world.application(node).delivered.iter();
-        Some(delivered.find(|entry| entry.applied && world.values().show(entry.command.value) == self.value)?.event)
-    }
-
-    /// Returns the nodes that have delivered it, crashed ones included.
-    fn holders(&self, world: &World) -> NodeSet {
-        nodes(world).filter(|node| self.delivery_event(*node, world).is_some()).collect()
-    }
-}
-
-/// The delivery of an item by a node.
-struct Delivery {
-    node: NodeId,
-    item: Item,
-    event: u32,
-}
-
-fn nodes(world: &World) -> impl Iterator<Item = NodeId> + use<> {
-    NodeId::all(world.scenario().nodes.into())
-}
-
-/// Returns the latest values that clients have sent, the oldest first.
-fn recent_items(world: &World) -> IndexSet<Item> {
-    let sent: Vec<_> = world.clients().history().iter().rev().take(MAX_RECENT_COMMANDS).collect();
-    sent.iter().rev().map(|operation| Item::of(operation.command.value, world)).collect()
-}
-
-/// The forms of the verb that a protocol uses for a delivery.
-struct DeliveryVerb {
-    infinitive: &'static str,
-    third_person: &'static str,
-    participle: &'static str,
-}
-
-fn delivery_verb(world: &World) -> DeliveryVerb {
-    match world.scenario().protocol.problem {
-        Problem::Replication => DeliveryVerb { infinitive: "apply", third_person: "applies", participle: "applied" },
-        Problem::Consensus => DeliveryVerb { infinitive: "decide", third_person: "decides", participle: "decided" },
-        Problem::Broadcast => DeliveryVerb { infinitive: "deliver", third_person: "delivers", participle: "delivered" },
-    }
-}
-
-/// Returns whether any node has restarted. A restart clears the node's list of deliveries, so the list is incomplete.
-fn has_restart(world: &World) -> bool {
-    // For a start event, `aux` is 1 if it is a restart.
-    world.trace().events.iter().any(|event| event.kind == EventKind::Start && event.aux == 1)
-}
-
-/// Returns the deliveries after the opening, in order.
-fn deliveries(run: &Continuation<'_>) -> impl Iterator<Item = Delivery> + use<> {
-    let mut world = run.start().clone();
-    let by_event = std::iter::from_fn(move || {
-        let event = world.events();
-        if !world.step() {
-            return None;
-        }
-        let node = world.trace().events[event as usize].node;
-        let newest_first =
-            world.application(node).delivered.iter().rev().take_while(|delivery| delivery.event == event);
-        let items: Vec<_> =
-            newest_first.filter(|entry| entry.applied).map(|entry| Item::of(entry.command.value, &world)).collect();
-        Some(items.into_iter().rev().map(move |item| Delivery { node, item, event }))
-    });
-    by_event.flatten()
-}
-
-/// Returns the deliveries after the opening, up to the last event with the same timestamp as `event`.
-fn deliveries_through_instant(run: &Continuation<'_>, event: u32) -> impl Iterator<Item = Delivery> + use<> {
-    let last = run.last_of_instant(event);
-    deliveries(run).take_while(move |delivery| delivery.event <= last)
-}
+/// The possible sizes of a range of counts that is offered as a choice, such as "1 to 5".
+const RANGE_WIDTHS: [u64; 4] = [3, 5, 10, 20];
 
 /// Returns whether the page already shows a Paxos value as chosen, which happens before the nodes learn it.
 fn shows_chosen_value(now: &World) -> bool {
@@ -129,35 +39,46 @@ pub(super) fn decided_value(run: &Continuation<'_>) -> Option<Candidate> {
     if run.start().frontier() > 0 || shows_chosen_value(run.start()) {
         return None;
     }
-    let undecided = ("No value".to_owned(), json!({ "commands_delivered": 0 }));
-    let (right_choice, until, reply, final_world) = match deliveries(run).next() {
-        Some(Delivery { event, .. }) if run.completes_earlier_write(event) => return None,
-        Some(Delivery { node, item, event }) => {
-            let simultaneous: Vec<_> = deliveries_through_instant(run, event).collect();
-            if simultaneous.iter().any(|other| other.item != item) {
-                return None;
-            }
-            let deciders = NodeSet::from_iter(simultaneous.iter().map(|delivery| delivery.node));
-            let delay = run.delay_phrase(event);
-            let reply = match deciders.len() {
-                1 => format!("{node} is the first node to decide. It decides {}{delay}.", item.name),
-                _ => format!("{} decide {}{delay}.", english::nodes(deciders), item.name),
-            };
-            ((item.name.clone(), item.delivered_by("any")), until_event(event), reply, run.world_after(event))
-        }
-        None => {
-            let reply = format!("The run ends{} without a decision.", run.delay_phrase(run.end().events() - 1));
-            (undecided.clone(), run.rest().until, reply, run.end().clone())
-        }
+    let first_decision = deliveries(run).next();
+    let last_event = first_decision.as_ref().map_or(run.end().events() - 1, |decision| decision.event);
+    let undecided = Choice::new("No value", json!({ "commands_delivered": 0 }));
+    let (right_choice, reply) = match &first_decision {
+        Some(decision) => (decision.item.choice("any"), describe_decision(run, decision)?),
+        None => (undecided.clone(), format!("The run ends{} without a decision.", run.delay_phrase(last_event))),
     };
-    let proposed = recent_items(&final_world)
-        .into_iter()
-        .take(MAX_CHOICES - 1)
-        .map(|item| (item.name.clone(), item.delivered_by("any")));
-    let distractors: Vec<_> = proposed.chain([undecided]).filter(|choice| *choice != right_choice).collect();
+
+    let final_world = if first_decision.is_some() { run.world_after(last_event) } else { run.end().clone() };
+    let proposed = recent_items(&final_world).into_iter().take(MAX_CHOICES - 1).map(|item| item.choice("any"));
+    let mut choices = vec![right_choice.clone()];
+    choices.extend(proposed.chain([undecided]).filter(|choice| *choice != right_choice));
+
+    // A run that violates safety may decide several values.
     let first = if run.end().monitor().violated().is_some() { " first" } else { "" };
-    let answers = Answers::shuffled([vec![right_choice], distractors].concat(), run);
-    Some(Candidate { ask: format!("Which value is decided{first} in this run?"), until, answers, reply })
+    Some(Candidate {
+        ask: format!("Which value is decided{first} in this run?"),
+        until: until_event(last_event),
+        answers: Answers::shuffled(choices, run),
+        reply,
+    })
+}
+
+/// Describes the first decision. Returns `None` if it may be visible already, or ties with a different decision.
+fn describe_decision(run: &Continuation<'_>, decision: &Delivery) -> Option<String> {
+    let Delivery { node, ref item, event } = *decision;
+    if run.completes_earlier_write(event) {
+        return None;
+    }
+    let simultaneous: Vec<_> = deliveries_through_instant(run, event).collect();
+    if simultaneous.iter().any(|other| other.item != *item) {
+        return None;
+    }
+    let deciders = NodeSet::from_iter(simultaneous.iter().map(|delivery| delivery.node));
+    let delay = run.delay_phrase(event);
+    let reply = match deciders.len() {
+        1 => format!("{node} is the first node to decide. It decides {}{delay}.", item.name),
+        _ => format!("{} decide {}{delay}.", english::nodes(deciders), item.name),
+    };
+    Some(reply)
 }
 
 /// Asks which node is the next to decide, or to deliver a message that has already been sent.
@@ -178,16 +99,18 @@ pub(super) fn first_node(run: &Continuation<'_>) -> Option<Candidate> {
     if is_tie || run.completes_earlier_write(event) || distractors.is_empty() || has_restart(now) {
         return None;
     }
+
     let object = if is_consensus { String::new() } else { format!(" {}", item.name) };
     let ordinal = if holders.is_empty() { "first" } else { "next" };
     let reply = format!("{node} is {ordinal}: it {third_person} {}{}.", item.name, run.delay_phrase(event));
     let (ask, answers) = if holders.is_empty() {
         (format!("Which node is the first to {infinitive}{object}?"), Answers::Node(node, item.delivered_by("answer")))
     } else {
+        // Some nodes have delivered already, so offer a list of the other nodes, sorted by id.
         let mut listed: Vec<_> = distractors.into_iter().take(MAX_CHOICES - 1).collect();
         let index = listed.partition_point(|other| *other < node);
         listed.insert(index, node);
-        let choices = listed.into_iter().map(|node| (node.to_string(), item.delivered_by(node.0))).collect();
+        let choices = listed.into_iter().map(|node| Choice::new(node.to_string(), item.delivered_by(node.0))).collect();
         (format!("Which of these nodes is the next to {infinitive}{object}?"), Answers::Choices(choices, index))
     };
     Some(Candidate { ask, until: until_event(event), answers, reply })
@@ -200,35 +123,55 @@ pub(super) fn next_message(run: &Continuation<'_>) -> Option<Candidate> {
         return None;
     }
     let sent = recent_items(now);
-    let pending = |node| sent.iter().filter(move |item| item.delivery_event(node, now).is_none());
-    let mut first_deliveries: Vec<Delivery> = Vec::new();
-    for next in deliveries(run).take(usize::from(now.scenario().nodes) * MAX_RECENT_COMMANDS) {
-        let is_one_of_several = pending(next.node).count() > 1 && pending(next.node).any(|item| *item == next.item);
-        if is_one_of_several && first_deliveries.iter().all(|first| first.node != next.node) {
-            first_deliveries.push(next);
-        }
-    }
-    // Only messages that the node delivers at a later instant are wrong answers.
-    let still_pending = |node: NodeId, event: u32| -> Vec<&Item> {
-        let delivered: Vec<_> = deliveries_through_instant(run, event)
-            .filter(|delivery| delivery.node == node)
-            .map(|delivery| delivery.item)
-            .collect();
-        pending(node).filter(|other| !delivered.contains(other)).collect()
-    };
-    first_deliveries.retain(|first| !still_pending(first.node, first.event).is_empty());
-    // Prefer a message that overtakes an older one, because that is more instructive.
-    let overtakes = |first: &&Delivery| pending(first.node).next() != Some(&first.item);
-    let Delivery { node, item, event } = first_deliveries.iter().find(overtakes).or(first_deliveries.first())?;
-    let distractors = still_pending(*node, *event).into_iter().take(MAX_CHOICES - 1);
-    let choices =
-        [item].into_iter().chain(distractors).map(|item| (item.name.clone(), item.delivered_by(node.0))).collect();
+    let mut candidates = first_deliveries_among_several(run, &sent);
+    candidates.retain(|delivery| !still_pending_after(run, &sent, delivery).is_empty());
+
+    // Prefer a message that overtakes an older message, because that is more instructive.
+    let overtaking =
+        candidates.iter().find(|delivery| pending_at(delivery.node, &sent, now).first() != Some(&delivery.item));
+    let delivery = overtaking.or(candidates.first())?;
+
+    let Delivery { node, item, event } = delivery;
+    let distractors = still_pending_after(run, &sent, delivery);
+    let mut choices = vec![item.choice(node.0)];
+    choices.extend(distractors.iter().take(MAX_CHOICES - 1).map(|other| other.choice(node.0)));
     Some(Candidate {
         ask: format!("Which of these messages does {node} deliver first?"),
         until: until_event(*event),
         answers: Answers::shuffled(choices, run),
         reply: format!("Of these messages, {node} delivers {} first.", item.name),
     })
+}
+
+/// Returns the `sent` messages that `node` has not delivered in `world`, oldest first.
+fn pending_at(node: NodeId, sent: &IndexSet<Item>, world: &World) -> Vec<Item> {
+    sent.iter().filter(|item| item.delivery_event(node, world).is_none()).cloned().collect()
+}
+
+/// Returns, for each node with several pending messages, its first delivery of such a message.
+fn first_deliveries_among_several(run: &Continuation<'_>, sent: &IndexSet<Item>) -> Vec<Delivery> {
+    let max_deliveries = usize::from(run.start().scenario().nodes) * MAX_RECENT_COMMANDS;
+    let mut first_deliveries: Vec<Delivery> = Vec::new();
+    for delivery in deliveries(run).take(max_deliveries) {
+        let pending = pending_at(delivery.node, sent, run.start());
+        let is_first_at_node = first_deliveries.iter().all(|earlier| earlier.node != delivery.node);
+        if is_first_at_node && pending.len() > 1 && pending.contains(&delivery.item) {
+            first_deliveries.push(delivery);
+        }
+    }
+    first_deliveries
+}
+
+/// Returns the messages that the node still lacks after all events with the timestamp of `delivery`. Only these
+/// messages are clearly wrong answers.
+fn still_pending_after(run: &Continuation<'_>, sent: &IndexSet<Item>, delivery: &Delivery) -> Vec<Item> {
+    let mut pending = pending_at(delivery.node, sent, run.start());
+    for other in deliveries_through_instant(run, delivery.event) {
+        if other.node == delivery.node {
+            pending.retain(|item| *item != other.item);
+        }
+    }
+    pending
 }
 
 /// Asks whether no, some or all nodes will deliver a command that some have not delivered yet.
@@ -241,26 +184,32 @@ pub(super) fn receivers(run: &Continuation<'_>) -> Option<Candidate> {
     if has_restart(&period.world) || (is_consensus && now.frontier() == 0) {
         return None;
     }
-    let some_node_lacks =
-        |item: &Item, world: &World| world.up().iter().any(|node| item.delivery_event(node, world).is_none());
-    let is_pending = |item: &Item| some_node_lacks(item, now) && (!is_consensus || !item.holders(now).is_empty());
-    let pending: Vec<_> = recent_items(now).into_iter().filter(is_pending).collect();
-    let item = pending.iter().rfind(|item| some_node_lacks(item, &period.world)).or(pending.last())?;
+
+    let mut pending: Vec<_> = recent_items(now).into_iter().filter(|item| item.is_missing_somewhere(now)).collect();
+    if is_consensus {
+        // Ignore the proposed values that no node has decided.
+        pending.retain(|item| !item.holders(now).is_empty());
+    }
+    // Prefer the latest item that fails to reach every node.
+    let item = pending.iter().rfind(|item| item.is_missing_somewhere(&period.world)).or(pending.last())?;
     let holders = item.holders(&period.world);
-    let is_lacking = some_node_lacks(item, &period.world);
+
     let (any, every) = (item.delivered_by("any"), item.delivered_by("every"));
-    let none = ("No node".to_owned(), json!({ "not": any }));
-    let some = ("Some nodes, but not all that are up".to_owned(), json!({ "all": [any, { "not": every }] }));
-    let all = ("All nodes that are up".to_owned(), every);
-    let (right_index, subject) = match (holders.is_empty(), is_lacking) {
-        (true, _) => (0, "no node has".to_owned()),
-        (false, true) => (1, format!("only {} {}", english::nodes(holders), english::have(holders))),
-        (false, false) => (2, "all nodes that are up have".to_owned()),
+    let none = Choice::new("No node", json!({ "not": any }));
+    let some = Choice::new("Some nodes, but not all that are up", json!({ "all": [any, { "not": every }] }));
+    let all = Choice::new("All nodes that are up", every);
+    // The right choice comes first.
+    let (mut choices, subject) = if holders.is_empty() {
+        (vec![none.clone(), some, all], "no node has".to_owned())
+    } else if item.is_missing_somewhere(&period.world) {
+        (vec![some, all, none.clone()], format!("only {} {}", english::nodes(holders), english::have(holders)))
+    } else {
+        (vec![all, none.clone(), some], "all nodes that are up have".to_owned())
     };
     // "No node" is not offered if students can see that a node has already delivered the item.
-    let mut choices = [item.holders(now).is_empty().then_some(none), Some(some), Some(all)];
-    choices.rotate_left(right_index);
-    let choices = choices.into_iter().flatten().collect();
+    if !item.holders(now).is_empty() {
+        choices.retain(|choice| *choice != none);
+    }
     Some(Candidate {
         ask: format!("{}, which nodes have {participle} {}?", period.after_phrase, item.name),
         reply: format!("{}, {subject} {participle} {}.", period.after_phrase, item.name),
@@ -282,14 +231,19 @@ pub(super) fn applied(run: &Continuation<'_>) -> Option<Candidate> {
     if period.world.monitor().violated().is_some() || period.world.clients().history().is_empty() {
         return None;
     }
-    let width = [3, 5, 10, 20][run.random_below("width", 4)];
+
+    // Vary the ranges and their order, so that the right choice is not always at the same index.
+    let width = RANGE_WIDTHS[run.random_below("width", RANGE_WIDTHS.len())];
     let range =
         |min: u64, max: u64| json!({ "commands_delivered": { "at_least": before + min, "at_most": before + max } });
     let mut choices = vec![
-        ("None".to_owned(), range(0, 0)),
-        (format!("1 to {width}"), range(1, width)),
-        (format!("{} to {}", width + 1, 2 * width), range(width + 1, 2 * width)),
-        (format!("More than {}", 2 * width), json!({ "commands_delivered": { "at_least": before + 2 * width + 1 } })),
+        Choice::new("None", range(0, 0)),
+        Choice::new(format!("1 to {width}"), range(1, width)),
+        Choice::new(format!("{} to {}", width + 1, 2 * width), range(width + 1, 2 * width)),
+        Choice::new(
+            format!("More than {}", 2 * width),
+            json!({ "commands_delivered": { "at_least": before + 2 * width + 1 } }),
+        ),
     ];
     let last_index = choices.len() - 1;
     let mut index = new.div_ceil(width).min(last_index as u64) as usize;
@@ -341,10 +295,13 @@ pub(super) fn same_order(run: &Continuation<'_>) -> Option<Candidate> {
     }
     let divergence = first_divergence(&period.world);
     let mut choices = vec![
-        ("They agree at every position".to_owned(), json!({ "not": { "lists": "differ" } })),
-        ("Two nodes have different messages at one position".to_owned(), json!({ "lists": "differ" })),
+        Choice::new("They agree at every position", json!({ "not": { "lists": "differ" } })),
+        Choice::new("Two nodes have different messages at one position", json!({ "lists": "differ" })),
     ];
-    choices.rotate_left(usize::from(divergence.is_some()));
+    if divergence.is_some() {
+        // The right choice comes first.
+        choices.reverse();
+    }
     let reply = match divergence {
         Some(Divergence { index, nodes: [one, other], commands }) => {
             let [first, second] = commands.map(|command| Item::of(command.value, &period.world).name);

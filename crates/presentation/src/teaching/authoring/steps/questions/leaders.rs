@@ -3,7 +3,7 @@
 //! not apply.
 
 use super::continuation::Continuation;
-use super::{Answers, Candidate, count_phrase};
+use super::{Answers, Candidate, Choice, count_phrase};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::{LeadershipInterval, World};
 use consensus_stage::english;
@@ -26,7 +26,10 @@ fn next_leadership(run: &Continuation<'_>) -> Option<(LeadershipInterval, u32)> 
     let leads_already =
         run.start().cluster().summary(next.node).is_some_and(|summary| summary.leads && summary.epoch == next.epoch);
     let is_tie = run.world_after(run.last_of_instant(event)).leaderships().len() > past_count + 1;
-    (!leads_already && !is_tie && !run.completes_earlier_write(event)).then_some((next, event))
+    if leads_already || is_tie || run.completes_earlier_write(event) {
+        return None;
+    }
+    Some((next, event))
 }
 
 /// Describes who becomes leader, and when.
@@ -62,7 +65,8 @@ pub(super) fn epoch(run: &Continuation<'_>) -> Option<Candidate> {
     let max_index = next.epoch.saturating_sub(current_epoch.max(1)) as usize;
     let right_index = run.random_below(epoch_word, EPOCH_CHOICES).min(max_index);
     let first_epoch = next.epoch - right_index as u64;
-    let choice = |epoch| (format!("In {epoch_word} {epoch}"), json!({ "leader": next.node.0, "epoch": epoch }));
+    let choice =
+        |epoch| Choice::new(format!("In {epoch_word} {epoch}"), json!({ "leader": next.node.0, "epoch": epoch }));
     Some(Candidate {
         ask: format!("In which {epoch_word} does the next {leader} take over?"),
         until: json!({ "leader": "any", "epoch": next.epoch }),
@@ -77,16 +81,18 @@ fn leaders(world: &World) -> NodeSet {
 
 /// Asks whether zero, one or several nodes act as leader after some time.
 pub(super) fn count(run: &Continuation<'_>) -> Option<Candidate> {
+    // The choices are zero leaders, one leader, and two or more.
     let choice_index = |leaders: NodeSet| leaders.len().min(2);
     let mut periods = PERIODS_MS.into_iter().filter_map(|ms| run.period(ms));
     let period = periods.find(|period| choice_index(leaders(&period.world)) != choice_index(leaders(run.start())))?;
     let final_leaders = leaders(&period.world);
     let leader = run.start().scenario().protocol.leader_word();
     let mut choices = vec![
-        (count_phrase(0, "node", "nodes"), json!({ "leaders": 0 })),
-        (count_phrase(1, "node", "nodes"), json!({ "leaders": 1 })),
-        ("Two or more nodes".to_owned(), json!({ "leaders": { "at_least": 2 } })),
+        Choice::new(count_phrase(0, "node", "nodes"), json!({ "leaders": 0 })),
+        Choice::new(count_phrase(1, "node", "nodes"), json!({ "leaders": 1 })),
+        Choice::new("Two or more nodes", json!({ "leaders": { "at_least": 2 } })),
     ];
+    // `Answers::shuffled` expects the right choice first.
     choices.rotate_left(choice_index(final_leaders));
     let outcome = match final_leaders.len() {
         0 => format!("no node acts as {leader}"),

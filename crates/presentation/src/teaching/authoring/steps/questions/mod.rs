@@ -5,6 +5,7 @@
 
 mod continuation;
 mod deliveries;
+mod delivery_history;
 mod leaders;
 mod properties;
 mod situation;
@@ -17,6 +18,7 @@ use consensus_engine::learning::lesson::{Answer, Exercise};
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::Recording;
 use consensus_engine::session::Session;
+use consensus_engine::simulation::World;
 use consensus_stage::english;
 use continuation::Continuation;
 use serde_json::{Value, json};
@@ -94,17 +96,31 @@ struct Candidate {
     reply: String,
 }
 
+/// An answer to a multiple-choice question.
+#[derive(Clone, PartialEq)]
+struct Choice {
+    text: String,
+    /// The JSON condition under which this answer is right.
+    condition: Value,
+}
+
+impl Choice {
+    fn new(text: impl Into<String>, condition: Value) -> Choice {
+        Choice { text: text.into(), condition }
+    }
+}
+
 enum Answers {
     /// Students click a node. Holds the right node and a JSON condition, in which `answer` is the clicked node.
     Node(NodeId, Value),
-    /// Students pick from a list. Holds each choice's text and JSON condition, and the index of the right choice.
-    Choices(Vec<(String, Value)>, usize),
+    /// Students pick from a list. Holds the choices and the index of the right choice.
+    Choices(Vec<Choice>, usize),
 }
 
 impl Answers {
     /// Rotates `choices` by a pseudorandom amount. The right choice must be passed first.
-    fn shuffled(mut choices: Vec<(String, Value)>, run: &Continuation<'_>) -> Answers {
-        let index = run.random_below(&choices[0].0, choices.len());
+    fn shuffled(mut choices: Vec<Choice>, run: &Continuation<'_>) -> Answers {
+        let index = run.random_below(&choices[0].text, choices.len());
         choices.rotate_right(index);
         Answers::Choices(choices, index)
     }
@@ -122,14 +138,21 @@ fn verify(Candidate { ask, until, answers, reply }: Candidate, run: &Continuatio
             (Answer::Nodes(vec![node]), node.to_string())
         }
         Answers::Choices(choices, index) => {
-            let choice = |(text, right): &(String, Value)| json!({ "text": text, "right": right, "reveal": reply });
-            step["answer"] = choices.iter().map(choice).collect();
-            (Answer::Choice(index), choices[index].0.clone())
+            let to_json = |choice: &Choice| json!({ "text": choice.text, "right": choice.condition, "reveal": reply });
+            step["answer"] = choices.iter().map(to_json).collect();
+            (Answer::Choice(index), choices[index].text.clone())
         }
     };
     step["until"] = until;
 
-    // Parse the step as part of a minimal lesson, and grade it as the page would.
+    let world = play_and_grade(&step, &answer, run)?;
+    step["text"] = json!(situation::text(run.start(), &world));
+    Some(Proposal { ask, answer, right, reply, step })
+}
+
+/// Plays `step` in a minimal lesson, as the page would. Returns the state in which the question is graded, if
+/// `expected` is the only right answer.
+fn play_and_grade(step: &Value, expected: &Answer, run: &Continuation<'_>) -> Option<World> {
     let lesson = json!({ "version": 1, "id": "a", "title": "A", "summary": "A", "minutes": 1, "steps": [step] });
     let Exercise::Question(question) = Lesson::try_from_json(&lesson.to_string()).ok()?.steps.pop()?.exercise else {
         return None;
@@ -139,11 +162,10 @@ fn verify(Candidate { ask, until, answers, reply }: Candidate, run: &Continuatio
     let is_reached = evaluation::run_until(question.until.clone(), &mut world)
         && world.events() > run.start().events()
         && world.ended().is_none();
-    if !is_reached || question.right_answers(&world) != std::slice::from_ref(&answer) {
+    if !is_reached || question.right_answers(&world) != std::slice::from_ref(expected) {
         return None;
     }
-    step["text"] = json!(situation::text(run.start(), &world));
-    Some(Proposal { ask, answer, right, reply, step })
+    Some(world)
 }
 
 /// Formats a count for the start of a sentence: "No node", "Two nodes".

@@ -1,10 +1,10 @@
 //! Generates the lesson question of which safety property, if any, the rest of a simulated run violates first.
 
 use super::continuation::{Continuation, until_event};
-use super::{Answers, Candidate};
+use super::{Answers, Candidate, Choice};
 use consensus_engine::properties::Status;
 use consensus_stage::state::names::name_commands;
-use serde_json::json;
+use serde_json::{Value, json};
 
 /// The maximum number of choices that name a property.
 const MAX_PROPERTIES: usize = 3;
@@ -19,32 +19,30 @@ pub(super) fn violated(run: &Continuation<'_>) -> Option<Candidate> {
     let world = run.world_after(event);
     let mut safety = world.properties(None);
     safety.retain(|property| !property.liveness && !matches!(property.status, Status::NotPromised { .. }));
-    let violation_condition = |name: &str| json!({ "property": name, "is": "violated" });
-    let choice = |name: &str| (name.to_owned(), violation_condition(name));
-    let any_violated =
-        json!({ "any": safety.iter().map(|property| violation_condition(property.name)).collect::<Vec<_>>() });
-    let no_violation = ("No safety property".to_owned(), json!({ "not": any_violated }));
+
+    let violations: Vec<Value> = safety.iter().map(|property| violation_condition(property.name)).collect();
+    let no_violation = Choice::new("No safety property", json!({ "not": { "any": violations } }));
+
     // The wrong choices must not include a property that is violated at the same timestamp.
     let afterwards = run.world_after(run.last_of_instant(event)).properties(None);
     let holds =
         |name: &&str| afterwards.iter().any(|property| property.name == *name && property.status == Status::Holds);
-    let distractors = safety.iter().map(|property| property.name).filter(holds).map(choice);
-    let (choices, reply) = match first_violation {
+    let distractors = safety.iter().map(|property| property.name).filter(holds).map(property_choice);
+
+    // List the right choice first, as `Answers::shuffled` expects.
+    let mut choices = Vec::new();
+    let reply = match first_violation {
         Some(violation) => {
             let property = safety.iter().find(|property| property.name == violation.name)?;
             let Status::Violated { why, .. } = &property.status else { return None };
-            let choices = [choice(violation.name), no_violation]
-                .into_iter()
-                .chain(distractors.take(MAX_PROPERTIES - 1))
-                .collect();
-            (
-                choices,
-                format!("{} is violated{}: {}.", violation.name, run.delay_phrase(event), name_commands(why, &world)),
-            )
+            choices.extend([property_choice(violation.name), no_violation]);
+            choices.extend(distractors.take(MAX_PROPERTIES - 1));
+            format!("{} is violated{}: {}.", violation.name, run.delay_phrase(event), name_commands(why, &world))
         }
         None => {
-            let choices = [no_violation].into_iter().chain(distractors.take(MAX_PROPERTIES)).collect();
-            (choices, "This run keeps all safety properties to its end.".to_owned())
+            choices.push(no_violation);
+            choices.extend(distractors.take(MAX_PROPERTIES));
+            "This run keeps all safety properties to its end.".to_owned()
         }
     };
     Some(Candidate {
@@ -53,4 +51,12 @@ pub(super) fn violated(run: &Continuation<'_>) -> Option<Candidate> {
         answers: Answers::shuffled(choices, run),
         reply,
     })
+}
+
+fn violation_condition(property: &str) -> Value {
+    json!({ "property": property, "is": "violated" })
+}
+
+fn property_choice(property: &str) -> Choice {
+    Choice::new(property, violation_condition(property))
 }

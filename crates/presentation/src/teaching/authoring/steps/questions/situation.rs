@@ -70,6 +70,7 @@ pub(super) fn describe_fault(event: &Event) -> Option<String> {
     Some(match event.kind {
         EventKind::Crash => format!("{node} will crash"),
         EventKind::Wipe => format!("{node} will lose its disk"),
+        // For a start event, `aux` is 1 if it is a restart.
         EventKind::Start if event.aux == 1 => format!("{node} will restart"),
         EventKind::Pause => format!("{node} will pause"),
         EventKind::Resume => format!("{node} will resume"),
