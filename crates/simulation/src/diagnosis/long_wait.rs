@@ -12,8 +12,8 @@ use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
 
 /// The cap on the part of [`threshold_us`] that grows with timeouts and delays.
 const MAX_PATIENCE_US: u64 = 10_000_000;
-/// Faults count as repeated if this many occur within this many times [`threshold_us`].
-const REPEATED_FAULTS: u64 = 3;
+/// Faults count as repeated if the last three fall within `FAULT_WINDOW_FACTOR` times [`threshold_us`].
+const FAULT_WINDOW_FACTOR: u64 = 3;
 /// Leader changes or failed elections are reported once this many have happened without progress.
 const MIN_FAILED_EPOCHS: usize = 3;
 /// A timer or a delay counts as long if this many of them in a row reach [`threshold_us`].
@@ -52,13 +52,16 @@ fn overdue(world: &World, scope: Scope) -> Option<Obligation> {
     let now = world.now();
     let threshold = threshold_us(world);
     let [third_last_fault_at, _, last_fault_at] = world.last_faults();
+    let repeat_window = FAULT_WINDOW_FACTOR * threshold;
+    let faults_keep_coming = third_last_fault_at > 0 && now - third_last_fault_at <= repeat_window;
     let min_wait = if now - last_fault_at >= threshold {
         threshold
-    } else if third_last_fault_at > 0 && now - third_last_fault_at <= REPEATED_FAULTS * threshold {
-        REPEATED_FAULTS * threshold
+    } else if faults_keep_coming {
+        repeat_window
     } else {
         return None;
     };
+
     // Elapsed time is meaningless when messages are delivered manually.
     if world.network().manual() || now - world.advanced_at() < min_wait {
         return None;
@@ -174,38 +177,56 @@ fn paused_or_cut_off(world: &World) -> Option<Reason> {
     Some(Reason::new(Cause::LeftOut, format!("{} {} {state}", names(nodes), is_or_are(nodes)), nodes))
 }
 
-/// Looks for the reason for a long wait in the network and the injected faults.
+/// Looks for the reason for a long wait in the network and the injected faults. The asynchronous model comes last,
+/// because it would explain any wait.
 fn external_reason(world: &World) -> Option<Reason> {
-    let network = world.network();
+    let config = world.network().config();
+    let text = if world.is_held_up() {
+        "The adversary holds messages back"
+    } else if world.is_unstable() {
+        "Before GST, messages can be late or lost"
+    } else if let Some(reason) = injected_fault(world) {
+        return Some(reason);
+    } else if config.model != Model::Asynchronous {
+        return None;
+    } else if config.loss_ppm > 0 {
+        "The network loses messages, and has no bound on delays"
+    } else {
+        "In the asynchronous model, messages and timers can take any time"
+    };
+    Some(Reason::new(Cause::LateMessages, text.to_owned(), world.running()))
+}
+
+/// Reports an injected fault that is recent or still in effect.
+fn injected_fault(world: &World) -> Option<Reason> {
     let running = world.running();
+    let [.., last_fault_at] = world.last_faults();
+    if world.now() - last_fault_at < threshold_us(world) {
+        return Some(Reason::new(Cause::RepeatedFaults, "One fault follows another".to_owned(), running));
+    }
+
+    let network = world.network();
     let is_slowed = |node: &NodeId| running.iter().any(|other| other != *node && network.slowness(*node, other) > 0);
     let slowed: NodeSet = running.iter().filter(is_slowed).collect();
-    let late_messages = |text: &str| Some(Reason::new(Cause::LateMessages, text.to_owned(), running));
-    let [.., last_fault_at] = world.last_faults();
+    if !slowed.is_empty() {
+        let text = format!("Messages of {} are slowed down", names(slowed));
+        return Some(Reason::new(Cause::LateMessages, text, slowed));
+    }
+
+    if !world.wiped().is_empty() {
+        return Some(Reason::new(Cause::LostDisk, lost_disks::describe_loss(world.wiped()), world.wiped()));
+    }
+    if !world.can_progress() {
+        let text = "The links do not connect a quorum in the way that the protocol needs".to_owned();
+        return Some(Reason::new(Cause::LeftOut, text, running));
+    }
+
     let newcomers = world.newcomers();
     let absent = newcomers.requested.intersection(newcomers.unreachable);
-    if world.is_held_up() {
-        late_messages("The adversary holds messages back")
-    } else if world.is_unstable() {
-        late_messages("Before GST, messages can be late or lost")
-    } else if world.now() - last_fault_at < threshold_us(world) {
-        Some(Reason::new(Cause::RepeatedFaults, "One fault follows another".to_owned(), running))
-    } else if !slowed.is_empty() {
-        Some(Reason::new(Cause::LateMessages, format!("Messages of {} are slowed down", names(slowed)), slowed))
-    } else if !world.wiped().is_empty() {
-        Some(Reason::new(Cause::LostDisk, lost_disks::describe_loss(world.wiped()), world.wiped()))
-    } else if !world.can_progress() {
-        let text = "The links do not connect a quorum in the way that the protocol needs".to_owned();
-        Some(Reason::new(Cause::LeftOut, text, running))
-    } else if !absent.is_empty() {
-        Some(Reason::new(Cause::LeftOut, format!("A change of members waits for {}", names(absent)), absent))
-    } else if network.config().model != Model::Asynchronous {
-        None
-    } else if network.config().loss_ppm > 0 {
-        late_messages("The network loses messages, and has no bound on delays")
-    } else {
-        late_messages("In the asynchronous model, messages and timers can take any time")
+    if absent.is_empty() {
+        return None;
     }
+    Some(Reason::new(Cause::LeftOut, format!("A change of members waits for {}", names(absent)), absent))
 }
 
 /// Looks for the reason for a wait that began at `since_us` in the protocol's own elections, timers and delays.
@@ -245,10 +266,9 @@ fn long_delays(world: &World, since_us: u64) -> Option<Reason> {
     let running = world.running();
     let step_us = world.longest_step();
     let is_long = |duration_us: u64| DELAYS_PER_THRESHOLD * duration_us >= threshold_us(world);
-    let timers = running
-        .iter()
-        .flat_map(|node| world.timers(node).map(move |(timer, armed_at, fires_at)| (fires_at - armed_at, node, timer)));
-    if let Some((timeout_us, node, timer)) = timers.max()
+
+    // Blame a timer only if it takes longer than any message or disk write.
+    if let Some((timeout_us, node, timer)) = longest_timer(world)
         && is_long(timeout_us)
         && timeout_us > step_us
         && MAX_TIMER_EXPIRIES * timeout_us >= world.now() - since_us
@@ -264,4 +284,15 @@ fn long_delays(world: &World, since_us: u64) -> Option<Reason> {
     let write_ms = world.scenario().disk.max_us / 1000;
     let step = if write_ms == step_ms { "write to the disk" } else { "message" };
     Some(Reason::new(Cause::LongDelays, format!("Each {step} can take {step_ms} ms"), running))
+}
+
+/// Returns the duration in µs, the node and the index of the longest timer that a running node has armed.
+fn longest_timer(world: &World) -> Option<(u64, NodeId, u8)> {
+    let mut longest = None;
+    for node in world.running().iter() {
+        for (timer, armed_at, fires_at) in world.timers(node) {
+            longest = longest.max(Some((fires_at - armed_at, node, timer)));
+        }
+    }
+    longest
 }

@@ -1,13 +1,9 @@
 //! Diagnoses a lost quorum after nodes have restarted with empty disks and become learners, which never vote again.
 
-use super::{Cause, Diagnosis, has_or_have, names, restore_quorum};
+use super::quorum::{learners, restore_quorum};
+use super::{Cause, Diagnosis, has_or_have, names};
 use crate::simulation::World;
-use consensus_protocols::protocol::{NodeRole, NodeSet};
-
-/// Returns the nodes that are non-voting learners because they have lost their disks.
-pub(super) fn learners(world: &World) -> NodeSet {
-    world.wiped().iter().filter(|node| world.cluster().role(*node) == Some(NodeRole::Learner)).collect()
-}
+use consensus_protocols::protocol::NodeSet;
 
 /// Reports the learners if the remaining voters cannot form a quorum.
 pub fn find(world: &World) -> Option<Diagnosis> {

@@ -21,22 +21,29 @@ pub fn next(world: &World) -> Option<Diagnosis> {
         _ => "you",
     };
     if let Some((message, count)) = oldest_held(world) {
-        if world.paused(message.to) {
-            let why = format!("{} waits for a paused node.", describe_message(world, message));
-            return Some(Diagnosis {
-                change: vec![Verb::Resume { node: message.to }],
-                ..held_message_diagnosis(why, message)
-            });
-        }
-        let total = if count == 1 { "It is the only one".to_owned() } else { format!("{count} messages wait in all") };
-        let why = format!("{} waits for {actor} to deliver it. {total}.", describe_message(world, message));
-        let pattern = Pattern { from: Some(message.from), to: Some(message.to), kind: Some(message.kind), skip: 0 };
-        let change = vec![Verb::Deliver { pattern, count: Count::Number(1) }];
-        return Some(Diagnosis { change, ..held_message_diagnosis(why, message) });
+        return Some(next_delivery(world, message, count, actor));
     }
     if is_settled(world) {
         return None;
     }
+    next_timer(world, actor)
+}
+
+/// Suggests delivering `message`, one of `count` held messages, or first resuming its recipient.
+fn next_delivery(world: &World, message: &InFlight, count: usize, actor: &str) -> Diagnosis {
+    if world.paused(message.to) {
+        let why = format!("{} waits for a paused node.", describe_message(world, message));
+        return Diagnosis { change: vec![Verb::Resume { node: message.to }], ..held_message_diagnosis(why, message) };
+    }
+    let total = if count == 1 { "It is the only one".to_owned() } else { format!("{count} messages wait in all") };
+    let why = format!("{} waits for {actor} to deliver it. {total}.", describe_message(world, message));
+    let pattern = Pattern { from: Some(message.from), to: Some(message.to), kind: Some(message.kind), skip: 0 };
+    let change = vec![Verb::Deliver { pattern, count: Count::Number(1) }];
+    Diagnosis { change, ..held_message_diagnosis(why, message) }
+}
+
+/// Suggests firing the timer that is due first.
+fn next_timer(world: &World, actor: &str) -> Option<Diagnosis> {
     let timers = world
         .running()
         .iter()
@@ -72,7 +79,11 @@ fn held_message_diagnosis(why: String, message: &InFlight) -> Diagnosis {
 fn oldest_held(world: &World) -> Option<(&InFlight, usize)> {
     let held = || world.in_flight().map(|(_, message)| message).filter(|message| message.held);
     let running = world.running();
-    let oldest = held().min_by_key(|message| (!running.contains(message.to), message.id))?;
+    let deliverable = held().filter(|message| running.contains(message.to));
+    let oldest = match deliverable.min_by_key(|message| message.id) {
+        Some(message) => message,
+        None => held().min_by_key(|message| message.id)?,
+    };
     Some((oldest, held().count()))
 }
 

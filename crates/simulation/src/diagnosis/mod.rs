@@ -17,6 +17,7 @@ mod lost_proposal;
 mod manual_steps;
 mod missing_answers;
 mod older_entry;
+mod quorum;
 mod retries;
 mod rounds;
 #[doc(hidden)]
@@ -29,7 +30,7 @@ pub use cause::Cause;
 
 use crate::english;
 use crate::scenario::Verb;
-use crate::simulation::{InFlight, MilestoneKind, World};
+use crate::simulation::{MilestoneKind, World};
 use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, Problem, SettingValue, Wait};
 
 /// How many of the trace's latest milestones (notable events) [`idle_us`] searches for a fault.
@@ -90,9 +91,9 @@ pub fn diagnose(world: &World) -> Option<Diagnosis> {
 
 /// Looks for a specific cause, and falls back on the general diagnosis of a long wait.
 fn find_cause(world: &World) -> Option<Diagnosis> {
-    // The specific diagnoses assume that nodes are honest.
+    // Except for a missing quorum, the specific diagnoses assume that no node is Byzantine ("lying").
     if !world.lying().is_empty() && !world.can_progress() {
-        return no_quorum(world).or_else(|| byzantine::find(world)).or_else(|| long_wait::find(world));
+        return quorum::find(world).or_else(|| byzantine::find(world)).or_else(|| long_wait::find(world));
     }
     specific_cause(world).or_else(|| long_wait::find(world))
 }
@@ -102,7 +103,8 @@ fn specific_cause(world: &World) -> Option<Diagnosis> {
     if !needs_progress(world) {
         return protocol_cause(world);
     }
-    // Short timeouts come before the protocol's causes, because they lead to split votes and competing ballots.
+    // Causes come before their symptoms. Unavailable nodes and bad timing lead to split votes and competing ballots,
+    // and almost every cause leads to an overdue reply.
     unavailable_nodes(world)
         .or_else(|| timeouts::too_short(world))
         .or_else(|| long_wait::cause_in_scenario(world))
@@ -117,9 +119,9 @@ fn unavailable_nodes(world: &World) -> Option<Diagnosis> {
     let protocol = world.scenario().protocol;
     match protocol.liveness_condition {
         LivenessCondition::AllNodes if protocol.problem == Problem::Broadcast => all_nodes::find(world),
-        LivenessCondition::AllNodes | LivenessCondition::AllButF => no_quorum(world),
+        LivenessCondition::AllNodes | LivenessCondition::AllButF => quorum::find(world),
         LivenessCondition::Majority | LivenessCondition::RecoveredMajority => {
-            no_quorum(world).or_else(|| lost_disks::find(world))
+            quorum::find(world).or_else(|| lost_disks::find(world))
         }
         LivenessCondition::Setting(_) => world.needed_node().and_then(|node| unavailable_sequencer(world, node)),
         LivenessCondition::SenderAndReceiver => None,
@@ -227,160 +229,6 @@ fn crashed_nodes(world: &World) -> NodeSet {
     NodeSet::all(world.scenario().nodes.into()).difference(world.up())
 }
 
-/// Diagnoses a run in which too few members are running and connected to form a quorum.
-fn no_quorum(world: &World) -> Option<Diagnosis> {
-    let members = world.members();
-    let quorum = world.quorum();
-    let recovering: NodeSet =
-        world.up().iter().filter(|node| world.cluster().recovering(*node) && !may_recover(world, *node)).collect();
-    let running = world.running().intersection(members).difference(recovering);
-    let protocol = world.scenario().protocol;
-    let connected = if protocol.problem == Problem::Replication && protocol.model().all_to_all {
-        let can_finish = if protocol.is_leaderless_log() {
-            self_sufficient_subset(world, running, quorum)
-        } else {
-            // With a leader there are only two all-to-all rounds, and voters in the first need not hear a quorum.
-            let second_round_voters = receivers_of_quorum(world, running, running, quorum);
-            receivers_of_quorum(world, running, second_round_voters, quorum)
-        };
-        if !can_finish.is_empty() {
-            return None;
-        }
-        world.largest_group(running)
-    } else {
-        // One node that reaches a majority in both directions is enough, since it can lead.
-        world.largest_neighborhood(running)
-    };
-    if connected.len() >= quorum {
-        return None;
-    }
-    let down = members.difference(world.up());
-    let paused = members.difference(down).difference(world.running());
-    let mut reasons = Vec::new();
-    if !down.is_empty() {
-        reasons.push(format!("{} {} down.", names(down), is_or_are(down)));
-    }
-    if !paused.is_empty() {
-        reasons.push(format!("{} {} paused.", names(paused), is_or_are(paused)));
-    }
-    let change = restore_quorum(world, running, quorum);
-    if !recovering.is_empty() {
-        let lost = format!("{} {} lost the log in a crash", names(recovering), has_or_have(recovering));
-        reasons.push(if change.is_empty() {
-            format!("{lost}, and too few nodes still have it for a recovery.")
-        } else {
-            format!("{lost}, and a recovery needs answers from {quorum} nodes that have it.")
-        });
-    }
-    if connected.len() < running.len() {
-        reasons.push(describe_connectivity(world, running, connected.len(), recovering));
-    }
-    let (log_requirement, singular, plural) =
-        if recovering.is_empty() { ("", "is", "are") } else { (" and have the log", "qualifies", "qualify") };
-    let present = match connected.len() {
-        0 => format!("no node {singular}"),
-        1 => format!("only 1 {singular}"),
-        count => format!("only {count} {plural}"),
-    };
-    let why = format!(
-        "No quorum is reachable: {quorum} of {} nodes must be up and connected{log_requirement}, but {present}. {}",
-        members.len(),
-        reasons.join(" ")
-    );
-    let nodes = down.union(paused).union(recovering);
-    Some(Diagnosis::stuck(Cause::NoQuorum, why, nodes, change))
-}
-
-/// Explains why only `group_size` of the `running` nodes are connected.
-fn describe_connectivity(world: &World, running: NodeSet, group_size: usize, recovering: NodeSet) -> String {
-    let peers = |node| world.network().neighbors(node, running).without(node);
-    if let Some(hub) = running.iter().find(|node| peers(*node).len() >= group_size) {
-        let reached = names(peers(hub));
-        return format!("{hub} reaches {reached}, but no {} running nodes all reach each other.", group_size + 1);
-    }
-    let qualifier = if recovering.is_empty() { "" } else { " with the log" };
-    if group_size == 1 {
-        format!("No two running nodes{qualifier} reach each other in both directions.")
-    } else {
-        format!("No running node{qualifier} reaches more than {} of the others in both directions.", group_size - 1)
-    }
-}
-
-/// Returns those of `nodes` that can receive messages from at least `quorum` of `senders`.
-fn receivers_of_quorum(world: &World, nodes: NodeSet, senders: NodeSet, quorum: usize) -> NodeSet {
-    let hears = |to: &NodeId| senders.iter().filter(|from| !world.network().blocked(*from, *to)).count() >= quorum;
-    nodes.iter().filter(hears).collect()
-}
-
-/// Returns the largest subset of `nodes` in which each node can receive from `quorum` nodes of the subset. In an
-/// all-to-all protocol, only these nodes keep making progress.
-fn self_sufficient_subset(world: &World, nodes: NodeSet, quorum: usize) -> NodeSet {
-    let remaining = receivers_of_quorum(world, nodes, nodes, quorum);
-    if remaining == nodes { nodes } else { self_sufficient_subset(world, remaining, quorum) }
-}
-
-/// Returns whether a recovering node can still finish: with the help of replies that were sent before their senders
-/// became unavailable, or because it reaches the primary that it is waiting for.
-fn may_recover(world: &World, node: NodeId) -> bool {
-    let healthy = world.running().intersection(world.recovered());
-    let arrives = |flight: &&InFlight| flight.to == node && !world.network().blocked(flight.from, node);
-    let senders: NodeSet =
-        world.in_flight().map(|(_, flight)| flight).filter(arrives).map(|flight| flight.from).collect();
-    let stopped_senders = senders.difference(world.running());
-    let reached = world.network().neighbors(node, healthy);
-    world.cluster().waits(node).iter().any(|wait| match wait {
-        Wait::Quorum { have, need, .. } => {
-            reached.len() < *need && have.union(stopped_senders).union(reached).len() >= *need
-        }
-        Wait::Node { node: primary, .. } => reached.contains(*primary) && world.leadership(*primary).is_some(),
-        Wait::Gap { .. } | Wait::Slot { .. } => false,
-    })
-}
-
-/// Returns the fewest actions that restore a quorum: resuming or restarting nodes, and healing the network if that
-/// takes no more actions. The result is empty if too many nodes have lost their state.
-fn restore_quorum(world: &World, running: NodeSet, quorum: usize) -> Vec<Verb> {
-    let voters = potential_voters(world, quorum);
-    // Prefer running nodes, which need no action, then paused ones, then crashed ones.
-    let cheapest_first = |nodes: NodeSet| {
-        let mut nodes: Vec<NodeId> = nodes.iter().collect();
-        nodes.sort_by_key(|node| (!running.contains(*node), !world.paused(*node)));
-        nodes.into_iter()
-    };
-    let revive_quorum = |nodes: NodeSet| -> Vec<Verb> {
-        cheapest_first(nodes).take(quorum).filter_map(|node| revive(world, node)).collect()
-    };
-
-    let mut plans: Vec<Vec<Verb>> = Vec::new();
-    // Healing is listed first so that it wins a tie, because it reconnects every node.
-    if voters.len() >= quorum {
-        plans.push(std::iter::once(Verb::Heal).chain(revive_quorum(voters)).collect());
-    }
-    for center in voters.iter() {
-        let neighbors = world.network().neighbors(center, voters).without(center);
-        let group: NodeSet = cheapest_first(neighbors).take(quorum - 1).chain([center]).collect();
-        // Progress is guaranteed only if all nodes of the quorum reach each other.
-        let is_connected = group.iter().all(|node| world.network().neighbors(node, group) == group);
-        if is_connected && group.len() >= quorum {
-            plans.push(revive_quorum(group));
-        }
-    }
-    let restarts = |plan: &Vec<Verb>| plan.iter().filter(|verb| matches!(verb, Verb::Restart { .. })).count();
-    plans.into_iter().min_by_key(|plan| (plan.len(), restarts(plan))).unwrap_or_default()
-}
-
-/// Returns the members that can vote now, or as soon as they are resumed or restarted.
-fn potential_voters(world: &World, quorum: usize) -> NodeSet {
-    // A node that has to recover first does not help, and neither does one that never votes again.
-    let healthy = world.recovered().difference(lost_disks::learners(world));
-    let votes_after_restart = |node: NodeId| !world.up().contains(node) && !world.cluster().would_recover(node);
-    let voters: NodeSet =
-        world.members().iter().filter(|node| healthy.contains(*node) || votes_after_restart(*node)).collect();
-    // A Byzantine node may never answer, so it counts only if there is no quorum without it.
-    let honest = voters.difference(world.liars().nodes);
-    if honest.len() >= quorum { honest } else { voters }
-}
-
 /// Diagnoses a run whose fixed sequencer, `node`, is down, paused or cut off.
 fn unavailable_sequencer(world: &World, node: NodeId) -> Option<Diagnosis> {
     let nodes = NodeSet::of(node);
@@ -408,18 +256,17 @@ fn unavailable_sequencer(world: &World, node: NodeId) -> Option<Diagnosis> {
 }
 
 /// This many consecutive nodes or more are abbreviated as a range.
-const MIN_RANGE_LEN: u8 = 6;
+const MIN_RANGE_LEN: usize = 6;
 
 /// Formats a set of nodes for a sentence: "n0, n1 and n2", or "n0 to n5 and n7".
 pub fn names(nodes: NodeSet) -> String {
     let mut names: Vec<String> = Vec::new();
-    let mut remaining = nodes;
-    while let Some(first) = remaining.iter().next() {
-        let range_len = (first.0..).take_while(|node| remaining.contains(NodeId(*node))).count() as u8;
-        let range_len = if range_len < MIN_RANGE_LEN { 1 } else { range_len };
-        let last = NodeId(first.0 + range_len - 1);
-        remaining = remaining.difference(NodeSet::all(last.index() + 1));
-        names.push(if range_len > 1 { format!("{first} to {last}") } else { first.to_string() });
+    let nodes: Vec<NodeId> = nodes.iter().collect();
+    for consecutive in nodes.chunk_by(|node, next| node.index() + 1 == next.index()) {
+        match consecutive {
+            [first, .., last] if consecutive.len() >= MIN_RANGE_LEN => names.push(format!("{first} to {last}")),
+            _ => names.extend(consecutive.iter().map(NodeId::to_string)),
+        }
     }
     if names.is_empty() { "no node".to_owned() } else { english::and(names) }
 }

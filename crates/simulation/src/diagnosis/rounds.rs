@@ -22,49 +22,14 @@ pub fn incomplete(world: &World) -> Option<Diagnosis> {
 fn diagnose_wait(world: &World, node: NodeId, wait: &Wait) -> Option<Diagnosis> {
     let Wait::Quorum { what, epoch, have, need } = *wait else { return None };
     let node_count = usize::from(world.scenario().nodes);
-    // The senders whose messages will not arrive, grouped by the reason.
-    let [mut held, mut down, mut paused, mut cut_off, mut decided] = [NodeSet::default(); 5];
-    let mut missing = NodeSet::default();
-    let mut change = Vec::new();
-    for other in NodeSet::all(node_count).difference(have).iter() {
-        let in_flight =
-            || world.in_flight().map(|(_, flight)| flight).filter(|flight| (flight.from, flight.to) == (other, node));
-        let is_blocked = world.network().blocked(other, node);
-        let group = if !is_blocked && in_flight().any(|flight| !flight.held) {
-            continue;
-        } else if in_flight().any(|flight| flight.held) {
-            let pattern = Pattern { from: Some(other), to: Some(node), ..Pattern::default() };
-            change.push(Verb::Deliver { pattern, count: Count::All });
-            &mut held
-        } else if !world.up().contains(other) {
-            &mut down
-        } else if world.paused(other) {
-            &mut paused
-        } else if is_blocked {
-            if cut_off.is_empty() {
-                change.push(Verb::Heal);
-            }
-            &mut cut_off
-        } else if has_decided(world, other) {
-            &mut decided
-        } else {
-            continue;
-        };
-        group.insert(other);
-        missing.insert(other);
-    }
+    let senders = MissingSenders::find(world, node, NodeSet::all(node_count).difference(have));
+    let missing = senders.all();
     if node_count - missing.len() >= need {
         return None;
     }
-    let groups = [
-        (held, has_or_have(held), "a message held"),
-        (down, is_or_are(down), "down"),
-        (paused, is_or_are(paused), "paused"),
-        (cut_off, is_or_are(cut_off), "cut off"),
-        (decided, has_or_have(decided), "decided"),
-    ];
-    let groups = groups.into_iter().filter(|(nodes, ..)| !nodes.is_empty());
-    let reasons = joined(groups.map(|(nodes, verb, state)| format!("{} {verb} {state}", names(nodes))));
+
+    let reasons = senders.describe();
+    let mut change = senders.remedy;
     // A synchronous round ends after a fixed time, so no remedy is needed.
     let why = if world.scenario().protocol.timing == TimingModel::Synchronous {
         change.clear();
@@ -78,14 +43,81 @@ fn diagnose_wait(world: &World, node: NodeId, wait: &Wait) -> Option<Diagnosis> 
     Some(Diagnosis { change, ..Diagnosis::pending(Cause::IncompleteRound, why, missing) })
 }
 
+/// The nodes whose messages will not reach a waiting node by themselves, grouped by the reason.
+#[derive(Default)]
+struct MissingSenders {
+    /// Their messages wait for the user or an adversary to deliver them.
+    held: NodeSet,
+    down: NodeSet,
+    paused: NodeSet,
+    cut_off: NodeSet,
+    decided: NodeSet,
+    /// The script actions that deliver the held messages and reconnect the nodes that are cut off.
+    remedy: Vec<Verb>,
+}
+
+impl MissingSenders {
+    /// Classifies the `awaited` nodes, from which `receiver` has not heard in its current round.
+    fn find(world: &World, receiver: NodeId, awaited: NodeSet) -> Self {
+        let mut missing = Self::default();
+        for sender in awaited.iter() {
+            let messages = world.in_flight().map(|(_, message)| message);
+            let on_link: Vec<_> = messages.filter(|message| message.from == sender && message.to == receiver).collect();
+            let is_blocked = world.network().blocked(sender, receiver);
+            let will_arrive = !is_blocked && on_link.iter().any(|message| !message.held);
+            if will_arrive {
+                continue;
+            }
+
+            if on_link.iter().any(|message| message.held) {
+                let pattern = Pattern { from: Some(sender), to: Some(receiver), ..Pattern::default() };
+                missing.remedy.push(Verb::Deliver { pattern, count: Count::All });
+                missing.held.insert(sender);
+            } else if !world.up().contains(sender) {
+                missing.down.insert(sender);
+            } else if world.paused(sender) {
+                missing.paused.insert(sender);
+            } else if is_blocked {
+                if !missing.remedy.contains(&Verb::Heal) {
+                    missing.remedy.push(Verb::Heal);
+                }
+                missing.cut_off.insert(sender);
+            } else if has_decided(world, sender) {
+                missing.decided.insert(sender);
+            }
+        }
+        missing
+    }
+
+    fn all(&self) -> NodeSet {
+        self.held.union(self.down).union(self.paused).union(self.cut_off).union(self.decided)
+    }
+
+    /// Returns a clause such as "n1 is down" for each group that is not empty.
+    fn describe(&self) -> String {
+        let groups = [
+            (self.held, has_or_have(self.held), "a message held"),
+            (self.down, is_or_are(self.down), "down"),
+            (self.paused, is_or_are(self.paused), "paused"),
+            (self.cut_off, is_or_are(self.cut_off), "cut off"),
+            (self.decided, has_or_have(self.decided), "decided"),
+        ];
+        let groups = groups.into_iter().filter(|(nodes, ..)| !nodes.is_empty());
+        joined(groups.map(|(nodes, verb, state)| format!("{} {verb} {state}", names(nodes))))
+    }
+}
+
 /// Diagnoses binary consensus whose votes have been split for many rounds. The next round may still decide.
 pub fn split_votes(world: &World) -> Option<Diagnosis> {
     let running = world.running();
     let round = running.iter().filter_map(|node| world.cluster().summary(node)).map(|summary| summary.epoch).max()?;
     let decided = |node| has_decided(world, node);
-    if world.scenario().protocol.values.is_empty() || round < MIN_REPORTED_ROUND || running.iter().any(decided) {
+    let is_binary = !world.scenario().protocol.values.is_empty();
+    if !is_binary || round < MIN_REPORTED_ROUND || running.iter().any(decided) {
         return None;
     }
+
+    // A node exposes its current value as the first entry of its log.
     let value_of = |node: NodeId| world.cluster().log_entry(node, 1).map(|entry| entry.command.value);
     let holders_of = |value| running.iter().filter(|node| value_of(*node) == Some(value)).collect::<NodeSet>();
     let why = format!(

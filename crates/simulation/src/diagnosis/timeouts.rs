@@ -26,32 +26,44 @@ pub fn too_short(world: &World) -> Option<Diagnosis> {
     {
         return None;
     }
-    let Timeout { name, low_ms, high_ms } = longest(world)?;
+
+    let timeout = longest(world)?;
+    let timeout_us = timeout.high_ms * 1000;
     let round_trip_us = 2 * median_delay_us(world)?;
-    if high_ms * 1000 >= round_trip_us || idle_us(world) < MIN_ATTEMPTS * high_ms * 1000 {
+    if timeout_us >= round_trip_us || idle_us(world) < MIN_ATTEMPTS * timeout_us {
         return None;
     }
-    let round_trip_ms = round_trip_us.div_ceil(1000);
-    let why = format!(
+    Some(describe(world, timeout, round_trip_us.div_ceil(1000)))
+}
+
+/// Builds the diagnosis of a timeout that is too short, with a remedy.
+fn describe(world: &World, timeout: Timeout, round_trip_ms: u64) -> Diagnosis {
+    let Timeout { name, low_ms, high_ms } = timeout;
+    let mut why = format!(
         "Timeouts are too short: nodes retry after {low_ms} to {high_ms} ms, but a message and its answer take about \
          {round_trip_ms} ms.",
     );
     let slow: NodeSet = world.running().iter().filter(|node| world.network().slowness(*node, *node) > 0).collect();
+    if !slow.is_empty() {
+        why += &format!(" {} {} slowed down.", names(slow), super::is_or_are(slow));
+    }
+
+    // A slowdown of 0 restores the normal speed.
     let links = world.network().slow_links();
     let mut change: Vec<Verb> = slow.iter().map(|node| Verb::Slow { node, by_us: 0 }).collect();
     change.extend(links.iter().map(|&(from, to, _)| Verb::SlowLink { from, to, by_us: 0 }));
     // If nothing was slowed down, the network itself is too slow, and only a new run with longer timeouts helps.
     let restart_with = if change.is_empty() {
+        // Suggest two to four round trips, which leaves a margin and room for randomisation.
         let suggested_ms = (round_trip_ms * 2).max(low_ms);
         Some((name, SettingValue::Range(suggested_ms, suggested_ms * 2)))
     } else {
         None
     };
-    let why =
-        if slow.is_empty() { why } else { format!("{why} {} {} slowed down.", names(slow), super::is_or_are(slow)) };
+
     let nodes = if slow.is_empty() { world.running() } else { slow };
     let pending = Diagnosis::pending(Cause::ShortTimeouts, why, nodes);
-    Some(Diagnosis { change, restart_with, ..pending })
+    Diagnosis { change, restart_with, ..pending }
 }
 
 /// A timeout setting and its range in this run.

@@ -30,6 +30,7 @@ mod search;
 mod sources;
 mod stale;
 mod states;
+mod time;
 
 pub use conventions::notes;
 pub use error::{EdnError, EntryError, HistoryError, Location};

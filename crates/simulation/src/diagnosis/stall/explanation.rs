@@ -216,21 +216,25 @@ fn unstable(world: &World) -> Explanation {
         waiting: format!("{waiting}."),
         ending: "This ends when the network stabilises (GST).".to_owned(),
     };
-    let Some(lateness) = network.lateness().filter(|lateness| lateness.share_ppm == bounds::MILLION) else {
+
+    let lateness_of_all_messages = network.lateness().filter(|lateness| lateness.share_ppm == bounds::MILLION);
+    let Some(lateness) = lateness_of_all_messages else {
         let outcome = if network.config().loss_ppm > 0 { "late or lost" } else { "late" };
         let effect =
             if uses_timeouts(protocol) { format!(", and a timeout starts a new {epoch}") } else { String::new() };
         return with_reason(format!("Before GST, any message can be {outcome}{effect}."));
     };
     let delays = format_range_ms(lateness.min_us / 1000, lateness.max_us / 1000);
-    let timeout = match timeouts::longest(world) {
-        Some(timeout) if uses_timeouts(protocol) && timeout.high_ms * 1000 < lateness.min_us => {
-            format_range_ms(timeout.low_ms, timeout.high_ms)
-        }
+
+    let exceeded_timeout = timeouts::longest(world).filter(|timeout| timeout.high_ms * 1000 < lateness.min_us);
+    let timeout = match exceeded_timeout {
+        Some(timeout) if uses_timeouts(protocol) => format_range_ms(timeout.low_ms, timeout.high_ms),
         _ => return with_reason(format!("Messages take {delays}, although Δ is {} ms.", network.late_after() / 1000)),
     };
-    // This flag identifies Raft, whose election timeout never grows.
-    if protocol.model().commits_own_epoch {
+
+    // Raft's election timeout never grows, so none of its elections can succeed.
+    let is_raft = protocol.model().commits_own_epoch;
+    if is_raft {
         return Explanation {
             title: format!("The network is unstable, and {subject} stalls."),
             waiting: format!("{waiting}, but messages take {delays}, and the timeout is {timeout}."),

@@ -40,8 +40,9 @@ pub fn unavailable_primaries(world: &World) -> Option<RootCause> {
     let node_count = world.scenario().nodes;
     let primary = |view: u64| NodeId((view % u64::from(node_count)) as u8);
     let is_skipped = |view: &u64| !available.contains(primary(*view));
-    let last_led_view =
-        world.leaderships().iter().rev().take(node_count.into()).map(|leadership| leadership.epoch).max()?;
+
+    let recent_leaderships = world.leaderships().iter().rev().take(node_count.into());
+    let last_led_view = recent_leaderships.map(|leadership| leadership.epoch).max()?;
     let next_view = view_of_quorum(world)?.max(last_led_view + 1);
     // Find the consecutive views around `next_view` whose primaries are all unavailable.
     let first_view = (last_led_view + 1..=next_view).rev().take_while(is_skipped).last()?;
@@ -65,20 +66,18 @@ pub fn old_leader(world: &World) -> Option<RootCause> {
     if world.network().is_fully_connected() || world.scenario().protocol.model().all_to_all {
         return None;
     }
+    // Stop unless a connected quorum lacks a leader.
     available_without_leader(world)?;
-    let network = world.network();
+
     let participants = participants(world);
     let (_, leader) = crate::diagnosis::newest_leader(world)?;
-    let follows = |node: &NodeId| {
-        let known_leader = world.cluster().summary(*node).and_then(|summary| summary.leader);
-        // Heartbeats that are slowed down can miss the timeout.
-        known_leader == Some(leader) && !network.blocked(leader, *node) && network.slowness(leader, *node) == 0
-    };
-    let followers: NodeSet = participants.without(leader).iter().filter(follows).collect();
+    let followers: NodeSet = participants.without(leader).iter().filter(|node| follows(world, *node, leader)).collect();
     let others = participants.without(leader).difference(followers);
     if followers.is_empty() || world.largest_neighborhood(others).len() >= world.quorum() {
         return None;
     }
+
+    let network = world.network();
     let reaches_a_follower = |node: &NodeId| followers.iter().any(|follower| !network.blocked(*node, follower));
     let rejected: NodeSet = others.iter().filter(reaches_a_follower).collect();
     // Without pre-vote, a candidate's higher epoch makes the followers abandon the leader. A deliberately broken
@@ -87,10 +86,18 @@ pub fn old_leader(world: &World) -> Option<RootCause> {
     (rejected.is_empty() || has_pre_vote).then_some(RootCause::OldLeader { leader, followers, rejected })
 }
 
+/// Returns whether `node` accepts `leader` and receives its heartbeats on time. Slowed ones can miss the timeout.
+fn follows(world: &World, node: NodeId, leader: NodeId) -> bool {
+    let network = world.network();
+    let known_leader = world.cluster().summary(node).and_then(|summary| summary.leader);
+    known_leader == Some(leader) && !network.blocked(leader, node) && network.slowness(leader, node) == 0
+}
+
 /// Detects that no available node can win an election, because each needs the vote of a node with a more up-to-date log
 /// (Ongaro and Ousterhout 2014, §5.4.1).
 pub fn outdated_candidates(world: &World) -> Option<RootCause> {
-    if !world.scenario().protocol.model().commits_own_epoch {
+    let is_raft = world.scenario().protocol.model().commits_own_epoch;
+    if !is_raft {
         return None;
     }
     let candidates = available_without_leader(world)?;

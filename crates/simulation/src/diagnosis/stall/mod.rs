@@ -75,17 +75,28 @@ fn root_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause>
     if is_starting || has_decided {
         return None;
     }
-    if let Some(blocked) = blocked_broadcast(world).or_else(|| diagnosis.filter(|diagnosis| diagnosis.stuck).cloned()) {
+
+    if let Some(blocked) = blocked_broadcast(world) {
         return Some(RootCause::Blocked(blocked));
     }
+    if let Some(diagnosis) = diagnosis
+        && diagnosis.stuck
+    {
+        return Some(RootCause::Blocked(diagnosis.clone()));
+    }
+
     // Elapsed time is meaningless under a manual scheduler, and synchronous rounds end on time even without messages.
     if world.network().manual() || protocol.timing == TimingModel::Synchronous || !has_work(world) {
         return None;
     }
-    if world.scenario().nodes > 1 && world.is_held_up() {
+
+    // These causes are certain enough to be reported before a client has waited long.
+    let uses_network = world.scenario().nodes > 1;
+    let adversary_is_active = world.is_held_up();
+    if uses_network && adversary_is_active {
         return Some(RootCause::Adversary);
     }
-    if world.scenario().nodes > 1 && world.is_unstable() {
+    if uses_network && world.is_unstable() {
         return Some(RootCause::Unstable);
     }
     if let Some(old_leader) = leaders::old_leader(world) {
@@ -155,11 +166,7 @@ fn persistent_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<Root
     if !world.lying().is_empty() && !world.can_progress() {
         return Some(RootCause::Byzantine(world.lying()));
     }
-    let is_persistent = |diagnosis: &&Diagnosis| matches!(diagnosis.kind, Cause::HeldMessage | Cause::OlderEntry);
-    let diagnosed = diagnosis.filter(is_persistent).cloned();
-    if let Some(diagnosis) =
-        diagnosed.or_else(|| long_wait::unreachable_leader(world)).or_else(|| long_wait::timing_breach(world))
-    {
+    if let Some(diagnosis) = lasting_diagnosis(world, diagnosis) {
         return Some(RootCause::Diagnosed(diagnosis));
     }
     if let Some(outdated) = leaders::outdated_candidates(world) {
@@ -171,6 +178,17 @@ fn persistent_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<Root
     }
     let needs_quorum = world.scenario().protocol.problem != Problem::Broadcast;
     (needs_quorum && has_partial_cuts(world, world.running())).then_some(RootCause::PartialCuts)
+}
+
+/// Returns a diagnosis that will not change while the stall lasts: the `current` one if it qualifies, and otherwise a
+/// problem in the scenario's setup.
+fn lasting_diagnosis(world: &World, current: Option<&Diagnosis>) -> Option<Diagnosis> {
+    if let Some(current) = current
+        && matches!(current.kind, Cause::HeldMessage | Cause::OlderEntry)
+    {
+        return Some(current.clone());
+    }
+    long_wait::unreachable_leader(world).or_else(|| long_wait::timing_breach(world))
 }
 
 /// Returns the cause of a long wait that no fault explains. This applies only to replicated logs: in other protocols a

@@ -2,7 +2,7 @@
 //! ([`Verb`]s). The explanation of a stall promises progress only if no such fault remains.
 
 use super::{has_partial_cuts, leaders, slowed_nodes};
-use crate::diagnosis::lost_disks;
+use crate::diagnosis::quorum;
 use crate::scenario::Verb;
 use crate::simulation::{TimingAssumption, TooManyLiars, World};
 use consensus_protocols::protocol::{NodeSet, Problem};
@@ -35,7 +35,7 @@ impl RemainingFault {
     pub fn after(world: &World, remedy: &[Verb]) -> Option<RemainingFault> {
         let revived = revived_by(remedy);
         let running = world.running().union(revived);
-        let voters = leaders::participants(world).union(revived).difference(lost_disks::learners(world));
+        let voters = leaders::participants(world).union(revived).difference(quorum::learners(world));
         if voters.len() < world.quorum() {
             return Some(RemainingFault::TooFewVoters);
         }

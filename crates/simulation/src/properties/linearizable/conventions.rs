@@ -3,7 +3,7 @@
 //! A history file does not state its conventions, and the system under test may follow different ones.
 
 use super::history::{Action, Datum, End, History, NULL, Operation, ValueId};
-use super::register::{ExplanationBudget, RegisterHistory};
+use super::register::{Completion, END_OF_HISTORY, ExplanationBudget, RegisterHistory};
 use super::search::SearchResult;
 use super::sources::{Source, observed};
 use super::{Conflict, Witness, explanation};
@@ -53,23 +53,24 @@ fn linearization_notes(history: &History, order: &[u32]) -> Vec<&'static str> {
     notes
 }
 
-/// Returns the operations of `conflict` that complete on the last line of its prefix, as sorted pairs of the
-/// completion's position in the history and the operation's id.
-pub(super) fn ends_on_last_line(history: &History, conflict: &Conflict) -> Vec<(u32, u32)> {
-    let end = |id: &u32| Some((history.operations.get(*id as usize)?.end.position()?, *id));
-    let mut ends: Vec<_> = conflict
-        .operations
-        .iter()
-        .filter_map(end)
-        .filter(|(position, _)| history.line(*position) == conflict.prefix)
-        .collect();
-    ends.sort_unstable();
-    ends
+/// Returns the completions of the operations of `conflict` on the last line of its prefix, in real-time order.
+pub(super) fn ends_on_last_line(history: &History, conflict: &Conflict) -> Vec<Completion> {
+    let mut completions = Vec::new();
+    for &id in &conflict.operations {
+        if let Some(operation) = history.operations.get(id as usize)
+            && let Some(position) = operation.end.position()
+            && history.line(position) == conflict.prefix
+        {
+            completions.push(Completion { position, id });
+        }
+    }
+    completions.sort_unstable();
+    completions
 }
 
 /// Returns whether an operation of `conflict` fails within its prefix. Later failures cannot affect the conflict.
 fn depends_on_failure(history: &History, conflict: &Conflict) -> bool {
-    let until = ends_on_last_line(history, conflict).last().map_or(0, |(position, _)| *position);
+    let until = ends_on_last_line(history, conflict).last().map_or(0, |completion| completion.position);
     let mut operations = conflict.operations.iter().filter_map(|id| history.operations.get(*id as usize));
     operations.any(|operation| matches!(operation.end, End::Fail(position) if position <= until))
 }
@@ -90,36 +91,67 @@ pub(super) fn initial_value_clause(
         NULL => "registers are assumed to start empty".to_owned(),
         initial => format!("registers are assumed to start with {}", explanation::value(history, initial)),
     };
-    // If the conflict is a single `cas` that did not find the initial value, any other initial value may resolve it.
-    let mut may_matter = matches!(core, [only] if matches!(history.operations[*only as usize].action,
-        Action::Cas { old, swapped: false, .. } if old == history.initial));
+
+    let mut may_matter = is_lone_failed_cas(history, core);
     let mut refuted = None;
     for value in plausible_initial_values(register, core, sources).into_iter().take(MAX_INITIAL_VALUES) {
-        match register.search_from(value, &[], budget) {
-            SearchResult::Order(_) => {}
-            SearchResult::Inconclusive => {
-                may_matter = true;
-                continue;
-            }
-            SearchResult::NotLinearizable { .. } => continue,
-        }
         let value_text = explanation::value(history, value);
-        let prefix_verdict = is_linearizable_from(history, registers, value, register.until, budget);
-        let full_verdict = is_linearizable_from(history, registers, value, u32::MAX, budget);
-        match (prefix_verdict, full_verdict) {
-            (Some(false), _) | (_, Some(false)) => refuted = refuted.or(Some(value_text)),
-            (None, None) => may_matter = true,
-            _ => {
+        match try_initial_value(register, registers, value, budget) {
+            Trial::ConflictRemains => {}
+            Trial::Inconclusive => may_matter = true,
+            Trial::ConflictsElsewhere => refuted = refuted.or(Some(value_text)),
+            Trial::Resolves => {
                 return Some(format!(
                     "; {assumption}, and a first value of {value_text} would explain the history up to there"
                 ));
             }
         }
     }
+
     if may_matter {
         return Some(format!("; {assumption}"));
     }
     refuted.map(|value| format!("; even if registers start with {value}, the history is not linearizable"))
+}
+
+/// Returns whether the conflict is a single `cas` that did not find the initial value. Any other initial value may
+/// resolve such a conflict.
+fn is_lone_failed_cas(history: &History, core: &[u32]) -> bool {
+    let [id] = core else { return false };
+    let action = history.operations[*id as usize].action;
+    matches!(action, Action::Cas { old, swapped: false, .. } if old == history.initial)
+}
+
+/// What happens to a conflict if the registers start with another value.
+enum Trial {
+    ConflictRemains,
+    /// The conflict disappears, but there is another one, later or on another register.
+    ConflictsElsewhere,
+    /// The history becomes linearizable at least up to the end of the conflict.
+    Resolves,
+    Inconclusive,
+}
+
+/// Checks the history again with another initial value: first the conflicting `register`, then all `registers`.
+fn try_initial_value(
+    register: &RegisterHistory<'_>,
+    registers: &[Vec<u32>],
+    initial: ValueId,
+    budget: &mut ExplanationBudget,
+) -> Trial {
+    match register.search_from(initial, &[], budget) {
+        SearchResult::Order(_) => {}
+        SearchResult::Inconclusive => return Trial::Inconclusive,
+        SearchResult::NotLinearizable { .. } => return Trial::ConflictRemains,
+    }
+
+    let prefix_verdict = is_linearizable_from(register.history, registers, initial, register.until, budget);
+    let full_verdict = is_linearizable_from(register.history, registers, initial, END_OF_HISTORY, budget);
+    match (prefix_verdict, full_verdict) {
+        (Some(false), _) | (_, Some(false)) => Trial::ConflictsElsewhere,
+        (None, None) => Trial::Inconclusive,
+        _ => Trial::Resolves,
+    }
 }
 
 /// Returns whether the history up to position `until` is linearizable if every register starts with `initial`, or
@@ -147,13 +179,21 @@ fn is_linearizable_from(
 /// common default (`""`, 0 or `false`).
 fn plausible_initial_values(register: &RegisterHistory<'_>, core: &[u32], sources: &[Source]) -> IndexSet<ValueId> {
     let history = register.history;
-    let is_default = |value: ValueId| {
-        history.is_blank(value) || matches!(history.values[value as usize], Datum::Integer(0) | Datum::Bool(false))
-    };
-    let plausible = |id: &u32| {
-        let value = observed(history.operations[*id as usize].action)?;
-        let is_written = sources.iter().any(|source| source.reader == *id && !register.has_failed(source.write));
-        (value != history.initial && (!is_written || is_default(value))).then_some(value)
-    };
-    core.iter().filter_map(plausible).collect()
+    let mut candidates = IndexSet::new();
+    for &id in core {
+        let Some(value) = observed(history.operations[id as usize].action) else { continue };
+        if value == history.initial {
+            continue;
+        }
+
+        let is_written = sources.iter().any(|source| source.reader == id && !register.has_failed(source.write));
+        if !is_written || is_common_default(history, value) {
+            candidates.insert(value);
+        }
+    }
+    candidates
+}
+
+fn is_common_default(history: &History, value: ValueId) -> bool {
+    history.is_blank(value) || matches!(history.values[value as usize], Datum::Integer(0) | Datum::Bool(false))
 }

@@ -28,59 +28,98 @@ pub(super) fn conflict(
     sources: &[Source],
     stale: Option<StaleRead>,
 ) -> String {
-    let describer = Describer(register.history);
+    let describer = Describer { history: register.history };
     let operation = describer.operation(last);
     let key = register.history.keys[operation.key as usize].as_ref();
     let on_register = key.map_or(String::new(), |key| format!(" on register {key:?}"));
     let others: Vec<u32> = core.iter().copied().filter(|id| *id != last).collect();
-    let head = format!("{}: {}{on_register}", register.history.location(register.until), describer.outcome(operation));
-    if let Some((old, Source { reader, write })) = inversion(register.history, last, &others, sources) {
-        let read = describer.located_outcome(reader);
-        let newer = describer.invocation(write);
-        let older = describer.located_outcome(old);
+    let location = register.history.location(register.until);
+    let outcome = format!("{location}: {}{on_register}", describer.outcome(operation));
+
+    if let Some(inversion) = find_inversion(register.history, last, &others, sources) {
+        let read = describer.located_outcome(inversion.earlier_read);
+        let newer = describer.invocation(inversion.new_write);
+        let older = describer.located_outcome(inversion.old_write);
         return format!(
-            "{head}, but {read} before this operation began, and that value is newer: {newer} after {older}"
+            "{outcome}, but {read} before this operation began, and that value is newer: {newer} after {older}"
         );
     }
-    let reason = match stale.filter(|stale| stale.reader == last) {
-        Some(StaleRead { replaced_by: Some(other), .. }) => format!(
-            "but {} before this operation began, and no write of {} can have taken effect in between",
-            describer.located_outcome(other),
-            describer.observed(operation)
-        ),
-        Some(StaleRead { value, .. }) => match failed_write(register, value) {
-            Some(write) => format!(
-                "but every write of {} had failed: {}",
-                describer.value(value),
-                describer.located_outcome(write)
-            ),
-            None if matches!(operation.action, Action::Read(_)) => "which nobody had written".to_owned(),
-            None => format!("but nobody had written {}", describer.value(value)),
-        },
-        None if others.is_empty() => "and no order of the operations up to there explains it".to_owned(),
-        None if matches!(operation.end, End::Fail(_)) => {
+
+    let reason = match stale {
+        Some(stale) if stale.reader == last => stale_read_clause(register, stale),
+        _ if others.is_empty() => "and no order of the operations up to there explains it".to_owned(),
+        _ if matches!(operation.end, End::Fail(_)) => {
             format!("but only its effect explains that {}", describer.list(&others))
         }
-        None => format!("and no order of the operations explains both this and that {}", describer.list(&others)),
+        _ => format!("and no order of the operations explains both this and that {}", describer.list(&others)),
     };
-    let pending: IndexSet<u32> =
-        sources.iter().map(|source| source.write).filter(|write| register.ends_at(*write).is_none()).collect();
-    let pending: Vec<String> =
-        pending.iter().take(MAX_LISTED_OPERATIONS).map(|write| describer.invocation(*write)).collect();
-    let pending = if pending.is_empty() { String::new() } else { format!("; {}", pending.join(", and ")) };
-    format!("{head}, {reason}{pending}")
+    format!("{outcome}, {reason}{}", pending_writes_clause(register, sources))
 }
 
-/// Detects a new/old inversion: `last` reads an old value after another read has returned a newer one, and `others`
-/// consists of exactly that read and the old write. Returns the old write, and the earlier read with its source.
-fn inversion(history: &History, last: u32, others: &[u32], sources: &[Source]) -> Option<(u32, Source)> {
-    let operation = |id: u32| history.operations[id as usize];
-    let precedes = |one, other| matches!(operation(one).end, End::Ok(at) if at < operation(other).invoked);
-    let old = sources.iter().find(|source| source.reader == last)?.write;
-    let new = *sources.iter().find(|source| others == [old, source.reader] || others == [source.reader, old])?;
-    let Action::Read(value) = operation(new.reader).action else { return None };
-    let differs = observed(operation(last).action) != Some(value);
-    (differs && precedes(old, new.write) && precedes(new.reader, last)).then_some((old, new))
+/// Explains why the register cannot have held the value that a stale read observed.
+fn stale_read_clause(register: &RegisterHistory<'_>, stale: StaleRead) -> String {
+    let describer = Describer { history: register.history };
+    let reader = describer.operation(stale.reader);
+    if let Some(other) = stale.replaced_by {
+        return format!(
+            "but {} before this operation began, and no write of {} can have taken effect in between",
+            describer.located_outcome(other),
+            describer.observed(reader)
+        );
+    }
+
+    let value = describer.value(stale.value);
+    match failed_write(register, stale.value) {
+        Some(write) => format!("but every write of {value} had failed: {}", describer.located_outcome(write)),
+        None if matches!(reader.action, Action::Read(_)) => "which nobody had written".to_owned(),
+        None => format!("but nobody had written {value}"),
+    }
+}
+
+/// Lists the observed writes that had not completed yet. Returns an empty string if there are none.
+fn pending_writes_clause(register: &RegisterHistory<'_>, sources: &[Source]) -> String {
+    let writes = sources.iter().map(|source| source.write);
+    let pending: IndexSet<u32> = writes.filter(|write| register.ends_at(*write).is_none()).collect();
+    if pending.is_empty() {
+        return String::new();
+    }
+
+    let describer = Describer { history: register.history };
+    let clauses: Vec<String> =
+        pending.iter().take(MAX_LISTED_OPERATIONS).map(|write| describer.invocation(*write)).collect();
+    format!("; {}", clauses.join(", and "))
+}
+
+/// A new/old inversion: an operation observes `old_write`, although `earlier_read` has already observed `new_write`.
+struct Inversion {
+    old_write: u32,
+    new_write: u32,
+    earlier_read: u32,
+}
+
+/// Finds an inversion that ends with `last`, if the `others` in conflict are just the old write and the earlier read.
+fn find_inversion(history: &History, last: u32, others: &[u32], sources: &[Source]) -> Option<Inversion> {
+    let old_write = sources.iter().find(|source| source.reader == last)?.write;
+    let earlier_read = match *others {
+        [first, second] if first == old_write => second,
+        [first, second] if second == old_write => first,
+        _ => return None,
+    };
+    let new_write = sources.iter().find(|source| source.reader == earlier_read)?.write;
+
+    let Action::Read(new_value) = history.operations[earlier_read as usize].action else { return None };
+    if observed(history.operations[last as usize].action) == Some(new_value) {
+        return None;
+    }
+
+    let is_inverted = precedes(history, old_write, new_write) && precedes(history, earlier_read, last);
+    is_inverted.then_some(Inversion { old_write, new_write, earlier_read })
+}
+
+/// Returns whether the operation `first` succeeded before `second` was invoked.
+fn precedes(history: &History, first: u32, second: u32) -> bool {
+    let invoked = history.operations[second as usize].invoked;
+    matches!(history.operations[first as usize].end, End::Ok(completed) if completed < invoked)
 }
 
 /// Returns the last operation that tried to write `value` and failed.
@@ -98,20 +137,22 @@ fn failed_write(register: &RegisterHistory<'_>, value: ValueId) -> Option<u32> {
 
 /// Formats a value in the notation of the history file.
 pub(super) fn value(history: &History, id: ValueId) -> String {
-    Describer(history).value(id)
+    Describer { history }.value(id)
 }
 
 /// Formats the operations and values of a history.
-struct Describer<'a>(&'a History);
+struct Describer<'a> {
+    history: &'a History,
+}
 
 impl Describer<'_> {
     fn operation(&self, id: u32) -> Operation {
-        self.0.operations[id as usize]
+        self.history.operations[id as usize]
     }
 
     fn value(&self, id: ValueId) -> String {
-        match self.0.values.get(id as usize).unwrap_or(&Datum::Null) {
-            Datum::Null if self.0.notation == Notation::Json => "null".to_owned(),
+        match self.history.values.get(id as usize).unwrap_or(&Datum::Null) {
+            Datum::Null if self.history.notation == Notation::Json => "null".to_owned(),
             Datum::Null => "nil".to_owned(),
             Datum::Bool(flag) => flag.to_string(),
             Datum::Integer(integer) => integer.to_string(),
@@ -143,11 +184,9 @@ impl Describer<'_> {
     /// Describes an invocation: "process 2 began to write 1 (line 5)".
     fn invocation(&self, id: u32) -> String {
         let operation = self.operation(id);
-        let clause = self
-            .clause(Operation { action: without_result(operation.action), ..operation }, |_, infinitive| {
-                format!("began to {infinitive}")
-            });
-        format!("{clause} ({})", self.0.location(operation.invoked))
+        let attempt = Operation { action: without_result(operation.action), ..operation };
+        let clause = self.clause(attempt, |_, infinitive| format!("began to {infinitive}"));
+        format!("{clause} ({})", self.history.location(operation.invoked))
     }
 
     /// Describes an operation. `verb` builds the verb phrase from the past tense and the infinitive.
@@ -170,7 +209,7 @@ impl Describer<'_> {
         format!(
             "{} ({})",
             self.outcome(operation),
-            self.0.location(operation.end.position().unwrap_or(operation.invoked))
+            self.history.location(operation.end.position().unwrap_or(operation.invoked))
         )
     }
 

@@ -244,12 +244,15 @@ impl History {
     /// Returns where the entry at `position` is in the file.
     pub(super) fn location(&self, position: u32) -> Location {
         let line = self.line(position);
-        let first = self.lines.partition_point(|other| *other < line);
+        let first_on_line = self.lines.partition_point(|other| *other < line);
         let entries_per_record = if self.whole_operations { 2 } else { 1 };
-        if self.lines.get(first + entries_per_record) != Some(&line) {
+        let has_second_record = self.lines.get(first_on_line + entries_per_record) == Some(&line);
+        if !has_second_record {
             return Location { line, entry: None };
         }
-        Location { line, entry: Some((self.index_in_file(position) - first) / entries_per_record + 1) }
+
+        let records_before = (self.index_in_file(position) - first_on_line) / entries_per_record;
+        Location { line, entry: Some(records_before + 1) }
     }
 
     pub(super) fn is_blank(&self, value: ValueId) -> bool {
@@ -317,35 +320,51 @@ impl History {
             None if cas_ok => return Err(EntryError::CasWithoutResult),
             _ => {}
         }
-        let mut action = operation.action;
-        match (&mut action, entry.kind) {
-            (Action::Read(returned), Kind::Ok) => {
-                *returned = self.intern_value(entry.value.ok_or(EntryError::ReadCompletedWithoutValue)?)?;
-                let is_porcupine = self.notation != Notation::Json || self.whole_operations;
-                if operation.function == Function::Get && is_porcupine && self.is_blank(*returned) {
-                    action = Action::ReadBlank(*returned);
-                }
-            }
-            (Action::Read(_), _) => {}
-            (written, _) => {
-                if !matches!(entry.value, None | Some(Json::Null))
-                    && self.invoked_action(operation.function, entry.value)? != *written
-                {
-                    return Err(EntryError::ValueMismatch { invoked: self.location(operation.invoked) });
-                }
-            }
-        }
-        if let (Action::Cas { swapped, .. }, Some(result)) = (&mut action, entry.result) {
-            *swapped = result;
-        }
+
         let end = match entry.kind {
             Kind::Ok => End::Ok(position),
             Kind::Fail => End::Fail(position),
             Kind::Info | Kind::Invoke => End::Open,
         };
+        let action = self.completed_action(operation, entry)?;
         self.operations[index as usize] = Operation { action, end, ..operation };
         self.open.swap_remove(&process);
         Ok(())
+    }
+
+    /// Returns the action of `operation` with the result that its `completion` reports.
+    fn completed_action(&mut self, operation: Operation, completion: Entry) -> Result<Action, EntryError> {
+        if matches!(operation.action, Action::Read(_)) {
+            return match completion.kind {
+                Kind::Ok => self.successful_read(operation.function, completion.value),
+                _ => Ok(operation.action),
+            };
+        }
+
+        let repeats_value = !matches!(completion.value, None | Some(Json::Null));
+        if repeats_value {
+            let repeated = self.invoked_action(operation.function, completion.value)?;
+            if repeated != operation.action {
+                return Err(EntryError::ValueMismatch { invoked: self.location(operation.invoked) });
+            }
+        }
+        match (operation.action, completion.result) {
+            (Action::Cas { old, new, .. }, Some(swapped)) => Ok(Action::Cas { old, new, swapped }),
+            _ => Ok(operation.action),
+        }
+    }
+
+    /// Returns the action of a read that returned `value`.
+    fn successful_read(&mut self, function: Function, value: Option<Json>) -> Result<Action, EntryError> {
+        let value = value.ok_or(EntryError::ReadCompletedWithoutValue)?;
+        let id = self.intern_value(value)?;
+
+        // In the formats that the Porcupine checker uses, a `get` of a missing key returns the empty string.
+        let is_porcupine = self.notation != Notation::Json || self.whole_operations;
+        if function == Function::Get && is_porcupine && self.is_blank(id) {
+            return Ok(Action::ReadBlank(id));
+        }
+        Ok(Action::Read(id))
     }
 
     fn intern_key(&mut self, key: Option<String>) -> u32 {
@@ -363,13 +382,11 @@ impl History {
             Arc::make_mut(&mut self.values).push(Datum::Null);
             self.value_ids.insert(Datum::Null, NULL);
         }
-        let integer = |number: &serde_json::Number| {
-            number.as_i128().or_else(|| number.to_string().strip_suffix(".0")?.parse::<i32>().ok().map(i128::from))
-        };
+
         let datum = match value {
             Json::Null => return Ok(NULL),
             Json::Bool(flag) => Datum::Bool(flag),
-            Json::Number(number) => Datum::Integer(integer(&number).ok_or(EntryError::UnsupportedNumber)?),
+            Json::Number(number) => Datum::Integer(to_integer(&number).ok_or(EntryError::UnsupportedNumber)?),
             Json::String(text) => Datum::Text(text.into()),
             Json::Array(_) | Json::Object(_) => return Err(EntryError::UnsupportedValue),
         };
@@ -381,4 +398,13 @@ impl History {
         self.value_ids.insert(datum, id);
         Ok(id)
     }
+}
+
+/// Converts a JSON number to an integer. A small whole number may also be written as a float, such as `3.0`.
+fn to_integer(number: &serde_json::Number) -> Option<i128> {
+    if let Some(integer) = number.as_i128() {
+        return Some(integer);
+    }
+    let whole: i32 = number.to_string().strip_suffix(".0")?.parse().ok()?;
+    Some(whole.into())
 }

@@ -4,7 +4,7 @@
 //! further searches, which have their own budget.
 
 use super::history::History;
-use super::register::{ExplanationBudget, INITIAL_WRITE, RegisterHistory};
+use super::register::{Completion, END_OF_HISTORY, ExplanationBudget, INITIAL_WRITE, RegisterHistory};
 use super::search::{RegisterSearch, SearchResult};
 use super::{Conflict, Verdict, Witness, conventions, explanation, sources};
 use std::borrow::Borrow;
@@ -63,15 +63,24 @@ impl<H: Borrow<History>> Judge<H> {
         for (id, operation) in (0..).zip(operations) {
             operation_ids[operation.key as usize].push(id);
         }
-        // Small registers first, so that a hard one leaves only harder ones unsettled.
+
+        // Search the smallest registers first, before a large one can use up the step limit.
         let mut waiting: Vec<usize> = (0..keys.len()).collect();
         waiting.sort_by_key(|key| std::cmp::Reverse((operation_ids[*key].len(), *key)));
         let progress = Progress { operations: operations.len() as u32, most_steps: steps, ..Progress::default() };
         let mut judge =
             Judge { history, operation_ids, waiting, search: None, orders: Vec::new(), refuted: None, progress };
-        let stale = |key| Some(Refuted { key, from: 0, hint: judge.register(key, u32::MAX).stale_read()?.returned });
-        judge.refuted = (0..judge.operation_ids.len()).filter_map(stale).min_by_key(|refuted| refuted.hint);
+        judge.refuted = judge.earliest_stale_read();
         judge
+    }
+
+    /// Finds the register with the earliest stale read, which takes no search.
+    fn earliest_stale_read(&self) -> Option<Refuted> {
+        let refuted = (0..self.operation_ids.len()).filter_map(|key| {
+            let stale = self.register(key, END_OF_HISTORY).stale_read()?;
+            Some(Refuted { key, from: 0, hint: stale.returned })
+        });
+        refuted.min_by_key(|register| register.hint)
     }
 
     /// Returns the history that is being checked.
@@ -85,7 +94,7 @@ impl<H: Borrow<History>> Judge<H> {
         while steps_left > 0 && self.refuted.is_none() {
             let Some(&key) = self.waiting.last() else { break };
             let mut search = self.search.take().unwrap_or_else(|| {
-                RegisterSearch::new(&self.register(key, u32::MAX).calls(&[]), self.history().values.clone())
+                RegisterSearch::new(&self.register(key, END_OF_HISTORY).calls(&[]), self.history().values.clone())
             });
             let before = steps_left;
             match search.run(&mut steps_left) {
@@ -105,11 +114,14 @@ impl<H: Borrow<History>> Judge<H> {
 
     /// Returns how far the search has come.
     pub fn progress(&self) -> Progress {
-        let passed_in_current = self.search.as_ref().zip(self.waiting.last()).map_or(0, |(search, key)| {
-            let invoked = |id: &u32| self.history().operations[*id as usize].invoked;
-            self.operation_ids[*key].partition_point(|id| invoked(id) < search.deepest())
-        });
-        Progress { passed: self.progress.passed + passed_in_current as u32, ..self.progress }
+        let mut progress = self.progress;
+        if let Some(search) = &self.search
+            && let Some(&key) = self.waiting.last()
+        {
+            let is_covered = |id: &u32| self.history().operations[*id as usize].invoked < search.deepest();
+            progress.passed += self.operation_ids[key].partition_point(is_covered) as u32;
+        }
+        progress
     }
 
     /// Returns whether the history is linearizable, or `None` if that is not known.
@@ -152,13 +164,18 @@ impl<H: Borrow<History>> Judge<H> {
     /// Returns the register of `conflict` up to the end of its prefix, and the operation that completes there.
     fn prefix(&self, conflict: &Conflict) -> Option<(RegisterHistory<'_>, u32)> {
         let history = self.history();
-        let ends = conventions::ends_on_last_line(history, conflict);
-        let prefixes =
-            ends.iter().map(|&(at, id)| (self.register(history.operations[id as usize].key as usize, at), id));
+        let completions = conventions::ends_on_last_line(history, conflict);
+
         // Several entries can share the last line. The prefix ends at the first of them that causes a conflict.
         let mut budget = self.explanation_budget();
-        let mut earlier = prefixes.clone().take(ends.len().saturating_sub(1));
-        earlier.find(|(register, _)| register.conflicts(&[], &mut budget)).or_else(|| prefixes.clone().next_back())
+        for completion in &completions {
+            let key = history.operations[completion.id as usize].key as usize;
+            let register = self.register(key, completion.position);
+            if completions.last() == Some(completion) || register.conflicts(&[], &mut budget) {
+                return Some((register, completion.id));
+            }
+        }
+        None
     }
 
     fn register(&self, key: usize, until: u32) -> RegisterHistory<'_> {
@@ -171,25 +188,33 @@ impl<H: Borrow<History>> Judge<H> {
         ExplanationBudget { attempt, remaining: attempt.saturating_mul(ATTEMPTS).min(MAX_EXPLANATION_STEPS) }
     }
 
-    /// Finds the earliest conflict among all registers, minimises it and describes it.
-    fn conflict(&self, Refuted { mut key, from, hint }: Refuted) -> Conflict {
+    /// Returns the key of the register that stops being linearizable first, and the completion at which it does.
+    fn earliest_conflict(&self, Refuted { mut key, from, hint }: Refuted) -> (usize, Completion) {
         let mut budget = self.explanation_budget();
-        let (mut last, mut position) = self.register(key, u32::MAX).shortest_prefix(from, hint, &mut budget);
-        // Another register conflicts first only if it does so in a shorter prefix.
+        let mut earliest = self.register(key, END_OF_HISTORY).shortest_prefix(from, hint, &mut budget);
         for &other in self.waiting.iter().rev() {
-            let register = self.register(other, position - 1);
+            // Only a conflict before the earliest known one is of interest.
+            let register = self.register(other, earliest.position - 1);
             if other != key
                 && let SearchResult::NotLinearizable { from, hint } = register.search(&[], &mut budget)
             {
                 key = other;
-                (last, position) = register.shortest_prefix(from, hint, &mut budget);
+                earliest = register.shortest_prefix(from, hint, &mut budget);
             }
         }
+        (key, earliest)
+    }
+
+    /// Narrows the earliest conflict down to its core (the operations that cause it) and their sources (the writes that
+    /// they observed), and describes it.
+    fn conflict(&self, refuted: Refuted) -> Conflict {
+        let (key, Completion { position, id: last }) = self.earliest_conflict(refuted);
         let history = self.history();
         let register = self.register(key, position);
         let stale = register.stale_read();
         let core = register.core(last, stale, &mut self.explanation_budget());
         let sources = sources::find(&register, last, &core, &mut self.explanation_budget());
+
         let mut why = explanation::conflict(&register, last, &core, &sources, stale);
         why.extend(conventions::initial_value_clause(
             &register,
@@ -198,6 +223,7 @@ impl<H: Borrow<History>> Judge<H> {
             &sources,
             &mut self.explanation_budget(),
         ));
+
         let mut operations: Vec<u32> = core.into_iter().chain(sources.iter().map(|source| source.write)).collect();
         operations.sort_unstable();
         operations.dedup();

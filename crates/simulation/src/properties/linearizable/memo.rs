@@ -10,6 +10,7 @@ const MAX_WORDS: usize = 48 << 20;
 const NO_ENTRY: u32 = u32::MAX;
 /// An entry starts with its hash, the offset of the bucket's next entry, and the lengths of its key and spent list.
 const HEADER_WORDS: usize = 4;
+const NEXT_ENTRY_WORD: usize = 1;
 const INITIAL_BUCKETS: usize = 256;
 const GROWTH_FACTOR: usize = 4;
 /// Comparing this many words counts as one step of the search.
@@ -81,7 +82,7 @@ impl Memo {
         while start < self.words.len() {
             let [hash, _, key_length, spent_length] = self.header(start);
             let bucket = self.bucket(hash);
-            self.words[start + 1] = self.buckets[bucket];
+            self.words[start + NEXT_ENTRY_WORD] = self.buckets[bucket];
             self.buckets[bucket] = start as u32;
             start += HEADER_WORDS + key_length as usize + spent_length as usize;
         }
@@ -98,13 +99,18 @@ impl Memo {
 
 /// Returns whether `less` has used no more open calls than `more` in every class.
 fn spends_no_more(less: &[u32], more: &[u32]) -> bool {
-    let mut more = more.as_chunks::<2>().0.iter();
-    less.as_chunks::<2>().0.iter().all(|[class, count]| {
-        let candidate = more.find(|[other_class, _]| other_class >= class);
+    let (less_pairs, _) = less.as_chunks::<2>();
+    let (more_pairs, _) = more.as_chunks::<2>();
+
+    // Both lists are sorted by class, so one pass over each is enough.
+    let mut remaining = more_pairs.iter();
+    less_pairs.iter().all(|[class, count]| {
+        let candidate = remaining.find(|[other_class, _]| other_class >= class);
         candidate.is_some_and(|[other_class, other_count]| other_class == class && other_count >= count)
     })
 }
 
+/// Hashes by multiplying and shifting. The seed is the golden ratio, and the multiplier is from MurmurHash3.
 fn hash_key(key: &[u32]) -> u32 {
     let mut hash = 0x9e37_79b9_7f4a_7c15_u64;
     for &word in key {

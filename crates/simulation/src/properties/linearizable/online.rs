@@ -45,8 +45,7 @@ pub enum Answer {
 /// The search over all objects: each register, and the length of the log.
 #[derive(Clone, Debug, Default)]
 pub struct OnlineSearch {
-    /// Indexed by [`object_key`].
-    objects: PersistentMap<(Option<Value>, bool), Object>,
+    objects: PersistentMap<ObjectKey, Object>,
     /// The sequence number of the latest invocation or response.
     position: u32,
     steps: u64,
@@ -56,7 +55,7 @@ impl OnlineSearch {
     /// Records the invocation of operation `id`.
     pub fn invoked(&mut self, id: u32, operation: Operation) {
         self.position += 1;
-        let object = self.objects.entry(object_key(operation), Object::default()).0;
+        let (object, _) = self.objects.entry(object_key(operation), Object::default());
         let member =
             TrackedOperation { id, action: operation.action, invoked: self.position, returned: None, index: None };
         object.pending.insert(id, object.members.len());
@@ -77,7 +76,9 @@ impl OnlineSearch {
             return Answer::Explained;
         }
         object.members[member].returned = Some((self.position, reply));
-        if object.next_stale_check.is_none() {
+
+        let search_gave_up = object.next_stale_check.is_some();
+        if !search_gave_up {
             match object.explain(member, reply, &mut self.steps) {
                 Answer::Unsettled => {}
                 answer => return answer,
@@ -87,9 +88,15 @@ impl OnlineSearch {
     }
 }
 
-/// Identifies the object that `operation` acts on, as `(key, is_log)`.
-fn object_key(operation: Operation) -> (Option<Value>, bool) {
-    (operation.key, matches!(operation.action, Action::Append(_)))
+/// Identifies a register or the log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct ObjectKey {
+    key: Option<Value>,
+    is_log: bool,
+}
+
+fn object_key(operation: Operation) -> ObjectKey {
+    ObjectKey { key: operation.key, is_log: matches!(operation.action, Action::Append(_)) }
 }
 
 /// An operation on an object.
@@ -97,7 +104,9 @@ fn object_key(operation: Operation) -> (Option<Value>, bool) {
 struct TrackedOperation {
     id: u32,
     action: Action,
+    /// The sequence number of its invocation.
     invoked: u32,
+    /// The sequence number of its response, and the reply.
     returned: Option<(u32, Reply)>,
     /// Its index in the linearization.
     index: Option<usize>,
@@ -111,6 +120,7 @@ struct Linearized {
     reply: Reply,
 }
 
+/// A register or the log. Its *members* are the operations on it.
 #[derive(Clone, Debug, Default)]
 struct Object {
     /// The operations on this object, in invocation order. The other fields refer to them by index.
@@ -128,34 +138,51 @@ struct Object {
 impl Object {
     /// Searches for a linearization in which `member` returns `reply`, and adds the cost to `steps`.
     fn explain(&mut self, member: usize, reply: Reply, steps: &mut u64) -> Answer {
-        let TrackedOperation { id, action, index, .. } = self.members[member];
-        match index {
-            Some(index) if agrees(reply, self.order[index].reply) => return Answer::Explained,
-            None if agrees(reply, self.state(self.order.len()).after(action).1) => {
+        let TrackedOperation { action, index, .. } = self.members[member];
+        if let Some(index) = index {
+            if agrees(reply, self.order[index].reply) {
+                return Answer::Explained;
+            }
+        } else {
+            let (_, reply_if_last) = self.state(self.order.len()).after(action);
+            if agrees(reply, reply_if_last) {
                 self.linearize(member);
                 return Answer::Explained;
             }
-            Some(_) => {}
-            None => drop(self.unlinearized.insert(member, ())),
+            self.unlinearized.insert(member, ());
         }
+        self.search_suffixes(member, steps)
+    }
+
+    /// Reorders ever longer suffixes of the linearization until one explains the response to `member`.
+    fn search_suffixes(&mut self, member: usize, steps: &mut u64) -> Answer {
+        let TrackedOperation { id, index, .. } = self.members[member];
         let mut reordered = SUFFIX_GROWTH;
         while *steps < DEFAULT_STEPS {
             let kept = index.unwrap_or(self.order.len()).saturating_sub(reordered);
-            let members = self.order.from(kept).map(|linearized| linearized.member);
-            let mut members: Vec<usize> = members.chain(self.unlinearized.iter().map(|(member, ())| *member)).collect();
-            members.sort_unstable();
-            let calls = self.calls(self.state(kept), &members);
-            match search(&calls, if kept == 0 { MAX_FULL_SEARCH_STEPS } else { MAX_SUFFIX_SEARCH_STEPS }, steps) {
+            let is_full_search = kept == 0;
+            let max_steps = if is_full_search { MAX_FULL_SEARCH_STEPS } else { MAX_SUFFIX_SEARCH_STEPS };
+            let calls = self.calls(self.state(kept), &self.members_outside_prefix(kept));
+
+            match search(&calls, max_steps, steps) {
                 SearchResult::Order(order) => {
                     self.reorder(kept, &order);
                     return Answer::Explained;
                 }
-                SearchResult::NotLinearizable { .. } if kept == 0 => return Answer::Refuted(id),
-                SearchResult::Inconclusive if kept == 0 => break,
+                SearchResult::NotLinearizable { .. } if is_full_search => return Answer::Refuted(id),
+                SearchResult::Inconclusive if is_full_search => break,
                 SearchResult::NotLinearizable { .. } | SearchResult::Inconclusive => reordered *= SUFFIX_GROWTH,
             }
         }
         Answer::Unsettled
+    }
+
+    /// Returns the members that a search must order if it keeps the first `kept` of the linearization.
+    fn members_outside_prefix(&self, kept: usize) -> Vec<usize> {
+        let mut members: Vec<usize> = self.order.from(kept).map(|linearized| linearized.member).collect();
+        members.extend(self.unlinearized.iter().map(|(member, ())| *member));
+        members.sort_unstable();
+        members
     }
 
     /// Looks for a stale read, which is cheap enough to do after the full search has given up.
@@ -199,19 +226,7 @@ impl Object {
     /// The log is a register that holds its length, and the n-th append swaps n − 1 for n. Appends without a response
     /// are interchangeable, so the earliest ones get the lengths that no client has received.
     fn calls(&self, start: Register, members: &[usize]) -> Vec<Call> {
-        let lengths = members.iter().filter_map(|member| match self.members[*member].returned {
-            Some((_, Reply::Length(length))) => Some(length),
-            _ => None,
-        });
-        let mut lengths: Vec<u64> = lengths.collect();
-        lengths.sort_unstable();
-        let longest = lengths.last().copied().unwrap_or(0);
-        let mut unused_lengths = (start.length + 1..longest).filter(|length| lengths.binary_search(length).is_err());
-        let append = |length: u64| RegisterAction::Cas {
-            old: (length as u32).wrapping_sub(1),
-            new: length as u32,
-            swapped: true,
-        };
+        let mut unused_lengths = self.unused_lengths(start.length, members);
         let initial = if start.length > 0 { start.length as ValueId } else { value_id(start.value) };
         let mut calls = Vec::with_capacity(members.len() + 1);
         if initial != NULL {
@@ -222,6 +237,7 @@ impl Object {
                 action: RegisterAction::Write(initial),
             });
         }
+
         for &index in members {
             let TrackedOperation { action, invoked, returned, .. } = self.members[index];
             let action = match (action, returned.map(|(_, reply)| reply)) {
@@ -233,9 +249,9 @@ impl Object {
                     new: value_id(Some(new)),
                     swapped: reply != Some(Reply::Swapped(false)),
                 },
-                (Action::Append(_), Some(Reply::Length(length))) => append(length),
+                (Action::Append(_), Some(Reply::Length(length))) => append_as_cas(length),
                 (Action::Append(_), _) => match unused_lengths.next() {
-                    Some(length) => append(length),
+                    Some(length) => append_as_cas(length),
                     None => continue,
                 },
             };
@@ -248,8 +264,26 @@ impl Object {
         }
         calls
     }
+
+    /// Returns the gaps above `start_length` among the log lengths that the appends in `members` have returned.
+    fn unused_lengths(&self, start_length: u64, members: &[usize]) -> impl Iterator<Item = u64> {
+        let lengths = members.iter().filter_map(|member| match self.members[*member].returned {
+            Some((_, Reply::Length(length))) => Some(length),
+            _ => None,
+        });
+        let mut lengths: Vec<u64> = lengths.collect();
+        lengths.sort_unstable();
+        let longest = lengths.last().copied().unwrap_or(0);
+        (start_length + 1..longest).filter(move |length| lengths.binary_search(length).is_err())
+    }
 }
 
+/// Models the append that makes the log `length` entries long.
+fn append_as_cas(length: u64) -> RegisterAction {
+    RegisterAction::Cas { old: (length as u32).wrapping_sub(1), new: length as u32, swapped: true }
+}
+
+/// Numbers the values from 1, because 0 is [`NULL`].
 fn value_id(value: Option<Value>) -> ValueId {
     value.map_or(NULL, |value| value.0.saturating_add(1))
 }

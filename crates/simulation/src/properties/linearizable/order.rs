@@ -5,73 +5,28 @@
 //! the real-time order.
 
 use super::error::HistoryError;
-use super::history::{End, History, Operation};
+use super::history::{History, Operation};
 use super::options::Order;
+use super::time::Time;
 use indexmap::IndexMap;
-use serde_json::Value as Json;
-
-const BILLION: i128 = 1_000_000_000;
-
-/// A timestamp in any unit, as its integer part and its fraction in billionths.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Time(i64, u32);
-
-impl Time {
-    /// Parses a number, or a date and time such as `2026-10-05T09:14:02.5+02:00`. The default time zone is UTC.
-    pub fn parse(json: &Json) -> Option<Time> {
-        match json {
-            Json::Number(number) => number.as_i64().map(|whole| Time(whole, 0)).or_else(|| {
-                let billionths: i128 = format!("{:.9}", number.as_f64()?).replace('.', "").parse().ok()?;
-                Some(Time(billionths.div_euclid(BILLION).try_into().ok()?, billionths.rem_euclid(BILLION) as u32))
-            }),
-            Json::String(text) => Time::parse_date(text).or_else(|| Time::parse(&Json::Number(text.parse().ok()?))),
-            _ => None,
-        }
-    }
-
-    fn parse_date(text: &str) -> Option<Time> {
-        let (whole, rest) = text.split_at_checked("2026-10-05T09:14:02".len())?;
-        let parts = whole.split(['-', 'T', ' ', ':']).map(|part| part.parse::<u16>().ok().map(i64::from));
-        let [year, month, day, hour, minute, second] = parts.collect::<Option<Vec<_>>>()?[..] else { return None };
-        let rest = rest.strip_prefix(['.', ',']).unwrap_or(rest);
-        let zone = rest.trim_start_matches(|character: char| character.is_ascii_digit());
-        let fraction = &rest[..rest.len() - zone.len()];
-        let minutes = (day_number(year, month, day) * 24 + hour) * 60 + minute - offset_minutes(zone.trim())?;
-        // Pad or truncate the fraction to nine digits.
-        let billionths = format!("{fraction:0<9.9}").parse().ok()?;
-        Some(Time(minutes * 60 + second, billionths))
-    }
-}
-
-/// Converts a Gregorian date to a running day number. The formula starts each year in March, so that the leap day comes
-/// last, and uses the fact that every five months from then on have 153 days.
-fn day_number(year: i64, month: i64, day: i64) -> i64 {
-    let (year, month) = if month < 3 { (year - 1, month + 9) } else { (year, month - 3) };
-    365 * year + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day
-}
-
-/// Parses a UTC offset such as `Z`, `+02:00`, `-0530` or `+02` into minutes.
-fn offset_minutes(zone: &str) -> Option<i64> {
-    if matches!(zone, "" | "Z" | "UTC") {
-        return Some(0);
-    }
-    let digits = zone.strip_prefix(['+', '-'])?.replace(':', "");
-    let number = i64::from(format!("{digits:0<4}").parse::<u16>().ok()?);
-    let minutes = number / 100 * 60 + number % 100;
-    matches!(digits.len(), 2 | 4).then_some(if zone.starts_with('-') { -minutes } else { minutes })
-}
 
 /// The timestamps of a history's entries (invocations and completions), in file order.
 #[derive(Default)]
 pub(super) struct Timestamps {
     pub times: Vec<Option<Time>>,
-    /// For each entry its process, and whether it is an invocation.
-    pub entries: Vec<(u64, bool)>,
+    pub entries: Vec<EntryOrigin>,
     /// Whether each record in the file is a whole operation. If so, operations that meet at the same timestamp are
     /// concurrent, even within one client.
     pub whole_operations: bool,
     /// The field that holds the timestamps, if its name is not a standard one.
     pub field: Option<TimeField>,
+}
+
+/// The process that an entry belongs to, and whether the entry starts or ends an operation.
+#[derive(Clone, Copy)]
+pub(super) struct EntryOrigin {
+    pub process: u64,
+    pub is_invocation: bool,
 }
 
 /// A non-standard field that appears to hold timestamps.
@@ -88,44 +43,20 @@ pub(super) fn arrange(
     timestamps: &Timestamps,
     requested: Option<Order>,
 ) -> Result<(), HistoryError> {
-    let location = |entry: usize| history.location(entry as u32 + 1);
-    let time_error = match timestamps.times.iter().position(Option::is_none) {
-        Some(entry) => Some(HistoryError::MissingTime { location: location(entry) }),
-        None => timestamps
-            .first_out_of_process_order()
-            .map(|entry| HistoryError::DecreasingTime { location: location(entry) }),
-    };
-    let has_unusable_time = time_error.is_some();
-    if let (Some(error), Some(Order::Time)) = (time_error, requested) {
-        return Err(error);
-    }
-    let is_ambiguous = timestamps.field.as_ref().is_some_and(|field| !field.is_certain);
-    // An ambiguous field that decreases within a process, or that some entries lack, probably holds durations.
-    let holds_durations = is_ambiguous && has_unusable_time;
-    let out_of_order = if holds_durations { None } else { timestamps.first_out_of_order() };
-    let by_time = match requested {
-        _ if has_unusable_time => false,
-        Some(order) => order == Order::Time,
-        None if is_ambiguous => false,
-        None => {
-            timestamps.whole_operations
-                || out_of_order.is_some() && timestamps.contradict_file_order(&history.operations)
+    if let Err(error) = timestamps.validate(history) {
+        if requested == Some(Order::Time) {
+            return Err(error);
         }
-    };
-    if let Some(entry) = out_of_order
-        && !(timestamps.whole_operations && by_time)
-    {
-        let first = location(entry);
-        let order = if by_time { "their times" } else { "the file" };
-        let times = match &timestamps.field {
-            Some(field) => format!("{:?}, which looks like a time", field.name),
-            None => "their times".to_owned(),
-        };
-        history.order_notice = Some(format!(
-            "the entries are not in the order of {times}, first in {first}; they are judged in the order of {order}"
-        ));
+        // An ambiguous field with unusable values probably holds durations, which deserve no notice.
+        if !timestamps.is_ambiguous() {
+            add_order_notice(history, timestamps, Order::File);
+        }
+        return Ok(());
     }
-    if by_time {
+
+    let chosen = requested.unwrap_or_else(|| timestamps.default_order(&history.operations));
+    add_order_notice(history, timestamps, chosen);
+    if chosen == Order::Time {
         let order = timestamps.sorted();
         if !timestamps.whole_operations && timestamps.splits_a_tie(&order) {
             let tie = "where two processes each complete one operation and invoke the next at the same time, both \
@@ -137,7 +68,55 @@ pub(super) fn arrange(
     Ok(())
 }
 
+/// Tells the user which order was `chosen`, if the file is not sorted by timestamp.
+fn add_order_notice(history: &mut History, timestamps: &Timestamps, chosen: Order) {
+    // Records of whole operations are expected to overlap, so sorting them is no surprise.
+    if timestamps.whole_operations && chosen == Order::Time {
+        return;
+    }
+    let Some(entry) = timestamps.first_out_of_order() else { return };
+
+    let first = history.location(entry as u32 + 1);
+    let order = if chosen == Order::Time { "their times" } else { "the file" };
+    let times = match &timestamps.field {
+        Some(field) => format!("{:?}, which looks like a time", field.name),
+        None => "their times".to_owned(),
+    };
+    history.order_notice = Some(format!(
+        "the entries are not in the order of {times}, first in {first}; they are judged in the order of {order}"
+    ));
+}
+
 impl Timestamps {
+    /// Checks that every entry has a timestamp, and that the timestamps of each process never decrease.
+    fn validate(&self, history: &History) -> Result<(), HistoryError> {
+        let location = |entry: usize| history.location(entry as u32 + 1);
+        if let Some(entry) = self.times.iter().position(Option::is_none) {
+            return Err(HistoryError::MissingTime { location: location(entry) });
+        }
+        if let Some(entry) = self.first_out_of_process_order() {
+            return Err(HistoryError::DecreasingTime { location: location(entry) });
+        }
+        Ok(())
+    }
+
+    /// Returns whether the values come from a field that may hold something other than timestamps.
+    fn is_ambiguous(&self) -> bool {
+        self.field.as_ref().is_some_and(|field| !field.is_certain)
+    }
+
+    /// Chooses the order if the user has not asked for one.
+    fn default_order(&self, operations: &[Operation]) -> Order {
+        if self.is_ambiguous() {
+            return Order::File;
+        }
+        if self.whole_operations {
+            return Order::Time;
+        }
+        let file_order_is_wrong = self.first_out_of_order().is_some() && self.contradict_file_order(operations);
+        if file_order_is_wrong { Order::Time } else { Order::File }
+    }
+
     /// Returns the first entry whose time is earlier than one before it.
     fn first_out_of_order(&self) -> Option<usize> {
         let mut latest = None;
@@ -149,10 +128,16 @@ impl Timestamps {
 
     /// Returns the first entry whose timestamp is earlier than that of the previous entry of the same process.
     fn first_out_of_process_order(&self) -> Option<usize> {
-        let mut last = IndexMap::new();
-        self.times.iter().zip(&self.entries).position(|(time, (process, is_invocation))| {
-            last.insert(*process, *time).is_some_and(|last| *time < last) && !(self.whole_operations && *is_invocation)
-        })
+        let mut last_times = IndexMap::new();
+        for (index, (time, entry)) in self.times.iter().zip(&self.entries).enumerate() {
+            let previous = last_times.insert(entry.process, *time);
+            // Records of whole operations may be listed in any order.
+            let starts_record = self.whole_operations && entry.is_invocation;
+            if !starts_record && previous.is_some_and(|previous| *time < previous) {
+                return Some(index);
+            }
+        }
+        None
     }
 
     /// Returns whether the file order cannot be the real-time order: either the file shows no concurrency at all, or it
@@ -161,48 +146,68 @@ impl Timestamps {
         let time = |position: u32| self.times[position as usize - 1];
         let mut ended: Vec<(u32, u32)> =
             operations.iter().filter_map(|operation| Some((operation.end.position()?, operation.invoked))).collect();
-        if ended.iter().all(|(end, invoked)| *end == invoked + 1) {
+        let is_sequential = ended.iter().all(|(end, invoked)| *end == invoked + 1);
+        if is_sequential {
             return true;
         }
+
+        // Take each operation as B, and track the latest invocation time of any A that the file puts before it.
         ended.sort();
         let mut ended = ended.into_iter().peekable();
-        let mut latest = None;
-        operations.iter().any(|operation| {
+        let mut latest_invocation = None;
+        for operation in operations {
             while let Some((_, invoked)) = ended.next_if(|(end, _)| *end < operation.invoked) {
-                latest = latest.max(time(invoked));
+                latest_invocation = latest_invocation.max(time(invoked));
             }
-            matches!(operation.end, End::Ok(end) | End::Fail(end) if time(end) < latest)
-        })
+            if operation.end.position().is_some_and(|end| time(end) < latest_invocation) {
+                return true;
+            }
+        }
+        false
     }
 
     /// Returns the entries' indices sorted by timestamp. Where possible, operations of different processes that meet at
     /// the same timestamp are made concurrent.
     fn sorted(&self) -> Vec<usize> {
-        // Ranks break ties between equal timestamps. They preserve each process's own order, and put a completion last
-        // unless its process invokes again at that timestamp.
-        let mut ranks = vec![0; self.times.len()];
-        let mut last: IndexMap<u64, (usize, u32)> = IndexMap::new();
-        for (entry, (process, is_invocation)) in self.entries.iter().enumerate() {
-            let rank = match last.get(process) {
-                Some(&(before, rank)) if !self.whole_operations && self.times[before] == self.times[entry] => {
-                    ranks[before] = rank;
-                    rank + 1
-                }
-                _ => u32::from(!is_invocation),
-            };
-            ranks[entry] = if *is_invocation { rank } else { u32::MAX };
-            last.insert(*process, (entry, rank));
-        }
+        let ranks = self.tie_break_ranks();
         let mut order: Vec<usize> = (0..ranks.len()).collect();
         order.sort_by_key(|entry| (self.times[*entry], ranks[*entry]));
         order
     }
 
+    /// Returns a rank for each entry, which orders the entries with equal timestamps.
+    ///
+    /// Invocations come first and completions last, so that operations overlap. But if one process has several entries
+    /// at a timestamp, they must keep their order: "complete, invoke, complete" gets the ranks 1, 2 and `LAST`.
+    fn tie_break_ranks(&self) -> Vec<u32> {
+        const LAST: u32 = u32::MAX;
+        let mut ranks = vec![0; self.times.len()];
+        // For each process, its previous entry and the lowest rank that this entry may have.
+        let mut previous_entries: IndexMap<u64, (usize, u32)> = IndexMap::new();
+
+        for (index, entry) in self.entries.iter().enumerate() {
+            let mut min_rank = if entry.is_invocation { 0 } else { 1 };
+            if !self.whole_operations
+                && let Some(&(previous, previous_min_rank)) = previous_entries.get(&entry.process)
+                && self.times[previous] == self.times[index]
+            {
+                // The previous entry has a successor at its timestamp, so it cannot come last.
+                ranks[previous] = previous_min_rank;
+                min_rank = previous_min_rank + 1;
+            }
+            ranks[index] = if entry.is_invocation { min_rank } else { LAST };
+            previous_entries.insert(entry.process, (index, min_rank));
+        }
+        ranks
+    }
+
     /// Returns whether the `order` puts a completion before another process's invocation at the same time.
     fn splits_a_tie(&self, order: &[usize]) -> bool {
         order.windows(2).any(|pair| {
-            let [(one, first_invokes), (other, second_invokes)] = [pair[0], pair[1]].map(|entry| self.entries[entry]);
-            self.times[pair[0]] == self.times[pair[1]] && one != other && !first_invokes && second_invokes
+            let first = self.entries[pair[0]];
+            let second = self.entries[pair[1]];
+            let is_tie = self.times[pair[0]] == self.times[pair[1]] && first.process != second.process;
+            is_tie && !first.is_invocation && second.is_invocation
         })
     }
 }

@@ -13,6 +13,16 @@ const SETUP_STEPS_PER_CALL: u64 = 16;
 /// The id of the synthetic write that sets the initial value before all operations of the history.
 pub(super) const INITIAL_WRITE: u32 = u32::MAX;
 
+/// A position after every entry.
+pub(super) const END_OF_HISTORY: u32 = u32::MAX;
+
+/// The completion of the operation `id`. Completions sort in real-time order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Completion {
+    pub position: u32,
+    pub id: u32,
+}
+
 /// Limits the search steps spent on explaining a conflict.
 pub(super) struct ExplanationBudget {
     /// The limit for a single search.
@@ -97,32 +107,45 @@ impl RegisterHistory<'_> {
         self.history.operations[id as usize].end.position().filter(|position| *position <= self.until)
     }
 
-    /// Returns the first completion that makes the register non-linearizable, as `(operation id, position)`.
+    /// Returns the first completion that makes the register non-linearizable.
     ///
     /// The history must be linearizable before position `from`. Binary search works because every prefix of a
     /// linearizable history is linearizable. It tries `hint` first, which is nearly always right.
-    pub fn shortest_prefix(&self, from: u32, hint: u32, budget: &mut ExplanationBudget) -> (u32, u32) {
-        let mut ends: Vec<(u32, u32)> = self
-            .operation_ids
-            .iter()
-            .filter_map(|&id| Some((self.ends_at(id)?, id)))
-            .filter(|(end, _)| *end >= from)
-            .collect();
-        ends.sort_unstable();
-        let (mut low, mut high) = (0, ends.len() - 1);
-        let hinted = ends.partition_point(|(end, _)| *end < hint).min(high);
-        let mut hints = if hint > from { vec![hinted.saturating_sub(1), hinted] } else { vec![low] };
+    pub fn shortest_prefix(&self, from: u32, hint: u32, budget: &mut ExplanationBudget) -> Completion {
+        let completions = self.completions_from(from);
+        let mut low = 0;
+        let mut high = completions.len() - 1;
+
+        // Two probes confirm a correct hint: there is a conflict at the hint, and none just before it.
+        let hinted = completions.partition_point(|completion| completion.position < hint).min(high);
+        let first_probes = if hint > from { vec![hinted, hinted.saturating_sub(1)] } else { vec![low] };
+        let mut first_probes = first_probes.into_iter();
+
         while low < high {
-            let hinted = std::iter::from_fn(|| hints.pop()).find(|guess| (low..high).contains(guess));
-            let guess = hinted.unwrap_or(low + (high - low) / 2);
-            if (RegisterHistory { until: ends[guess].0, ..*self }).conflicts(&[], budget) {
-                high = guess;
+            let middle = low + (high - low) / 2;
+            let probe = first_probes.find(|probe| (low..high).contains(probe)).unwrap_or(middle);
+            let prefix = RegisterHistory { until: completions[probe].position, ..*self };
+            if prefix.conflicts(&[], budget) {
+                high = probe;
             } else {
-                low = guess + 1;
+                low = probe + 1;
             }
         }
-        let (position, id) = ends[high];
-        (id, position)
+        completions[high]
+    }
+
+    /// Returns the completions at or after position `from`, in real-time order.
+    fn completions_from(&self, from: u32) -> Vec<Completion> {
+        let mut completions = Vec::new();
+        for &id in self.operation_ids {
+            if let Some(position) = self.ends_at(id)
+                && position >= from
+            {
+                completions.push(Completion { position, id });
+            }
+        }
+        completions.sort_unstable();
+        completions
     }
 
     /// Returns the *core* of the conflict: a set of operations, including `last`, whose outcomes alone rule out a
@@ -156,20 +179,22 @@ impl RegisterHistory<'_> {
 
     /// Returns whether the outcome of operation `id` may be needed to show that the read is stale.
     fn involves(&self, stale: StaleRead, id: u32) -> bool {
-        let action = self.history.operations[id as usize].action;
-        // A read can return the empty string for null.
-        let blank = |value| self.history.is_blank(value);
-        let writes_value = matches!(action, Action::Write(new) | Action::Cas { new, .. }
-            if new == stale.value || stale.value == NULL && blank(new));
-        writes_value
-            || matches!(action, Action::Append(_))
-            || id == stale.reader
-            || id == stale.first_reader
-            || Some(id) == stale.replaced_by
+        if id == stale.reader || id == stale.first_reader || Some(id) == stale.replaced_by {
+            return true;
+        }
+        match self.history.operations[id as usize].action {
+            Action::Write(new) | Action::Cas { new, .. } => {
+                // A read can return the empty string for null.
+                new == stale.value || (stale.value == NULL && self.history.is_blank(new))
+            }
+            Action::Append(_) => true,
+            Action::Read(_) | Action::ReadBlank(_) => false,
+        }
     }
 }
 
-/// Returns the action without its result.
+/// Returns the action to assume if its result is unknown. A `cas` then counts as successful, because a search can
+/// always leave the operation out.
 pub(super) fn without_result(action: Action) -> Action {
     match action {
         Action::Cas { old, new, .. } => Action::Cas { old, new, swapped: true },

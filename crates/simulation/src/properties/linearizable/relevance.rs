@@ -7,6 +7,8 @@
 //! The *horizon* is the position in the history of the earliest return that has not been linearized yet.
 
 use super::states::{INITIAL, StateId, Transition, UNSEEN};
+use indexmap::IndexMap;
+use std::ops::RangeInclusive;
 
 /// The way in which an open call can still contribute to a linearization.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -67,13 +69,13 @@ impl Relevance {
     /// Propagates `last_seen` backwards through open `cas` calls, because the old value matters for as long as the new
     /// one does. States are processed latest first, so that each is visited once.
     fn propagate_through_cas(&mut self, open: impl Iterator<Item = Transition>) {
-        let mut edges: Vec<(StateId, StateId)> = open
-            .filter_map(|action| match action {
-                Transition::Cas { old, new, .. } => Some((new, old)),
-                Transition::Read(_) | Transition::ReadBlank(_) | Transition::Write(_) | Transition::Append(_) => None,
-            })
-            .collect();
-        edges.sort();
+        let mut old_states_by_new: IndexMap<StateId, Vec<StateId>> = IndexMap::new();
+        for action in open {
+            if let Transition::Cas { old, new, .. } = action {
+                old_states_by_new.entry(new).or_default().push(old);
+            }
+        }
+
         let mut by_position: Vec<(u32, StateId)> = self.last_seen.iter().copied().zip(0..).collect();
         by_position.sort();
         let mut visited = vec![false; self.last_seen.len()];
@@ -81,12 +83,14 @@ impl Relevance {
         for (_, from) in by_position.into_iter().rev() {
             stack.push(from);
             while let Some(state) = stack.pop() {
-                if std::mem::replace(&mut visited[state as usize], true) {
+                if visited[state as usize] {
                     continue;
                 }
+                visited[state as usize] = true;
                 self.last_seen[state as usize] = self.last_seen[from as usize];
-                let first = edges.partition_point(|(new, _)| *new < state);
-                stack.extend(edges[first..].iter().take_while(|(new, _)| *new == state).map(|(_, old)| *old));
+                if let Some(old_states) = old_states_by_new.get(&state) {
+                    stack.extend_from_slice(old_states);
+                }
             }
         }
     }
@@ -136,15 +140,20 @@ impl ClassesByRange {
     const MAX_ENTRIES: usize = 4 << 20;
 
     /// Indexes classes by the first and the last position at which each matters. No horizon is beyond `end`.
-    pub fn new(spans: &[(u32, u32)], end: u32) -> Self {
+    pub fn new(spans: &[RangeInclusive<u32>], end: u32) -> Self {
         let class_count = spans.len().max(1);
         let max_ranges = (Self::MAX_ENTRIES / class_count).max(1) as u32;
         // Use no more ranges than classes, because most positions may belong to other registers.
         let range_count = max_ranges.min(class_count as u32);
         let range_length = (end / range_count + 1).max(Self::MIN_RANGE_LENGTH);
         let mut classes = vec![Vec::new(); (end / range_length) as usize + 1];
-        for (class, &(first, last)) in (0..).zip(spans) {
-            (first / range_length..=last.min(end) / range_length).for_each(|range| classes[range as usize].push(class));
+
+        for (class, span) in (0..).zip(spans) {
+            let first_range = span.start() / range_length;
+            let last_range = end.min(*span.end()) / range_length;
+            for range in first_range..=last_range {
+                classes[range as usize].push(class);
+            }
         }
         ClassesByRange { range_length, classes }
     }

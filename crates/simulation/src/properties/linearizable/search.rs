@@ -11,16 +11,18 @@
 //!    cannot matter any more are not compared (`relevance.rs`).
 //! 4. An open call takes effect only if a call that may come next would observe it.
 //! 5. A configuration is abandoned if one of the next reads returned a value to which neither the state nor any call
-//!    before that read can lead.
+//!    before that read can lead (`lookahead.rs`).
 //!
 //! States that no operation distinguishes are one state (`states.rs`).
 
-use super::history::{Action, Datum};
+mod lookahead;
+mod setup;
+
+use super::history::Action;
 use super::memo::Memo;
 use super::relevance::{ClassesByRange, Relevance, Role};
 use super::states::{INITIAL, StateId, States, Transition};
 use indexmap::IndexMap;
-use std::sync::Arc;
 
 /// One operation on the register.
 #[derive(Clone, Copy, Debug)]
@@ -54,10 +56,16 @@ struct Returned {
     action: Transition,
 }
 
-/// Open calls with the same action, as (invoked, id) in the order of their invocations.
+/// A call whose outcome is unknown.
+struct OpenCall {
+    id: u32,
+    invoked: u32,
+}
+
+/// Open calls with the same action, in the order of their invocations.
 struct Class {
     action: Transition,
-    calls: Vec<(u32, u32)>,
+    calls: Vec<OpenCall>,
     /// How many of the calls have been linearized.
     spent: u32,
 }
@@ -116,71 +124,12 @@ pub(super) struct RegisterSearch {
     steps: u64,
 }
 
-/// The number of reads that rule 5 examines.
-const READS_AHEAD: usize = 4;
-/// The maximum number of calls that rule 5 scans when it looks for reads or for their writes.
-const CALLS_AHEAD: usize = 256;
 /// The pseudo-class under which the memo counts all interchangeable overwrites.
 const OVERWRITE_CLASS: u32 = u32::MAX;
-// The amounts of work that count as one step.
+/// Building this many words of a memo key counts as one step.
 const WORDS_PER_STEP: u64 = 8;
-const CLASSES_PER_STEP: u64 = 4;
 
 impl RegisterSearch {
-    /// Creates a search over `calls`, which must be in invocation order. Their value ids index into `values`.
-    pub fn new(calls: &[Call], values: Arc<Vec<Datum>>) -> Self {
-        let known = calls.iter().filter(|call| call.returned.is_some() || !matches!(call.action, Action::Read(_)));
-        let mut search = RegisterSearch {
-            calls: Vec::with_capacity(calls.len()),
-            next: Vec::new(),
-            previous: Vec::new(),
-            classes: Vec::new(),
-            ranges: ClassesByRange::default(),
-            writers: IndexMap::new(),
-            spent_writes: 0,
-            states: States::new(values, known.clone().map(|call| call.action)),
-            relevance: None,
-            memo: Memo::new(),
-            key: Vec::new(),
-            spent_words: Vec::new(),
-            stack: Vec::new(),
-            state: INITIAL,
-            deepest: 0,
-            steps: calls.len() as u64,
-        };
-        let mut class_of: IndexMap<Transition, u32> = IndexMap::new();
-        for &Call { id, invoked, returned, action } in known {
-            let action = search.states.translate(action);
-            if let Some(returned) = returned {
-                search.calls.push(Returned { id, invoked, returned, action });
-                continue;
-            }
-            let class = *class_of.entry(action).or_insert(search.classes.len() as u32);
-            if class as usize == search.classes.len() {
-                search.classes.push(Class { action, calls: Vec::new(), spent: 0 });
-                if let Transition::Write(new) | Transition::Cas { new, .. } = action {
-                    search.writers.entry(new).or_default().push(class);
-                }
-            }
-            search.classes[class as usize].calls.push((invoked, id));
-        }
-        search.relevance = Relevance::new(
-            search.states.len(),
-            search.calls.iter().map(|call| (call.returned, call.action)),
-            search.classes.iter().map(|class| class.action),
-        );
-        let until = |action| search.relevance.as_ref().map_or(u32::MAX, |relevance| relevance.matters_until(action));
-        let spans: Vec<(u32, u32)> =
-            search.classes.iter().map(|class| (class.calls[0].0, until(class.action))).collect();
-        search.ranges = ClassesByRange::new(&spans, search.calls.iter().map(|call| call.returned).max().unwrap_or(0));
-        let sentinel = search.calls.len() as u32;
-        search.next =
-            (0..=sentinel).map(|call_index| if call_index == sentinel { 0 } else { call_index + 1 }).collect();
-        search.previous =
-            (0..=sentinel).map(|call_index| if call_index == 0 { sentinel } else { call_index - 1 }).collect();
-        search
-    }
-
     /// Searches for about `budget` steps and subtracts the steps taken. A step takes about ten nanoseconds. An
     /// inconclusive search resumes on the next call.
     pub fn run(&mut self, budget: &mut u64) -> SearchResult {
@@ -192,14 +141,19 @@ impl RegisterSearch {
             if self.steps + self.memo.steps >= *budget {
                 break SearchResult::Inconclusive;
             }
-            stack.extend(self.enter(self.state));
+            if let Some(frame) = self.enter(self.state) {
+                stack.push(frame);
+            }
             match self.advance(&mut stack) {
                 Some(reached) => self.state = reached,
                 None => break SearchResult::NotLinearizable { from: self.deepest, hint: self.deepest },
             }
         };
         self.stack = stack;
-        *budget = budget.saturating_sub(std::mem::take(&mut self.steps) + std::mem::take(&mut self.memo.steps));
+
+        *budget = budget.saturating_sub(self.steps + self.memo.steps);
+        self.steps = 0;
+        self.memo.steps = 0;
         found
     }
 
@@ -234,19 +188,31 @@ impl RegisterSearch {
         self.calls.len() as u32
     }
 
-    /// Enters a configuration. Returns `None` if it was visited before or leads nowhere.
-    fn enter(&mut self, state: StateId) -> Option<Frame> {
+    /// Returns whether `call_index` is a call, not the sentinel, and was invoked before `horizon`.
+    fn may_come_next(&self, call_index: u32, horizon: u32) -> bool {
+        call_index != self.sentinel() && self.calls[call_index as usize].invoked < horizon
+    }
+
+    /// Returns the position of the first return among the remaining calls.
+    fn horizon(&self) -> u32 {
         let mut horizon = u32::MAX;
         let mut call_index = self.first_remaining();
-        while call_index != self.sentinel() && self.calls[call_index as usize].invoked < horizon {
+        while self.may_come_next(call_index, horizon) {
             horizon = horizon.min(self.calls[call_index as usize].returned);
             call_index = self.next[call_index as usize];
         }
+        horizon
+    }
+
+    /// Enters a configuration. Returns `None` if it was visited before or leads nowhere.
+    fn enter(&mut self, state: StateId) -> Option<Frame> {
+        let horizon = self.horizon();
         self.deepest = self.deepest.max(horizon);
+
         self.key.clear();
         self.key.push(state);
         let mut call_index = self.first_remaining();
-        while call_index != self.sentinel() && self.calls[call_index as usize].invoked < horizon {
+        while self.may_come_next(call_index, horizon) {
             self.steps += 1;
             if only_observes(self.calls[call_index as usize].action, state) {
                 return Some(Frame { state, horizon, cursor: Cursor::Only(call_index), taken: None });
@@ -254,6 +220,7 @@ impl RegisterSearch {
             self.key.push(call_index);
             call_index = self.next[call_index as usize];
         }
+
         if self.is_dead_end(state) {
             return None;
         }
@@ -271,12 +238,16 @@ impl RegisterSearch {
     fn build_memo_key(&mut self, state: StateId, horizon: u32) {
         self.key[0] = self.relevance.as_ref().map_or(state, |relevance| relevance.state(state, horizon));
         self.spent_words.clear();
+
+        // Classes whose values still matter are listed one by one. All other spent writes are only counted.
         let mut overwrites = self.spent_writes;
         for &class in self.ranges.at(horizon) {
             let Class { action, spent, .. } = self.classes[class as usize];
             if spent > 0 && self.role_of(action, horizon) == Role::Specific {
                 self.spent_words.extend([class, spent]);
-                overwrites -= if matches!(action, Transition::Write(_)) { spent } else { 0 };
+                if matches!(action, Transition::Write(_)) {
+                    overwrites -= spent;
+                }
             }
         }
         if overwrites > 0 && self.needs_overwrites(horizon) {
@@ -303,7 +274,7 @@ impl RegisterSearch {
                     return Some((Choice::Returned(call_index), frame.state));
                 }
                 Cursor::Returned(call_index) => {
-                    if call_index == self.sentinel() || self.calls[call_index as usize].invoked >= frame.horizon {
+                    if !self.may_come_next(call_index, frame.horizon) {
                         frame.cursor = Cursor::Open(0);
                         continue;
                     }
@@ -335,7 +306,7 @@ impl RegisterSearch {
 
     /// Returns whether a call of `class` may come next and has the role `wanted`.
     fn has_role(&self, class: u32, wanted: Role, horizon: u32) -> bool {
-        self.is_available(class, 0, horizon) && self.role_of(self.classes[class as usize].action, horizon) == wanted
+        self.is_available(class, horizon) && self.role_of(self.classes[class as usize].action, horizon) == wanted
     }
 
     /// Returns a class whose only role is to overwrite the state. One is enough, since they are interchangeable.
@@ -343,7 +314,7 @@ impl RegisterSearch {
         if !self.needs_overwrites(horizon) {
             return None;
         }
-        let invoked = self.classes.partition_point(|class| class.calls[0].0 < horizon) as u32;
+        let invoked = self.classes.partition_point(|class| class.calls[0].invoked < horizon) as u32;
         let class = (0..invoked).find(|class| self.has_role(*class, Role::Overwrite, horizon));
         self.steps += u64::from(class.unwrap_or(invoked));
         class
@@ -356,7 +327,7 @@ impl RegisterSearch {
             .apply(self.classes[class as usize].action, frame.state)
             .filter(|&state| state != frame.state)?;
         let mut call_index = self.first_remaining();
-        while call_index != self.sentinel() && self.calls[call_index as usize].invoked < frame.horizon {
+        while self.may_come_next(call_index, frame.horizon) {
             self.steps += 1;
             if observes(self.calls[call_index as usize].action, state, &self.states) {
                 return Some(state);
@@ -366,74 +337,24 @@ impl RegisterSearch {
         let others = self.ranges.at(frame.horizon);
         self.steps += others.len() as u64;
         let is_observed = others.iter().any(|&other| {
-            self.is_available(other, u32::from(other == class), frame.horizon)
+            // A call cannot observe itself, so its own class needs a second call.
+            let calls_needed = if other == class { 2 } else { 1 };
+            self.has_unspent_calls(other, calls_needed, frame.horizon)
                 && observes(self.classes[other as usize].action, state, &self.states)
         });
         is_observed.then_some(state)
     }
 
-    /// Returns whether `class` still has a call invoked before `horizon` after `skip` more of its calls are spent.
-    fn is_available(&self, class: u32, skip: u32, horizon: u32) -> bool {
+    /// Returns whether `class` has an unspent call that was invoked before `horizon`.
+    fn is_available(&self, class: u32, horizon: u32) -> bool {
+        self.has_unspent_calls(class, 1, horizon)
+    }
+
+    /// Returns whether `class` has at least `count` unspent calls that were invoked before `horizon`.
+    fn has_unspent_calls(&self, class: u32, count: u32, horizon: u32) -> bool {
         let class = &self.classes[class as usize];
-        class.calls.get((class.spent + skip) as usize).is_some_and(|&(invoked, _)| invoked < horizon)
-    }
-
-    /// Returns whether rule 5 excludes `state`.
-    fn is_dead_end(&mut self, state: StateId) -> bool {
-        let mut reads = 0;
-        let mut call_index = self.first_remaining();
-        for _ in 0..CALLS_AHEAD {
-            if call_index == self.sentinel() || reads == READS_AHEAD {
-                break;
-            }
-            let Returned { returned, action, .. } = self.calls[call_index as usize];
-            if let Transition::Read(goal)
-            | Transition::ReadBlank(goal)
-            | Transition::Cas { old: goal, swapped: true, .. } = action
-            {
-                reads += 1;
-                let mut reaches =
-                    |goal| self.states.may_grow_into(state, goal) || self.may_be_written(goal, call_index, returned);
-                if !(reaches(goal) || matches!(action, Transition::ReadBlank(_)) && reaches(INITIAL)) {
-                    return true;
-                }
-            }
-            call_index = self.next[call_index as usize];
-        }
-        self.steps += 1;
-        false
-    }
-
-    /// Returns whether a remaining call other than `reader`, invoked before position `until`, may write a value that
-    /// can lead to `goal`. It returns `true` if there are too many calls to examine.
-    fn may_be_written(&mut self, goal: StateId, reader: u32, until: u32) -> bool {
-        let leads_to_goal = |states: &States, action| match action {
-            Transition::Write(new) | Transition::Cas { new, swapped: true, .. } => states.may_grow_into(new, goal),
-            Transition::Read(_)
-            | Transition::ReadBlank(_)
-            | Transition::Append(_)
-            | Transition::Cas { swapped: false, .. } => false,
-        };
-        let mut call_index = self.first_remaining();
-        for passed in 0.. {
-            if call_index == self.sentinel() || self.calls[call_index as usize].invoked > until {
-                break;
-            }
-            self.steps += 1;
-            if passed == CALLS_AHEAD
-                || call_index != reader && leads_to_goal(&self.states, self.calls[call_index as usize].action)
-            {
-                return true;
-            }
-            call_index = self.next[call_index as usize];
-        }
-        if self.relevance.is_some() {
-            return self.writers.get(&goal).into_iter().flatten().any(|class| self.is_available(*class, 0, until));
-        }
-        self.steps += self.classes.len() as u64 / CLASSES_PER_STEP;
-        (0..self.classes.len() as u32).any(|class| {
-            leads_to_goal(&self.states, self.classes[class as usize].action) && self.is_available(class, 0, until)
-        })
+        let last_needed = class.spent + count - 1;
+        class.calls.get(last_needed as usize).is_some_and(|call| call.invoked < horizon)
     }
 
     fn take(&mut self, choice: Choice) {
@@ -464,17 +385,21 @@ impl RegisterSearch {
         }
     }
 
+    /// Returns the ids of the calls that the choices on `stack` have linearized.
     fn order(&self, stack: &[Frame]) -> Vec<u32> {
-        let mut taken: Vec<usize> = vec![0; self.classes.len()];
-        let ids = stack.iter().filter_map(|frame| frame.taken).map(|choice| match choice {
-            Choice::Returned(call_index) => self.calls[call_index as usize].id,
-            Choice::Open(class) => {
-                let number = &mut taken[class as usize];
-                *number += 1;
-                self.classes[class as usize].calls[*number - 1].1
+        let mut next_in_class: Vec<usize> = vec![0; self.classes.len()];
+        let mut ids = Vec::new();
+        for choice in stack.iter().filter_map(|frame| frame.taken) {
+            match choice {
+                Choice::Returned(call_index) => ids.push(self.calls[call_index as usize].id),
+                Choice::Open(class) => {
+                    let next = &mut next_in_class[class as usize];
+                    ids.push(self.classes[class as usize].calls[*next].id);
+                    *next += 1;
+                }
             }
-        });
-        ids.collect()
+        }
+        ids
     }
 }
 

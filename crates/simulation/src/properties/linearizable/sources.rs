@@ -28,11 +28,17 @@ pub(super) fn find(
         matches!(end, End::Ok(_)) && matches!(action, Action::Read(_) | Action::ReadBlank(_) | Action::Cas { .. })
     };
     let earlier: Vec<u32> = core.iter().copied().filter(|id| *id != last).filter(is_reader).collect();
-    let ordered = if earlier.is_empty() { None } else { find_in_linearization(register, &earlier, budget) };
-    // Operations that no linearization covers are matched to a write by value.
-    let unordered = core.iter().copied().filter(is_reader).filter(|id| *id == last || ordered.is_none());
-    let by_value: Vec<Source> = unordered.filter_map(|reader| find_by_value(register, core, reader)).collect();
-    [ordered.unwrap_or_default(), by_value].concat()
+    let linearized = if earlier.is_empty() { None } else { find_in_linearization(register, &earlier, budget) };
+
+    // Readers that no linearization covers are matched to a write by value. `last` is never covered.
+    let covers_earlier = linearized.is_some();
+    let mut sources = linearized.unwrap_or_default();
+    for reader in core.iter().copied().filter(is_reader) {
+        if reader == last || !covers_earlier {
+            sources.extend(find_by_value(register, core, reader));
+        }
+    }
+    sources
 }
 
 /// Returns the sources of `readers` in a linearization of `register` without its last entry, or `None` if the search
@@ -48,14 +54,18 @@ fn find_in_linearization(
     // The register's value, or `None` after an append, whose result is not tracked.
     let mut value = Some(NULL);
     // The operations that produced that value.
-    let mut writes = Vec::new();
+    let mut writes: Vec<u32> = Vec::new();
     let mut sources = Vec::new();
     for id in order {
         let call = &calls[&id];
         if readers.binary_search(&id).is_ok() {
             // A long string has many appends. Omit those that returned before the read began, as it must see them.
-            let matters = |write: &&u32| writes.len() == 1 || calls[*write].returned.is_none_or(|at| at > call.invoked);
-            sources.extend(writes.iter().filter(matters).map(|write| Source { reader: id, write: *write }));
+            for &write in &writes {
+                let is_concurrent = calls[&write].returned.is_none_or(|returned| returned > call.invoked);
+                if writes.len() == 1 || is_concurrent {
+                    sources.push(Source { reader: id, write });
+                }
+            }
         }
         match call.action {
             Action::Write(new) => {

@@ -39,45 +39,85 @@ struct Outcome {
 pub(super) fn find_first(calls: &[Call], values: &[Datum]) -> Option<StaleRead> {
     let effects = Effects::new(calls, values);
     let writes = writes_by_value(calls, &effects);
-    let mut returns: Vec<(u32, &Call)> = calls.iter().filter_map(|call| Some((call.returned?, call))).collect();
-    returns.sort_by_key(|(returned, _)| *returned);
-    // `latest[i]` holds, among the first `i` operations to return, the two with different values that were invoked
-    // last. Two are enough, because at least one of them differs from any value that is read.
-    let mut latest: Vec<[Option<Outcome>; 2]> = vec![[None; 2]];
-    // For each value, the return position and the id of the first operation that observed it.
-    let mut first_readers: IndexMap<ValueId, (u32, u32)> = IndexMap::new();
-    for (index, &(returned, call)) in returns.iter().enumerate() {
-        latest.push(effects.outcome(call).map_or(latest[index], |outcome| latest_two(latest[index], outcome)));
+    let mut completed = CompletedCalls::default();
+    let mut first_readers: IndexMap<ValueId, Return<'_>> = IndexMap::new();
+
+    let mut returns: Vec<Return<'_>> =
+        calls.iter().filter_map(|call| Some(Return { position: call.returned?, call })).collect();
+    returns.sort_by_key(|event| event.position);
+
+    for &event in &returns {
+        let Return { position: returned, call } = event;
+        completed.push(effects.outcome(call));
         let Some(value) = effects.observed(call.action) else { continue };
-        let (first_seen, first_reader) = *first_readers.entry(value).or_insert((returned, call.id));
-        let stale = |replaced_by| Some(StaleRead { reader: call.id, returned, value, replaced_by, first_reader });
-        let writes = writes.get(&value).map_or(&[][..], Vec::as_slice);
-        // The position by which all candidate writes of the value have taken effect.
-        let written_by = match writes[..writes.partition_point(|(invoked, _)| *invoked < returned)] {
-            [] => return stale(None),
+        let first_read = *first_readers.entry(value).or_insert(event);
+        let stale = StaleRead { reader: call.id, returned, value, replaced_by: None, first_reader: first_read.call.id };
+
+        // Find the position by which all writes that could explain the value have taken effect.
+        let writes_of_value = writes.get(&value).map(Vec::as_slice).unwrap_or_default();
+        let candidate_count = writes_of_value.partition_point(|write| write.invoked < returned);
+        let written_by = match &writes_of_value[..candidate_count] {
+            [] => return Some(stale),
             // A single write has taken effect once it was observed, even if it never returns.
-            [(_, only)] => only.min(first_seen),
-            [.., (_, last)] => last,
+            [only] => only.latest_return.min(first_read.position),
+            [.., last] => last.latest_return,
         };
-        let before = returns.partition_point(|(returned, _)| *returned < call.invoked);
+
+        // Look for a call that left another value between that position and the reader's invocation.
+        let earlier_count = returns.partition_point(|earlier| earlier.position < call.invoked);
         let replaces = |outcome: &Outcome| outcome.value != value && outcome.invoked > written_by;
-        if latest[before].iter().flatten().any(replaces) {
-            let all = returns[..before].iter().filter_map(|(_, call)| effects.outcome(call)).filter(replaces);
-            // Prefer a write to a read, because it makes a clearer explanation.
-            return stale(all.max_by_key(|outcome| (outcome.writes, outcome.invoked)).map(|outcome| outcome.id));
+        if completed.latest_among_first(earlier_count).iter().flatten().any(replaces) {
+            let outcomes = returns[..earlier_count].iter().filter_map(|earlier| effects.outcome(earlier.call));
+            // Report the latest write, or else the latest read. A write makes the clearer explanation.
+            let replacement = outcomes.filter(replaces).max_by_key(|outcome| (outcome.writes, outcome.invoked));
+            return Some(StaleRead { replaced_by: replacement.map(|outcome| outcome.id), ..stale });
         }
     }
     None
 }
 
-/// Groups the writes by value. Each is a pair of its invocation and the latest return among the group's writes so far.
-fn writes_by_value(calls: &[Call], effects: &Effects<'_>) -> IndexMap<ValueId, Vec<(u32, u32)>> {
-    let mut writes: IndexMap<ValueId, Vec<(u32, u32)>> = IndexMap::from([(NULL, vec![(0, 0)])]);
+/// The return of a call, with its position in the history.
+#[derive(Clone, Copy)]
+struct Return<'a> {
+    position: u32,
+    call: &'a Call,
+}
+
+/// Summarises each prefix of the calls, in return order, by the two outcomes with different values that were invoked
+/// last. Two are enough, because at least one of them differs from any value that is read.
+#[derive(Default)]
+struct CompletedCalls {
+    latest: Vec<[Option<Outcome>; 2]>,
+}
+
+impl CompletedCalls {
+    /// Adds the next call to return. `outcome` is `None` if the call does not reveal the register's value.
+    fn push(&mut self, outcome: Option<Outcome>) {
+        let previous = self.latest_among_first(self.latest.len());
+        self.latest.push(outcome.map_or(previous, |outcome| latest_two(previous, outcome)));
+    }
+
+    fn latest_among_first(&self, count: usize) -> [Option<Outcome>; 2] {
+        if count == 0 { [None; 2] } else { self.latest[count - 1] }
+    }
+}
+
+/// One of the writes of some value.
+struct Write {
+    invoked: u32,
+    /// The latest return of this write and all earlier writes of the value, or `u32::MAX` if one never returns.
+    latest_return: u32,
+}
+
+/// Groups the writes by value, in invocation order. The initial null counts as written at position 0.
+fn writes_by_value(calls: &[Call], effects: &Effects<'_>) -> IndexMap<ValueId, Vec<Write>> {
+    let mut writes = IndexMap::from([(NULL, vec![Write { invoked: 0, latest_return: 0 }])]);
     for call in calls {
         if let Some(value) = effects.written(call.action) {
             let group = writes.entry(value).or_default();
-            let latest_return = group.last().map_or(0, |(_, returned)| *returned);
-            group.push((call.invoked, call.returned.unwrap_or(u32::MAX).max(latest_return)));
+            let previous_return = group.last().map_or(0, |write| write.latest_return);
+            let latest_return = call.returned.unwrap_or(u32::MAX).max(previous_return);
+            group.push(Write { invoked: call.invoked, latest_return });
         }
     }
     writes
@@ -119,7 +159,9 @@ impl<'a> Effects<'a> {
         else {
             return None;
         };
-        Some(self.normalize(value)).filter(|value| !self.has_appends || self.text(*value).is_none())
+        let value = self.normalize(value);
+        let may_be_appended = self.has_appends && self.text(value).is_some();
+        if may_be_appended { None } else { Some(value) }
     }
 
     fn written(&self, action: Action) -> Option<ValueId> {

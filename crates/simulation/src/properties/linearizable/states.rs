@@ -8,6 +8,7 @@
 
 use super::history::{Action, Datum, NULL, ValueId};
 use indexmap::IndexMap;
+use indexmap::map::Entry;
 use std::sync::Arc;
 
 /// The index of a state. Equal states have equal ids.
@@ -87,8 +88,8 @@ impl States {
     }
 
     fn mark_seen(&mut self, value: ValueId) {
-        let next = self.states.len() as StateId;
-        if *self.by_value.entry(value).or_insert(next) == next {
+        if let Entry::Vacant(entry) = self.by_value.entry(value) {
+            entry.insert(self.states.len() as StateId);
             self.states.push(State::Seen);
         }
     }
@@ -99,6 +100,7 @@ impl States {
             return state;
         }
         let state = match self.values.get(value as usize) {
+            // Append the string to the empty prefix, which all seen strings share.
             Some(Datum::Text(_)) => self.extend(0, self.texts.len() as u32, 0, value),
             _ => UNSEEN,
         };
@@ -139,6 +141,8 @@ impl States {
     /// Returns the state of the first `length` bytes of the texts `low..high`, followed by `suffix`.
     fn extend(&mut self, low: u32, high: u32, length: u32, suffix: ValueId) -> StateId {
         let Some(Datum::Text(suffix)) = self.values.get(suffix as usize) else { return UNSEEN };
+
+        // The texts are sorted, so those that continue with `suffix` form a subrange.
         let candidates = &self.texts[low as usize..high as usize];
         let compare = |text: &Arc<str>| {
             let rest = &text.as_bytes()[length as usize..];

@@ -73,25 +73,35 @@ impl ConsensusMonitor {
 
     /// Checks Termination: every node that is up and connected must decide once one of them has something to propose.
     pub fn check_liveness(&self, findings: &mut Findings, conditions: &Conditions<'_>) {
-        let undecided = || NodeId::all(self.requested_at.len()).filter(|node| self.history.decision(*node).is_none());
-        let proposed_at = conditions
-            .must_deliver
-            .iter()
-            .filter_map(|node| self.requested_at.get(node.index()).copied().flatten())
-            .min();
-        let waiting = undecided().filter(|node| conditions.must_deliver.contains(*node)).zip(proposed_at);
-        let pending = waiting.map(|(node, proposed_at)| (proposed_at.max(self.active_since[node.index()]), node)).min();
-        if pending.is_some() || conditions.up.is_empty() {
-            let pending = pending.map(|(since, node)| Pending { since, description: say!("{} has not decided", node) });
-            return liveness::check(findings, Name::Termination, pending, conditions);
+        let nodes = NodeId::all(self.requested_at.len());
+        let undecided: NodeSet = nodes.filter(|node| self.history.decision(*node).is_none()).collect();
+        let proposed_at = self.earliest_request(conditions.must_deliver);
+
+        if let Some(proposed_at) = proposed_at
+            && let Some(node) = undecided.intersection(conditions.must_deliver).iter().next()
+        {
+            let since = proposed_at.max(self.active_since[node.index()]);
+            let pending = Pending { since, description: say!("{} has not decided", node) };
+            return liveness::check(findings, Name::Termination, Some(pending), conditions);
         }
-        // No connected node has anything to propose, or all of them have decided: the other nodes need not decide now.
-        let others: NodeSet = undecided().filter(|node| conditions.up.contains(*node)).collect();
+
+        let exempt = undecided.intersection(conditions.up);
+        if exempt.is_empty() {
+            return liveness::check(findings, Name::Termination, None, conditions);
+        }
+
+        // No connected node has anything to propose, or all of them have decided. The undecided nodes are shown as
+        // pending, but their wait cannot violate the property.
         let description = match proposed_at {
-            Some(_) => say!("no decision yet at {}, which cannot take part", others),
-            None => say!("no decision yet at {}, for lack of a proposal", others),
+            Some(_) => say!("no decision yet at {}, which cannot take part", exempt),
+            None => say!("no decision yet at {}, for lack of a proposal", exempt),
         };
-        let pending = (!others.is_empty()).then_some(Pending { since: findings.now.at, description });
-        liveness::check(findings, Name::Termination, pending, &Conditions { promised: false, ..*conditions });
+        let pending = Pending { since: findings.now.at, description };
+        liveness::check(findings, Name::Termination, Some(pending), &Conditions { promised: false, ..*conditions });
+    }
+
+    /// Returns when a client first asked one of `nodes` to propose, in µs.
+    fn earliest_request(&self, nodes: NodeSet) -> Option<u64> {
+        nodes.iter().filter_map(|node| self.requested_at.get(node.index()).copied().flatten()).min()
     }
 }

@@ -4,7 +4,7 @@
 //! promised, the two forms are equivalent; where it is not (best-effort broadcast), the strong form is the promise. A
 //! node that has crashed is faulty from then on, unless the protocol recovers from restarts. If the sender of a message
 //! crashes, Validity does not ask for the message any more, but Agreement does as soon as a correct node has delivered
-//! it: such messages are kept in `late`.
+//! it: such messages are kept in `orphans`.
 //!
 //! Each node has a cursor into the list of messages. It advances only when liveness is checked, which keeps deliveries
 //! cheap.
@@ -19,6 +19,14 @@ use crate::properties::sentence::{Sentence, say};
 use consensus_protocols::persistent_map::PersistentMap;
 use consensus_protocols::protocol::{NodeId, NodeSet};
 
+/// A message that a node must deliver and has not delivered yet.
+struct MissingDelivery<'a> {
+    node: NodeId,
+    message: &'a BroadcastRecord,
+    /// Since when the node could have delivered the message, in µs.
+    since: u64,
+}
+
 /// What every node still has to deliver.
 #[derive(Clone, Debug)]
 pub struct EventualDelivery {
@@ -31,10 +39,10 @@ pub struct EventualDelivery {
     /// For each node, the id below which it has delivered every message that a correct node broadcast.
     validity_cursors: Vec<u32>,
     /// For each node, the id below which it has delivered every message that a correct node delivered, except those in
-    /// `late`.
+    /// `orphans`.
     agreement_cursors: Vec<u32>,
     /// The messages that a node delivered after their senders had crashed.
-    late: PersistentMap<u32>,
+    orphans: PersistentMap<u32>,
 }
 
 impl EventualDelivery {
@@ -47,14 +55,14 @@ impl EventualDelivery {
             active_since: vec![0; nodes],
             validity_cursors: vec![0; nodes],
             agreement_cursors: vec![0; nodes],
-            late: PersistentMap::default(),
+            orphans: PersistentMap::default(),
         }
     }
 
     /// Records that some node has delivered `message`.
     pub fn on_delivery(&mut self, message: &BroadcastMessage) {
         if !self.is_required(message.number, message.sender) {
-            self.late.insert(message.id, ());
+            self.orphans.insert(message.id, ());
         }
     }
 
@@ -93,30 +101,39 @@ impl EventualDelivery {
 
     /// Checks Validity and Agreement, each by its longest-pending delivery.
     pub fn check_liveness(&mut self, findings: &mut Findings, history: &Broadcasts, conditions: &Conditions<'_>) {
-        let correct = NodeId::all(self.active_since.len()).filter(|node| !self.faulty.contains(*node));
-        let nodes: Vec<NodeId> = correct.filter(|node| conditions.must_deliver.contains(*node)).collect();
         if findings.is_checking(Name::Validity) {
-            let pending =
-                nodes.iter().filter_map(|node| self.pending_for_validity(history, *node, conditions.must_deliver));
-            let pending = pending
-                .min_by_key(|(since, ..)| *since)
-                .map(|(since, node, message)| Pending { since, description: self.describe_missing(node, message) });
+            let pending = self.oldest_for_validity(history, conditions.must_deliver);
             liveness::check(findings, Name::Validity, pending, conditions);
         }
         if findings.is_checking(Name::Agreement) {
             self.forget_settled(history);
-            let pending =
-                nodes.iter().filter_map(|node| self.pending_for_agreement(history, *node, conditions.must_deliver));
-            let pending = pending.min_by_key(|(since, ..)| *since).map(|(since, node, message)| {
-                let other = self.correct_deliverers(message).intersection(conditions.must_deliver);
-                let other = other.iter().next().unwrap_or(message.sender);
-                Pending {
-                    since,
-                    description: self.describe_missing(node, message).then(&say!(", which {} delivered", other)),
-                }
-            });
+            let pending = self.oldest_for_agreement(history, conditions.must_deliver);
             liveness::check(findings, Name::Agreement, pending, conditions);
         }
+    }
+
+    fn correct_nodes(&self) -> NodeSet {
+        NodeSet::all(self.active_since.len()).difference(self.faulty)
+    }
+
+    /// Returns the delivery that Validity has required for longest.
+    fn oldest_for_validity(&mut self, history: &Broadcasts, connected: NodeSet) -> Option<Pending> {
+        let nodes = self.correct_nodes().intersection(connected);
+        let missing = nodes.iter().filter_map(|node| self.pending_for_validity(history, node, connected));
+        let MissingDelivery { node, message, since } = missing.min_by_key(|delivery| delivery.since)?;
+        Some(Pending { since, description: self.describe_missing(node, message) })
+    }
+
+    /// Returns the delivery that Agreement has required for longest.
+    fn oldest_for_agreement(&mut self, history: &Broadcasts, connected: NodeSet) -> Option<Pending> {
+        let nodes = self.correct_nodes().intersection(connected);
+        let missing = nodes.iter().filter_map(|node| self.pending_for_agreement(history, node, connected));
+        let MissingDelivery { node, message, since } = missing.min_by_key(|delivery| delivery.since)?;
+
+        let deliverers = self.correct_deliverers(message).intersection(connected);
+        let deliverer = deliverers.iter().next().unwrap_or(message.sender);
+        let description = self.describe_missing(node, message).then(&say!(", which {} delivered", deliverer));
+        Some(Pending { since, description })
     }
 
     /// Describes a missing delivery. It names the sender and the sequence number, since two messages can have the same
@@ -129,14 +146,13 @@ impl EventualDelivery {
         liveness::describe_missing(node, self.restarted, &description)
     }
 
-    /// Returns the oldest message of a correct, connected node that `node` has not delivered, and since when it is
-    /// pending.
+    /// Returns the oldest message of a correct, connected node that `node` has not delivered.
     fn pending_for_validity<'a>(
         &mut self,
         history: &'a Broadcasts,
         node: NodeId,
         connected: NodeSet,
-    ) -> Option<(u64, NodeId, &'a BroadcastRecord)> {
+    ) -> Option<MissingDelivery<'a>> {
         let faulty = self.faulty;
         let is_pending = |id: &u32| {
             let message = history.record(*id);
@@ -146,17 +162,17 @@ impl EventualDelivery {
         *cursor = (*cursor..history.len()).find(is_pending).unwrap_or(history.len());
         let mut pending = (*cursor..history.len()).filter(is_pending).map(|id| history.record(id));
         let message = pending.find(|message| connected.contains(message.sender))?;
-        Some((self.pending_since(node, message), node, message))
+        Some(MissingDelivery { node, message, since: self.pending_since(node, message) })
     }
 
-    /// Returns the oldest message that a correct, connected node has delivered and `node` has not, and since when it is
-    /// pending.
+    /// Returns the oldest message that a correct, connected node has delivered and `node` has not.
     fn pending_for_agreement<'a>(
         &mut self,
         history: &'a Broadcasts,
         node: NodeId,
         connected: NodeSet,
-    ) -> Option<(u64, NodeId, &'a BroadcastRecord)> {
+    ) -> Option<MissingDelivery<'a>> {
+        // Advance the cursor past the messages that the node has delivered or that no correct node needs.
         let may_be_pending = |id: &u32| {
             let message = history.record(*id);
             let is_required = self.is_required(message.number, message.sender);
@@ -165,25 +181,27 @@ impl EventualDelivery {
         let cursor =
             (self.agreement_cursors[node.index()]..history.len()).find(may_be_pending).unwrap_or(history.len());
         self.agreement_cursors[node.index()] = cursor;
+
+        // An orphan can lie before the cursor, so search the orphans separately.
         let is_pending = |message: &&BroadcastRecord| {
             !message.delivered.contains(node) && !self.correct_deliverers(message).is_disjoint(connected)
         };
-        let late = self.late.iter().map(|(id, ())| history.record(*id)).find(is_pending);
-        let message = (cursor..history.len()).map(|id| history.record(id)).find(is_pending);
-        let message = late.into_iter().chain(message).min_by_key(|message| message.at)?;
-        Some((self.pending_since(node, message), node, message))
+        let first_orphan = self.orphans.iter().map(|(id, ())| history.record(*id)).find(is_pending);
+        let first_from_cursor = (cursor..history.len()).map(|id| history.record(id)).find(is_pending);
+        let message = first_orphan.into_iter().chain(first_from_cursor).min_by_key(|message| message.at)?;
+        Some(MissingDelivery { node, message, since: self.pending_since(node, message) })
     }
 
-    /// Drops the messages from `late` that every correct node has delivered, or that none has any more.
+    /// Drops the messages from `orphans` that every correct node has delivered, or that none has any more.
     fn forget_settled(&mut self, history: &Broadcasts) {
-        let correct = NodeId::all(self.active_since.len()).filter(|node| !self.faulty.contains(*node)).count();
+        let correct = self.correct_nodes().len();
         let is_partly_delivered = |id: &u32| (1..correct).contains(&self.correct_deliverers(history.record(*id)).len());
-        if !self.late.iter().all(|(id, ())| is_partly_delivered(id)) {
-            let mut late = PersistentMap::default();
-            for (id, ()) in self.late.iter().filter(|(id, ())| is_partly_delivered(id)) {
-                late.insert(*id, ());
+        if !self.orphans.iter().all(|(id, ())| is_partly_delivered(id)) {
+            let mut orphans = PersistentMap::default();
+            for (id, ()) in self.orphans.iter().filter(|(id, ())| is_partly_delivered(id)) {
+                orphans.insert(*id, ());
             }
-            self.late = late;
+            self.orphans = orphans;
         }
     }
 

@@ -14,7 +14,7 @@ use crate::properties::rules::{
 use crate::properties::run_history::log_tree::TreeLog;
 use crate::properties::run_history::logs::Logs;
 use crate::properties::run_history::snapshot::HistorySnapshot;
-use crate::properties::sentence::{Part, say};
+use crate::properties::sentence::{Part, Sentence, say};
 use consensus_protocols::protocol::{Command, Fact, NodeId, ProtocolInfo};
 
 /// Zab's primary order properties.
@@ -154,37 +154,44 @@ impl LogMonitor {
     fn check_log_matching(&self, findings: &mut Findings, node: NodeId, first: u64) {
         let Some(log) = self.history.log(node) else { return };
         for position in first..=log.last() {
-            let log = log.up_to(position);
-            let rivals = self.history.tree.rivals(log.id);
-            let mut held = rivals.filter_map(|id| Some((self.history.holder(id)?, self.history.tree.log(id))));
-            let violation = |(holder, other)| Some((holder, other, log_matching::violation(log, other, position)?));
-            let Some((holder, other, fork)) = held.find_map(violation) else { continue };
-            let command =
-                |log: TreeLog<'_>, position| log.entry(position).map_or(Command::NOOP, |(_, command)| command);
-            let (ours, theirs) = (command(log, position), command(other, position));
-            let epoch = self.epoch(log.entry(position).map_or(0, |(epoch, _)| epoch));
-            let position_label = self.position(position);
-            let epoch_at_fork = |log: TreeLog<'_>| self.epoch(log.entry(fork).map_or(0, |(epoch, _)| epoch));
-            let same = say!("{} and {} have the same entry at {} of {}, but ", node, holder, position_label, epoch);
-            let why = if ours == theirs && command(log, fork) == command(other, fork) {
-                same.then(&say!(
-                    "their entries at {} are of {} and of {}",
-                    self.position(fork),
-                    epoch_at_fork(log),
-                    epoch_at_fork(other)
-                ))
-            } else if ours == theirs {
-                same.then(&say!(
-                    "differ at {}: {} and {}",
-                    self.position(fork),
-                    command(log, fork),
-                    command(other, fork)
-                ))
-            } else {
-                say!("{} has {} at {} of {} where {} has {}", node, ours, position_label, epoch, holder, theirs)
-            };
-            return findings.report(Name::LogMatching, why);
+            let prefix = log.up_to(position);
+            for rival in self.history.tree.rivals(prefix.id) {
+                let Some(other_node) = self.history.holder(rival) else { continue };
+                let other_log = self.history.tree.log(rival);
+                if let Some(fork) = log_matching::violation(prefix, other_log, position) {
+                    let why = self.describe_log_mismatch(node, prefix, other_node, other_log, fork);
+                    return findings.report(Name::LogMatching, why);
+                }
+            }
         }
+    }
+
+    /// Describes two logs whose last entries are rivals. `fork` is the first position at which the logs differ.
+    fn describe_log_mismatch(
+        &self,
+        node: NodeId,
+        log: TreeLog<'_>,
+        other_node: NodeId,
+        other_log: TreeLog<'_>,
+        fork: u64,
+    ) -> Sentence {
+        let (last_epoch, ours) = entry_or_noop(log, log.last());
+        let (_, theirs) = entry_or_noop(other_log, log.last());
+        let position = self.position(log.last());
+        let epoch = self.epoch(last_epoch);
+        if ours != theirs {
+            return say!("{} has {} at {} of {} where {} has {}", node, ours, position, epoch, other_node, theirs);
+        }
+
+        let (our_epoch, our_command) = entry_or_noop(log, fork);
+        let (their_epoch, their_command) = entry_or_noop(other_log, fork);
+        let fork_label = self.position(fork);
+        let difference = if our_command == their_command {
+            say!("their entries at {} are of {} and of {}", fork_label, self.epoch(our_epoch), self.epoch(their_epoch))
+        } else {
+            say!("differ at {}: {} and {}", fork_label, our_command, their_command)
+        };
+        say!("{} and {} have the same entry at {} of {}, but ", node, other_node, position, epoch).then(&difference)
     }
 
     fn on_elected(&mut self, findings: &mut Findings, node: NodeId, epoch: u64) {
@@ -222,7 +229,9 @@ impl LogMonitor {
     fn check_prefix_consistency(&self, findings: &mut Findings, node: NodeId, position: u64) {
         let Some(log) = self.history.log(node).map(|log| log.up_to(position)) else { return };
         let Some(fork) = prefix_consistency::violation(&self.history, log) else { return };
-        if let Some(((_, ours), (_, theirs))) = log.entry(fork).zip(self.history.committed(fork).entry(fork)) {
+        if let Some((_, ours)) = log.entry(fork)
+            && let Some((_, theirs)) = self.history.committed(fork).entry(fork)
+        {
             let fork = self.position(fork);
             let why = say!("{} committed {} at {}, where {} had been committed", node, ours, fork, theirs);
             findings.report(Name::PrefixConsistency, why);
@@ -248,7 +257,8 @@ impl LogMonitor {
         let Some(log) = self.history.log(node) else { return };
         let Some(entry @ (epoch, command)) = log.entry(log.last()) else { return };
         let id = log.id;
-        if self.history.primaries.broadcast(entry) > 1 {
+        let number_in_epoch = self.history.primaries.broadcast(entry);
+        if number_in_epoch > 1 {
             return;
         }
         let delivered = self.history.tree.log(id).up_to(self.history.primaries.progress(node).position);
@@ -271,7 +281,8 @@ impl LogMonitor {
             return;
         }
         let Some(last) = log.id else { return };
-        for id in self.history.tree.entries_after(self.history.tree.ancestor_at(last, position), last_delivered) {
+        let last_committed = self.history.tree.ancestor_at(last, position);
+        for id in self.history.tree.entries_after(last_committed, last_delivered) {
             self.check_primary_order(findings, node, self.history.tree.log(id));
             let entry = self.history.tree.entry(id);
             self.history.primaries.deliver(node, entry.epoch, entry.position.into());
@@ -283,7 +294,7 @@ impl LogMonitor {
         let Some(entry @ (epoch, command)) = log.entry(log.last()) else { return };
         let epoch_label = self.epoch(epoch);
         if let Some(later) = global_primary_order::violation(&self.history, node, entry) {
-            let before = log.entry(log.last() - 1).map_or(Command::NOOP, |(_, command)| command);
+            let (_, before) = entry_or_noop(log, log.last() - 1);
             let why =
                 say!("{} delivered {} of {} after {} of {}", node, command, epoch_label, before, self.epoch(later));
             findings.report(Name::GlobalPrimaryOrder, why);
@@ -302,4 +313,9 @@ impl LogMonitor {
             findings.report(Name::PrimaryIntegrity, why);
         }
     }
+}
+
+/// Returns the entry at `position`, or a no-op of epoch 0 if there is none.
+fn entry_or_noop(log: TreeLog<'_>, position: u64) -> Entry {
+    log.entry(position).unwrap_or((0, Command::NOOP))
 }

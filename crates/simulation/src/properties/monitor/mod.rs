@@ -128,6 +128,7 @@ impl Monitor {
 
     #[inline]
     fn on_fact(&mut self, node: NodeId, fact: Fact) {
+        // In a run with Byzantine nodes, only the leadership of honest nodes is checked.
         if !self.byzantine.is_empty() && (self.byzantine.contains(node) || !fact.is_about_leader()) {
             return;
         }

@@ -13,8 +13,8 @@ use crate::properties::newcomers::Newcomers;
 use crate::properties::observation::{Conditions, Moment, Operation, Reply};
 use crate::properties::rules::{no_creation, no_duplication, state_machine_safety};
 use crate::properties::run_history::deliveries::{Deliveries, FirstDelivery};
-use crate::properties::run_history::operations::Operations;
-use crate::properties::sentence::{Part, say};
+use crate::properties::run_history::operations::{OperationRecord, Operations};
+use crate::properties::sentence::{Part, Sentence, say};
 use consensus_protocols::protocol::{ClientId, Command, NodeId, NodeSet};
 
 /// The monitor of a replicated state machine.
@@ -89,7 +89,8 @@ impl ReplicationMonitor {
             findings.report(Name::StateMachineSafety, why);
         }
         self.history.set_last_delivered(node, position);
-        self.on_resume(&findings.now, node);
+        self.active_since[node.index()] = findings.now.at;
+
         if self.history.delivered_at(position) != Some(command) {
             self.new_command(findings, node, position, command);
         }
@@ -122,7 +123,8 @@ impl ReplicationMonitor {
         let mut first_position = position;
         if let Some(id) = id {
             let record = self.operations.get_mut(id);
-            if record.position == 0 {
+            let is_first_copy = record.position == 0;
+            if is_first_copy {
                 record.position = position;
                 if findings.is_checking(Name::Linearizability) {
                     self.linearizability.ordered(findings, record);
@@ -143,7 +145,7 @@ impl ReplicationMonitor {
         findings.report_all(state_machine_safety::NAMES, &why);
     }
 
-    /// Records that `node` is active at `moment`, for example after a pause.
+    /// Records that `node` runs again, after a pause or a restart.
     pub fn on_resume(&mut self, moment: &Moment, node: NodeId) {
         self.active_since[node.index()] = moment.at;
     }
@@ -170,68 +172,109 @@ impl ReplicationMonitor {
         unreachable_leader: &dyn Fn(ClientId) -> Option<NodeId>,
     ) {
         if findings.is_checking(Name::Validity) {
-            let (pending, is_required) =
-                self.oldest_undelivered(conditions.connected, newcomers, unreachable_leader).unzip();
-            let promised = conditions.promised && is_required.unwrap_or(true);
+            self.skip_settled_operations();
+            let oldest = self.oldest_undelivered(conditions.connected, newcomers, unreachable_leader);
+            let promised = conditions.promised && oldest.as_ref().is_none_or(Undelivered::is_required);
+            let pending = oldest.as_ref().map(Undelivered::to_pending);
             liveness::check(findings, Name::Validity, pending, &Conditions { promised, ..*conditions });
         }
         if findings.is_checking(Name::Agreement) {
-            let pending = conditions.must_deliver.iter().filter_map(|node| self.first_missing_delivery(node));
-            let pending = pending.min_by_key(|(since, ..)| *since).map(|(since, node, next)| {
-                // The node can have the command at another position: after a retry, or once logs differ.
-                let position = self.history.last_delivered(node) + 1;
-                let description = if next.node == node {
-                    say!("position {}, where it had delivered {} before", position, next.command)
-                } else {
-                    say!("position {}, where {} delivered {}", position, next.node, next.command)
-                };
-                Pending { since, description: liveness::describe_missing(node, self.restarted, &description) }
-            });
+            let pending = self.oldest_missing_delivery(conditions.must_deliver);
             liveness::check(findings, Name::Agreement, pending, conditions);
         }
     }
 
-    /// Returns the oldest operation that a client is waiting for and no node has delivered, and whether the protocol is
-    /// required to deliver it. Required operations take priority over older ones that are exempt.
+    /// Advances `oldest_pending`, so that later checks need not scan the settled operations again.
+    fn skip_settled_operations(&mut self) {
+        while self.oldest_pending < self.operations.len() && self.operations.get(self.oldest_pending).is_settled() {
+            self.oldest_pending += 1;
+        }
+    }
+
+    /// Returns the oldest operation that a client is waiting for and no node has delivered. Operations that the
+    /// protocol is required to deliver take priority over older ones.
     fn oldest_undelivered(
-        &mut self,
+        &self,
         connected: NodeSet,
         newcomers: Newcomers,
         unreachable_leader: &dyn Fn(ClientId) -> Option<NodeId>,
-    ) -> Option<(Pending, bool)> {
-        let operations = &self.operations;
-        let is_done = |id: &u32| {
-            let record = operations.get(*id);
-            record.delivered || record.acknowledged || record.given_up
-        };
-        self.oldest_pending =
-            (self.oldest_pending..operations.len()).find(|id| !is_done(id)).unwrap_or(operations.len());
-        let pending = (self.oldest_pending..operations.len()).filter(|id| !is_done(id)).filter_map(|id| {
-            let record = operations.get(id);
-            Some((record, record.command()?))
+    ) -> Option<Undelivered<'_>> {
+        let records = (self.oldest_pending..self.operations.len()).map(|id| self.operations.get(id));
+        let undelivered = records.filter(|record| !record.is_settled()).filter_map(|record| {
+            let command = record.command()?;
+            let mut exemption = newcomers.excuse(command);
+            if exemption.is_none()
+                && let Some(leader) = unreachable_leader(command.client)
+            {
+                exemption = Some(say!("; its client does not reach {}", leader));
+            }
+            let sent_to_unavailable_node = !connected.contains(record.last_contacted);
+            Some(Undelivered { record, command, exemption, sent_to_unavailable_node })
         });
-        let exemption = |command: Command| {
-            let cut_off = || Some(say!("; its client does not reach {}", unreachable_leader(command.client)?));
-            newcomers.excuse(command).or_else(cut_off)
+
+        // Prefer operations without an exemption, then those sent to an available node. The oldest wins a tie.
+        undelivered.min_by_key(|operation| (operation.exemption.is_some(), operation.sent_to_unavailable_node))
+    }
+
+    /// Returns the position of the global order that one of `nodes` has failed to deliver for longest.
+    fn oldest_missing_delivery(&self, nodes: NodeSet) -> Option<Pending> {
+        let missing = nodes.iter().filter_map(|node| self.first_missing_delivery(node));
+        let MissingDelivery { node, first, since } = missing.min_by_key(|delivery| delivery.since)?;
+
+        // The node can have the command at another position: after a retry, or once logs differ.
+        let position = self.history.last_delivered(node) + 1;
+        let description = if first.node == node {
+            say!("position {}, where it had delivered {} before", position, first.command)
+        } else {
+            say!("position {}, where {} delivered {}", position, first.node, first.command)
         };
-        // A client whose node cannot serve it tries another one after a timeout, which can be long.
-        let (record, command) = pending.min_by_key(|(record, command)| {
-            (exemption(*command).is_some(), !connected.contains(record.last_contacted))
-        })?;
-        let at = Part::Time(record.at);
-        let last_contacted = record.last_contacted;
-        let description =
-            say!("no node has delivered {}, requested since {} and last sent to {}", command, at, last_contacted);
-        Some(match exemption(command) {
-            Some(exemption) => (Pending { since: record.at, description: description.then(&exemption) }, false),
-            None => (Pending { since: record.at, description }, connected.contains(last_contacted)),
-        })
+        Some(Pending { since, description: liveness::describe_missing(node, self.restarted, &description) })
     }
 
     /// Returns the first delivery that `node` lacks, and since when it is pending.
-    fn first_missing_delivery(&self, node: NodeId) -> Option<(u64, NodeId, &FirstDelivery)> {
+    fn first_missing_delivery(&self, node: NodeId) -> Option<MissingDelivery<'_>> {
         let since = *self.active_since.get(node.index())?;
         let next = self.history.get(self.history.last_delivered(node).saturating_add(1))?;
-        Some((next.at.max(since), node, next))
+        Some(MissingDelivery { node, first: next, since: next.at.max(since) })
+    }
+}
+
+/// A position of the global order that `node` has not delivered yet.
+struct MissingDelivery<'a> {
+    node: NodeId,
+    /// The first delivery at that position, by any node.
+    first: &'a FirstDelivery,
+    /// Since when `node` could have delivered it, in µs.
+    since: u64,
+}
+
+/// An operation that a client is waiting for and no node has delivered.
+struct Undelivered<'a> {
+    record: &'a OperationRecord,
+    command: Command,
+    /// The reason why the protocol need not deliver it, if there is one.
+    exemption: Option<Sentence>,
+    /// If set, the client tries another node only after a timeout, which can be long.
+    sent_to_unavailable_node: bool,
+}
+
+impl Undelivered<'_> {
+    /// Returns whether the protocol must deliver the operation within its time bound.
+    fn is_required(&self) -> bool {
+        self.exemption.is_none() && !self.sent_to_unavailable_node
+    }
+
+    fn to_pending(&self) -> Pending {
+        let since = self.record.at;
+        let mut description = say!(
+            "no node has delivered {}, requested since {} and last sent to {}",
+            self.command,
+            Part::Time(since),
+            self.record.last_contacted
+        );
+        if let Some(exemption) = &self.exemption {
+            description = description.then(exemption);
+        }
+        Pending { since, description }
     }
 }

@@ -21,18 +21,37 @@ pub fn violation_by_proposal(
     ballot: u64,
     command: Command,
 ) -> Option<(NodeId, u64, Command)> {
-    let highest = |node| history.accepted_below(position, node, ballot);
-    let acceptances = || {
-        NodeId::all(history.nodes()).filter_map(|node| highest(node).map(|(number, accepted)| (node, number, accepted)))
+    // This is B in the module's documentation. `None` is less than every ballot.
+    let highest_matching = latest_acceptances(history, position, ballot)
+        .filter(|acceptance| acceptance.command.value == command.value)
+        .map(|acceptance| acceptance.ballot)
+        .max();
+    let conflicting = || {
+        latest_acceptances(history, position, ballot).filter(|acceptance| Some(acceptance.ballot) > highest_matching)
     };
-    let highest_matching =
-        acceptances().filter(|(.., other)| other.value == command.value).map(|(_, number, _)| number).max();
-    let conflicting = || acceptances().filter(|(_, number, _)| Some(*number) > highest_matching);
+
     let compatible_count = history.nodes() - conflicting().count();
     if compatible_count >= majority(history.nodes()) {
         return None;
     }
-    conflicting().min_by_key(|(_, number, _)| std::cmp::Reverse(*number))
+
+    // Unlike `max_by_key`, this selects the first acceptor in a tie.
+    let highest = conflicting().min_by_key(|acceptance| std::cmp::Reverse(acceptance.ballot))?;
+    Some((highest.acceptor, highest.ballot, highest.command))
+}
+
+struct Acceptance {
+    acceptor: NodeId,
+    ballot: u64,
+    command: Command,
+}
+
+/// Returns each acceptor's highest acceptance at `position` among the ballots less than `below`.
+fn latest_acceptances(history: &impl BallotHistory, position: u64, below: u64) -> impl Iterator<Item = Acceptance> {
+    NodeId::all(history.nodes()).filter_map(move |acceptor| {
+        let (ballot, command) = history.accepted_below(position, acceptor, below)?;
+        Some(Acceptance { acceptor, ballot, command })
+    })
 }
 
 /// Rechecks the higher proposals after an acceptance in `ballot`. Returns the ballot and command of the first one that

@@ -40,10 +40,11 @@ impl Ballots {
     /// Records that `node` proposes or accepts `command` under `ballot`. Returns the first command under this ballot,
     /// and the node that proposed or accepted it.
     pub fn record_use(&mut self, node: NodeId, position: u64, ballot: u64, command: Command) -> (Command, NodeId) {
-        *self.first_uses.entry((position, ballot), (command, node)).0
+        let (first_use, _) = self.first_uses.entry((position, ballot), (command, node));
+        *first_use
     }
 
-    /// Records a proposal.
+    /// Records a proposal, unless the ballot already has one at this position.
     pub fn propose(&mut self, node: NodeId, position: u64, ballot: u64, command: Command) {
         self.proposed.entry((position, ballot), (command, node));
     }
@@ -71,14 +72,15 @@ impl BallotHistory for Ballots {
     }
 
     fn accepted_below(&self, position: u64, node: NodeId, ballot: u64) -> Option<(u64, Command)> {
-        let below = self.accepted.before(&(position, node, ballot));
-        let below = below.filter(|((slot, acceptor, _), _)| (*slot, *acceptor) == (position, node));
-        below.map(|((_, _, number), command)| (*number, *command))
+        // The preceding key may belong to another slot or acceptor.
+        let (&(slot, acceptor, lower_ballot), &command) = self.accepted.before(&(position, node, ballot))?;
+        (slot == position && acceptor == node).then_some((lower_ballot, command))
     }
 
     fn proposed_above(&self, position: u64, ballot: u64) -> impl Iterator<Item = (u64, Command)> {
-        let above = self.proposed.from((position, ballot)).filter(move |((_, number), _)| *number != ballot);
+        let above =
+            self.proposed.from((position, ballot)).filter(move |((_, other_ballot), _)| *other_ballot != ballot);
         let above = above.take_while(move |((slot, _), _)| *slot == position);
-        above.map(|((_, number), (command, _))| (*number, *command))
+        above.map(|((_, other_ballot), (command, _))| (*other_ballot, *command))
     }
 }

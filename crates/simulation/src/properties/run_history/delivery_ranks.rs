@@ -62,13 +62,13 @@ impl DeliveryRanks {
     pub fn deliver(&mut self, node: NodeId, id: u32) {
         let node = node.index();
         self.delivery_counts[node] += 1;
-        let own = RankedMessage { rank: self.delivery_counts[node], message: id };
+        let delivery = RankedMessage { rank: self.delivery_counts[node], message: id };
         let ranks = &mut self.ranks[id as usize];
-        ranks[node] = own.rank;
+        ranks[node] = delivery.rank;
         for (other, &rank) in ranks.iter().enumerate() {
             if other != node && rank > self.counts_at_start[other] {
                 self.last_common[node * self.nodes + other] = RankedMessage { rank, message: id };
-                self.last_common[other * self.nodes + node] = own;
+                self.last_common[other * self.nodes + node] = delivery;
             }
         }
     }

@@ -39,6 +39,13 @@ struct Leader {
     log: Option<EntryId>,
 }
 
+/// By the end of `epoch`, the log was committed up to `position`.
+#[derive(Clone, Copy, Debug)]
+struct CommitMark {
+    position: u64,
+    epoch: u64,
+}
+
 /// The history of logs, leaders and commits in a run.
 #[derive(Clone, Debug)]
 pub struct Logs {
@@ -48,8 +55,8 @@ pub struct Logs {
     leaders: PersistentMap<u64, Leader>,
     /// The committed entry of each position.
     committed: PersistentVec<EntryId>,
-    /// Pairs `(position, epoch)`, ascending in both: by the end of `epoch`, the log was committed up to `position`.
-    committed_in: PersistentVec<(u64, u64)>,
+    /// Ascending in both epoch and position. The last mark covers all of `committed`.
+    commit_marks: PersistentVec<CommitMark>,
     /// Updated only while Zab's primary order is being checked.
     pub primaries: Primaries,
 }
@@ -62,7 +69,7 @@ impl Logs {
             nodes: vec![EMPTY; nodes],
             leaders: PersistentMap::default(),
             committed: PersistentVec::default(),
-            committed_in: PersistentVec::default(),
+            commit_marks: PersistentVec::default(),
             primaries: Primaries::new(nodes),
         }
     }
@@ -87,18 +94,19 @@ impl Logs {
 
     /// Returns the highest epoch in which the entry at `position` was committed.
     pub fn committed_in(&self, position: u64) -> u64 {
-        self.committed_in.iter().find(|(last, _)| *last >= position).map_or(0, |(_, epoch)| *epoch)
+        self.commit_marks.iter().find(|mark| mark.position >= position).map_or(0, |mark| mark.epoch)
     }
 
     /// Returns the committed log, each entry with the epoch in which it was committed.
     pub fn committed_with_epochs(&self) -> Vec<(Entry, u64)> {
-        let mut epochs = self.committed_in.iter().peekable();
-        let entry = |(position, id): (u64, &EntryId)| {
-            while epochs.next_if(|(last, _)| *last < position).is_some() {}
-            let entry = self.tree.entry(*id);
-            ((entry.epoch, entry.command), epochs.peek().map_or(0, |(_, epoch)| *epoch))
-        };
-        (1..).zip(self.committed.iter()).map(entry).collect()
+        let mut entries = Vec::with_capacity(self.committed.len());
+        for mark in self.commit_marks.iter() {
+            for index in entries.len()..mark.position as usize {
+                let entry = self.tree.entry(self.committed[index]);
+                entries.push(((entry.epoch, entry.command), mark.epoch));
+            }
+        }
+        entries
     }
 
     /// Returns the first leader of each epoch, with its log when it was elected.
@@ -167,13 +175,17 @@ impl Logs {
     pub fn compact(&mut self, node: NodeId, position: u64) {
         let log = *self.node(node);
         let is_in_log = (log.snapshot_position..=log.last).contains(&position);
-        let own = if is_in_log { log.id.map(|id| self.tree.ancestor_at(id, position)) } else { None };
+        let entry_in_log = if is_in_log { log.id.map(|id| self.tree.ancestor_at(id, position)) } else { None };
         // A snapshot from another node can replace the entry at `position`. If the node keeps later entries, the
         // snapshot must match its own log.
-        let snapshot_end = if position < log.last { own } else { self.snapshot_entry(node, position).or(own) };
+        let snapshot_end =
+            if position < log.last { entry_in_log } else { self.snapshot_entry(node, position).or(entry_in_log) };
+
         let log = &mut self.nodes[node.index()];
         log.snapshot_position = log.snapshot_position.max(position);
-        log.snapshot_end = snapshot_end.map(|id| (position, id)).or(log.snapshot_end);
+        if let Some(id) = snapshot_end {
+            log.snapshot_end = Some((position, id));
+        }
         if position >= log.last {
             log.id = snapshot_end;
             log.last = position;
@@ -183,8 +195,13 @@ impl Logs {
     /// Returns the last entry of a snapshot that ends at `position`, from the node's earlier snapshot or else from the
     /// committed log.
     fn snapshot_entry(&self, node: NodeId, position: u64) -> Option<EntryId> {
-        let snapshot_end = self.node(node).snapshot_end.filter(|(at, _)| *at == position).map(|(_, id)| id);
-        snapshot_end.or_else(|| self.committed.get(usize::try_from(position).ok()?.checked_sub(1)?).copied())
+        if let Some((end_position, id)) = self.node(node).snapshot_end
+            && end_position == position
+        {
+            return Some(id);
+        }
+        let index = usize::try_from(position).ok()?.checked_sub(1)?;
+        self.committed.get(index).copied()
     }
 
     /// Records that `node` knows its log up to `position` to be committed. Returns the committed log if it has grown.
@@ -198,11 +215,14 @@ impl Logs {
         }
         let last = log.id?;
         let newest = self.tree.ancestor_at(last, position);
-        self.tree.entries_after(newest, committed_length).into_iter().for_each(|id| self.committed.push(id));
-        let epoch = self.committed_in.last().map_or(log.epoch, |(_, epoch)| log.epoch.max(*epoch));
-        match self.committed_in.last_mut() {
-            Some((last, last_epoch)) if *last_epoch == epoch => *last = position,
-            _ => self.committed_in.push((position, epoch)),
+        for id in self.tree.entries_after(newest, committed_length) {
+            self.committed.push(id);
+        }
+
+        // A commit by a node in an older epoch extends the latest mark, which keeps the marks sorted.
+        match self.commit_marks.last_mut() {
+            Some(mark) if mark.epoch >= log.epoch => mark.position = position,
+            _ => self.commit_marks.push(CommitMark { position, epoch: log.epoch }),
         }
         Some(newest)
     }
@@ -252,8 +272,8 @@ impl LogHistory for Logs {
     }
 
     fn committed_before(&self, epoch: u64) -> TreeLog<'_> {
-        let earlier = self.committed_in.iter().rev().find(|(_, committed_in)| *committed_in < epoch);
-        self.committed(earlier.map_or(0, |(position, _)| *position))
+        let earlier = self.commit_marks.iter().rev().find(|mark| mark.epoch < epoch);
+        self.committed(earlier.map_or(0, |mark| mark.position))
     }
 }
 

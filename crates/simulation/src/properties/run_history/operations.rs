@@ -38,6 +38,11 @@ impl OperationRecord {
     pub fn command(&self) -> Option<Command> {
         self.value.map(|value| Command { client: self.client, serial: self.serial, value })
     }
+
+    /// Returns whether liveness no longer requires the operation to be delivered.
+    pub fn is_settled(&self) -> bool {
+        self.delivered || self.acknowledged || self.given_up
+    }
 }
 
 /// All operations, in the order in which they began.

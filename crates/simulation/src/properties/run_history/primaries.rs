@@ -24,6 +24,13 @@ impl DeliveryProgress {
     pub fn delivered(&self, epoch: u64) -> u64 {
         if epoch == self.epoch { self.count } else { self.counts.get(&epoch).copied().unwrap_or(0) }
     }
+
+    /// Returns `(epoch, count)` for each epoch of which the node has delivered a transaction.
+    fn counts_by_epoch(&self) -> Vec<(u64, u64)> {
+        let mut counts = self.counts.clone();
+        counts.insert(self.epoch, self.count);
+        counts.iter().map(|(epoch, count)| (*epoch, *count)).filter(|(_, count)| *count > 0).collect()
+    }
 }
 
 /// Broadcasts and deliveries of transactions.
@@ -64,8 +71,10 @@ impl Primaries {
 
     /// Records that the primary of `epoch` broadcasts `command`. Returns its number within the epoch.
     pub fn broadcast(&mut self, (epoch, command): Entry) -> u64 {
-        let before = self.broadcasts.before(&(epoch, u64::MAX)).filter(|((other, _), _)| *other == epoch);
-        let number = before.map_or(1, |((_, number), _)| number + 1);
+        let number = match self.broadcasts.before(&(epoch, u64::MAX)) {
+            Some((&(last_epoch, last_number), _)) if last_epoch == epoch => last_number + 1,
+            _ => 1,
+        };
         self.broadcasts.insert((epoch, number), command);
         number
     }
@@ -89,17 +98,11 @@ impl Primaries {
 
     /// Copies the history for the model checker.
     pub fn variables(&self, tree: &LogTree) -> PrimaryVariables {
-        let delivered = |DeliveryProgress { epoch, count, counts, .. }: &DeliveryProgress| {
-            let mut counts = counts.clone();
-            counts.insert(*epoch, *count);
-            let counts = counts.iter().map(|(epoch, count)| (*epoch, *count)).filter(|(_, count)| *count > 0);
-            (*epoch, counts.collect())
-        };
         let broadcasts = self.broadcasts.iter();
         let first_broadcasts = self.first_broadcasts.iter();
         PrimaryVariables {
             broadcasts: broadcasts.map(|((epoch, number), command)| (*epoch, *number, *command)).collect(),
-            delivered: self.nodes.iter().map(delivered).collect(),
+            delivered: self.nodes.iter().map(|progress| (progress.epoch, progress.counts_by_epoch())).collect(),
             first_broadcasts: first_broadcasts.map(|(epoch, (_, last))| (*epoch, tree.log(*last).entries())).collect(),
         }
     }

@@ -29,38 +29,61 @@ pub(super) fn read(text: &str, on_fields: &mut FieldsCallback<'_>) -> Result<(),
     }
 }
 
-/// Returns the entry in `line` without the logger's prefix, if there is one. A known type or a known function is enough
-/// to recognise an entry, so that a damaged entry is rejected instead of skipped.
+/// Returns the entry in `line` without the logger's prefix, if there is one.
 fn find_entry(line: &str) -> Option<&str> {
     let mut rest = line.trim_start();
-    // After a prefix, the type and the function need their colons, to distinguish an entry from other log output.
-    let mut begins_line = true;
+    let mut colons = Colons::Optional;
+    // A semicolon starts a comment.
     while !rest.is_empty() && !rest.starts_with(';') {
-        if begins_with_row(rest) {
+        if begins_with_row(rest) || begins_with_columns(rest, colons) {
             return Some(rest);
         }
-        let (process, after) = split_column(rest);
-        if process.bytes().all(|byte| byte.is_ascii_digit()) {
-            let (second, after) = split_column(after);
-            let [second, third] =
-                [second, split_column(after).0].map(|word| word.strip_prefix(':').or(begins_line.then_some(word)));
-            let is_kind = second.and_then(parse_kind).is_some();
-            let is_function = third.and_then(parse_function).is_some();
-            if is_kind && (third.is_some() || after.is_empty()) || is_function && second.is_some() {
-                return Some(rest);
-            }
-        }
-        rest = after;
-        begins_line = false;
+        (_, rest) = split_column(rest);
+        colons = Colons::Required;
     }
     None
+}
+
+/// Whether a type or function must be written as `:ok` instead of `ok`. After a logger's prefix it must, to distinguish
+/// an entry from other log output.
+#[derive(Clone, Copy)]
+enum Colons {
+    Optional,
+    Required,
+}
+
+impl Colons {
+    /// Returns `column` without its colon, or `None` if a required colon is missing.
+    fn strip(self, column: &str) -> Option<&str> {
+        match self {
+            Colons::Optional => Some(column.strip_prefix(':').unwrap_or(column)),
+            Colons::Required => column.strip_prefix(':'),
+        }
+    }
+}
+
+/// Returns whether `text` begins with a process, a type and a function. A known type or a known function is enough, so
+/// that a damaged entry is rejected instead of skipped.
+fn begins_with_columns(text: &str, colons: Colons) -> bool {
+    let (process, rest) = split_column(text);
+    if !process.bytes().all(|byte| byte.is_ascii_digit()) {
+        return false;
+    }
+
+    let (kind_column, rest) = split_column(rest);
+    let (function_column, _) = split_column(rest);
+    let Some(kind) = colons.strip(kind_column) else { return false };
+    match colons.strip(function_column) {
+        Some(function) => parse_kind(kind).is_some() || parse_function(function).is_some(),
+        None => parse_kind(kind).is_some() && rest.is_empty(),
+    }
 }
 
 /// Reads the first four columns. A fifth one describes an error.
 fn parse_fields(entry: &str) -> Result<Fields, EntryError> {
     let cause = |malformed| match malformed {
         Malformed::Unfinished => EntryError::UnexpectedEndOfLine,
-        Malformed::Syntax(cause, _) => cause,
+        Malformed::Syntax { cause, .. } => cause,
     };
     if begins_with_row(entry) {
         return edn::parse_entry(entry).map(|(fields, _)| fields).map_err(cause);

@@ -10,6 +10,8 @@ use serde_json::Value as Json;
 
 /// The maximum nesting depth of a meaningful value, which is a tagged `[key [old new]]`.
 const MAX_DEPTH: u8 = 4;
+/// In a row, the value follows the process, the type and the function.
+const VALUE_COLUMN: usize = 3;
 
 /// Returns whether `text` begins with a record, such as `#jepsen.history.Op{…}`.
 pub(super) fn begins_with_tagged_map(text: &str) -> bool {
@@ -22,51 +24,102 @@ pub(super) fn begins_with_tagged_map(text: &str) -> bool {
 pub(super) fn parse_entry(text: &str) -> Result<(Fields, usize), Malformed> {
     let is_row = text.starts_with(['[', '(']);
     let tag_length = if begins_with_tagged_map(text) { text.find('{').unwrap_or(0) } else { 0 };
-    let Some((forms, length)) =
-        forms::split_collection(&text[tag_length..]).filter(|(forms, _)| is_row || forms.len() % 2 == 0)
-    else {
-        // Run the full parser to get a precise error.
-        edn::read(text).map_err(|error| convert_error(error, text))?;
-        return Err(Malformed::Syntax(EntryError::NotAMap, 0));
+    let (forms, length) = match forms::split_collection(&text[tag_length..]) {
+        Some((forms, length)) if is_row || forms.len().is_multiple_of(2) => (forms, length),
+        _ => {
+            // Run the full parser to get a precise error.
+            edn::read(text).map_err(|error| convert_error(error, text))?;
+            return Err(Malformed::on_first_line(EntryError::NotAMap));
+        }
     };
-    let read = |form: &str| {
-        let offset = form.as_ptr() as usize - text.as_ptr() as usize;
-        let line_breaks = || text[..offset].matches('\n').count();
-        value(form).map_err(|malformed| match malformed {
-            Malformed::Syntax(cause, within) => Malformed::Syntax(cause, line_breaks() + within),
-            Malformed::Unfinished => Malformed::Syntax(EdnError::InvalidToken.into(), line_breaks()),
-        })
-    };
-    let (mut fields, value) = if is_row {
-        // As in columns, a type and a function need no colon.
-        let read_column =
-            |form: &&str| read(form).ok().filter(|json| !json.is_object()).unwrap_or_else(|| (*form).into());
-        let mut columns: Vec<Json> = forms.iter().take(3).map(read_column).collect();
-        columns.resize(forms.len(), Json::Null);
-        (Fields::from_row(columns)?, forms.get(3).copied())
-    } else {
-        let form = |name: &str| {
-            let mut matching = forms.chunks(2).filter(|pair| pair[0] == name);
-            match (matching.next(), matching.next()) {
-                (_, Some(_)) => Err(Malformed::Syntax(EdnError::DuplicateKey.into(), 0)),
-                (pair, None) => Ok(pair.map(|pair| pair[1])),
-            }
-        };
-        let field = |name| Ok(form(name)?.map(read).transpose()?.unwrap_or_default());
-        let process = field(":process")?;
-        let kind = field(":type")?;
-        let f = field(":f")?;
-        let [time, timestamp, ts] = [":time", ":timestamp", ":ts"].map(|name| field(name).unwrap_or_default());
-        let key = field(":key")?;
-        let result = field(":result")?;
-        (Fields { process, kind, f, key, result, time, timestamp, ts, ..Fields::default() }, form(":value")?)
-    };
-    fields.value = match value.map(read).transpose() {
-        Ok(value) => value,
-        Err(_) if fields.ignores_value() => None,
-        Err(error) => return Err(error),
-    };
+
+    let entry = RawEntry { text, forms };
+    let fields = if is_row { entry.parse_row()? } else { entry.parse_map()? };
     Ok((fields, tag_length + length))
+}
+
+/// An entry that has been split into *forms*: the unparsed columns of a row, or the keys and values of a map.
+struct RawEntry<'a> {
+    text: &'a str,
+    /// Slices of `text`.
+    forms: Vec<&'a str>,
+}
+
+impl RawEntry<'_> {
+    fn parse_row(&self) -> Result<Fields, Malformed> {
+        let mut columns = Vec::with_capacity(self.forms.len());
+        for &form in self.forms.iter().take(VALUE_COLUMN) {
+            columns.push(match self.parse_form(form) {
+                Ok(json) if !json.is_object() => json,
+                // Keep anything else as text, so that a type and a function need no colon.
+                _ => Json::from(form),
+            });
+        }
+        // The later columns are only counted here.
+        columns.resize(self.forms.len(), Json::Null);
+        self.with_value(Fields::from_row(columns)?, self.forms.get(VALUE_COLUMN).copied())
+    }
+
+    fn parse_map(&self) -> Result<Fields, Malformed> {
+        let fields = Fields {
+            process: self.parse_field(":process")?,
+            kind: self.parse_field(":type")?,
+            f: self.parse_field(":f")?,
+            key: self.parse_field(":key")?,
+            result: self.parse_field(":result")?,
+            // A malformed timestamp counts as missing.
+            time: self.parse_field(":time").unwrap_or_default(),
+            timestamp: self.parse_field(":timestamp").unwrap_or_default(),
+            ts: self.parse_field(":ts").unwrap_or_default(),
+            ..Fields::default()
+        };
+        self.with_value(fields, self.find_field(":value")?)
+    }
+
+    /// Parses `form` as the value of `fields`. A malformed value is an error only if it would be used.
+    fn with_value(&self, mut fields: Fields, form: Option<&str>) -> Result<Fields, Malformed> {
+        let Some(form) = form else { return Ok(fields) };
+        fields.value = match self.parse_form(form) {
+            Ok(value) => Some(value),
+            Err(_) if fields.ignores_value() => None,
+            Err(error) => return Err(error),
+        };
+        Ok(fields)
+    }
+
+    /// Parses the map's field `name`. A missing field is null.
+    fn parse_field(&self, name: &str) -> Result<Json, Malformed> {
+        match self.find_field(name)? {
+            Some(form) => self.parse_form(form),
+            None => Ok(Json::Null),
+        }
+    }
+
+    /// Returns the unparsed value of the map's field `name`. Fails if the field occurs twice.
+    fn find_field(&self, name: &str) -> Result<Option<&str>, Malformed> {
+        let mut values = self.forms.chunks(2).filter(|pair| pair[0] == name).map(|pair| pair[1]);
+        let first = values.next();
+        if values.next().is_some() {
+            return Err(Malformed::on_first_line(EdnError::DuplicateKey.into()));
+        }
+        Ok(first)
+    }
+
+    /// Parses one of the forms. The line of an error is counted from the start of the entry.
+    fn parse_form(&self, form: &str) -> Result<Json, Malformed> {
+        value(form).map_err(|malformed| {
+            let offset = form.as_ptr() as usize - self.text.as_ptr() as usize;
+            let form_line = self.text[..offset].matches('\n').count();
+            match malformed {
+                Malformed::Syntax { cause, line_offset } => {
+                    Malformed::Syntax { cause, line_offset: form_line + line_offset }
+                }
+                Malformed::Unfinished => {
+                    Malformed::Syntax { cause: EdnError::InvalidToken.into(), line_offset: form_line }
+                }
+            }
+        })
+    }
 }
 
 /// Reads the value with which `text` begins.
@@ -116,5 +169,5 @@ fn convert_error(error: Error, text: &str) -> Malformed {
     };
     // Count the lines here, because the parser treats a lone carriage return as a line break.
     let line_breaks = text.bytes().take(error.ptr.unwrap_or(0)).filter(|byte| *byte == b'\n').count();
-    Malformed::Syntax(cause.into(), line_breaks)
+    Malformed::Syntax { cause: cause.into(), line_offset: line_breaks }
 }

@@ -36,7 +36,9 @@ pub(super) fn split_collection(text: &str) -> Option<(Vec<&str>, usize)> {
 fn skip_form(mut text: &str) -> Option<&str> {
     loop {
         match text.as_bytes() {
+            // An object that Clojure cannot print as data: `#<…>`.
             [b'#', b'<', ..] => return Some(&text[text.find('>')? + 1..]),
+            // The `#` of a set, a function, a regular expression or a variable reference.
             [b'#', b'{' | b'(' | b'"' | b'\'', ..] => text = &text[1..],
             // A tag belongs to the form after it.
             [b'#', second, ..] if *second != b'#' => text = skip_separators(skip_token(text)?),
@@ -57,7 +59,10 @@ fn skip_brackets(mut text: &str) -> Option<&str> {
                 expected_brackets.push(bracket);
                 &text[1..]
             }
-            None if expected_brackets.pop_if(|bracket| *bracket == first).is_some() => &text[1..],
+            None if expected_brackets.last() == Some(&first) => {
+                expected_brackets.pop();
+                &text[1..]
+            }
             None if first == b'"' => skip_string(text)?,
             None => skip_token(text)?,
         };

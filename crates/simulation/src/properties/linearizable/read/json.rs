@@ -18,7 +18,10 @@ pub(super) fn parse_entry(text: &str) -> Result<(Fields, usize), Malformed> {
 
 /// Parses the value at the start of `text`, tolerating non-finite numbers. Also returns its length in bytes.
 pub(super) fn parse_lenient<T: DeserializeOwned>(text: &str) -> Result<(T, usize), Malformed> {
-    parse_strict(text).or_else(|error| parse_strict(&replace_non_finite(text).ok_or(error)?))
+    parse_strict(text).or_else(|error| match replace_non_finite(text) {
+        Some(repaired) => parse_strict(&repaired),
+        None => Err(error),
+    })
 }
 
 fn parse_strict<T: DeserializeOwned>(text: &str) -> Result<(T, usize), Malformed> {
@@ -26,9 +29,11 @@ fn parse_strict<T: DeserializeOwned>(text: &str) -> Result<(T, usize), Malformed
     match values.next() {
         Some(Ok(value)) => Ok((value, values.byte_offset())),
         Some(Err(error)) if !error.is_eof() => {
+            // Drop the parser's own location, which is relative to the entry instead of the file.
             let message = error.to_string();
             let cause = message.rsplit_once(" at line ").map_or(message.as_str(), |(cause, _)| cause);
-            Err(Malformed::Syntax(EntryError::JsonParser { message: cause.to_owned() }, error.line().saturating_sub(1)))
+            let line_offset = error.line().saturating_sub(1);
+            Err(Malformed::Syntax { cause: EntryError::JsonParser { message: cause.to_owned() }, line_offset })
         }
         _ => Err(Malformed::Unfinished),
     }
@@ -44,10 +49,12 @@ fn replace_non_finite(text: &str) -> Option<String> {
         let (outside, string) = rest.split_at(rest.find('"').unwrap_or(rest.len()));
         let mut unquoted = outside.to_owned();
         for literal in NOT_FINITE {
-            let placeholder = format!("{:1$}", "{}", literal.len());
+            let placeholder = format!("{:width$}", "{}", width = literal.len());
             unquoted = unquoted.replace(literal, &placeholder);
         }
         entry += &unquoted;
+
+        // Copy the string literal that follows unchanged.
         rest = forms::skip_string(string).unwrap_or_default();
         entry += &string[..string.len() - rest.len()];
     }

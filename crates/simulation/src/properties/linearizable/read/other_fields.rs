@@ -4,7 +4,8 @@
 
 use super::{Fields, edn, forms};
 use crate::properties::linearizable::history::Notation;
-use crate::properties::linearizable::order::{Time, TimeField};
+use crate::properties::linearizable::order::TimeField;
+use crate::properties::linearizable::time::Time;
 use indexmap::IndexSet;
 use serde_json::Value as Json;
 
@@ -43,23 +44,25 @@ impl OtherFields {
         if self.entries <= SAMPLED_ENTRIES {
             self.names.extend(others.iter().map(|(name, _)| name.clone()));
         }
-        if fields.kind.is_null() || [&fields.time, &fields.timestamp, &fields.ts].iter().any(|time| !time.is_null()) {
+
+        // A record without a type holds a whole operation, which has its own fields for its times.
+        let has_standard_time = [&fields.time, &fields.timestamp, &fields.ts].iter().any(|time| !time.is_null());
+        if fields.kind.is_null() || has_standard_time {
             return;
         }
-        // Prefer an unambiguous name, then the largest value, which selects an end time over a start time or a
-        // duration.
-        let times = others
-            .into_iter()
-            .filter_map(|(name, value)| Some((classify_time_name(&name)?, Time::parse(&value)?, name, value)));
-        if let Some((is_certain, _, name, value)) = times.max_by_key(|(is_certain, time, ..)| (*is_certain, *time)) {
-            fields.time = value;
-            self.time.get_or_insert(TimeField { name, is_certain }).is_certain &= is_certain;
+
+        let Some(TimeCandidate { field, value, .. }) = best_time_candidate(others) else { return };
+        fields.time = value;
+        match &mut self.time {
+            Some(first) => first.is_certain &= field.is_certain,
+            None => self.time = Some(field),
         }
     }
 
     /// Returns a note that lists the ignored fields, if there are any.
     pub fn note(&self) -> Option<String> {
-        let is_ignored = |name: &&String| self.time.as_ref().is_none_or(|time| !time.is_certain || time.name != **name);
+        let time_name = self.time.as_ref().filter(|field| field.is_certain).map(|field| &field.name);
+        let is_ignored = |name: &&String| Some(*name) != time_name;
         let mut ignored = self.names.iter().filter(is_ignored);
         let names: Vec<String> = ignored.by_ref().take(MAX_LISTED_FIELDS).map(|name| super::quoted(name)).collect();
         if names.is_empty() {
@@ -68,6 +71,24 @@ impl OtherFields {
         let more = if ignored.next().is_some() { ", among others" } else { "" };
         Some(format!("these fields are ignored: {}{more}", names.join(", ")))
     }
+}
+
+/// A field whose name and value both look like a timestamp.
+struct TimeCandidate {
+    field: TimeField,
+    value: Json,
+    time: Time,
+}
+
+/// Selects the field that most likely holds the entry's timestamp.
+fn best_time_candidate(fields: Vec<(String, Json)>) -> Option<TimeCandidate> {
+    let candidates = fields.into_iter().filter_map(|(name, value)| {
+        let field = time_field(name)?;
+        let time = Time::parse(&value)?;
+        Some(TimeCandidate { field, value, time })
+    });
+    // Prefer an unambiguous name, then the largest value, which selects an end time over a start time or a duration.
+    candidates.max_by_key(|candidate| (candidate.field.is_certain, candidate.time))
 }
 
 /// Returns the names and values of an entry's fields. A row, such as `[0 :ok :read 1]`, has no named fields.
@@ -87,24 +108,33 @@ fn named_values(entry: &str, notation: Notation) -> Vec<(String, Json)> {
     forms.chunks_exact(2).map(field).collect()
 }
 
-/// Classifies a field name. Returns `Some(true)` if it can only be a timestamp (`time_ns`), `Some(false)` if it could
-/// also be a logical time or a duration (`commit_ts`, `latencyMs`), and `None` if it is unrelated to time.
-fn classify_time_name(name: &str) -> Option<bool> {
-    // Split camelCase into lower-case words.
+/// Classifies a field by its name, or returns `None` if the name is unrelated to time. `time_ns` is certainly a
+/// timestamp, while `commit_ts` and `latencyMs` could also be a logical time or a duration.
+fn time_field(name: String) -> Option<TimeField> {
+    let spaced = split_camel_case(&name);
+    let words = spaced.split(|character: char| !character.is_ascii_alphabetic()).filter(|word| !word.is_empty());
+    let has_any = |list| words.clone().any(|word| contains_word(list, word));
+    let suggests_time = has_any(TIME_WORDS) || has_any(UNIT_WORDS) || has_any(HINT_WORDS) || spaced.contains("time");
+    if !suggests_time {
+        return None;
+    }
+
+    let is_only_about_time =
+        words.clone().all(|word| contains_word(TIME_WORDS, word) || contains_word(UNIT_WORDS, word));
+    Some(TimeField { name, is_certain: has_any(TIME_WORDS) && is_only_about_time })
+}
+
+/// Turns `latencyMs` into `latency ms`, and `TIME` into `time`.
+fn split_camel_case(name: &str) -> String {
+    let has_lowercase = name.contains(|character: char| character.is_ascii_lowercase());
     let mut spaced = String::new();
     for character in name.chars() {
-        if character.is_ascii_uppercase() && name.contains(|other: char| other.is_ascii_lowercase()) {
+        if has_lowercase && character.is_ascii_uppercase() {
             spaced.push(' ');
         }
         spaced.push(character.to_ascii_lowercase());
     }
-    let words = || spaced.split(|character: char| !character.is_ascii_alphabetic()).filter(|word| !word.is_empty());
-    let has = |list| words().any(|word| contains_word(list, word));
-    let suggests_time = has(TIME_WORDS) || has(UNIT_WORDS) || has(HINT_WORDS) || spaced.contains("time");
-    if !suggests_time {
-        return None;
-    }
-    Some(has(TIME_WORDS) && words().all(|word| contains_word(TIME_WORDS, word) || contains_word(UNIT_WORDS, word)))
+    spaced
 }
 
 fn contains_word(list: &str, word: &str) -> bool {

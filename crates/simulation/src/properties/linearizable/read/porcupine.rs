@@ -4,7 +4,7 @@
 //! model. Similar formats are recognised so that they can be rejected with a helpful message.
 
 use super::super::error::EntryError;
-use super::super::order::Time;
+use super::super::time::Time;
 use super::Fields;
 use serde_json::Value as Json;
 
@@ -50,6 +50,7 @@ pub(super) fn split(fields: &Fields) -> Option<[Fields; 2]> {
             _ => return None,
         }
     }
+
     let mut read = None;
     for (name, value) in output {
         if !name.eq_ignore_ascii_case("value") {
@@ -57,12 +58,14 @@ pub(super) fn split(fields: &Fields) -> Option<[Fields; 2]> {
         }
         read = Some(value.as_str()?);
     }
+
     let (f, written, read) = match op? {
         OP_GET if written.is_none_or(str::is_empty) => ("get", None, Some(read?)),
         OP_PUT => ("put", Some(written?), None),
         OP_APPEND => ("append", Some(written?), None),
         _ => return None,
     };
+
     let key = key?;
     let process = fields.client.as_u64().unwrap_or(0);
     let entry = |kind: &str, value: Option<&str>, time: &Json| Fields {
@@ -82,23 +85,35 @@ pub(super) fn split(fields: &Fields) -> Option<[Fields; 2]> {
 
 /// Returns the field names in `entry`, in lower case and without separators or a suffix such as `_time`.
 fn field_names(entry: &str) -> Vec<String> {
-    let in_name = |character: char| character.is_alphanumeric() || "_-".contains(character);
-    // The names of fields: `"name":` in JSON, and `:name` in EDN.
-    let json = entry.split("\":").map(|before| &before[before.trim_end_matches(in_name).len()..]);
-    let edn =
-        entry.split(':').skip(1).map(|after| after.split(|character| !in_name(character)).next().unwrap_or_default());
-    let is_edn = !entry.contains("\":");
-    let mut names: Vec<&str> = if is_edn { edn.collect() } else { json.collect() };
-    // In EDN, the value of `:type` is a keyword such as `:invoke`, which must not be mistaken for a field name.
-    if is_edn && let Some(index) = names.iter().position(|name| *name == "type") {
+    let is_json = entry.contains("\":");
+    let names = if is_json { json_field_names(entry) } else { edn_field_names(entry) };
+    names.into_iter().map(normalize_name).collect()
+}
+
+/// Returns the name before each `":`.
+fn json_field_names(entry: &str) -> Vec<&str> {
+    entry.split("\":").filter_map(|before| before.rsplit(is_delimiter).next()).collect()
+}
+
+/// Returns the name after each colon.
+fn edn_field_names(entry: &str) -> Vec<&str> {
+    let mut names: Vec<&str> = entry.split(':').skip(1).filter_map(|after| after.split(is_delimiter).next()).collect();
+    // Drop `:type` and its value, a keyword such as `:invoke` that must not be mistaken for a field name.
+    if let Some(index) = names.iter().position(|name| *name == "type") {
         names.drain(index..names.len().min(index + 2));
     }
-    let normalize = |name: &&str| {
-        let name = name.replace(['_', '-'], "").to_ascii_lowercase();
-        let units = ["timestamp", "time", "ts", "at", "ns", "us", "ms"];
-        units.iter().find_map(|unit| name.strip_suffix(unit)).unwrap_or(&name).to_owned()
-    };
-    names.iter().map(normalize).collect()
+    names
+}
+
+fn is_delimiter(character: char) -> bool {
+    !character.is_alphanumeric() && !matches!(character, '_' | '-')
+}
+
+/// Turns `Start_Time` into `start`.
+fn normalize_name(name: &str) -> String {
+    let name = name.replace(['_', '-'], "").to_ascii_lowercase();
+    let suffixes = ["timestamp", "time", "ts", "at", "ns", "us", "ms"];
+    suffixes.iter().find_map(|suffix| name.strip_suffix(suffix)).unwrap_or(&name).to_owned()
 }
 
 /// Returns an error if a rejected entry looks like a whole operation or like Porcupine's `Event`.
