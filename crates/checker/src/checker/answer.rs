@@ -4,7 +4,7 @@
 //! *goals*, conditions such as "some node leads" that must be reached before the main search begins. The [`Answer`]
 //! holds the statistics of the search, and a counterexample if there is one.
 
-use super::cluster::stages::AfterGoals;
+use super::cluster::stages::{AfterGoals, StageResults};
 use super::cluster::{Channels, ClusterModel, ClusterStep, Counterexample, ModelError, Origin, Question};
 use super::{Bounds, Model, Order, Path, Progress, PropertyKind, Search, StopReason};
 use consensus_simulation::scenario::Scenario;
@@ -137,26 +137,37 @@ fn search_through_goals(
             None => AskError::GoalNotFound { goal },
         });
     }
-    let goal_depth = stages.reached.first().map_or(0, |reached| reached.steps.len() as u32);
-    // The main search counts its initial states itself.
-    let states_before_goal = stages.unique - stages.reached.len() as u64;
+
     let remaining_bounds = Bounds {
-        states: bounds.states.saturating_sub(states_before_goal),
-        depth: bounds.depth.saturating_sub(goal_depth),
+        states: bounds.states.saturating_sub(stages.states_before_goal()),
+        depth: bounds.depth.saturating_sub(stages.goal_depth()),
         ..bounds
     };
     let mut search = Search::new(AfterGoals { model, starts: &stages.reached }, order, remaining_bounds);
     run_to_end(&mut search, origin, threads, watch);
-    let violation = search.broken().and_then(|property| {
-        let (trail, path) = (search.trail(property)?, search.path(property)?);
-        // A trail begins with the index of its initial state.
-        let steps_to_goal = &stages.reached[*trail.first()? as usize].steps;
-        Some((property, steps_to_goal.iter().copied().chain(steps_of(&path)).collect()))
-    });
-    let mut progress = search.progress();
-    progress.unique += states_before_goal;
+
+    let violation = violation_after_goals(&search);
+    let progress = combined_progress(&stages, search.progress());
+    let violation_before_goals = stages.broken.clone();
+    Ok(build_answer(origin, question, model, progress, search.counts(), violation_before_goals.or(violation)))
+}
+
+/// Returns the index of the property that `search` found violated, and all steps to the violation, including the steps
+/// to the goals.
+fn violation_after_goals(search: &Search<AfterGoals<'_>>) -> Option<(usize, Vec<ClusterStep>)> {
+    let property = search.broken()?;
+    // A trail begins with the index of its initial state.
+    let start_index = *search.trail(property)?.first()? as usize;
+    let mut steps = search.model().starts[start_index].steps.clone();
+    steps.extend(steps_of(&search.path(property)?));
+    Some((property, steps))
+}
+
+/// Adds the work of reaching the goals to the `progress` of the main search.
+fn combined_progress(stages: &StageResults, mut progress: Progress) -> Progress {
+    progress.unique += stages.states_before_goal();
     progress.generated += stages.generated;
-    progress.depth += goal_depth;
+    progress.depth += stages.goal_depth();
     if progress.ended == Some(StopReason::Exhausted) {
         // If the search for a goal hit a bound, it found only some of the states that meet the goal.
         progress.ended = stages.ended.or(progress.ended);
@@ -165,7 +176,7 @@ fn search_through_goals(
         progress.depth = steps.len() as u32 + 1;
         progress.ended = Some(StopReason::Found);
     }
-    Ok(build_answer(origin, question, model, progress, search.counts(), stages.broken.or(violation)))
+    progress
 }
 
 fn steps_of<M: Model<Action = ClusterStep>>(path: &Path<M>) -> Vec<ClusterStep> {
@@ -210,7 +221,7 @@ fn build_answer(
 /// Describes the reductions that a model uses.
 fn reductions(model: &ClusterModel) -> Vec<&'static str> {
     let cache = model.cache();
-    let used = cache.reductions;
+    let enabled = cache.reductions;
     let channels = match cache.channels {
         Channels::Set => "messages in flight form a set",
         Channels::Queues => "links keep the order of messages and lose none",
@@ -219,15 +230,18 @@ fn reductions(model: &ClusterModel) -> Vec<&'static str> {
     };
     let all = [
         (true, channels),
-        (used.own_messages, "a node handles a message to itself in the step that sends it"),
+        (enabled.own_messages, "a node handles a message to itself in the step that sends it"),
         (cache.restarts_at_once(), "a crash and the following restart are one step"),
         (!cache.can_crash(), "a crash without a restart needs no step"),
-        (used.idle_timeouts, "a timeout that changes nothing needs no step"),
+        (enabled.idle_timeouts, "a timeout that changes nothing needs no step"),
         (cache.checked.chosen, "a value counts as decided as soon as it is chosen"),
-        (used.latest && cache.channels == Channels::Queues, "a newer message replaces an older one of the same kind"),
-        (used.normal, "nodes forget data that they will never read"),
+        (
+            enabled.latest && cache.channels == Channels::Queues,
+            "a newer message replaces an older one of the same kind",
+        ),
+        (enabled.normal, "nodes forget data that they will never read"),
         (cache.permutations() > 1, "states that differ only in the names of interchangeable nodes count as one"),
-        (used.timer_order, "timers of a node fire in the order of their durations"),
+        (enabled.timer_order, "timers of a node fire in the order of their durations"),
     ];
     all.into_iter().filter(|(used, _)| *used).map(|(_, name)| name).collect()
 }

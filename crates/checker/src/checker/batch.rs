@@ -18,6 +18,14 @@ pub struct Candidate {
     pub steps_before: u32,
 }
 
+/// A step that has marks of its own.
+#[derive(Clone, Copy, Debug)]
+pub struct MarkedStep {
+    /// The index in [`Batch::candidates`].
+    pub candidate: u32,
+    pub marks: u64,
+}
+
 /// What the search records about a new state.
 #[derive(Clone, Copy, Debug)]
 pub struct Discovery {
@@ -35,7 +43,7 @@ pub struct Batch<S, A> {
     /// The states that are expanded.
     pub parents: Vec<S>,
     /// The number of steps, including those that are not candidates.
-    pub steps: u32,
+    pub step_count: u32,
     /// The steps that do not obviously lead to a known state.
     pub candidates: Vec<Candidate>,
     /// The successor state of each candidate, if the model builds states eagerly.
@@ -43,9 +51,9 @@ pub struct Batch<S, A> {
     /// The action of each candidate, if the model builds states only once they are known to be new.
     actions: Vec<A>,
     /// For each parent, the exclusive end of its range in `candidates`.
-    pub ends: Vec<u32>,
-    /// The steps that have marks, as `(candidate index, marks)`, in order.
-    pub marks: Vec<(u32, u64)>,
+    pub parent_ends: Vec<u32>,
+    /// The steps that have marks, in order.
+    pub marked_steps: Vec<MarkedStep>,
     /// The indices of the candidates that lead to a new state.
     pub new_candidates: Vec<u32>,
     /// The new states.
@@ -77,12 +85,12 @@ impl<S, A> Default for Batch<S, A> {
     fn default() -> Self {
         Batch {
             parents: Vec::new(),
-            steps: 0,
+            step_count: 0,
             candidates: Vec::new(),
             states: Vec::new(),
             actions: Vec::new(),
-            ends: Vec::new(),
-            marks: Vec::new(),
+            parent_ends: Vec::new(),
+            marked_steps: Vec::new(),
             new_candidates: Vec::new(),
             new_states: Vec::new(),
             discoveries: Vec::new(),
@@ -95,12 +103,12 @@ impl<S: Clone, A> Batch<S, A> {
     /// Removes all states and steps.
     pub fn clear(&mut self) {
         self.parents.clear();
-        self.steps = 0;
+        self.step_count = 0;
         self.candidates.clear();
         self.states.clear();
         self.actions.clear();
-        self.ends.clear();
-        self.marks.clear();
+        self.parent_ends.clear();
+        self.marked_steps.clear();
         self.new_candidates.clear();
         self.new_states.clear();
         self.discoveries.clear();
@@ -114,7 +122,7 @@ impl<S: Clone, A> Batch<S, A> {
                 steps.batch.states.push(state);
             }
         }
-        self.ends.push(self.candidates.len() as u32);
+        self.parent_ends.push(self.candidates.len() as u32);
     }
 
     /// Adds the steps from all parents. Only the marks in `not_yet_found` are recorded.
@@ -126,7 +134,7 @@ impl<S: Clone, A> Batch<S, A> {
                 state,
                 &mut StepCollector { model, batch: self, parent_fingerprint, ordinal: 0, not_yet_found },
             );
-            self.ends.push(self.candidates.len() as u32);
+            self.parent_ends.push(self.candidates.len() as u32);
         }
         self.parents = parents;
     }
@@ -146,13 +154,14 @@ impl<S: Clone, A> Batch<S, A> {
     /// Builds at most `states_left` of the new states, and checks their properties.
     pub fn build_and_check<M: Model<State = S, Action = A>>(&mut self, model: &M, states_left: u64) {
         assert!(self.states.is_empty() || self.actions.is_empty(), "a model defers all of its steps or none");
-        let new_candidates = &self.new_candidates[..states_left.min(self.new_candidates.len() as u64) as usize];
+        let count = states_left.min(self.new_candidates.len() as u64) as usize;
+        let new_candidates = &self.new_candidates[..count];
         self.new_states.reserve_exact(new_candidates.len());
         let mut parent = 0;
         for &index in new_candidates {
             let Candidate { fingerprint, ordinal, .. } = self.candidates[index as usize];
             let state = if let Some(action) = self.actions.get(index as usize) {
-                while self.ends[parent] <= index {
+                while self.parent_ends[parent] <= index {
                     parent += 1;
                 }
                 model.build(&self.parents[parent], action, fingerprint)
@@ -192,12 +201,14 @@ impl<M: Model> StepCollector<'_, M> {
         let ordinal = self.ordinal;
         self.ordinal += 1;
         let batch = &mut *self.batch;
-        let steps_before = batch.steps;
-        batch.steps += 1;
+        let steps_before = batch.step_count;
+        batch.step_count += 1;
+
         let fingerprint = nonzero(fingerprint);
         let known = fingerprint == self.parent_fingerprint || batch.recent.insert(fingerprint);
-        if marks & self.not_yet_found != 0 {
-            batch.marks.push((batch.candidates.len() as u32, marks & self.not_yet_found));
+        let new_marks = marks & self.not_yet_found;
+        if new_marks != 0 {
+            batch.marked_steps.push(MarkedStep { candidate: batch.candidates.len() as u32, marks: new_marks });
         } else if known {
             return false;
         }

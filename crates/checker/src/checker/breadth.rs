@@ -46,8 +46,10 @@ impl<S: Clone> BreadthFirstFrontier<S> {
     /// Estimates how many states to expand so that their successors take `bytes` of memory. `generated` is the number
     /// of steps that the search has generated so far.
     pub fn batch_size_for(&self, generated: u64, bytes: u64) -> u64 {
-        let steps_per_state = generated / self.lineage.parent().max(1) + 1;
-        let bytes_per_step = self.queued_bytes / self.queue.waiting().max(1) + size_of::<Candidate>() as u64;
+        let expanded_states = self.lineage.parent().max(1);
+        let steps_per_state = generated / expanded_states + 1;
+        let bytes_per_state = self.queued_bytes / self.queue.waiting().max(1);
+        let bytes_per_step = bytes_per_state + size_of::<Candidate>() as u64;
         (bytes / bytes_per_step / steps_per_state).max(1)
     }
 
@@ -81,18 +83,21 @@ impl<S: Clone> BreadthFirstFrontier<S> {
     /// Adds the new states of a checked batch to `results` and to the queue.
     pub fn merge_batch<A>(&mut self, results: &mut SearchResults, batch: &mut Batch<S, A>) {
         let has_new_marks = batch.discoveries.iter().any(|discovery| discovery.marks & results.not_yet_found() != 0);
-        if has_new_marks || !batch.marks.is_empty() || batch.new_candidates.len() as u64 > results.states_left() {
-            // The batch has a finding for some property, or exceeds the state limit, so it is added step by step.
+        let has_finding = has_new_marks || !batch.marked_steps.is_empty();
+        let exceeds_state_limit = batch.new_candidates.len() as u64 > results.states_left();
+        if has_finding || exceeds_state_limit {
+            // The search may stop within this batch, so merge it step by step.
             return results.merge_batch(batch, self);
         }
-        results.generated += u64::from(batch.steps);
+
+        results.generated += u64::from(batch.step_count);
         results.unique += batch.new_states.len() as u64;
         if !batch.new_states.is_empty() {
             results.depth = self.depth + 1;
         }
         let mut next_discovery = 0;
         // Record the new states parent by parent.
-        for parent_end in &batch.ends {
+        for parent_end in &batch.parent_ends {
             while batch.new_candidates.get(next_discovery).is_some_and(|candidate| candidate < parent_end) {
                 let discovery = batch.discoveries[next_discovery];
                 results.count(discovery.marks);

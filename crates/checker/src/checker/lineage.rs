@@ -71,7 +71,8 @@ impl Lineage {
             Some(OVERFLOW_MARKER) => {
                 let index =
                     self.large_ordinals.binary_search_by_key(&state, |(state, _)| *state).expect("every larger number");
-                self.large_ordinals[index].1
+                let (_, ordinal) = self.large_ordinals[index];
+                ordinal
             }
             ordinal => u32::from(ordinal.expect("a state that was discovered")),
         }
@@ -80,36 +81,10 @@ impl Lineage {
     /// Returns the ordinals of the steps from the root to `parent`. The first one selects an initial state.
     pub fn trail(&self, mut parent: u64) -> Vec<u32> {
         let mut trail = Vec::new();
-        // Scan the bit string backwards. These are the numbers of 0s and of 1s before the cursor.
-        let mut discovered = self.ordinals.count();
-        let mut current_parent = self.closed_parents;
-        let mut word_index = self.child_counts.count();
-        let (mut word, mut used_bits) = (self.word, self.used_bits);
+        let mut cursor = BackwardCursor::at_end(self);
         while let Some(state) = parent.checked_sub(1) {
-            // Skip whole words until the one that contains the 0 of `state`.
-            loop {
-                let ones = u64::from(word.count_ones());
-                let zeros = u64::from(used_bits) - ones;
-                if discovered - zeros <= state {
-                    break;
-                }
-                discovered -= zeros;
-                current_parent -= ones;
-                word_index -= 1;
-                (word, used_bits) = (self.child_counts.get(word_index).expect("a word before"), u64::BITS);
-            }
-            // Move back to that 0, bit by bit. The number of 1s before it identifies the parent of `state`.
-            while discovered > state {
-                used_bits -= 1;
-                if word >> used_bits == 1 {
-                    current_parent -= 1;
-                    word ^= 1 << used_bits;
-                } else {
-                    discovered -= 1;
-                }
-            }
             trail.push(self.ordinal(state));
-            parent = current_parent;
+            parent = cursor.seek_parent_of(state);
         }
         trail.reverse();
         trail
@@ -120,6 +95,65 @@ impl Lineage {
         self.ordinals.bytes()
             + self.child_counts.bytes()
             + (self.large_ordinals.capacity() * size_of::<(u64, u32)>()) as u64
+    }
+}
+
+/// Scans the bit string of child counts backwards. Each 0 stands for a state, and the number of 1s before it is the
+/// number of its parent. For example, in `0 1 0 0 1`, state 0 is a child of parent 0, and states 1 and 2 of parent 1.
+struct BackwardCursor<'a> {
+    words: &'a Pages<u64>,
+    word_index: u64,
+    /// The bits of the current word that lie before the cursor.
+    word: u64,
+    bits_left: u32,
+    zeros_before: u64,
+    ones_before: u64,
+}
+
+impl<'a> BackwardCursor<'a> {
+    fn at_end(lineage: &'a Lineage) -> Self {
+        BackwardCursor {
+            words: &lineage.child_counts,
+            word_index: lineage.child_counts.count(),
+            word: lineage.word,
+            bits_left: lineage.used_bits,
+            zeros_before: lineage.ordinals.count(),
+            ones_before: lineage.closed_parents,
+        }
+    }
+
+    /// Moves back to the 0 that stands for `state`, and returns the number of its parent.
+    fn seek_parent_of(&mut self, state: u64) -> u64 {
+        while self.zeros_before - self.zeros_in_word() > state {
+            self.skip_word();
+        }
+        while self.zeros_before > state {
+            self.skip_bit();
+        }
+        self.ones_before
+    }
+
+    fn zeros_in_word(&self) -> u64 {
+        u64::from(self.bits_left - self.word.count_ones())
+    }
+
+    fn skip_word(&mut self) {
+        self.zeros_before -= self.zeros_in_word();
+        self.ones_before -= u64::from(self.word.count_ones());
+        self.word_index -= 1;
+        self.word = self.words.get(self.word_index).expect("a word before");
+        self.bits_left = u64::BITS;
+    }
+
+    fn skip_bit(&mut self) {
+        self.bits_left -= 1;
+        let bit = 1u64 << self.bits_left;
+        if self.word & bit == 0 {
+            self.zeros_before -= 1;
+        } else {
+            self.ones_before -= 1;
+            self.word &= !bit;
+        }
     }
 }
 

@@ -11,6 +11,7 @@ use consensus_protocols::protocol::{LogEntry, NodeId, NodeSet, NodeSummary};
 use consensus_simulation::properties::local_rules::{Acceptances, Act, Entry, Rule};
 use raft_commits::RaftCommits;
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 
 /// Access to the states of all nodes after a step. A crashed node appears to have an empty log.
 pub trait States {
@@ -61,54 +62,83 @@ pub struct Observer {
 impl Observer {
     /// Returns the first act of `step` that breaks `rule`. Call it for every step of the run.
     pub fn observe<N: States>(&mut self, rule: Rule, step: &Step<'_, N::State>, states: &mut N) -> Option<Act> {
-        let node = step.node;
-        let nodes = states.nodes();
-        let before = &step.before;
-        let after = &states.state(node);
-        let as_violation = |act: Act| act.breaks_rule(node, nodes).then_some(act);
-        let committed_before = if step.started { 0 } else { states.summary(before).committed };
-        let mut new_commits = committed_before + 1..=states.summary(after).committed;
         match rule {
-            Rule::CommitsAreDurable => new_commits.find_map(|position| {
-                let entry = self.entry(states, after, position)?;
-                as_violation(Act::Commits { entry, holders: self.holders(states, entry) })
-            }),
-            Rule::CommittedEntriesStay if step.started => None,
-            Rule::CommittedEntriesStay => (1..=states.summary(before).last).find_map(|position| {
-                let entry = self.entry(states, before, position)?;
-                if self.contains(states, after, entry) {
-                    return None;
-                }
-                let committer = if position <= committed_before { node } else { self.committer(states, entry)? };
-                let holders = self.knows_holders.then(|| self.holders(states, entry));
-                as_violation(Act::Removes { entry, committer, holders })
-            }),
-            Rule::CommitsStayDurable => {
-                for position in new_commits {
-                    if let Some(entry) = self.entry(states, after, position) {
-                        self.committed.entry(position).or_insert(entry);
-                    }
-                }
-                self.committed.values().find_map(|&entry| {
-                    let is_lost = self.contains(states, before, entry) && !self.contains(states, after, entry);
-                    if !is_lost {
-                        return None;
-                    }
-                    as_violation(Act::Loses { entry, holders: self.holders(states, entry) })
-                })
+            Rule::CommitsAreDurable => self.check_new_commits(step, states),
+            Rule::CommittedEntriesStay => self.check_removed_entries(step, states),
+            Rule::CommitsStayDurable => self.check_lost_commits(step, states),
+            Rule::DecisionsAreChosen => {
+                self.record_acceptances(step);
+                self.decision(step).filter(|decision| decision.breaks_rule(step.node, states.nodes()))
             }
-            Rule::DecisionsAreChosen => as_violation(self.observe_decision(step)?),
             Rule::Raft(rule) => {
                 let commit = self.raft.observe(step, states)?;
                 let breaks_rule =
-                    matches!(&commit, Act::Raft { act, .. } if act.broken_rule(node.index()) == Some(rule));
+                    matches!(&commit, Act::Raft { act, .. } if act.broken_rule(step.node.index()) == Some(rule));
                 breaks_rule.then_some(commit)
             }
         }
     }
 
-    /// Records the acceptances in `step`, and returns the decision that it makes, if any.
-    fn observe_decision<S>(&mut self, step: &Step<'_, S>) -> Option<Act> {
+    /// Checks that enough nodes store each entry that `step` commits.
+    fn check_new_commits<N: States>(&self, step: &Step<'_, N::State>, states: &mut N) -> Option<Act> {
+        let after = &states.state(step.node);
+        for position in newly_committed(states, step, after) {
+            let Some(entry) = self.entry(states, after, position) else { continue };
+            let act = Act::Commits { entry, holders: self.holders(states, entry) };
+            if act.breaks_rule(step.node, states.nodes()) {
+                return Some(act);
+            }
+        }
+        None
+    }
+
+    /// Checks each entry that a running node removes from its log although some node considers it committed.
+    fn check_removed_entries<N: States>(&self, step: &Step<'_, N::State>, states: &mut N) -> Option<Act> {
+        if step.started {
+            return None;
+        }
+        let after = &states.state(step.node);
+        let NodeSummary { last, committed, .. } = states.summary(&step.before);
+        for position in 1..=last {
+            let Some(entry) = self.entry(states, &step.before, position) else { continue };
+            if self.contains(states, after, entry) {
+                continue;
+            }
+
+            let committer = if position <= committed { Some(step.node) } else { self.committer(states, entry) };
+            let Some(committer) = committer else { continue };
+            let holders = self.knows_holders.then(|| self.holders(states, entry));
+            let act = Act::Removes { entry, committer, holders };
+            if act.breaks_rule(step.node, states.nodes()) {
+                return Some(act);
+            }
+        }
+        None
+    }
+
+    /// Records the commits of `step`, and checks that enough nodes still store each committed entry that it loses.
+    fn check_lost_commits<N: States>(&mut self, step: &Step<'_, N::State>, states: &mut N) -> Option<Act> {
+        let after = &states.state(step.node);
+        for position in newly_committed(states, step, after) {
+            if let Some(entry) = self.entry(states, after, position) {
+                self.committed.entry(position).or_insert(entry);
+            }
+        }
+
+        for &entry in self.committed.values() {
+            let is_lost = self.contains(states, &step.before, entry) && !self.contains(states, after, entry);
+            if !is_lost {
+                continue;
+            }
+            let act = Act::Loses { entry, holders: self.holders(states, entry) };
+            if act.breaks_rule(step.node, states.nodes()) {
+                return Some(act);
+            }
+        }
+        None
+    }
+
+    fn record_acceptances<S>(&mut self, step: &Step<'_, S>) {
         let proposer = step.message.filter(|(_, kind)| self.proposal_kinds.contains(kind)).map(|(sender, _)| sender);
         let records = &mut self.acceptances;
         for event in step.events {
@@ -126,6 +156,11 @@ impl Observer {
             records[index].acceptors.insert(step.node);
             records[index].proposers.extend(proposer);
         }
+    }
+
+    /// Returns the decision that `step` makes, if any, with the acceptances of the decided value.
+    fn decision<S>(&self, step: &Step<'_, S>) -> Option<Act> {
+        let records = &self.acceptances;
         // The decisions of a protocol that reports no acceptances cannot be checked.
         if records.is_empty() {
             return None;
@@ -169,4 +204,10 @@ impl Observer {
         };
         nodes.filter(is_holder).collect()
     }
+}
+
+/// Returns the log indices that `step` commits. After a restart, all of the node's committed indices count as new.
+fn newly_committed<N: States>(states: &N, step: &Step<'_, N::State>, after: &N::State) -> RangeInclusive<u64> {
+    let committed_before = if step.started { 0 } else { states.summary(&step.before).committed };
+    committed_before + 1..=states.summary(after).committed
 }

@@ -5,7 +5,7 @@
 //! state or step are a bit mask of the properties found there. A step's *ordinal* is its index among the steps of its
 //! state, and a *trail* is a path written as ordinals.
 
-use super::batch::Batch;
+use super::batch::{Batch, Discovery};
 
 /// Resource limits that stop a search before it has explored every state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -145,6 +145,7 @@ impl SearchResults {
     pub fn count(&mut self, mut marks: u64) {
         while marks != 0 {
             self.counts[marks.trailing_zeros() as usize] += 1;
+            // Clear the lowest set bit.
             marks &= marks - 1;
         }
     }
@@ -157,56 +158,50 @@ impl SearchResults {
     /// Merges a checked batch into the results, and moves its new states to `frontier`. Steps are processed in order,
     /// so the step at which a search stops does not depend on the batch size.
     pub fn merge_batch<S, A>(&mut self, batch: &mut Batch<S, A>, frontier: &mut impl Frontier<S>) {
-        let Batch { steps, candidates, ends, new_candidates, marks, new_states, discoveries, .. } = batch;
-        let mut new_states = new_states.drain(..).zip(&*discoveries);
         let generated_before_batch = self.generated;
-        self.generated += u64::from(*steps);
-        // Merge two sorted lists of candidate indices: the steps to new states, and the steps that have marks.
-        let mut new_steps = new_candidates.iter().copied();
-        let mut marked_steps = marks.iter().copied();
-        let mut next_new = new_steps.next();
-        let mut next_marked = marked_steps.next();
-        // Each `end` closes the range of candidates of one expanded state.
-        for &end in &*ends {
-            loop {
-                let marked_index = next_marked.map_or(end, |(index, _)| index);
-                let index = next_new.unwrap_or(end).min(marked_index);
-                if index >= end {
-                    break;
-                }
-                let candidate = candidates[index as usize];
-                let ordinal = candidate.ordinal;
-                let generated = generated_before_batch + u64::from(candidate.steps_before);
-                let mut found_here = 0;
-                if next_new == Some(index) {
+        let mut new_states = batch.new_states.drain(..).zip(&batch.discoveries);
+        // Both lists are sorted by candidate index, so they are consumed as the loop reaches their items.
+        let mut new_candidates = batch.new_candidates.iter().copied().peekable();
+        let mut marked_steps = batch.marked_steps.iter().peekable();
+
+        let mut parent_start = 0;
+        for &parent_end in &batch.parent_ends {
+            for index in parent_start..parent_end {
+                let candidate = batch.candidates[index as usize];
+                self.generated = generated_before_batch + u64::from(candidate.steps_before);
+
+                let mut marks = marked_steps.next_if(|step| step.candidate == index).map_or(0, |step| step.marks);
+                if new_candidates.next_if_eq(&index).is_some() {
                     if self.states_left() == 0 {
-                        self.generated = generated;
                         self.ended = Some(StopReason::States);
                         return;
                     }
-                    next_new = new_steps.next();
-                    self.unique += 1;
                     let (state, discovery) = new_states.next().expect("every new state within the bound");
-                    found_here = discovery.marks;
-                    self.count(found_here);
-                    self.depth = self.depth.max(frontier.discover(ordinal, state, discovery.bytes as usize));
+                    self.add_state(state, discovery, frontier);
+                    marks |= discovery.marks;
                 }
-                if let Some((_, step_marks)) = next_marked
-                    && marked_index == index
-                {
-                    next_marked = marked_steps.next();
-                    found_here |= step_marks;
-                }
-                if found_here & self.not_yet_found() != 0 {
-                    self.record(found_here, || frontier.trail(ordinal));
+                self.generated += 1;
+
+                if marks & self.not_yet_found() != 0 {
+                    self.record(marks, || frontier.trail(candidate.ordinal));
                     if self.ended.is_some() {
-                        self.generated = generated + 1;
                         return;
                     }
                 }
             }
             frontier.finish_parent();
+            parent_start = parent_end;
         }
+        self.generated = generated_before_batch + u64::from(batch.step_count);
+    }
+
+    /// Counts a new state, and moves it to `frontier`.
+    #[inline]
+    fn add_state<S>(&mut self, state: S, discovery: &Discovery, frontier: &mut impl Frontier<S>) {
+        self.unique += 1;
+        self.count(discovery.marks);
+        let depth = frontier.discover(discovery.ordinal, state, discovery.bytes as usize);
+        self.depth = self.depth.max(depth);
     }
 
     /// Stores the trail for each property in `marks` that is found for the first time, and checks the stop condition.
@@ -215,7 +210,7 @@ impl SearchResults {
         let newly_found = marks & self.not_yet_found();
         self.found |= newly_found;
         for (property, slot) in self.trails.iter_mut().enumerate() {
-            if newly_found >> property & 1 == 1 {
+            if (newly_found >> property) & 1 == 1 {
                 *slot = Some(trail());
             }
         }

@@ -69,7 +69,7 @@ impl<M: Model> Search<M> {
     pub fn new(model: M, order: Order, bounds: Bounds) -> Self {
         let properties = model.properties();
         let always = properties.iter().enumerate().filter(|(_, property)| property.kind == PropertyKind::Always);
-        let any = always.fold(0, |mask, (index, _)| mask | 1 << index);
+        let any = always.fold(0, |mask, (index, _)| mask | (1 << index));
         Self::until(model, order, bounds, StopWhen { any, all: 0 })
     }
 
@@ -101,14 +101,7 @@ impl<M: Model> Search<M> {
     pub fn run(&mut self, budget: u64) -> Progress {
         let mut remaining = budget;
         while remaining > 0 && self.results.ended.is_none() {
-            let Search { model, results, visited, batch, frontier, .. } = self;
-            let remaining_at_check = remaining;
-            while remaining > 0 && remaining_at_check - remaining < MEMORY_CHECK_INTERVAL && results.ended.is_none() {
-                remaining -= match frontier {
-                    AnyFrontier::Breadth(breadth) => breadth.advance(model, results, visited, batch, remaining),
-                    AnyFrontier::Depth(depth) => depth.advance(model, results, visited, batch),
-                };
-            }
+            remaining -= self.expand_until_memory_check(remaining);
             self.check_memory();
         }
         self.progress()
@@ -146,16 +139,31 @@ impl<M: Model> Search<M> {
                     AnyFrontier::Breadth(breadth) => workers.run_round(model, results, visited, breadth, remaining),
                     AnyFrontier::Depth(_) => None,
                 };
-                remaining -= expanded_in_parallel.unwrap_or_else(|| {
+                if let Some(expanded) = expanded_in_parallel {
+                    remaining -= expanded;
+                } else {
                     let sequential_budget = remaining.min(MEMORY_CHECK_INTERVAL);
                     self.run(sequential_budget);
-                    sequential_budget
-                });
+                    remaining -= sequential_budget;
+                }
                 self.check_memory();
                 watch(self.progress());
             }
         });
         self.progress()
+    }
+
+    /// Expands up to `budget` states, but stops when the next memory check is due. Returns how many it expanded.
+    fn expand_until_memory_check(&mut self, budget: u64) -> u64 {
+        let Search { model, results, visited, batch, frontier } = self;
+        let mut expanded = 0;
+        while expanded < budget.min(MEMORY_CHECK_INTERVAL) && results.ended.is_none() {
+            expanded += match frontier {
+                AnyFrontier::Breadth(breadth) => breadth.advance(model, results, visited, batch, budget - expanded),
+                AnyFrontier::Depth(depth) => depth.advance(model, results, visited, batch),
+            };
+        }
+        expanded
     }
 
     fn check_memory(&mut self) {
@@ -189,7 +197,7 @@ impl<M: Model> Search<M> {
 
     /// Returns whether `property` has been violated (for `Always`) or satisfied (for `Sometimes`).
     pub fn found(&self, property: usize) -> bool {
-        self.results.found() >> property & 1 == 1
+        (self.results.found() >> property) & 1 == 1
     }
 
     /// Returns, for each property, the number of distinct states in which it was found.

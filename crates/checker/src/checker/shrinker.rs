@@ -62,21 +62,33 @@ impl<E: Copy> Shrinker<E> {
             if self.passes.is_empty() && self.improved {
                 *self = Shrinker::new(next_round());
             }
-            let Pass { edit, width, stride, backward } = *self.passes.front()?;
-            let count = count_of(edit);
-            let start = if backward {
-                let untried = self.cursor.unwrap_or(count).min(count);
-                untried.checked_sub(1).map(|last| last - last % stride)
-            } else {
-                let start = self.cursor.unwrap_or(0);
-                (start < count).then_some(start)
-            };
-            self.cursor = start.map(|start| if backward { start } else { start + stride });
-            if let Some(start) = start {
-                return Some((edit, start..count.min(start + width)));
+            let pass = *self.passes.front()?;
+            let count = count_of(pass.edit);
+            if let Some(start) = self.advance_cursor(pass, count) {
+                let end = count.min(start + pass.width);
+                return Some((pass.edit, start..end));
             }
             self.passes.pop_front();
+            self.cursor = None;
         }
+    }
+
+    /// Returns the start of the next range of `pass` among `count` items, or `None` if the pass is complete.
+    fn advance_cursor(&mut self, pass: Pass<E>, count: usize) -> Option<usize> {
+        if pass.backward {
+            let untried_count = self.cursor.unwrap_or(count).min(count);
+            let last_untried = untried_count.checked_sub(1)?;
+            let start = last_untried - last_untried % pass.stride;
+            self.cursor = Some(start);
+            return Some(start);
+        }
+
+        let start = self.cursor.unwrap_or(0);
+        if start >= count {
+            return None;
+        }
+        self.cursor = Some(start + pass.stride);
+        Some(start)
     }
 
     /// Records that the caller has kept the last edit, because the case still fails.

@@ -46,7 +46,10 @@ impl ShardedFingerprints {
     fn sort<S, A>(&mut self, batch: &Batch<S, A>) {
         let fingerprints = || batch.candidates.iter().map(|candidate| candidate.fingerprint);
         self.ends = [0; SHARDS];
-        fingerprints().for_each(|fingerprint| self.ends[shard(fingerprint)] += 1);
+        for fingerprint in fingerprints() {
+            self.ends[shard(fingerprint)] += 1;
+        }
+
         let mut start = 0;
         for end in &mut self.ends {
             let shard_len = *end;
@@ -109,7 +112,8 @@ impl<S: Clone + Send, A: Send> WorkerPool<S, A> {
         let batch_size = breadth.batch_size_for(results.generated, BATCH_BYTES).min(max_states / batch_count);
         let not_yet_found = results.not_yet_found();
         let states_left = results.states_left();
-        // One thread at a time fills the next batch, while the others expand theirs.
+
+        // 1. Expand. One thread at a time fills the next batch, while the others expand theirs.
         let filled = batches.iter_mut().zip(&mut *fingerprints).map(|(batch, fingerprints)| {
             breadth.fill(model, batch, batch_size);
             (batch, fingerprints)
@@ -118,15 +122,22 @@ impl<S: Clone + Send, A: Send> WorkerPool<S, A> {
             batch.expand(model, not_yet_found);
             fingerprints.sort(batch);
         });
-        // Use one task per table. With larger tasks, some threads would finish long before the others.
+
+        // 2. Look up, in one task per table. With larger tasks, some threads would finish long before the others.
         visited.tables().par_iter_mut().with_max_len(1).enumerate().for_each(|(shard_index, table)| {
-            fingerprints.iter().for_each(|fingerprints| fingerprints.look_up(shard_index, table));
+            for batch_fingerprints in fingerprints.iter() {
+                batch_fingerprints.look_up(shard_index, table);
+            }
         });
+
+        // 3. Build and check.
         batches.par_iter_mut().zip(&*fingerprints).with_max_len(1).for_each(|(batch, fingerprints)| {
             let new_candidates = (0..).zip(&fingerprints.is_new).filter(|(_, is_new)| is_new.load(Ordering::Relaxed));
             batch.new_candidates.extend(new_candidates.map(|(index, _)| index));
             batch.build_and_check(model, states_left);
         });
+
+        // 4. Merge.
         for batch in batches {
             if results.ended.is_none() {
                 breadth.merge_batch(results, batch);

@@ -21,14 +21,14 @@ pub fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {
     }
     let nodes = scenario.nodes;
     let mut generator = ChangeGenerator { scenario, random, healed_at };
-    // 0 removes and re-adds a node, 1 adds a crashed node, and 2 does both.
-    let kind = generator.random.below(3);
-    if kind != 0 {
-        generator.add_crashed_node(NodeId(nodes - 1));
-    }
-    if kind != 1 {
-        let node = faults::node(&mut generator.random, nodes);
-        generator.remove_and_add_again(node);
+    let last_node = NodeId(nodes - 1);
+    match generator.random.below(3) {
+        0 => generator.remove_and_add_random_node(),
+        1 => generator.add_crashed_node(last_node),
+        _ => {
+            generator.add_crashed_node(last_node);
+            generator.remove_and_add_random_node();
+        }
     }
     scenario.script.sort_by_key(|step| step.at_us);
 }
@@ -59,7 +59,8 @@ impl ChangeGenerator<'_> {
         }
     }
 
-    fn remove_and_add_again(&mut self, node: NodeId) {
+    fn remove_and_add_random_node(&mut self) {
+        let node = faults::node(&mut self.random, self.scenario.nodes);
         let removed_at = self.random_time_after(0);
         self.request(removed_at, format!("remove {node}"));
         let added_at = self.random_time_after(removed_at);

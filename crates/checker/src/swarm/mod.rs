@@ -70,33 +70,50 @@ pub fn examine(scenario: &Scenario) -> Result<Examination, InputError> {
     if let Some(EndReason::Refused(message)) = world.ended() {
         return Err(InputError::Refused(message.clone()));
     }
-    let progress_is_due = is_progress_due(scenario, &world);
-    let nothing_to_decide = has_nothing_to_decide(scenario, &world);
-    let is_required = |name: &str| {
-        if nothing_to_decide || !scenario.protocol.promises.contains(&name) {
-            return false;
-        }
-        name != Name::Validity.text() || !only_excused_clients_wait(&world)
-    };
+
     let properties = world.required_properties();
-    let is_unresolved = |property: &&Property| {
-        let is_pending = matches!(property.status, Status::Pending { .. }) && is_required(property.name);
-        property.is_inconclusive() || (is_pending && world.promises_progress())
-    };
-    let unresolved = properties.iter().find(is_unresolved).map(|property| property.name);
-    let failure = properties.into_iter().find_map(|property| {
-        let (event, why) = match property.status {
-            Status::Violated { event, why } => (Some(event), why),
-            Status::Pending { why } if property.liveness && progress_is_due && is_required(property.name) => {
+    let failure = first_failure(scenario, &world, &properties)
+        .filter(|failure| !correct_variant_also_stalls(scenario, &failure.property));
+    let inconclusive = if failure.is_none() { first_unresolved(scenario, &world, &properties) } else { None };
+    Ok(Examination { result: RunResult { events: world.events(), failure }, inconclusive })
+}
+
+/// Returns the first property that is violated, or that is still unmet although progress was due.
+fn first_failure(scenario: &Scenario, world: &World, properties: &[Property]) -> Option<Failure> {
+    let progress_is_due = is_progress_due(scenario, world);
+    for property in properties {
+        let (event, why) = match &property.status {
+            Status::Violated { event, why } => (Some(*event), why.clone()),
+            Status::Pending { why }
+                if property.liveness && progress_is_due && must_be_met(scenario, world, property) =>
+            {
                 (None, format!("the run ended without progress: {why}"))
             }
-            _ => return None,
+            _ => continue,
         };
-        Some(Failure { property: property.name.to_owned(), event, why })
-    });
-    let failure = failure.filter(|failure| !correct_variant_also_stalls(scenario, &failure.property));
-    let inconclusive = if failure.is_none() { unresolved } else { None };
-    Ok(Examination { result: RunResult { events: world.events(), failure }, inconclusive })
+        return Some(Failure { property: property.name.to_owned(), event, why });
+    }
+    None
+}
+
+/// Returns the first property whose check reached a bound, or that the run had yet to meet when it stopped.
+fn first_unresolved(scenario: &Scenario, world: &World, properties: &[Property]) -> Option<&'static str> {
+    for property in properties {
+        let is_pending = matches!(property.status, Status::Pending { .. }) && must_be_met(scenario, world, property);
+        if property.is_inconclusive() || (is_pending && world.promises_progress()) {
+            return Some(property.name);
+        }
+    }
+    None
+}
+
+/// Returns whether this run must eventually meet `property`, which is still pending.
+fn must_be_met(scenario: &Scenario, world: &World, property: &Property) -> bool {
+    if has_nothing_to_decide(scenario, world) || !scenario.protocol.promises.contains(&property.name) {
+        return false;
+    }
+    let is_excused = property.name == Name::Validity.text() && only_excused_clients_wait(world);
+    !is_excused
 }
 
 /// Returns whether the run ended in a state in which an unmet liveness property counts as a failure.

@@ -33,6 +33,7 @@ pub fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {
     if let Some(clients) = &mut scenario.clients {
         clients.asks_all = random.below(2) == 0;
     }
+
     let quorum = random_quorum(scenario, &mut random);
     // Either crash the leader or cut links. Doing both could leave no connected quorum.
     let leader_crashes = protocol.problem == Problem::Replication && quorum.len() < nodes && random.below(4) == 0;
@@ -41,6 +42,20 @@ pub fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {
         scenario.script.push(Step { at_us, verb: Verb::Crash { node: LEADER }, optional: true });
     }
     let cut_chance_in_quarters = if leader_crashes { 0 } else { random.within(1, 3) };
+    add_cuts(scenario, quorum, cut_chance_in_quarters, healed_at, &mut random);
+    add_final_requests(scenario, quorum, healed_at, &mut random);
+    scenario.script.sort_by_key(|step| step.at_us);
+}
+
+/// Cuts random one-way links for the whole run, but none within `quorum`.
+fn add_cuts(
+    scenario: &mut Scenario,
+    quorum: NodeSet,
+    cut_chance_in_quarters: u64,
+    healed_at: u64,
+    random: &mut Random,
+) {
+    let nodes = usize::from(scenario.nodes);
     let mut cuts = Vec::new();
     for from in NodeId::all(nodes) {
         for to in NodeId::all(nodes).filter(|to| *to != from) {
@@ -54,17 +69,24 @@ pub fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {
     for at_us in [0, healed_at] {
         scenario.script.extend(cuts.iter().cloned().map(|verb| timed(at_us, verb)));
     }
+}
+
+/// Adds the requests that test for progress after `healed_at`.
+fn add_final_requests(scenario: &mut Scenario, quorum: NodeSet, healed_at: u64, random: &mut Random) {
+    let protocol = scenario.protocol;
+    let nodes = usize::from(scenario.nodes);
     for request in 0..FINAL_REQUESTS {
         // A decision needs a proposal inside the quorum. Clients of a replicated log find the leader from any node.
         let candidates = if protocol.problem == Problem::Consensus { quorum } else { NodeSet::all(nodes) };
-        let node = candidates.iter().nth(random.below(candidates.len() as u64) as usize).expect("a node");
+        let choice = random.below(candidates.len() as u64) as usize;
+        let node = candidates.iter().nth(choice).expect("a node");
         let value = match protocol.values {
             [] => format!("after {request}"),
             values => random.one_of(values).to_owned(),
         };
-        scenario.script.push(timed(healed_at + random.below(REQUEST_WINDOW_MS) * MS, Verb::Propose { node, value }));
+        let at_us = healed_at + random.below(REQUEST_WINDOW_MS) * MS;
+        scenario.script.push(timed(at_us, Verb::Propose { node, value }));
     }
-    scenario.script.sort_by_key(|step| step.at_us);
 }
 
 /// Picks a random set of nodes that suffices for progress, including any node that the protocol depends on.

@@ -24,7 +24,7 @@ pub fn generate_varied(protocol: &'static AnyProtocol, variant: &'static str, se
     // Draw a non-empty subset of the variations as a bit mask.
     let chosen = random.within(1, (1 << variations.len()) - 1);
     for (bit, vary) in variations.iter().enumerate() {
-        if chosen >> bit & 1 == 1 {
+        if (chosen >> bit) & 1 == 1 {
             vary(&mut scenario, &mut random);
         }
     }
@@ -54,18 +54,7 @@ fn vary_timeouts(scenario: &mut Scenario, random: &mut Random) {
         let mut varied = scenario.clone();
         let durations = scenario.protocol.settings.iter().filter(|setting| setting.name.ends_with("_ms"));
         for setting in durations.filter(|setting| !is_about_liars(setting.name)) {
-            // The scale factor in eighths: from 1 to 32, roughly log-uniform.
-            let eighths = random.within(4, 8) << random.below(5) >> 2;
-            let value = match setting.kind {
-                SettingKind::Timeout { default: (low, _), min, max } => {
-                    let low = (low * eighths / 8).clamp(min, max);
-                    SettingValue::Range(low, (low + low * random.below(5) / 2).min(max))
-                }
-                SettingKind::Integer { default, min, max } => {
-                    SettingValue::Integer((default * eighths / 8).clamp(min, max))
-                }
-                SettingKind::Flag { .. } => continue,
-            };
+            let Some(value) = random_duration(&setting.kind, random) else { continue };
             varied.settings.retain(|(name, _)| *name != setting.name);
             varied.settings.push((setting.name, value));
         }
@@ -73,6 +62,27 @@ fn vary_timeouts(scenario: &mut Scenario, random: &mut Random) {
             *scenario = varied;
             return;
         }
+    }
+}
+
+/// Scales the default of a duration setting by a random factor, within its limits. Returns `None` for a flag.
+fn random_duration(kind: &SettingKind, random: &mut Random) -> Option<SettingValue> {
+    // The factor, in eighths, is a number from 1 to 2 that is doubled up to four times: roughly log-uniform in 1..=32.
+    let quarters = random.within(4, 8);
+    let doublings = random.below(5);
+    let eighths = (quarters << doublings) / 4;
+
+    match *kind {
+        SettingKind::Timeout { default: (default_low, _), min, max } => {
+            let low = (default_low * eighths / 8).clamp(min, max);
+            // The upper end is 1, 1.5, 2, 2.5 or 3 times the lower end.
+            let high = low + low * random.below(5) / 2;
+            Some(SettingValue::Range(low, high.min(max)))
+        }
+        SettingKind::Integer { default, min, max } => {
+            Some(SettingValue::Integer((default * eighths / 8).clamp(min, max)))
+        }
+        SettingKind::Flag { .. } => None,
     }
 }
 
@@ -91,11 +101,13 @@ fn postpone_requests(scenario: &mut Scenario, random: &mut Random) {
     for step in scenario.script.iter_mut().filter(|step| is_command(step)) {
         step.at_us = Some(requests_start_us + random.below(100) * MS);
     }
+
     if let Some(clients) = &mut scenario.clients {
         clients.count = 0;
         clients.operations = 0;
         clients.partitioned = scenario.protocol.problem == Problem::Replication && random.below(2) == 0;
     }
+
     // Sometimes cut all links to one node, so that it can send but not receive, as if behind a broken firewall.
     let allows_permanent_cuts =
         scenario.protocol.problem == Problem::Replication && scenario.network.model != Model::Synchronous;

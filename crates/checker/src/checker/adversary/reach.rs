@@ -2,12 +2,12 @@
 //!
 //! This is much cheaper than an exhaustive search. Every decision found is reachable, but some may be missed.
 
-use super::{
-    Configuration, Decision, FlpAdversary, MAX_EXHAUSTIVE_NODES, Planner, StepOutcome, Undecided, configuration_of,
-    majorities,
-};
+use super::configuration::Configuration;
+use super::majorities::{MAX_EXHAUSTIVE_NODES, Preference, majorities};
+use super::simulator::{Simulator, StepOutcome, Undecided};
+use super::{Decision, FlpAdversary};
+use crate::checker::cluster::NodeEvent;
 use crate::checker::cluster::transition_cache::TransitionCache;
-use crate::checker::cluster::{Envelope, NodeEvent};
 use consensus_protocols::protocol::*;
 use consensus_simulation::scenario::Scenario;
 use consensus_simulation::simulation::World;
@@ -16,8 +16,7 @@ use consensus_simulation::simulation::World;
 pub struct ReachByMajorities {
     cache: TransitionCache,
     config: Configuration,
-    /// The highest log index that is already decided.
-    frontier: u64,
+    last_decided_index: u64,
 }
 
 /// A step that the run may take next.
@@ -33,8 +32,8 @@ impl ReachByMajorities {
     /// Begins at the present configuration of `world`. Returns `None` if the protocol cannot be searched.
     pub fn of(scenario: &Scenario, world: &World) -> Option<ReachByMajorities> {
         let mut cache = FlpAdversary::new(scenario).fresh_cache()?;
-        let config = configuration_of(&mut cache, world)?;
-        Some(ReachByMajorities { cache, config, frontier: world.frontier() })
+        let config = Configuration::from_world(&mut cache, world)?;
+        Some(ReachByMajorities { cache, config, last_decided_index: world.frontier() })
     }
 
     /// Returns up to two decisions that can be reached now.
@@ -55,7 +54,7 @@ impl ReachByMajorities {
         let config = self.config.clone();
         let mut is_complete = config.members.len() <= MAX_EXHAUSTIVE_NODES;
         for majority in majorities(config.members.len()) {
-            match self.with_planner(|planner| planner.run_majority(&config, majority)) {
+            match self.simulator().run_majority(&config, majority) {
                 Ok((_, command)) if wanted(command) => return Some(true),
                 Err(Undecided::StepLimit) => is_complete = false,
                 Ok(_) | Err(Undecided::Stalled) => {}
@@ -70,20 +69,12 @@ impl ReachByMajorities {
         let (node, event) = match next {
             Next::Fire(node, timer) => (node, NodeEvent::Fire(timer)),
             Next::Deliver { from, to, digest } => {
-                let is_wanted = |envelope: Envelope| {
-                    (envelope.from, envelope.to) == (from, to)
-                        && self.cache.handlers.digests(envelope.message).0 == digest
-                };
-                let mut envelopes = self.config.in_flight.iter().map(|message| message.envelope);
-                let Some(envelope) = envelopes.find(|envelope| is_wanted(*self.cache.envelope(*envelope))) else {
-                    return Vec::new();
-                };
+                let Some(envelope) = self.find_envelope(from, to, digest) else { return Vec::new() };
                 (to, NodeEvent::Deliver(envelope))
             }
         };
         let config = self.config.clone();
-        let StepOutcome { after, decided, is_random } =
-            self.with_planner(|planner| planner.step(&config, node, event, false));
+        let StepOutcome { after, decided, is_random } = self.simulator().step(&config, node, event, Preference::First);
         if is_random {
             return Vec::new();
         }
@@ -99,7 +90,7 @@ impl ReachByMajorities {
         let key = |(epoch, command): Decision| (epoch, command.value);
         let mut found = Vec::<Decision>::new();
         for majority in majorities(config.members.len()) {
-            let Ok(decision) = self.with_planner(|planner| planner.run_majority(config, majority)) else { continue };
+            let Ok(decision) = self.simulator().run_majority(config, majority) else { continue };
             if found.iter().all(|known| key(*known) != key(decision)) {
                 found.push(decision);
             }
@@ -110,8 +101,19 @@ impl ReachByMajorities {
         found
     }
 
-    fn with_planner<T>(&mut self, action: impl FnOnce(&mut Planner<'_>) -> T) -> T {
-        let ReachByMajorities { cache, frontier, .. } = self;
-        action(&mut Planner { cache, witnesses: Vec::new(), steps: 0, frontier: *frontier, overdue: false })
+    /// Returns the id of the oldest message in flight with this sender, receiver and digest.
+    fn find_envelope(&self, from: NodeId, to: NodeId, wanted_digest: u64) -> Option<u32> {
+        self.config.in_flight.iter().map(|message| message.envelope).find(|id| {
+            let envelope = self.cache.envelope(*id);
+            if (envelope.from, envelope.to) != (from, to) {
+                return false;
+            }
+            let (digest, _) = self.cache.handlers.digests(envelope.message);
+            digest == wanted_digest
+        })
+    }
+
+    fn simulator(&mut self) -> Simulator<'_> {
+        Simulator::new(&mut self.cache, self.last_decided_index)
     }
 }

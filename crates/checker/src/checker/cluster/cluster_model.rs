@@ -4,8 +4,8 @@
 //! shared `TransitionCache`. *Marks* are a bit mask of the properties that a state or a step violates, followed by the
 //! coverage conditions that it meets.
 
-use super::bounds::Channels;
 use super::enabled_step::EnabledStep;
+use super::possible_events::{self, PossibleEvent};
 use super::state::State;
 use super::symmetry;
 use super::transition_cache::{NodeEvent, Transition, TransitionCache};
@@ -34,22 +34,6 @@ pub struct ClusterStep {
     pub transition: u16,
 }
 
-/// An event that may happen.
-#[derive(Clone, Copy)]
-struct PossibleEvent {
-    /// The member id of the node before the event.
-    member: u32,
-    event: NodeEvent,
-    /// The id of the event's transitions; 0 until they are looked up.
-    transitions: u32,
-}
-
-impl PossibleEvent {
-    fn new(member: u32, event: NodeEvent) -> Self {
-        PossibleEvent { member, event, transitions: 0 }
-    }
-}
-
 thread_local! {
     /// An empty list that is reused for the events of each state.
     static EVENT_BUFFER: Cell<Vec<PossibleEvent>> = const { Cell::new(Vec::new()) };
@@ -70,9 +54,9 @@ pub struct ClusterModel {
     /// The mark of a state that violates Log Matching; 0 if that property is not checked.
     log_mismatch_mark: u64,
     /// The mark of a state in which a handler has failed; 0 if handlers cannot fail.
-    pub(super) failure: u64,
+    pub(super) failure_mark: u64,
     /// See [`TransitionCache::timers`].
-    timers: u8,
+    timer_kinds: u8,
     starts: Vec<State>,
     /// The marks of the steps that led to the initial states. Every state inherits them.
     start_marks: u64,
@@ -85,10 +69,12 @@ impl ClusterModel {
             start.print = start.prints(&cache).into_iter().min().unwrap_or(0);
         }
         let log_mismatch_mark = cache.checked.mark(consensus_simulation::properties::Name::LogMatching);
+        // The failure bit follows the bits of the checked properties and the coverage conditions.
+        let failure_bit = cache.checked.judged.len() + COVERAGE_CONDITIONS;
+        let failure_mark = if cache.handlers.can_fail() { 1 << failure_bit } else { 0 };
         ClusterModel {
-            // This bit comes after those of the checked properties and the coverage conditions.
-            failure: u64::from(cache.handlers.can_fail()) << (cache.checked.judged.len() + COVERAGE_CONDITIONS),
-            timers: cache.timers(),
+            failure_mark,
+            timer_kinds: cache.timers(),
             cache: CacheLock::new(cache),
             writers: AtomicU32::new(0),
             log_mismatch_mark,
@@ -105,8 +91,12 @@ impl ClusterModel {
     /// Locks the cache of handler results for reading.
     #[inline]
     pub fn cache(&self) -> CacheReadGuard<'_, TransitionCache> {
-        let writers = || self.writers.load(Ordering::Relaxed);
-        let cache = spin_for_lock(|| if writers() == 0 { self.cache.try_read().ok() } else { None });
+        let cache = spin_for_lock(|| {
+            if self.writers.load(Ordering::Relaxed) > 0 {
+                return None;
+            }
+            self.cache.try_read().ok()
+        });
         cache.unwrap_or_else(|| self.cache.read().unwrap_or_else(PoisonError::into_inner))
     }
 
@@ -118,69 +108,6 @@ impl ClusterModel {
         cache
     }
 
-    /// Lists every event that may happen in `state`. The content of the state determines the order.
-    fn list_events(&self, cache: &TransitionCache, state: &State, out: &mut Vec<PossibleEvent>) {
-        let members = state.members.as_slice();
-        if cache.begins_with_own_message
-            && let Some(&envelope) = state.in_flight.iter().find(|envelope| cache.is_own(**envelope))
-        {
-            // This self-addressed message must be delivered before anything else happens.
-            let member = members[cache.envelope(envelope).to.index()];
-            return out.push(PossibleEvent::new(member, NodeEvent::Deliver(envelope)));
-        }
-        let round = RoundProgress::of(cache, state);
-        let mut last = None;
-        for envelope in &state.in_flight {
-            let previous = last.replace(*envelope);
-            let link = |envelope: u32| (cache.envelope(envelope).from, cache.envelope(envelope).to);
-            // A bag offers only one of several equal messages, and a queue only its head.
-            let is_skipped = match cache.channels {
-                Channels::Set => false,
-                Channels::Bag => previous == Some(*envelope),
-                Channels::Queues => previous.is_some_and(|previous| link(previous) == link(*envelope)),
-            };
-            let to = cache.envelope(*envelope).to;
-            if !is_skipped && round.allows_delivery(to) {
-                out.push(PossibleEvent::new(members[to.index()], NodeEvent::Deliver(*envelope)));
-            }
-        }
-        let command_count = cache.checked.commands.len() as u8;
-        for (node, &member) in members.iter().enumerate() {
-            if round.allows_timeout(cache, member) {
-                for timer in 0..self.timers {
-                    out.push(PossibleEvent::new(member, NodeEvent::Fire(timer)));
-                }
-            }
-            for command in 0..command_count {
-                if !round.allows_requests() || !self.may_request(cache, state, command) {
-                    continue;
-                }
-                let is_retry = state.used.has_asked(command);
-                if is_retry || cache.checked.at[usize::from(command)].is_none_or(|target| target.index() == node) {
-                    out.push(PossibleEvent::new(member, NodeEvent::Ask(command)));
-                }
-            }
-            let may_crash = cache.can_crash() && cache.bounds.crashes_at(NodeId(node as u8));
-            if may_crash && state.used.crashes() < cache.bounds.crashes {
-                out.push(PossibleEvent::new(member, NodeEvent::Crash));
-            }
-            if may_crash && cache.restarts() && state.used.lost_disks() < cache.bounds.lost_disks {
-                out.push(PossibleEvent::new(member, NodeEvent::Wipe));
-            }
-            // Needed even if a crash includes its restart: the node may have been down when the search began.
-            if cache.restarts() && cache.member(member).state.is_none() {
-                out.push(PossibleEvent::new(member, NodeEvent::Restart));
-            }
-        }
-    }
-
-    /// Returns whether a client may ask for a command: for the first time, or again while it has no answer.
-    #[inline]
-    fn may_request(&self, cache: &TransitionCache, state: &State, command: u8) -> bool {
-        let unanswered = || !cache.history(state.history).has_delivered(cache.checked.commands[usize::from(command)]);
-        !state.used.has_asked(command) || state.used.retries() < cache.bounds.retries && unanswered()
-    }
-
     /// Fills in the transitions of `events`. If a transition or its resulting history is not cached yet, takes the
     /// write lock to compute it. Returns a read lock again.
     fn resolve_transitions<'a>(
@@ -189,16 +116,10 @@ impl ClusterModel {
         state: &State,
         events: &mut [PossibleEvent],
     ) -> CacheReadGuard<'a, TransitionCache> {
-        let has_cached_history =
-            |transition: &Transition| cache.recorded(state.history, transition.history_events).is_some();
-        let all_known = events.iter_mut().all(|possible| {
-            let found = cache.transitions_of(possible.member, possible.event);
-            possible.transitions = found.unwrap_or(0);
-            found.is_some_and(|id| cache.transitions(id).iter().all(has_cached_history))
-        });
-        if all_known {
+        if look_up_transitions(&cache, state, events) {
             return cache;
         }
+
         drop(cache);
         let mut cache = self.cache_mut();
         for possible in events {
@@ -216,8 +137,10 @@ impl ClusterModel {
     fn for_each_step(&self, state: &State, mut visit: impl FnMut(ClusterStep, &EnabledStep<'_>, u64)) {
         let mut events = EVENT_BUFFER.take();
         let cache = self.cache();
-        self.list_events(&cache, state, &mut events);
+        possible_events::list(&cache, state, self.timer_kinds, &mut events);
         let cache = self.resolve_transitions(cache, state, &mut events);
+
+        // A state has one fingerprint per permutation of its nodes. Each step derives its own from these sums.
         let prints = &mut [0; symmetry::MAX_PERMUTATIONS][..cache.permutations()];
         let scratch = &mut [0; symmetry::MAX_PERMUTATIONS][..cache.permutations()];
         state.summed_prints(&cache, prints);
@@ -264,8 +187,11 @@ impl ClusterModel {
     /// Returns the marks of the state itself, without those of the step that led to it.
     pub fn marks(&self, state: &State) -> u64 {
         let cached = self.cached_marks(&self.cache(), state);
-        let failure = if self.failure != 0 && self.has_failed(state) { self.failure } else { 0 };
-        failure | self.start_marks | cached.unwrap_or_else(|| self.compute_marks(state))
+        let mut marks = self.start_marks | cached.unwrap_or_else(|| self.compute_marks(state));
+        if self.failure_mark != 0 && self.has_failed(state) {
+            marks |= self.failure_mark;
+        }
+        marks
     }
 
     /// Compares the nodes' logs under the write lock, and returns the marks for Log Matching and coverage.
@@ -281,7 +207,7 @@ impl ClusterModel {
         state.members.iter().filter_map(|id| cache.member(*id).state).any(|state| cache.handlers.has_failed(state))
     }
 
-    /// Returns the coverage marks of a state, or `None` if its logs must match and are not yet known to.
+    /// Returns the coverage marks of a state, or `None` if Log Matching still has to be checked.
     #[inline]
     fn cached_marks(&self, cache: &TransitionCache, state: &State) -> Option<u64> {
         let logs_match =
@@ -290,15 +216,30 @@ impl ClusterModel {
     }
 }
 
+/// Fills in the transitions of `events` from the cache. Returns `false` at the first cache miss.
+#[inline]
+fn look_up_transitions(cache: &TransitionCache, state: &State, events: &mut [PossibleEvent]) -> bool {
+    let has_cached_history =
+        |transition: &Transition| cache.recorded(state.history, transition.history_events).is_some();
+    for possible in events {
+        let Some(id) = cache.transitions_of(possible.member, possible.event) else { return false };
+        if !cache.transitions(id).iter().all(has_cached_history) {
+            return false;
+        }
+        possible.transitions = id;
+    }
+    true
+}
+
 /// Calls `try_lock` until it succeeds, at most [`MAX_SPINS`] times.
 fn spin_for_lock<T>(try_lock: impl Fn() -> Option<T>) -> Option<T> {
-    (0..MAX_SPINS).find_map(|_| {
-        let locked = try_lock();
-        if locked.is_none() {
-            hint::spin_loop();
+    for _ in 0..MAX_SPINS {
+        if let Some(guard) = try_lock() {
+            return Some(guard);
         }
-        locked
-    })
+        hint::spin_loop();
+    }
+    None
 }
 
 /// Returns whether `predicate` holds for every pair of members.
@@ -336,7 +277,7 @@ impl Model for ClusterModel {
         let coverage: [&str; COVERAGE_CONDITIONS] =
             [DELIVERY_COVERAGE[cache.checked.problem as usize], SECOND_LEADER_COVERAGE];
         let mut properties: Vec<ModelProperty> = safety.chain(coverage.map(ModelProperty::sometimes)).collect();
-        if self.failure != 0 {
+        if self.failure_mark != 0 {
             properties.push(ModelProperty::always(NO_FAILURE));
         }
         properties
@@ -352,56 +293,6 @@ impl Model for ClusterModel {
 
     fn bytes(&self, state: &State) -> usize {
         size_of::<State>() + size_of::<u32>() * state.in_flight.len()
-    }
-}
-
-/// The progress of the nodes through the rounds of the synchronous model. All timers of a round fire at one moment,
-/// then all messages of the round arrive, and then the next round begins.
-#[derive(Default)]
-struct RoundProgress {
-    /// Whether the model is synchronous. If not, every event is allowed.
-    lockstep: bool,
-    /// The lowest and the highest number of timeouts at the nodes that still take rounds. A node that is done, or that
-    /// has restarted and takes no part, does not delay the others.
-    min_fired: u32,
-    max_fired: u32,
-    /// Whether some node has begun the first round.
-    begun: bool,
-    /// The lowest node that has a message to receive. Delivering node by node loses no behaviour, because nodes send
-    /// nothing before the next round.
-    receiver: Option<NodeId>,
-}
-
-impl RoundProgress {
-    fn of(cache: &TransitionCache, state: &State) -> RoundProgress {
-        if !cache.lockstep {
-            return RoundProgress::default();
-        }
-        let running = || state.members.iter().map(|id| cache.member(*id)).filter(|member| member.state.is_some());
-        let participants = || running().filter(|member| !member.timers.is_empty() || cache.has_exhausted_timer(member));
-        let fired = || participants().map(|member| member.fired);
-        let min_fired = fired().min().unwrap_or(0);
-        let max_fired = fired().max().unwrap_or(0);
-        let begun = running().any(|member| member.fired > 0);
-        let receiver = state.in_flight.iter().map(|envelope| cache.envelope(*envelope).to).min();
-        RoundProgress { lockstep: true, min_fired, max_fired, begun, receiver }
-    }
-
-    #[inline]
-    fn allows_delivery(&self, to: NodeId) -> bool {
-        !self.lockstep || self.min_fired == self.max_fired && self.receiver == Some(to)
-    }
-
-    #[inline]
-    fn allows_timeout(&self, cache: &TransitionCache, member: u32) -> bool {
-        !self.lockstep
-            || cache.member(member).fired == self.min_fired
-                && (self.min_fired < self.max_fired || self.receiver.is_none())
-    }
-
-    #[inline]
-    fn allows_requests(&self) -> bool {
-        !self.lockstep || !self.begun
     }
 }
 

@@ -14,13 +14,13 @@ use std::sync::Arc;
 /// The maximum number of simulator events (disk writes and self-addressed messages) to wait for within one step.
 const MAX_EVENTS_PER_STEP: u32 = 1_000;
 
-/// Builds the run that continues `world` with the steps of `trace`. `command_value` maps a command index to the value
+/// Builds the run that continues `world` with the steps of `trace`. `proposals` maps a command index to the value
 /// that the client requests, and `restarts_at_once` says whether a crash includes the restart.
 pub fn build(
     world: &World,
     trace: &[TraceStep],
     restarts_at_once: bool,
-    command_value: &dyn Fn(u8) -> Option<String>,
+    proposals: Vec<&str>,
 ) -> Result<CounterexampleRun, ReplayError> {
     let seed = manual_run::find_seed(trace).ok_or(ReplayError::NoSeed)?;
     let mut scenario = world.scenario().as_ref().clone();
@@ -28,24 +28,19 @@ pub fn build(
     let scenario = Arc::new(scenario);
     let interventions = world.interventions().to_vec();
     let timeline = Timeline::try_new(scenario.clone(), interventions, Options::default(), world.adversary(), None)?;
-    let mut replayer = Replayer { timeline };
-    replayer.timeline.seek(world.events());
-    // Match the search's assumptions: no paused nodes, no partitions, and pending writes count as done.
-    for node in NodeId::all(scenario.nodes.into()).filter(|node| world.paused(*node)) {
-        replayer.perform_verb(Verb::Resume { node })?;
-    }
-    if !world.network().is_fully_connected() {
-        replayer.perform_verb(Verb::Heal)?;
-    }
-    replayer.perform(Action::TakeOver { seed: seed as u32 })?;
+    let mut replayer = Replayer { timeline, restarts_at_once, proposals };
+    replayer.take_over(world, seed)?;
+
     // Settling delivers self-addressed messages, so skip it if such a delivery is the first step of the trace.
     if !trace.first().is_some_and(TraceStep::is_own_message) {
         replayer.settle();
     }
     for (index, trace_step) in trace.iter().enumerate() {
         let delivered_again = trace[index + 1..].iter().any(|later| later.delivers_same_message(trace_step));
-        replayer.take_step(trace_step, delivered_again, restarts_at_once, command_value)?;
+        replayer.take_step(trace_step, delivered_again)?;
     }
+
+    // End the run at the violation.
     let (last_event, violated) = manual_run::last_violation(replayer.timeline.world());
     let mut scenario = scenario.as_ref().clone();
     scenario.stop.events = Some(u64::from(last_event) + 1);
@@ -55,8 +50,10 @@ pub fn build(
 }
 
 /// Applies the steps of a trace to a simulated run.
-struct Replayer {
+struct Replayer<'a> {
     timeline: Timeline,
+    restarts_at_once: bool,
+    proposals: Vec<&'a str>,
 }
 
 /// Returns whether something is pending that needs no intervention: a write, or a message from a node to itself.
@@ -65,7 +62,20 @@ fn has_pending_work(world: &World) -> bool {
         || world.in_flight().any(|(_, flight)| flight.from == flight.to)
 }
 
-impl Replayer {
+impl Replayer<'_> {
+    /// Repeats the run of `world`, and then switches to manual scheduling with random choices from `seed`.
+    fn take_over(&mut self, world: &World, seed: u64) -> Result<(), ReplayError> {
+        self.timeline.seek(world.events());
+        // Match the search's assumptions: no paused nodes, no partitions, and pending writes count as done.
+        for node in NodeId::all(world.scenario().nodes.into()).filter(|node| world.paused(*node)) {
+            self.perform_verb(Verb::Resume { node })?;
+        }
+        if !world.network().is_fully_connected() {
+            self.perform_verb(Verb::Heal)?;
+        }
+        self.perform(Action::TakeOver { seed: seed as u32 })
+    }
+
     fn perform(&mut self, action: Action) -> Result<(), ReplayError> {
         if self.timeline.act(action) { Ok(()) } else { Err(ReplayError::StepNotTaken) }
     }
@@ -101,35 +111,36 @@ impl Replayer {
     }
 
     /// Applies one step. If a later step delivers the same message (`delivered_again`), leaves a copy in flight.
-    fn take_step(
-        &mut self,
-        trace_step: &TraceStep,
-        delivered_again: bool,
-        restarts_at_once: bool,
-        command_value: &dyn Fn(u8) -> Option<String>,
-    ) -> Result<(), ReplayError> {
+    fn take_step(&mut self, trace_step: &TraceStep, delivered_again: bool) -> Result<(), ReplayError> {
         let node = trace_step.node;
         match &trace_step.what {
             _ if trace_step.is_own_message() => {}
             TraceAction::Deliver { from, kind, digest, fields, .. } => {
                 let FoundMessage { id, copies, .. } =
-                    manual_run::find_message(self.timeline.world(), (*from, node, *kind), *digest, fields)?;
+                    manual_run::find_message(self.timeline.world(), *from, node, *kind, *digest, fields)?;
                 if delivered_again && copies == 1 {
                     self.perform(Action::DuplicateMessage { id })?;
                 }
                 self.perform(Action::DeliverMessage { id })?;
             }
             TraceAction::Ask(command) => {
-                let value = command_value(*command).ok_or(ReplayError::UnknownCommand { command: *command })?;
-                self.perform_verb(Verb::Propose { node, value })?;
+                let value = *self
+                    .proposals
+                    .get(usize::from(*command))
+                    .ok_or(ReplayError::UnknownCommand { command: *command })?;
+                self.perform_verb(Verb::Propose { node, value: value.to_owned() })?;
             }
-            _ => trace_step.verbs().into_iter().try_for_each(|verb| self.perform_verb(verb))?,
+            _ => {
+                for verb in trace_step.verbs() {
+                    self.perform_verb(verb)?;
+                }
+            }
         }
         if let Some(writes) = trace_step.cut {
             self.run_until_write(node, writes);
             self.perform_verb(Verb::Crash { node })?;
         }
-        if restarts_at_once && trace_step.crashes() {
+        if self.restarts_at_once && trace_step.crashes() {
             self.perform_verb(Verb::Restart { node, disk_lost: false })?;
         }
         self.settle();

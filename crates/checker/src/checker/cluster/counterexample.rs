@@ -76,32 +76,42 @@ impl ClusterModel {
         let format_value = |value| values.show(value);
         let mut trace = self.trace(start, &steps, &format_value);
         let name = self.properties()[property].name;
-        if self.cache().checked.chosen {
+
+        let omitted_learning = self.cache().checked.chosen;
+        if omitted_learning {
             match add_learning_steps(origin, question, &trace, name, &format_value) {
                 Ok(extended) => trace = extended,
                 Err(error) => return Counterexample { property: name, trace, run: Err(error.to_string()) },
             }
         }
+
         let restarts_at_once = self.cache().restarts_at_once();
-        let command_value = |command: u8| origin.proposals().nth(command.into()).map(str::to_owned);
-        let run = match origin {
-            Origin::Start(scenario) if scenario.network.model == scenario::Model::Synchronous => {
-                synchronous_run::build(scenario, &trace)
-            }
-            Origin::Start(scenario) => manual_run::try_of(scenario, &trace, restarts_at_once),
-            Origin::Run(world) => continued_run::build(world, &trace, restarts_at_once, &command_value),
-        };
-        let run = run.and_then(|mut run| {
-            if !run.violated.iter().any(|violated| violated.name == name) {
-                return Err(ReplayError::NotViolated { property: name });
-            }
-            if let Origin::Run(world) = origin {
-                run.file = scenario_export::build(world, origin, &trace, restarts_at_once, name);
-            }
-            Ok(run)
-        });
+        let run = replay_violation(origin, &trace, restarts_at_once, name);
         Counterexample { property: name, trace, run: run.map_err(|error| error.to_string()) }
     }
+}
+
+/// Replays `trace` in the simulator, and confirms that it violates `property` there too.
+fn replay_violation(
+    origin: Origin<'_>,
+    trace: &[TraceStep],
+    restarts_at_once: bool,
+    property: &'static str,
+) -> Result<CounterexampleRun, ReplayError> {
+    let mut run = match origin {
+        Origin::Start(scenario) if scenario.network.model == scenario::Model::Synchronous => {
+            synchronous_run::build(scenario, trace)?
+        }
+        Origin::Start(scenario) => manual_run::try_of(scenario, trace, restarts_at_once)?,
+        Origin::Run(world) => continued_run::build(world, trace, restarts_at_once, origin.proposals().collect())?,
+    };
+    if !run.violated.iter().any(|violated| violated.name == property) {
+        return Err(ReplayError::NotViolated { property });
+    }
+    if let Origin::Run(world) = origin {
+        run.file = scenario_export::build(world, origin, trace, restarts_at_once, property);
+    }
+    Ok(run)
 }
 
 /// A restriction of `model` to the delivery of messages that only inform learners.
@@ -152,6 +162,7 @@ fn add_learning_steps(
     question.reductions.learners = false;
     let model = ClusterModel::try_of(origin, &question)?;
     let property = model.properties().iter().position(|property| property.name == name).unwrap_or(0);
+
     let mut state = model.starts()[0].clone();
     let mut extended = Vec::with_capacity(trace.len());
     for trace_step in trace {
@@ -162,6 +173,7 @@ fn add_learning_steps(
             return Ok(extended);
         }
     }
+
     let bounds = Bounds { states: MAX_LEARNING_STATES, ..Bounds::NONE };
     let mut search = Search::new(LearningModel { model: &model, start: state.clone() }, Order::Breadth, bounds);
     search.run(u64::MAX);

@@ -102,9 +102,8 @@ impl HistoryVariables {
         let invalid = validity::is_violated(&history, command);
         let changed = integrity::violation(&history, node, command).is_some();
         self.decided[node.index()].get_or_insert(command);
-        checked.marks_if(invalid, &[Name::Validity])
-            | checked.marks_if(changed, &[Name::Integrity])
-            | self.choose(checked, command)
+        let agreement_marks = self.choose(checked, command);
+        checked.marks_if(invalid, &[Name::Validity]) | checked.marks_if(changed, &[Name::Integrity]) | agreement_marks
     }
 
     /// Records that `command` is decided somewhere, or that no other can be decided any more.
@@ -164,6 +163,8 @@ impl HistoryVariables {
         if log.len() <= committed_len {
             return marks;
         }
+
+        // Only Leader Completeness reads the epoch of a commit. Omitting it otherwise lets more states compare equal.
         let commit_epoch = if checks_completeness { epoch } else { 0 };
         let committed_in = self.committed_in.last().copied().unwrap_or(0).max(commit_epoch);
         self.committed.extend(&log[committed_len..]);
@@ -182,23 +183,46 @@ impl HistoryVariables {
         log: &[Entry],
     ) -> u64 {
         if checked.judges(Name::LocalPrimaryOrder) {
-            let broadcasts = &mut self.primaries.broadcasts;
-            let index = broadcasts.partition_point(|(other_epoch, ..)| *other_epoch <= epoch);
-            let previous = broadcasts[..index].last().filter(|(other_epoch, ..)| *other_epoch == epoch);
-            let number = previous.map_or(1, |(_, number, _)| number + 1);
-            broadcasts.insert(index, (epoch, number, command));
+            self.append_transaction(epoch, command);
         }
+        if !checked.judges(Name::PrimaryIntegrity) {
+            return 0;
+        }
+
+        // Primary Integrity concerns only the first broadcast of each epoch.
         let first_broadcasts = &self.primaries.first_broadcasts;
         let index = first_broadcasts.partition_point(|(other_epoch, _)| *other_epoch < epoch);
-        if !checked.judges(Name::PrimaryIntegrity)
-            || first_broadcasts.get(index).is_some_and(|(other_epoch, _)| *other_epoch == epoch)
-        {
+        if first_broadcasts.get(index).is_some_and(|(other_epoch, _)| *other_epoch == epoch) {
             return 0;
         }
         let delivered = &log[..self.delivered_count(node).min(log.len())];
         let violated = primary_integrity::violation_by_broadcast(&self.view(checked), epoch, delivered).is_some();
         self.primaries.first_broadcasts.insert(index, (epoch, delivered.to_vec()));
         checked.marks_if(violated, &[Name::PrimaryIntegrity])
+    }
+
+    /// Stores `command` with the next sequence number of `epoch`.
+    fn append_transaction(&mut self, epoch: u64, command: Command) {
+        let broadcasts = &mut self.primaries.broadcasts;
+        let index = broadcasts.partition_point(|(other_epoch, ..)| *other_epoch <= epoch);
+        let number = match broadcasts[..index].last() {
+            Some(&(previous_epoch, previous_number, _)) if previous_epoch == epoch => previous_number + 1,
+            _ => 1,
+        };
+        broadcasts.insert(index, (epoch, number, command));
+    }
+
+    /// Records that `node` has delivered one more transaction of `epoch`.
+    fn count_delivery(&mut self, node: NodeId, epoch: u64) {
+        let (last_epoch, counts) = &mut self.primaries.delivered[node.index()];
+        *last_epoch = epoch;
+        match counts.binary_search_by_key(&epoch, |(other_epoch, _)| *other_epoch) {
+            Ok(index) => {
+                let (_, count) = &mut counts[index];
+                *count += 1;
+            }
+            Err(index) => counts.insert(index, (epoch, 1)),
+        }
     }
 
     /// Returns how many transactions `node` has delivered since it last started.
@@ -219,12 +243,7 @@ impl HistoryVariables {
             marks |= checked.marks_if(violates_global, &[Name::GlobalPrimaryOrder])
                 | checked.marks_if(violates_local, &[Name::LocalPrimaryOrder])
                 | checked.marks_if(violates_integrity, &[Name::PrimaryIntegrity]);
-            let (last_epoch, counts) = &mut self.primaries.delivered[node.index()];
-            *last_epoch = epoch;
-            match counts.binary_search_by_key(&epoch, |(other_epoch, _)| *other_epoch) {
-                Ok(index) => counts[index].1 += 1,
-                Err(index) => counts.insert(index, (epoch, 1)),
-            }
+            self.count_delivery(node, epoch);
         }
         marks
     }

@@ -58,17 +58,20 @@ pub(super) fn build_with_seed(
     trace: &[TraceStep],
     restarts_at_once: bool,
 ) -> Result<CounterexampleRun, ReplayError> {
-    let mut run = empty_manual_scenario(scenario, trace.iter().any(|trace_step| trace_step.cut.is_some()));
+    let crashes_mid_step = trace.iter().any(|trace_step| trace_step.cut.is_some());
+    let mut run = empty_manual_scenario(scenario, crashes_mid_step);
     run.seed = seed;
     let proposals: Vec<&Verb> =
         scenario.script.iter().map(|step| &step.verb).filter(|verb| matches!(verb, Verb::Propose { .. })).collect();
+
     for (index, trace_step) in trace.iter().enumerate() {
         let node = trace_step.node;
         match &trace_step.what {
             _ if trace_step.is_own_message() => {}
             TraceAction::Deliver { from, kind, digest, fields, .. } => {
                 let delivered_again = trace[index + 1..].iter().any(|later| later.delivers_same_message(trace_step));
-                let skip = find_message(&simulate(&run)?, (*from, node, *kind), *digest, fields)?.index;
+                let world = simulate(&run)?;
+                let skip = find_message(&world, *from, node, *kind, *digest, fields)?.index;
                 let pattern = Pattern { from: Some(*from), to: Some(node), kind: Some(*kind), skip };
                 if delivered_again {
                     run.script.push(untimed(Verb::Duplicate { pattern, count: Count::Number(1) }));
@@ -88,16 +91,27 @@ pub(super) fn build_with_seed(
             }
             _ => run.script.extend(trace_step.verbs().into_iter().map(untimed)),
         }
-        if let Some(writes) = trace_step.cut {
-            // Crash halfway through the next write.
-            let at_us = last_step_start_us(&run, node)? + u64::from(writes) * WRITE_US + WRITE_US / 2;
-            run.script.push(timed(at_us, Verb::Crash { node }));
-        }
-        if restarts_at_once && trace_step.crashes() {
-            run.script.push(untimed(Verb::Restart { node, disk_lost: false }));
-        }
+        add_crash_and_restart(&mut run, trace_step, restarts_at_once)?;
     }
     finish(run)
+}
+
+/// Appends the crash that interrupts `trace_step`, if any, and the restart that immediately follows a crash.
+fn add_crash_and_restart(
+    run: &mut Scenario,
+    trace_step: &TraceStep,
+    restarts_at_once: bool,
+) -> Result<(), ReplayError> {
+    let node = trace_step.node;
+    if let Some(writes) = trace_step.cut {
+        // Crash halfway through the next write.
+        let at_us = last_step_start_us(run, node)? + u64::from(writes) * WRITE_US + WRITE_US / 2;
+        run.script.push(timed(at_us, Verb::Crash { node }));
+    }
+    if restarts_at_once && trace_step.crashes() {
+        run.script.push(untimed(Verb::Restart { node, disk_lost: false }));
+    }
+    Ok(())
 }
 
 pub(crate) fn timed(at_us: u64, verb: Verb) -> Step {
@@ -172,27 +186,29 @@ pub(super) struct FoundMessage {
 /// appearance.
 pub(super) fn find_message(
     world: &World,
-    (from, to, kind): (NodeId, NodeId, u8),
+    from: NodeId,
+    to: NodeId,
+    kind: u8,
     digest: u64,
     fields: &[(&'static str, String)],
 ) -> Result<FoundMessage, ReplayError> {
-    let matches_link_and_kind =
-        |flight: &simulation::InFlight| (flight.from, flight.to, flight.kind) == (from, to, kind);
+    let candidates = world.oldest_first(|message| (message.from, message.to, message.kind) == (from, to, kind));
     let format_value = |value| world.values().show(value);
-    let has_fields = !fields.is_empty();
-    let fields_match = |slot: u32| !has_fields || world.cluster().message_fields(slot, &format_value) == fields;
-    let messages: Vec<(u32, u32)> =
-        world.oldest_first(matches_link_and_kind).map(|(slot, flight)| (flight.id, slot)).collect();
-    let is_exact = |(_, slot): &(u32, u32)| fields_match(*slot) && world.cluster().digest(*slot) == digest;
-    let is_equivalent = |(_, slot): &(u32, u32)| has_fields && fields_match(*slot);
-    let index = messages.iter().position(is_exact).or_else(|| messages.iter().position(is_equivalent));
-    let index = index.ok_or(ReplayError::MissingMessage { from, to })?;
-    let mut copies = messages.iter().filter(|message| is_exact(message)).count();
-    if copies == 0 {
-        copies = messages.iter().filter(|message| is_equivalent(message)).count();
+    let mut exact_match: Option<FoundMessage> = None;
+    let mut match_by_fields: Option<FoundMessage> = None;
+    for (index, (slot, message)) in (0..).zip(candidates) {
+        if !fields.is_empty() && world.cluster().message_fields(slot, &format_value) != fields {
+            continue;
+        }
+        // Keep the oldest match of either sort, and count its copies.
+        let found = FoundMessage { index, id: message.id, copies: 0 };
+        if world.cluster().digest(slot) == digest {
+            exact_match.get_or_insert(found).copies += 1;
+        } else if !fields.is_empty() {
+            match_by_fields.get_or_insert(found).copies += 1;
+        }
     }
-    let (id, _) = messages[index];
-    Ok(FoundMessage { index: index as u32, id, copies })
+    exact_match.or(match_by_fields).ok_or(ReplayError::MissingMessage { from, to })
 }
 
 /// Returns when the last step of the run so far began at `node`, in µs.
@@ -216,7 +232,7 @@ pub(super) fn finish(mut run: Scenario) -> Result<CounterexampleRun, ReplayError
 /// Returns the last event that violates a safety property, and the properties that it violates. If there is none,
 /// returns the last event of the run, together with the failure of a handler if one has failed.
 pub(crate) fn last_violation(world: &World) -> (u32, Vec<Property>) {
-    let event = world.events().saturating_sub(1);
+    let final_event = world.events().saturating_sub(1);
     let mut violated: Vec<(u32, Property)> = Vec::new();
     for property in world.properties(None) {
         if let Status::Violated { event, .. } = property.status
@@ -228,10 +244,11 @@ pub(crate) fn last_violation(world: &World) -> (u32, Vec<Property>) {
     if violated.is_empty()
         && let Some(failure) = world.failure()
     {
-        let status = Status::Violated { event, why: failure.sentence };
-        violated.push((event, Property { name: NO_FAILURE, source: "No handler fails.", liveness: false, status }));
+        let status = Status::Violated { event: final_event, why: failure.sentence };
+        violated
+            .push((final_event, Property { name: NO_FAILURE, source: "No handler fails.", liveness: false, status }));
     }
-    let last = violated.iter().map(|(event, _)| *event).max().unwrap_or(event);
+    let last = violated.iter().map(|(event, _)| *event).max().unwrap_or(final_event);
     violated.retain(|(event, _)| *event == last);
     (last, violated.into_iter().map(|(_, property)| property).collect())
 }

@@ -9,6 +9,7 @@
 //! The state space:
 //! - [`cluster_model`] lists the steps from a [`state`], and [`start`] builds the initial state.
 //! - [`bounds`] limits faults and requests, and `used_budget` counts them.
+//! - `possible_events` lists the events that these bounds allow in a state.
 //! - `node_step` runs a handler for an `event`, with every random choice and crash point.
 //! - `transition_cache` caches the results, and `enabled_step` applies them to a state.
 //! - `symmetry` finds the interchangeable nodes.
@@ -45,6 +46,7 @@ pub mod manual_run;
 pub mod node_step;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod pending;
+mod possible_events;
 mod scenario_export;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod stages;

@@ -27,6 +27,8 @@ pub fn build(
         return None;
     }
     let (mut steps, requested) = past_steps(world)?;
+
+    // The trace numbers its commands from 0, but in the exported script they follow the past requests.
     let past_requests = requested.len() as u8;
     for trace_step in trace {
         let mut trace_step = trace_step.clone();
@@ -43,11 +45,14 @@ pub fn build(
     if steps.len() > MAX_STEPS {
         return None;
     }
+
     let values = requested.into_iter().chain(origin.proposals().map(str::to_owned));
     // These steps only supply the values. The trace says which node receives each request.
     let propose = |value| manual_run::untimed(Verb::Propose { node: NodeId(0), value });
     let with_proposals = Scenario { script: values.map(propose).collect(), ..scenario.as_ref().clone() };
-    let run = manual_run::build_with_seed(&with_proposals, scenario.seed, &steps, false).ok()?;
+    // `steps` already lists every restart.
+    let add_restarts = false;
+    let run = manual_run::build_with_seed(&with_proposals, scenario.seed, &steps, add_restarts).ok()?;
     run.violated.iter().any(|violated| violated.name == property).then_some(run.scenario)
 }
 
@@ -63,49 +68,84 @@ fn past_steps(world: &World) -> Option<(Vec<TraceStep>, Vec<String>)> {
     if let Some(adversary) = world.adversary() {
         replay.set_adversary(adversary);
     }
-    let mut trace = Vec::<TraceStep>::new();
-    let mut requested = Vec::new();
-    let mut digests = IndexMap::new();
-    // For each node, the index of its last step in `trace`, and the number of disk writes since that step.
-    let mut last_steps = vec![None::<(usize, u32)>; usize::from(world.scenario().nodes)];
+
+    let node_count = usize::from(world.scenario().nodes);
+    let mut recorder = StepRecorder { last_steps: vec![None; node_count], ..StepRecorder::default() };
     while replay.events() < world.events() {
-        let writing: Vec<bool> = NodeId::all(last_steps.len()).map(|node| replay.writing(node)).collect();
+        let writing_nodes: NodeSet = NodeId::all(node_count).filter(|node| replay.writing(*node)).collect();
         if !replay.step() {
             break;
         }
-        digests.extend(replay.in_flight().map(|(slot, flight)| (flight.id, replay.cluster().digest(slot))));
-        let Event { kind, node, peer, aux, data, .. } = *replay.trace().events.last()?;
-        let action = match kind {
-            EventKind::Arrive if node != peer => {
-                let digest = *digests.get(&data)?;
-                TraceAction::Deliver { from: peer, kind: aux, digest, gist: 0, fields: Vec::new() }
-            }
-            EventKind::Fire => TraceAction::Fire(aux),
-            EventKind::Ask if aux == AUX_FIRST_REQUEST => {
-                let history = replay.clients().history();
-                let operation = history.iter().find(|operation| operation.command.client.0 == data)?;
-                requested.push(replay.values().show(operation.command.value));
-                TraceAction::Ask(u8::try_from(requested.len()).ok()?.checked_sub(1)?)
-            }
-            EventKind::Write => {
-                if let Some((_, writes)) = &mut last_steps[node.index()] {
-                    *writes += 1;
-                }
-                continue;
-            }
-            EventKind::Crash => match last_steps[node.index()] {
-                // A crash during a write interrupts the node's last step, and is not a step of its own.
-                Some((step_index, writes)) if writing[node.index()] => {
-                    trace[step_index].cut = Some(writes);
-                    continue;
-                }
-                _ => TraceAction::Crash,
-            },
-            EventKind::Start if aux == AUX_RESTART => TraceAction::Restart,
-            _ => continue,
-        };
-        last_steps[node.index()] = Some((trace.len(), 0));
-        trace.push(TraceStep { node, what: action, answers: Vec::new(), cut: None });
+        recorder.record_last_event(&replay, writing_nodes)?;
     }
-    Some((trace, requested))
+    Some((recorder.trace, recorder.requested_values))
+}
+
+/// The latest step of one node.
+#[derive(Clone, Copy)]
+struct LastStep {
+    trace_index: usize,
+    completed_writes: u32,
+}
+
+/// Converts the events of a simulated run to the steps of a trace.
+#[derive(Default)]
+struct StepRecorder {
+    trace: Vec<TraceStep>,
+    requested_values: Vec<String>,
+    digests_by_message_id: IndexMap<u32, u64>,
+    /// Indexed by node.
+    last_steps: Vec<Option<LastStep>>,
+}
+
+impl StepRecorder {
+    /// Records the event that `world` has just executed. `writing_nodes` had a disk write pending before the event.
+    /// Returns `None` if a trace cannot express the event.
+    fn record_last_event(&mut self, world: &World, writing_nodes: NodeSet) -> Option<()> {
+        for (slot, message) in world.in_flight() {
+            self.digests_by_message_id.insert(message.id, world.cluster().digest(slot));
+        }
+
+        let event = *world.trace().events.last()?;
+        let node = event.node;
+        match event {
+            Event { kind: EventKind::Arrive, peer: from, aux: kind, data: message_id, .. } if from != node => {
+                let digest = *self.digests_by_message_id.get(&message_id)?;
+                self.push(node, TraceAction::Deliver { from, kind, digest, gist: 0, fields: Vec::new() });
+            }
+            Event { kind: EventKind::Fire, aux: timer, .. } => self.push(node, TraceAction::Fire(timer)),
+            Event { kind: EventKind::Ask, aux: AUX_FIRST_REQUEST, data: client, .. } => {
+                self.record_request(world, node, ClientId(client))?
+            }
+            Event { kind: EventKind::Write, .. } => {
+                if let Some(last_step) = &mut self.last_steps[node.index()] {
+                    last_step.completed_writes += 1;
+                }
+            }
+            Event { kind: EventKind::Crash, .. } => match self.last_steps[node.index()] {
+                // A crash during a write interrupts the node's last step, and is not a step of its own.
+                Some(last_step) if writing_nodes.contains(node) => {
+                    self.trace[last_step.trace_index].cut = Some(last_step.completed_writes);
+                }
+                _ => self.push(node, TraceAction::Crash),
+            },
+            Event { kind: EventKind::Start, aux: AUX_RESTART, .. } => self.push(node, TraceAction::Restart),
+            _ => {}
+        }
+        Some(())
+    }
+
+    fn record_request(&mut self, world: &World, node: NodeId, client: ClientId) -> Option<()> {
+        let history = world.clients().history();
+        let operation = history.iter().find(|operation| operation.command.client == client)?;
+        self.requested_values.push(world.values().show(operation.command.value));
+        let request_count = u8::try_from(self.requested_values.len()).ok()?;
+        self.push(node, TraceAction::Ask(request_count - 1));
+        Some(())
+    }
+
+    fn push(&mut self, node: NodeId, action: TraceAction) {
+        self.last_steps[node.index()] = Some(LastStep { trace_index: self.trace.len(), completed_writes: 0 });
+        self.trace.push(TraceStep { node, what: action, answers: Vec::new(), cut: None });
+    }
 }

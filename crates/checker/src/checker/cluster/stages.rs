@@ -15,9 +15,13 @@ use crate::checker::{Bounds, StopReason};
 
 /// Returns whether `state` meets `goal`.
 fn is_met(goal: &Goal, cache: &TransitionCache, state: &State) -> bool {
-    let summary_if_running =
-        |id: &u32| cache.member(*id).state.map(|state| (cache.member(*id).node, cache.handlers.summary(state)));
-    let nodes: Vec<_> = state.members.iter().filter_map(summary_if_running).collect();
+    let mut nodes = Vec::new();
+    for &id in &state.members {
+        let member = cache.member(id);
+        if let Some(node_state) = member.state {
+            nodes.push((member.node, cache.handlers.summary(node_state)));
+        }
+    }
     goal.conditions.iter().all(|condition| nodes.iter().any(|(node, summary)| condition.is_met(*node, summary)))
 }
 
@@ -47,6 +51,18 @@ pub struct StageResults {
     pub ended: Option<StopReason>,
 }
 
+impl StageResults {
+    /// Returns the number of steps to the states that meet the latest goal.
+    pub(crate) fn goal_depth(&self) -> u32 {
+        self.reached.first().map_or(0, |reached| reached.steps.len() as u32)
+    }
+
+    /// Returns the number of distinct states other than `reached`, which the next search counts as its initial states.
+    pub(crate) fn states_before_goal(&self) -> u64 {
+        self.unique - self.reached.len() as u64
+    }
+}
+
 /// A node in the search tree of a stage.
 struct Visit {
     state: State,
@@ -56,20 +72,57 @@ struct Visit {
     step: Option<ClusterStep>,
 }
 
-/// Returns the steps to `visits[index]`, including those of earlier stages, followed by `last_step`.
-fn path_to(
-    starts: &[GoalState],
-    visits: &[Visit],
-    mut index: usize,
-    last_step: Option<ClusterStep>,
-) -> Vec<ClusterStep> {
-    let mut steps: Vec<ClusterStep> = last_step.into_iter().collect();
-    while let Some(step) = visits[index].step {
-        steps.push(step);
-        index = visits[index].parent;
+/// The states that one stage has discovered, in breadth-first order.
+struct SearchTree {
+    starts: Vec<GoalState>,
+    visits: Vec<Visit>,
+    seen: Visited,
+    visit_bytes: u64,
+}
+
+impl SearchTree {
+    fn new(starts: Vec<GoalState>) -> Self {
+        let mut visits = Vec::with_capacity(starts.len());
+        let mut seen = Visited::default();
+        for (index, start) in starts.iter().enumerate() {
+            seen.insert(start.state.print);
+            visits.push(Visit { state: start.state.clone(), parent: index, step: None });
+        }
+        SearchTree { starts, visits, seen, visit_bytes: 0 }
     }
-    steps.reverse();
-    starts[visits[index].parent].steps.iter().copied().chain(steps).collect()
+
+    /// Returns the steps to `visits[index]`, including the steps of earlier stages.
+    fn path_to(&self, mut index: usize) -> Vec<ClusterStep> {
+        let mut steps = Vec::new();
+        while let Some(step) = self.visits[index].step {
+            steps.push(step);
+            index = self.visits[index].parent;
+        }
+        steps.reverse();
+        let start = &self.starts[self.visits[index].parent];
+        start.steps.iter().copied().chain(steps).collect()
+    }
+
+    /// Adds the new successors of `visits[index]`, and records the first violation of a property in `safety_mask`.
+    fn expand(&mut self, model: &ClusterModel, index: usize, safety_mask: u64, results: &mut StageResults) {
+        for (step, after, step_marks) in model.steps(&self.visits[index].state) {
+            results.generated += 1;
+            let mut violated = step_marks & safety_mask;
+            if self.seen.insert(after.print) {
+                violated |= model.marks(&after) & safety_mask;
+                results.unique += 1;
+                self.visit_bytes += (model.bytes(&after) + size_of::<Visit>()) as u64;
+                self.visits.push(Visit { state: after, parent: index, step: Some(step) });
+            }
+
+            if violated != 0 && results.broken.is_none() {
+                let property = violated.trailing_zeros() as usize;
+                let mut steps = self.path_to(index);
+                steps.push(step);
+                results.broken = Some((property, steps));
+            }
+        }
+    }
 }
 
 /// Returns the first of `bounds` that a search of this size has hit.
@@ -105,54 +158,32 @@ impl ClusterModel {
 
     /// Searches breadth-first from `results.reached`, and replaces them with the nearest states that meet `goal`.
     fn search_for_goal(&self, goal: &Goal, safety_count: usize, bounds: Bounds, results: &mut StageResults) {
-        let starts = std::mem::take(&mut results.reached);
-        let violation_mask: u64 = ((1 << safety_count) - 1) | self.failure;
-        let root = |(parent, reached): (usize, &GoalState)| Visit { state: reached.state.clone(), parent, step: None };
-        let mut visits: Vec<Visit> = starts.iter().enumerate().map(root).collect();
-        let mut seen = Visited::default();
-        for visit in &visits {
-            seen.insert(visit.state.print);
-        }
-        let mut level = 0..visits.len();
-        let mut depth = starts.first().map_or(0, |reached| reached.steps.len()) as u64;
-        let earlier_states = results.unique - starts.len() as u64;
-        let mut visit_bytes = 0;
+        let safety_mask: u64 = ((1 << safety_count) - 1) | self.failure_mark;
+        let mut depth = u64::from(results.goal_depth());
+        let mut tree = SearchTree::new(std::mem::take(&mut results.reached));
+        let mut level = 0..tree.visits.len();
+
         while !level.is_empty() && results.broken.is_none() {
             for index in level.clone() {
-                let state = &visits[index].state;
+                let state = &tree.visits[index].state;
                 if is_met(goal, &self.cache(), state) {
-                    let steps = path_to(&starts, &visits, index, None);
-                    results.reached.push(GoalState { state: state.clone(), steps });
+                    results.reached.push(GoalState { state: state.clone(), steps: tree.path_to(index) });
                 }
             }
-            depth += 1;
             if !results.reached.is_empty() || results.ended.is_some() {
-                break;
+                return;
             }
+
+            depth += 1;
             for index in level.clone() {
-                let states = earlier_states + visits.len() as u64;
-                results.ended = hit_bound(bounds, depth, states, seen.bytes() + visit_bytes);
+                results.ended = hit_bound(bounds, depth, results.unique, tree.seen.bytes() + tree.visit_bytes);
                 if results.ended.is_some() {
                     break;
                 }
-                for (step, after, marks) in self.steps(&visits[index].state) {
-                    results.generated += 1;
-                    let is_new = seen.insert(after.print);
-                    let state_marks = if is_new { self.marks(&after) } else { 0 };
-                    let violated = (marks | state_marks) & violation_mask;
-                    if violated != 0 {
-                        let property = violated.trailing_zeros() as usize;
-                        results.broken.get_or_insert_with(|| (property, path_to(&starts, &visits, index, Some(step))));
-                    }
-                    if is_new {
-                        visit_bytes += (self.bytes(&after) + size_of::<Visit>()) as u64;
-                        visits.push(Visit { state: after, parent: index, step: Some(step) });
-                    }
-                }
+                tree.expand(self, index, safety_mask, results);
             }
-            level = level.end..visits.len();
+            level = level.end..tree.visits.len();
         }
-        results.unique += (visits.len() - starts.len()) as u64;
     }
 }
 

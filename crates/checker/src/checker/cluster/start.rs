@@ -4,11 +4,12 @@
 //!
 //! A *member* is a node's state, disk and timers. *Marks* are a bit mask of violated properties.
 
+mod run_history;
+
 use super::bounds::{Channels, ClusterBounds, EnabledReductions};
-use super::checked_properties::{CheckedProperties, PRIMARY_ORDER};
+use super::checked_properties::CheckedProperties;
 use super::cluster_model::ClusterModel;
 use super::error::ModelError;
-use super::history_events::HistoryEvent;
 use super::history_variables::HistoryVariables;
 use super::node_step::{ArmedTimer, Member};
 use super::pending::{PendingMessage, pending};
@@ -16,12 +17,9 @@ use super::state::{self, State};
 use super::transition_cache::{Envelope, NodeEvent, TransitionCache};
 use consensus_protocols::erased::handlers::ErasedProtocol;
 use consensus_protocols::protocol::*;
-use consensus_simulation::properties::NameSet;
-use consensus_simulation::properties::history::Entry;
-use consensus_simulation::properties::rules::leader_completeness;
-use consensus_simulation::properties::{HistorySnapshot, Name};
+use consensus_simulation::properties::{Name, NameSet};
 use consensus_simulation::scenario::{FOLLOWER, LEADER, Model, Scenario, StateMachine, Verb};
-use consensus_simulation::simulation::{Delivery, EventKind, FIRST_ONE_SHOT, Values, World};
+use consensus_simulation::simulation::{EventKind, FIRST_ONE_SHOT, Values, World};
 use smallvec::SmallVec;
 
 /// What to search for, and how far.
@@ -111,26 +109,17 @@ impl ClusterModel {
         // In a simulated run, clients retry on their own timeouts, so the search adds no retries.
         cache.bounds.retries = 0;
         cache.sends_shortcuts |= !world.trace().messages.is_empty();
-        let node_count = usize::from(scenario.nodes);
+
         let (envelopes, timers) = pending(world);
-        // The order in which timers must fire is not known any more, so they may fire in any order.
-        let range = (0, if cache.reductions.timer_order { u64::MAX } else { 0 });
         let slots: Vec<u32> = envelopes.iter().map(|sent| sent.slot).collect();
-        let normal = cache.reductions.normal;
-        let adopted = cache.handlers.adopt(world.cluster(), &slots, normal).ok_or(ModelError::ProtocolMismatch)?;
-        let fired = if cache.lockstep { rounds_begun(world) } else { vec![0; node_count] };
-        let mut members = SmallVec::new();
-        for (((node, armed), (state, disk)), fired) in NodeId::all(node_count).zip(timers).zip(adopted.nodes).zip(fired)
-        {
-            let timers = (0..=u8::MAX).filter(|timer| armed.contains(timer));
-            let timers = timers.map(|timer| ArmedTimer { timer, range }).collect();
-            let mut member = Member { node, state, disk, timers, fired };
-            cache.disarm(&mut member);
-            members.push(cache.put_member(member));
-        }
-        let history = history_of_run(&cache, world, &members);
+        let canonicalize = cache.reductions.normal;
+        let adopted =
+            cache.handlers.adopt(world.cluster(), &slots, canonicalize).ok_or(ModelError::ProtocolMismatch)?;
+        let members = intern_members(&mut cache, world, &adopted.nodes, &timers);
+        let history = run_history::reconstruct(&cache, world, &members);
         let history = cache.put_history(history);
         let mut start = State::new(members, history);
+
         // `aux` is 0 for a node's first start, and 1 for a restart.
         let started =
             world.trace().events.iter().filter(|event| event.kind == EventKind::Start && event.aux == 0).count();
@@ -139,13 +128,37 @@ impl ClusterModel {
             marks |= add_pending_message(&mut cache, &mut start, Envelope { from, to, message });
         }
         if cache.drops_obsolete() {
-            let live =
-                |envelope: &u32| !cache.is_obsolete(start.members[cache.envelope(*envelope).to.index()], *envelope);
-            start.in_flight = start.in_flight.iter().copied().filter(live).collect();
+            start.in_flight.retain(|envelope| {
+                let receiver = start.members[cache.envelope(*envelope).to.index()];
+                !cache.is_obsolete(receiver, *envelope)
+            });
         }
         set_epoch_limit(&mut cache, &start, question.bounds.epochs);
         Ok(ClusterModel::new(cache, vec![start]).with_start_marks(marks))
     }
+}
+
+/// Returns the member id of each node of a run, given the ids of its state and disk, and its armed timers.
+fn intern_members(
+    cache: &mut TransitionCache,
+    world: &World,
+    states_and_disks: &[(Option<u32>, u32)],
+    armed_timers: &[Vec<u8>],
+) -> SmallVec<[u32; 5]> {
+    let node_count = cache.checked.nodes;
+    let timeout_counts = if cache.lockstep { rounds_begun(world) } else { vec![0; node_count] };
+    // The order in which timers must fire is not known any more. Overlapping ranges let them fire in any order.
+    let max_duration = if cache.reductions.timer_order { u64::MAX } else { 0 };
+
+    let mut members = SmallVec::new();
+    for (node, &(state, disk)) in NodeId::all(node_count).zip(states_and_disks) {
+        let sorted_timers = (0..=u8::MAX).filter(|timer| armed_timers[node.index()].contains(timer));
+        let timers = sorted_timers.map(|timer| ArmedTimer { timer, range: (0, max_duration) }).collect();
+        let mut member = Member { node, state, disk, timers, fired: timeout_counts[node.index()] };
+        cache.disarm(&mut member);
+        members.push(cache.put_member(member));
+    }
+    members
 }
 
 /// Starts all nodes from `first_node` on. Returns the marks of these steps.
@@ -186,136 +199,6 @@ fn rounds_begun(world: &World) -> Vec<u32> {
     fired.into_iter().map(|fired| fired.saturating_sub(min_fired)).collect()
 }
 
-/// A history event, as `(index of the simulator's event, node, event)`. The index serves as the sort key.
-type IndexedEvent = (u32, NodeId, HistoryEvent);
-
-/// Returns the broadcast requests of a run so far.
-fn broadcast_requests(checked: &CheckedProperties, world: &World) -> Vec<IndexedEvent> {
-    let mut requests = Vec::new();
-    let mut unmatched = checked.done.clone();
-    for (number, event) in (0..).zip(world.trace().events.iter()).filter(|(_, event)| event.kind == EventKind::Ask) {
-        // A client requests its broadcasts in order, and each only once.
-        if let Some(index) = unmatched.iter().position(|command| command.client.0 == event.data) {
-            requests.push((number, event.node, HistoryEvent::Requested { command: unmatched.remove(index) }));
-        }
-    }
-    requests
-}
-
-/// Returns the proposals, acceptances and promises of a run so far. They sort as if they came at its start.
-fn ballot_events(checked: &CheckedProperties, snapshot: &HistorySnapshot) -> Vec<IndexedEvent> {
-    let mut events = Vec::new();
-    for &(position, ballot, node, command) in &snapshot.proposed {
-        events.push((0, node, HistoryEvent::Proposes { position, ballot, command }));
-    }
-    for &(position, ballot, node, command) in &snapshot.accepted {
-        events.push((0, node, HistoryEvent::Accepts { position, ballot, command }));
-    }
-    for (node, &ballot) in NodeId::all(checked.nodes).zip(&snapshot.promised) {
-        events.push((0, node, HistoryEvent::Promises { ballot }));
-    }
-    events
-}
-
-/// Reconstructs the history variables, which the safety properties read, from a run.
-fn history_of_run(cache: &TransitionCache, world: &World, members: &[u32]) -> HistoryVariables {
-    let checked = &cache.checked;
-    let mut history = HistoryVariables::new(checked);
-    let mut history_events: Vec<IndexedEvent> = Vec::new();
-    // Requests are added first, so that the stable sort keeps them before the deliveries of the same event.
-    if checked.problem == Problem::Broadcast {
-        history_events.extend(broadcast_requests(checked, world));
-    }
-    for node in NodeId::all(checked.nodes) {
-        let delivered = world.application(node).delivered.iter();
-        history_events.extend(delivered.map(|delivery| {
-            let &Delivery { event, position, command, .. } = delivery;
-            (event, node, HistoryEvent::Delivered { position, command, deduplicated: true })
-        }));
-    }
-    let snapshot = world.monitor().snapshot();
-    history_events.extend(ballot_events(checked, &snapshot));
-    // Effects that wait for a disk write count as done, and sort last.
-    let mut pending_leaders = Vec::new();
-    for (node, effect) in
-        NodeId::all(checked.nodes).flat_map(|node| world.outbox(node).map(move |effect| (node, effect)))
-    {
-        let delivered = |position, command, deduplicated| HistoryEvent::Delivered { position, command, deduplicated };
-        let event = match *effect {
-            Effect::Deliver { position, command } => delivered(position, command, true),
-            Effect::DeliverUnchecked { position, command } => delivered(position, command, false),
-            Effect::InstallSnapshot(snapshot) => HistoryEvent::Installed { position: snapshot.position },
-            Effect::Observe(Fact::Leads { epoch }) => {
-                if !cache.handlers.lies(node) {
-                    pending_leaders.push((node, epoch));
-                }
-                continue;
-            }
-            Effect::Observe(Fact::Proposes { position, ballot, command }) => {
-                HistoryEvent::Proposes { position, ballot, command }
-            }
-            Effect::Observe(Fact::Accepts { position, ballot, command }) => {
-                HistoryEvent::Accepts { position, ballot, command }
-            }
-            Effect::Observe(Fact::Epoch { epoch }) => HistoryEvent::Promises { ballot: epoch },
-            _ => continue,
-        };
-        history_events.push((u32::MAX, node, event));
-    }
-    history_events.sort_by_key(|(number, ..)| *number);
-    for (_, node, event) in history_events.iter().filter(|(.., event)| cache.records(event)) {
-        history.record(checked, *node, event);
-    }
-    let primaries = snapshot.primaries.clone();
-    record_leaders_and_commits(cache, members, snapshot, pending_leaders, &mut history);
-    history.set_primaries(checked, primaries);
-    history
-}
-
-/// Records the leaders with their logs, and the committed entries. `pending_leaders` holds the `(node, epoch)` of
-/// elections that still wait for a disk write.
-fn record_leaders_and_commits(
-    cache: &TransitionCache,
-    members: &[u32],
-    snapshot: HistorySnapshot,
-    pending_leaders: Vec<(NodeId, u64)>,
-    history: &mut HistoryVariables,
-) {
-    let checked = &cache.checked;
-    let needs_leader_logs = checked.judges_any(leader_completeness::NAMES);
-    let log = |state: u32, last: u64| -> Vec<Entry> {
-        (1..=last)
-            .map_while(|index| cache.handlers.log_entry(state, index))
-            .map(|row| (row.epoch, row.command))
-            .collect()
-    };
-    let state = |node: NodeId| cache.member(members[node.index()]).state;
-    // If compaction has left a leader's log unknown, the committed log is used instead.
-    let committed: Vec<Entry> = snapshot.committed.iter().map(|(entry, _)| *entry).collect();
-    let needs_commits =
-        needs_leader_logs || checked.judges_any(PRIMARY_ORDER) || checked.judges(Name::PrefixConsistency);
-    history.set_committed(checked, if needs_commits { snapshot.committed } else { Vec::new() });
-    let past =
-        snapshot.leaders.into_iter().map(|(epoch, node, log)| (node, epoch, log.unwrap_or_else(|| committed.clone())));
-    let pending = pending_leaders.into_iter().map(|(node, epoch)| {
-        let mut log = state(node).map_or_else(Vec::new, |state| log(state, cache.handlers.summary(state).last));
-        log.retain(|(entry_epoch, _)| *entry_epoch <= epoch);
-        (node, epoch, log)
-    });
-    for (node, epoch, log) in past.chain(pending) {
-        let log = if needs_leader_logs { log } else { Vec::new() };
-        history.record(checked, node, &HistoryEvent::Leads { epoch, log });
-    }
-    if !needs_commits {
-        return;
-    }
-    for (node, state) in NodeId::all(checked.nodes).filter_map(|node| Some((node, state(node)?))) {
-        let summary = cache.handlers.summary(state);
-        let commit = HistoryEvent::Commits { epoch: summary.epoch, log: log(state, summary.committed) };
-        history.record(checked, node, &commit);
-    }
-}
-
 /// Creates the transition cache for `scenario`. If the search begins in a run, `world` has the commands that clients
 /// have asked for already; the rest of the script follows them.
 pub(crate) fn prepare(
@@ -324,35 +207,23 @@ pub(crate) fn prepare(
     world: Option<&World>,
 ) -> Result<TransitionCache, ModelError> {
     let info = scenario.protocol;
-    let node_count = usize::from(scenario.nodes);
     if world.is_some_and(|world| world.lying() != world.liars().nodes) {
         return Err(ModelError::ByzantineFaultsPending);
     }
     let handlers = info.try_handlers(&scenario.setup())?;
-    let mut values = world.map_or_else(Values::default, |world| world.values().clone());
-    let kind = scenario.clients.map_or(StateMachine::Log, |clients| clients.state_machine);
-    let operations = world.iter().flat_map(|world| world.clients().history().iter());
-    let done: Vec<Command> = operations.map(|operation| operation.command).collect();
-    let is_one_shot = |command: &&Command| command.client.0 >= FIRST_ONE_SHOT;
-    let first_client = FIRST_ONE_SHOT + done.iter().filter(is_one_shot).count() as u32;
-    let proposed = world.map_or(Origin::Start(scenario), Origin::Run).requests();
-    let mut commands = Vec::new();
-    let mut targets = Vec::new();
-    for (number, (node, text)) in (0..).zip(proposed.take(usize::from(question.bounds.commands.min(MAX_COMMANDS)))) {
-        let client = ClientId(first_client + number);
-        commands.push(Command { client, serial: 1, value: values.parse(text, kind, node_count) });
-        if [LEADER, FOLLOWER].contains(&node) {
-            return Err(ModelError::ProposalToRole);
-        }
-        let has_fixed_target = info.problem != Problem::Replication || question.bounds.clients_stay;
-        targets.push(has_fixed_target.then_some(node));
-    }
-    let judged = properties_to_check(scenario, &question.only, &*handlers)?;
+    let requests = client_requests(scenario, &question.bounds, world)?;
+    let checked = CheckedProperties {
+        nodes: usize::from(scenario.nodes),
+        problem: info.problem,
+        commands: requests.future,
+        at: requests.targets,
+        done: requests.past,
+        judged: properties_to_check(scenario, &question.only, &*handlers)?,
+        chosen: question.reductions.learners && handlers.learning_is_passive(),
+    };
+
     let mut reductions = question.reductions;
     reductions.timer_order &= scenario.network.model != Model::Asynchronous;
-    let chosen = reductions.learners && handlers.learning_is_passive();
-    let checked =
-        CheckedProperties { nodes: node_count, problem: info.problem, commands, at: targets, done, judged, chosen };
     let lockstep = scenario.network.model == Model::Synchronous;
     // A synchronous node's round is its number of timeouts, so all timeouts must be counted.
     let bounds = if lockstep { question.bounds.clone().counted() } else { question.bounds.clone() };
@@ -362,6 +233,44 @@ pub(crate) fn prepare(
         cache.channels = Channels::Bag;
     }
     Ok(cache)
+}
+
+/// The commands that clients requested before a search, and may request during it.
+struct ClientRequests {
+    past: Vec<Command>,
+    future: Vec<Command>,
+    /// The node that receives each future command; `None` if any node may.
+    targets: Vec<Option<NodeId>>,
+}
+
+fn client_requests(
+    scenario: &Scenario,
+    bounds: &ClusterBounds,
+    world: Option<&World>,
+) -> Result<ClientRequests, ModelError> {
+    let operations = world.iter().flat_map(|world| world.clients().history().iter());
+    let past: Vec<Command> = operations.map(|operation| operation.command).collect();
+
+    // Each request of the script comes from a new "one-shot" client. Continue the run's numbering of these clients.
+    let one_shot_count = past.iter().filter(|command| command.client.0 >= FIRST_ONE_SHOT).count() as u32;
+    let clients = (FIRST_ONE_SHOT + one_shot_count..).map(ClientId);
+
+    let origin = world.map_or(Origin::Start(scenario), Origin::Run);
+    let max_commands = usize::from(bounds.commands.min(MAX_COMMANDS));
+    let state_machine = scenario.clients.map_or(StateMachine::Log, |clients| clients.state_machine);
+    let has_fixed_targets = scenario.protocol.problem != Problem::Replication || bounds.clients_stay;
+    let mut values = world.map_or_else(Values::default, |world| world.values().clone());
+
+    let mut requests = ClientRequests { past, future: Vec::new(), targets: Vec::new() };
+    for (client, (node, text)) in clients.zip(origin.requests().take(max_commands)) {
+        if [LEADER, FOLLOWER].contains(&node) {
+            return Err(ModelError::ProposalToRole);
+        }
+        let value = values.parse(text, state_machine, usize::from(scenario.nodes));
+        requests.future.push(Command { client, serial: 1, value });
+        requests.targets.push(has_fixed_targets.then_some(node));
+    }
+    Ok(requests)
 }
 
 /// Returns the guarantees to check: those in `only`, or all if it is empty. Fails if there is nothing to check, or if a

@@ -87,14 +87,12 @@ pub fn add_queues(cache: &TransitionCache, sums: &mut [u64], in_flight: &[u32]) 
 /// Hashes each link's queue in order, and returns the sum of these hashes.
 fn queues_fingerprint(cache: &TransitionCache, in_flight: &[u32], permutation: usize) -> u64 {
     let mut sum = 0u64;
-    let mut hasher = Fingerprinter::default();
-    for (index, envelope) in in_flight.iter().enumerate() {
-        hasher.write_u64(cache.envelope_print(*envelope, permutation));
-        let link_of = |id: u32| (cache.envelope(id).from, cache.envelope(id).to);
-        if in_flight.get(index + 1).is_none_or(|next| link_of(*next) != link_of(*envelope)) {
-            sum = sum.wrapping_add(hasher.finish());
-            hasher = Fingerprinter::default();
+    for queue in in_flight.chunk_by(|one, next| cache.link(*one) == cache.link(*next)) {
+        let mut hasher = Fingerprinter::default();
+        for &envelope in queue {
+            hasher.write_u64(cache.envelope_print(envelope, permutation));
         }
+        sum = sum.wrapping_add(hasher.finish());
     }
     sum
 }
@@ -102,9 +100,8 @@ fn queues_fingerprint(cache: &TransitionCache, in_flight: &[u32], permutation: u
 /// Inserts a message into the sorted list `in_flight`. With [`Channels::Set`], it must not be in the list yet.
 pub fn send(cache: &TransitionCache, in_flight: &mut InFlight, envelope: u32) {
     if cache.channels == Channels::Queues {
-        let link = |envelope: u32| (cache.envelope(envelope).from, cache.envelope(envelope).to);
         in_flight.retain(|earlier| !cache.supersedes(envelope, *earlier));
-        let index = in_flight.partition_point(|earlier| link(*earlier) <= link(envelope));
+        let index = in_flight.partition_point(|earlier| cache.link(*earlier) <= cache.link(envelope));
         return in_flight.insert(index, envelope);
     }
     let fingerprint = cache.envelope_print(envelope, 0);

@@ -22,8 +22,12 @@ pub struct ClusterPermutation {
 impl ClusterPermutation {
     /// Permutes a bit set of command indices.
     pub fn commands(&self, requested: u32) -> u32 {
-        let bits = self.commands.iter().enumerate().map(|(command, new_index)| (requested >> command & 1) << new_index);
-        bits.fold(0, |set, bit| set | bit)
+        let mut permuted = 0;
+        for (old_index, new_index) in self.commands.iter().enumerate() {
+            let bit = (requested >> old_index) & 1;
+            permuted |= bit << new_index;
+        }
+        permuted
     }
 }
 
@@ -89,6 +93,7 @@ pub fn permutations(
         symmetry => symmetry,
     };
     let classes = SymmetryClasses { symmetry, checked, bounds };
+
     let mut unclassified: Vec<NodeId> =
         NodeId::all(checked.nodes).filter(|node| classes.is_permutable(*node)).collect();
     let identity: Vec<NodeId> = NodeId::all(checked.nodes).collect();
@@ -97,19 +102,24 @@ pub fn permutations(
         let (class, rest): (Vec<_>, Vec<_>) =
             unclassified.into_iter().partition(|node| classes.are_interchangeable(first, *node));
         unclassified = rest;
-        for (index, node) in class.iter().enumerate().skip(1) {
-            if mappings.len() * (index + 1) > MAX_PERMUTATIONS {
-                break;
-            }
-            // Keep each existing mapping, and add a copy for every swap of `node` with an earlier node of its class.
-            for existing in 0..mappings.len() {
-                for other in &class[..index] {
-                    let mut new_ids = mappings[existing].clone();
-                    new_ids.swap(node.index(), other.index());
-                    mappings.push(new_ids);
-                }
+        add_permutations_of_class(&mut mappings, &class);
+    }
+    mappings.into_iter().map(|new_ids| classes.permutation(new_ids)).collect()
+}
+
+/// Combines `mappings` with the permutations of as many nodes of `class` as [`MAX_PERMUTATIONS`] allows.
+fn add_permutations_of_class(mappings: &mut Vec<Vec<NodeId>>, class: &[NodeId]) {
+    for (index, node) in class.iter().enumerate().skip(1) {
+        if mappings.len() * (index + 1) > MAX_PERMUTATIONS {
+            break;
+        }
+        // Keep each existing mapping, and add a copy for every swap of `node` with an earlier node of its class.
+        for existing in 0..mappings.len() {
+            for other in &class[..index] {
+                let mut new_ids = mappings[existing].clone();
+                new_ids.swap(node.index(), other.index());
+                mappings.push(new_ids);
             }
         }
     }
-    mappings.into_iter().map(|new_ids| classes.permutation(new_ids)).collect()
 }

@@ -24,8 +24,8 @@ struct Crash {
 
 /// Builds the run of `trace`, in which every message takes the maximum delay Δ and every crash happens in its round.
 pub fn build(scenario: &Scenario, trace: &[TraceStep]) -> Result<CounterexampleRun, ReplayError> {
-    let proposals: Vec<&Step> =
-        scenario.script.iter().filter(|step| matches!(step.verb, Verb::Propose { .. })).collect();
+    // The disk is replaced below.
+    let slow_disk = false;
     let mut run = Scenario {
         network: Network {
             min_us: scenario.network.delta_us,
@@ -34,47 +34,67 @@ pub fn build(scenario: &Scenario, trace: &[TraceStep]) -> Result<CounterexampleR
             ..scenario.network
         },
         disk: Disk { min_us: WRITE_US, max_us: WRITE_US },
-        ..super::manual_run::empty_manual_scenario(scenario, false)
+        ..super::manual_run::empty_manual_scenario(scenario, slow_disk)
     };
+    run.script = proposal_steps(scenario, trace)?;
+
+    let round_starts = round_start_times(&run)?;
+    let mut crash_steps = Vec::new();
+    for crash in crashes(trace, usize::from(scenario.nodes)) {
+        let at_us = crash_time_us(&crash, &round_starts)?;
+        crash_steps.push(timed(at_us, Verb::Crash { node: crash.node }));
+    }
+    crash_steps.sort_by_key(|step| step.at_us);
+    run.script.extend(crash_steps);
+    finish(run)
+}
+
+/// Returns the proposals that `trace` makes. They all come before the first round, in the order of the original script,
+/// because values are numbered in the order in which they appear, and the lowest is decided.
+fn proposal_steps(scenario: &Scenario, trace: &[TraceStep]) -> Result<Vec<Step>, ReplayError> {
     let mut requested = Vec::new();
-    let mut rounds_begun = vec![0usize; usize::from(scenario.nodes)];
+    for trace_step in trace {
+        if let TraceAction::Ask(command) = trace_step.what {
+            requested.push(command);
+        }
+    }
+    requested.sort_unstable();
+
+    let proposals: Vec<&Step> =
+        scenario.script.iter().filter(|step| matches!(step.verb, Verb::Propose { .. })).collect();
+    let mut steps = Vec::new();
+    for command in requested {
+        let proposal = proposals.get(usize::from(command)).ok_or(ReplayError::UnknownCommand { command })?;
+        steps.push(untimed(proposal.verb.clone()));
+    }
+    Ok(steps)
+}
+
+fn crashes(trace: &[TraceStep], node_count: usize) -> Vec<Crash> {
+    let mut rounds_begun = vec![0usize; node_count];
     let mut crashes = Vec::new();
     for trace_step in trace {
         let node = trace_step.node;
-        match trace_step.what {
-            TraceAction::Ask(command) => requested.push(command),
-            TraceAction::Fire(_) => rounds_begun[node.index()] += 1,
-            TraceAction::Crash => {
-                crashes.push(Crash { node, rounds_begun: rounds_begun[node.index()], completed_writes: None })
-            }
-            TraceAction::Deliver { .. } | TraceAction::Restart | TraceAction::Wipe => {}
+        if let TraceAction::Fire(_) = trace_step.what {
+            rounds_begun[node.index()] += 1;
         }
-        if let Some(writes) = trace_step.cut {
-            crashes.push(Crash { node, rounds_begun: rounds_begun[node.index()], completed_writes: Some(writes) });
+        if trace_step.crashes() {
+            crashes.push(Crash { node, rounds_begun: rounds_begun[node.index()], completed_writes: trace_step.cut });
         }
     }
-    // All proposals come before the first round, in the order of the script: values are numbered in the order in which
-    // they appear, and the lowest is decided.
-    requested.sort_unstable();
-    for command in requested {
-        let step = proposals.get(usize::from(command)).ok_or(ReplayError::UnknownCommand { command })?;
-        run.script.push(untimed(step.verb.clone()));
-    }
-    let start_times = round_start_times(&run)?;
-    let start_of = |round: usize| start_times.get(round).copied().ok_or(ReplayError::MissingRound { round });
-    let mut crash_steps = Vec::new();
-    for Crash { node, rounds_begun, completed_writes } in crashes {
-        let at_us = match completed_writes {
-            // Crash halfway through the next write of the current round.
-            Some(writes) => start_of(rounds_begun.saturating_sub(1))? + u64::from(writes) * WRITE_US + WRITE_US / 2,
-            // Crash just before the next round begins.
-            None => start_of(rounds_begun)? - WRITE_US / 2,
-        };
-        let step = timed(at_us / US_PER_MS * US_PER_MS, Verb::Crash { node });
-        crash_steps.insert(crash_steps.partition_point(|earlier: &Step| earlier.at_us <= step.at_us), step);
-    }
-    run.script.extend(crash_steps);
-    finish(run)
+    crashes
+}
+
+/// Returns the time of `crash`, rounded down to a whole millisecond.
+fn crash_time_us(crash: &Crash, round_starts: &[u64]) -> Result<u64, ReplayError> {
+    let start_of = |round: usize| round_starts.get(round).copied().ok_or(ReplayError::MissingRound { round });
+    let at_us = match crash.completed_writes {
+        // Crash halfway through the next write of the current round.
+        Some(writes) => start_of(crash.rounds_begun.saturating_sub(1))? + u64::from(writes) * WRITE_US + WRITE_US / 2,
+        // Crash just before the next round begins.
+        None => start_of(crash.rounds_begun)? - WRITE_US / 2,
+    };
+    Ok(at_us / US_PER_MS * US_PER_MS)
 }
 
 /// Returns when each round begins, in µs.

@@ -20,7 +20,7 @@ impl UsedBudget {
 
     /// Returns how often clients have retried.
     pub fn retries(self) -> u8 {
-        (self.0 >> RETRIES_SHIFT & MAX_RETRIES) as u8
+        ((self.0 >> RETRIES_SHIFT) & MAX_RETRIES) as u8
     }
 
     /// Returns the number of lost disks.
@@ -30,7 +30,7 @@ impl UsedBudget {
 
     /// Returns whether a client has requested the command with this index.
     pub fn has_asked(self, command: u8) -> bool {
-        self.0 >> (COMMANDS_SHIFT + u32::from(command)) & 1 == 1
+        (self.0 >> (COMMANDS_SHIFT + u32::from(command))) & 1 == 1
     }
 
     /// Counts a crash.

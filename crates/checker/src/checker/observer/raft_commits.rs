@@ -36,18 +36,25 @@ impl RaftCommits {
     pub fn observe<N: States>(&mut self, step: &Step<'_, N::State>, states: &N) -> Option<Act> {
         let node = step.node;
         let after = &states.state(node);
-        let NodeSummary { leads, last, .. } = states.summary(after);
+        let last = states.summary(after).last;
         if let Some(entry) = states.entry(after, last) {
             let replica = self.replica_mut(node, entry.epoch);
             replica.stored = replica.stored.max(last);
         }
         // A leader can commit and notify its followers just before it crashes, so after a restart use its old state.
-        self.record_leader_progress(step, states, if step.started { &step.before } else { after });
+        let leader_state = if step.started { &step.before } else { after };
+        self.record_leader_progress(step, states, leader_state);
+        self.unjustified_commit(step, states, after)
+    }
 
+    /// Returns the commit of `step` if it goes beyond the entries that leaders were allowed to commit.
+    fn unjustified_commit<N: States>(&self, step: &Step<'_, N::State>, states: &N, after: &N::State) -> Option<Act> {
         let index = states.commit_index(after);
         if step.started || index <= states.commit_index(&step.before) {
             return None;
         }
+
+        let NodeSummary { leads, last, .. } = states.summary(after);
         let last_comparable = last.min(self.committed.len() as u64);
         let differs = |index: &u64| !self.may_be_committed(*index, states.entry(after, *index));
         let first_new = states.summary(&step.before).committed + 1;
@@ -57,8 +64,9 @@ impl RaftCommits {
         if index <= confirmed {
             return None;
         }
+
         if leads {
-            return Some(Act::Raft { act: self.leader_commit(node, states, after, index), reason: None });
+            return Some(Act::Raft { act: self.leader_commit(step.node, states, after, index), reason: None });
         }
         let reason = if confirmed < last_comparable {
             "its next entry differs from the leader's"
@@ -79,6 +87,8 @@ impl RaftCommits {
             let replica = self.replica_mut(sender, epoch);
             replica.acknowledged = replica.stored;
         }
+
+        // Committing an index also commits all earlier ones, so find the highest index that the rules allow.
         let last_recorded = (1..=last).rfind(|index| self.may_be_committed(*index, states.entry(state, *index)));
         let first = last_recorded.unwrap_or(0) + 1;
         let is_committable =
@@ -106,6 +116,7 @@ impl RaftCommits {
         if first_of_own_term > index {
             return RaftAct::Counts { index: index as i64, term: term as i64, own: first_of_own_term as i64 };
         }
+
         let has_acknowledged = |node: &NodeId| {
             if *node == leader {
                 return index <= last;

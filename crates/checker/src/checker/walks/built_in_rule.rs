@@ -11,11 +11,13 @@ pub struct BuiltInRule(pub Rule, pub Observer);
 
 impl LocalRule for BuiltInRule {
     fn name(&self) -> &'static str {
-        self.0.name()
+        let BuiltInRule(rule, _) = self;
+        rule.name()
     }
 
     fn judge(&mut self, step: &mut Observed<'_>) -> Option<String> {
-        judge(self.0, &mut self.1, step)
+        let BuiltInRule(rule, observer) = self;
+        judge(*rule, observer, step)
     }
 }
 

@@ -5,7 +5,7 @@
 
 use super::plan::WalkConfig;
 use super::shrinking::Shrinking;
-use super::step::{Action, Path, Step};
+use super::step::{Action, MessageName, Path, Step};
 use super::walker::Walker;
 use crate::checker::answer_report::describe_step;
 use crate::checker::cluster::Counterexample;
@@ -46,17 +46,16 @@ impl Finding {
             script.track_new_messages(&walker);
             walker.take(config, step).expect("a step that was taken before");
             let trace_step = walker.describe(step);
-            script.add(&walker, &path.steps[index..], &trace_step);
+            script.add(&walker, step, &trace_step, &path.steps[index + 1..]);
             trace.push(trace_step);
         }
+
+        // Only local rules explain themselves. The simulator does not check them, so it cannot confirm their violation.
         let violation = walker.violations().iter().find(|violation| violation.name == *property);
         let rule_explanation = violation.and_then(|violation| violation.why.clone());
         let expected_violation = if rule_explanation.is_some() { None } else { Some(*property) };
         let run = script.finish(expected_violation).map_err(|error| error.to_string());
-        let run_explanation = run.iter().flat_map(|run| &run.violated).find_map(|violated| match &violated.status {
-            Status::Violated { why, .. } if violated.name == *property => Some(why.clone()),
-            _ => None,
-        });
+        let run_explanation = run.as_ref().ok().and_then(|run| explain_violation(run, property));
         Finding {
             counterexample: Counterexample { property, trace, run },
             local: rule_explanation.is_some(),
@@ -70,12 +69,21 @@ impl Finding {
 
     /// Describes the steps, each with the fields of its message.
     pub fn steps(&self) -> Vec<String> {
+        let restarts_at_once = true;
         self.counterexample
             .trace
             .iter()
-            .map(|step| describe_step(&self.scenario, true, &self.proposals, step))
+            .map(|step| describe_step(&self.scenario, restarts_at_once, &self.proposals, step))
             .collect()
     }
+}
+
+/// Returns the simulator's explanation of why `run` violates `property`.
+fn explain_violation(run: &CounterexampleRun, property: &str) -> Option<String> {
+    run.violated.iter().find_map(|violated| match &violated.status {
+        Status::Violated { why, .. } if violated.name == property => Some(why.clone()),
+        _ => None,
+    })
 }
 
 /// Builds a scenario that reproduces a walk. It uses the manual scheduler, so only the script triggers events.
@@ -103,29 +111,13 @@ impl ScriptBuilder {
         self.run.script.push(untimed(verb));
     }
 
-    /// Appends the script for `steps[0]`, which `walker` has just taken. The rest of `steps` are the later steps.
-    fn add(&mut self, walker: &Walker, steps: &[Step], trace_step: &TraceStep) {
-        let Step { node, action, .. } = steps[0];
+    /// Appends the script for `step`, which `walker` has just taken.
+    fn add(&mut self, walker: &Walker, step: Step, trace_step: &TraceStep, later_steps: &[Step]) {
+        let Step { node, action, .. } = step;
         // If a crash interrupts this step, schedule it in the middle of the first disk write that must not complete.
         let crash_us = trace_step.cut.map(|writes| self.last_event_us() + u64::from(writes) * WRITE_US + WRITE_US / 2);
         match action {
-            Action::Deliver(name) => {
-                let index = walker.find(node, name).expect("a message that has arrived");
-                let queue_index = self.in_flight.iter().position(|other| *other == index).expect("a message in flight");
-                // A script selects a message by sender, receiver and kind, so it must skip older matches.
-                let older = self.in_flight[..queue_index].iter().map(|other| walker.sent()[*other]);
-                let older_matches = older
-                    .filter(|sent| (sent.name.from, sent.envelope.to, sent.name.kind) == (name.from, node, name.kind));
-                let skip = older_matches.count() as u32;
-                let pattern = Pattern { from: Some(name.from), to: Some(node), kind: Some(name.kind), skip };
-                self.in_flight.remove(queue_index);
-                // Keep a copy in flight if a later step delivers this message again.
-                if steps[1..].iter().any(|later| (later.node, later.action) == (node, action)) {
-                    self.push(Verb::Duplicate { pattern, count: Count::Number(1) });
-                    self.in_flight.push(index);
-                }
-                self.push(Verb::Deliver { pattern, count: Count::Number(1) });
-            }
+            Action::Deliver(name) => self.add_delivery(walker, node, name, later_steps),
             Action::Fire(timer) => self.push(Verb::Fire { node, timer }),
             Action::Request(_) => {
                 self.push(Verb::ProposeOnce { node, value: walker.proposals().pop().unwrap_or_default() })
@@ -139,6 +131,26 @@ impl ScriptBuilder {
             self.run.script.push(timed(at_us, Verb::Crash { node }));
             self.push(Verb::Restart { node, disk_lost: false });
         }
+    }
+
+    fn add_delivery(&mut self, walker: &Walker, node: NodeId, name: MessageName, later_steps: &[Step]) {
+        let index = walker.find(node, name).expect("a message that has arrived");
+        let queue_index = self.in_flight.iter().position(|other| *other == index).expect("a message in flight");
+
+        // A script selects a message by sender, receiver and kind, so it must skip older matches.
+        let older = self.in_flight[..queue_index].iter().map(|other| walker.sent()[*other]);
+        let older_matches =
+            older.filter(|sent| (sent.name.from, sent.envelope.to, sent.name.kind) == (name.from, node, name.kind));
+        let skip = older_matches.count() as u32;
+        let pattern = Pattern { from: Some(name.from), to: Some(node), kind: Some(name.kind), skip };
+        self.in_flight.remove(queue_index);
+
+        // Keep a copy in flight if a later step delivers this message again.
+        if later_steps.iter().any(|later| later.node == node && later.action == Action::Deliver(name)) {
+            self.push(Verb::Duplicate { pattern, count: Count::Number(1) });
+            self.in_flight.push(index);
+        }
+        self.push(Verb::Deliver { pattern, count: Count::Number(1) });
     }
 
     /// Runs the script built so far. The run terminates, because timers and client retries never fire on their own.

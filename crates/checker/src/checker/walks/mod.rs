@@ -133,27 +133,36 @@ impl Walks {
         let path = Path { nodes, seed: random.below(MAX_SEED), steps: Vec::new() };
         let walker = Walker::start(&self.config, &path);
         let scheduler = Scheduler::new(&self.config, nodes, random);
-        self.continue_or_finish(Box::new(Walk { walker, scheduler, path }), false)
+        self.continue_or_finish(Box::new(Walk { walker, scheduler, path }))
     }
 
     fn step(&mut self, mut walk: Box<Walk>) -> Phase {
         let Walk { walker, scheduler, path } = &mut *walk;
-        let next = scheduler.next(walker, path.steps.len() as u32 + 1);
-        let taken = next.and_then(|step| walker.take(&self.config, step));
-        path.steps.extend(taken);
-        self.progress.steps += u64::from(taken.is_some());
-        self.continue_or_finish(walk, taken.is_none())
+        let label = path.steps.len() as u32 + 1;
+        let Some(step) = scheduler.next(walker, label) else { return self.finish_walk(*walk) };
+        let Some(taken) = walker.take(&self.config, step) else { return self.finish_walk(*walk) };
+        path.steps.push(taken);
+        self.progress.steps += 1;
+        self.continue_or_finish(walk)
     }
 
-    /// Returns the next phase. The walk ends if it has found a violation, is `stuck` or has reached its step limit.
-    fn continue_or_finish(&mut self, walk: Box<Walk>, stuck: bool) -> Phase {
-        let violated = walk.walker.violations().first().map(|violation| violation.name);
-        if violated.is_none() && !stuck && walk.path.steps.len() < self.config.plan.steps as usize {
+    /// Returns the next phase. The walk ends if it has found a violation or has reached its step limit.
+    fn continue_or_finish(&mut self, walk: Box<Walk>) -> Phase {
+        let has_steps_left = walk.path.steps.len() < self.config.plan.steps as usize;
+        if has_steps_left && walk.walker.violations().is_empty() {
             return Phase::Walking(walk);
         }
+        self.finish_walk(*walk)
+    }
+
+    /// Counts a walk that has ended, and starts to shrink it if it has found a violation.
+    fn finish_walk(&mut self, walk: Walk) -> Phase {
         self.progress.walks += 1;
         self.progress.with_delivery += u64::from(walk.walker.history().has_delivery());
         self.progress.with_second_leader += u64::from(walk.walker.history().has_second_leader());
-        violated.map_or(Phase::Idle, |name| Phase::Shrinking(Shrinking::new(walk.path, name)))
+        match walk.walker.violations().first() {
+            Some(violation) => Phase::Shrinking(Shrinking::new(walk.path, violation.name)),
+            None => Phase::Idle,
+        }
     }
 }

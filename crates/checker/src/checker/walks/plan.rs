@@ -153,21 +153,9 @@ impl WalkConfig {
         if scenario.network.model == Model::Synchronous {
             return Err(PlanError::SynchronousModel);
         }
-        let (min_nodes, max_nodes) = (*plan.nodes.start(), *plan.nodes.end());
-        if min_nodes == 0 || min_nodes > max_nodes || usize::from(max_nodes) > MAX_NODES {
-            return Err(PlanError::InvalidSizes { min_nodes, max_nodes });
-        }
-        let mut sizes: Vec<u8> = plan.nodes.clone().filter(|nodes| handlers(scenario, *nodes).is_ok()).collect();
-        // Skip sizes that are too small to tolerate the scenario's Byzantine nodes, since a violation is expected
-        // there.
-        let byzantine_count = ByzantineConfig::try_read(&scenario.setup())?.nodes.len();
-        let tolerates = |nodes: u8| byzantine_count <= scenario.protocol.tolerated_liars(nodes.into());
-        if tolerates(scenario.nodes) && !sizes.is_empty() {
-            sizes.retain(|nodes| tolerates(*nodes));
-            if sizes.is_empty() {
-                return Err(PlanError::TooFewNodes { max_nodes, required: 3 * byzantine_count + 1 });
-            }
-        }
+        let sizes = valid_sizes(scenario, &plan)?;
+        let max_nodes = *plan.nodes.end();
+
         // If no size is valid, this call fails with the protocol's own error message.
         let handlers = handlers(scenario, sizes.last().copied().unwrap_or(max_nodes))?;
         let protocol = scenario.protocol;
@@ -194,6 +182,26 @@ impl WalkConfig {
     pub fn restarts(&self) -> bool {
         self.plan.restarts || self.scenario.protocol.restarts
     }
+}
+
+/// Returns the cluster sizes of `plan` with which `scenario` can run.
+fn valid_sizes(scenario: &Scenario, plan: &Plan) -> Result<Vec<u8>, PlanError> {
+    let (min_nodes, max_nodes) = (*plan.nodes.start(), *plan.nodes.end());
+    if min_nodes == 0 || min_nodes > max_nodes || usize::from(max_nodes) > MAX_NODES {
+        return Err(PlanError::InvalidSizes { min_nodes, max_nodes });
+    }
+    let mut sizes: Vec<u8> = plan.nodes.clone().filter(|nodes| handlers(scenario, *nodes).is_ok()).collect();
+
+    // Skip sizes that are too small to tolerate the scenario's Byzantine nodes, since a violation is expected there.
+    let byzantine_count = ByzantineConfig::try_read(&scenario.setup())?.nodes.len();
+    let tolerates = |nodes: u8| byzantine_count <= scenario.protocol.tolerated_liars(nodes.into());
+    if tolerates(scenario.nodes) && !sizes.is_empty() {
+        sizes.retain(|nodes| tolerates(*nodes));
+        if sizes.is_empty() {
+            return Err(PlanError::TooFewNodes { max_nodes, required: 3 * byzantine_count + 1 });
+        }
+    }
+    Ok(sizes)
 }
 
 fn handlers(scenario: &Scenario, nodes: u8) -> Result<Box<dyn ErasedProtocol>, SettingsError> {

@@ -65,10 +65,15 @@ impl Scheduler {
         let nodes = usize::from(nodes);
         let weights = Weights::draw(&mut random);
         let is_single_decree = protocol.problem == Problem::Consensus;
-        let gets_initial_request =
-            |_: &NodeId| is_single_decree && random.chance(weights.initial_request * PPM_PER_THOUSANDTH);
+        let mut pending_requests = Vec::new();
+        for node in NodeId::all(nodes) {
+            if is_single_decree && random.chance(weights.initial_request * PPM_PER_THOUSANDTH) {
+                pending_requests.push(node);
+            }
+        }
+
         Scheduler {
-            pending_requests: NodeId::all(nodes).filter(gets_initial_request).collect(),
+            pending_requests,
             slow_kind: (weights.slow_kind as usize % protocol.message_kinds().len().max(1)) as u8,
             weights,
             random,
@@ -91,14 +96,11 @@ impl Scheduler {
     /// Picks the next step and gives it the number `label`. Returns `None` if nothing but restarts is possible.
     pub fn next(&mut self, walker: &Walker, label: u32) -> Option<Step> {
         self.track_new_messages(walker);
-        let request = self.pending_requests.pop().and_then(|node| self.request_at(node));
-        let (node, action) = request
-            .or_else(|| self.targeted_fault(walker))
-            .or_else(|| self.random_disturbance(walker))
-            .or_else(|| self.regular_step(walker))?;
+        let (node, action) = self.pick_action(walker)?;
+
         let can_crash = self.restarts && !matches!(action, Action::Restart { .. });
         let crashes_mid_step = can_crash && self.happens(self.weights.mid_step_crash);
-        let cut = if crashes_mid_step { Some(self.below(CRASH_POINTS) as u32) } else { None };
+        let cut = if crashes_mid_step { Some(self.random_below(CRASH_POINTS) as u32) } else { None };
         let sender = if let Action::Deliver(name) = action { Some(name.from) } else { None };
         self.previous = Some(PreviousStep {
             node,
@@ -107,6 +109,22 @@ impl Scheduler {
             decided_count: walker.history().delivered_len(),
         });
         Some(Step { label, node, action, cut })
+    }
+
+    /// Picks a node and its action. A regular step is almost always possible, so the rarer actions are tried first.
+    fn pick_action(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
+        if let Some(node) = self.pending_requests.pop()
+            && let Some(request) = self.request_at(node)
+        {
+            return Some(request);
+        }
+        if let Some(fault) = self.targeted_fault(walker) {
+            return Some(fault);
+        }
+        if let Some(disturbance) = self.random_disturbance(walker) {
+            return Some(disturbance);
+        }
+        self.regular_step(walker)
     }
 
     /// Puts each newly sent message in flight, or delays it.
@@ -133,12 +151,14 @@ impl Scheduler {
         if !made_progress || !self.happens(self.weights.targeted_fault) {
             return None;
         }
+
         let restarts = self.restarts && self.weights.restart > 0;
         if restarts && self.one_in(4) {
             return Some(self.restart(node));
         }
+
         let mut minority = NodeSet::of(node);
-        for _ in 0..self.below(self.nodes.div_ceil(2)) {
+        for _ in 0..self.random_below(self.nodes.div_ceil(2)) {
             minority.insert(self.random_node());
         }
         self.split(minority);
@@ -184,7 +204,7 @@ impl Scheduler {
 
     /// Heals the network, blocks random one-way links, or splits the cluster in two.
     fn repartition(&mut self) {
-        match self.below(4) {
+        match self.random_below(4) {
             0 => self.blocked.fill(NodeSet::default()),
             1 => self.blocked = (0..self.nodes).map(|_| self.random_subset(3)).collect(),
             _ => {
@@ -196,8 +216,10 @@ impl Scheduler {
 
     /// Blocks the links between `side` and the other nodes, and no others.
     fn split(&mut self, side: NodeSet) {
-        let across = |from| NodeId::all(self.nodes).filter(move |to| side.contains(*to) != side.contains(from));
-        self.blocked = NodeId::all(self.nodes).map(|from| across(from).collect()).collect();
+        for from in NodeId::all(self.nodes) {
+            let other_side = NodeId::all(self.nodes).filter(|to| side.contains(*to) != side.contains(from));
+            self.blocked[from.index()] = other_side.collect();
+        }
     }
 
     fn restart(&mut self, node: NodeId) -> (NodeId, Action) {
@@ -214,15 +236,15 @@ impl Scheduler {
     fn random_request(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
         let leaders: Vec<NodeId> = NodeId::all(self.nodes).filter(|node| walker.summary(*node).leads).collect();
         let targets_leader = !leaders.is_empty() && !self.one_in(4);
-        let node = if targets_leader { leaders[self.below(leaders.len())] } else { self.random_node() };
+        let node = if targets_leader { leaders[self.random_below(leaders.len())] } else { self.random_node() };
         self.request_at(node)
     }
 
     /// Returns a client request to `node`, or `None` if the walk has used up its requests.
     fn request_at(&mut self, node: NodeId) -> Option<(NodeId, Action)> {
         self.requests_left = self.requests_left.checked_sub(1)?;
-        let is_special = !self.takes_any_value || self.special_value_count > 0 && self.one_in(2);
-        let special_index = if is_special { Some(self.below(self.special_value_count)) } else { None };
+        let is_special = !self.takes_any_value || (self.special_value_count > 0 && self.one_in(2));
+        let special_index = if is_special { Some(self.random_below(self.special_value_count)) } else { None };
         Some((node, Action::Request(special_index)))
     }
 
@@ -236,7 +258,7 @@ impl Scheduler {
         if total == 0 {
             return None;
         }
-        let mut remaining = self.below(total);
+        let mut remaining = self.random_below(total);
         for (node, timer) in armed {
             match remaining.checked_sub(weight(timer)) {
                 Some(rest) => remaining = rest,
@@ -258,9 +280,11 @@ impl Scheduler {
             self.delayed.extend(self.in_flight.extract_if(.., |index| !is_open(*index)));
         }
         let open: Vec<usize> = self.in_flight.iter().copied().filter(|index| is_open(*index)).collect();
+
         let oldest = *open.first()?;
-        let mut index = if self.happens(self.weights.reorder) { open[self.below(open.len())] } else { oldest };
+        let mut index = if self.happens(self.weights.reorder) { open[self.random_below(open.len())] } else { oldest };
         if self.fifo_links {
+            // Only the oldest message of the chosen link may arrive.
             index = open.into_iter().find(|earlier| link(*earlier) == link(index))?;
         }
         self.in_flight.retain(|other| *other != index);
@@ -272,7 +296,7 @@ impl Scheduler {
         if self.delayed.is_empty() {
             return None;
         }
-        let choice = self.below(self.delayed.len());
+        let choice = self.random_below(self.delayed.len());
         let index = self.delayed.swap_remove(choice);
         Some(self.delivery_step(walker, index))
     }
@@ -292,16 +316,16 @@ impl Scheduler {
         self.random.chance(thousandths * PPM_PER_THOUSANDTH)
     }
 
-    fn below(&mut self, bound: usize) -> usize {
+    fn random_below(&mut self, bound: usize) -> usize {
         self.random.below(bound as u64) as usize
     }
 
     fn one_in(&mut self, times: usize) -> bool {
-        self.below(times) == 0
+        self.random_below(times) == 0
     }
 
     fn random_node(&mut self) -> NodeId {
-        NodeId(self.below(self.nodes) as u8)
+        NodeId(self.random_below(self.nodes) as u8)
     }
 
     /// Returns a set that has each node with a chance of one in `times`.

@@ -21,6 +21,14 @@ enum Removal {
     Node,
 }
 
+/// What a replay does with a step whose message cannot be delivered.
+#[derive(Clone, Copy, PartialEq)]
+enum MissingMessage {
+    Skip,
+    /// Deliver a similar message instead.
+    Substitute,
+}
+
 /// A failing walk that is being shrunk.
 pub(super) struct Shrinking {
     /// The simplest path so far. Its last step violates the property.
@@ -61,8 +69,12 @@ impl Shrinking {
         let count = |edit| if let Removal::Node = edit { path.nodes.into() } else { path.steps.len() };
         let (edit, indices) = self.shrinker.next(count, || passes(path))?;
         let Some(candidate) = self.edited(config, edit, indices) else { return Some(0) };
-        let replay = |allow_substitutes| self.replay(config, &candidate, allow_substitutes);
-        if let Some(path) = replay(false).or_else(|| replay(true)) {
+
+        // Substituting messages changes the walk more, so try it only if the violation disappears without it.
+        let failing_path = self
+            .replay(config, &candidate, MissingMessage::Skip)
+            .or_else(|| self.replay(config, &candidate, MissingMessage::Substitute));
+        if let Some(path) = failing_path {
             self.path = path;
             self.shrinker.accept();
         }
@@ -90,8 +102,8 @@ impl Shrinking {
     }
 
     /// Replays `candidate` up to its first violation, skipping impossible steps. Returns the steps taken if they
-    /// violate `self.property`. With `allow_substitutes`, a similar message replaces one that cannot be delivered.
-    fn replay(&self, config: &WalkConfig, candidate: &Path, allow_substitutes: bool) -> Option<Path> {
+    /// violate `self.property`.
+    fn replay(&self, config: &WalkConfig, candidate: &Path, on_missing: MissingMessage) -> Option<Path> {
         let mut walker = Walker::start(config, candidate);
         let mut steps = Vec::with_capacity(candidate.steps.len());
         for &step in &candidate.steps {
@@ -100,7 +112,7 @@ impl Shrinking {
             }
             let mut taken = walker.take(config, step);
             if taken.is_none()
-                && allow_substitutes
+                && on_missing == MissingMessage::Substitute
                 && let Action::Deliver(name) = step.action
                 && let Some(substitute) = walker.substitute(step.node, name)
             {

@@ -8,6 +8,7 @@ use super::plan::WalkConfig;
 use super::step::{Action, MessageName, Path, Step};
 use crate::checker::cluster::Envelope;
 use crate::checker::cluster::checked_properties::CheckedProperties;
+use crate::checker::cluster::history_events::HistoryEvent;
 use crate::checker::cluster::history_variables::HistoryVariables;
 use crate::checker::cluster::node_step::{self, Member, RecordedFacts, StepRequest, StepResult};
 use crate::checker::cluster::trace_step::{TraceAction, TraceStep};
@@ -180,8 +181,11 @@ impl Walker {
         let event = match step.action {
             Action::Deliver(name) => {
                 let index = self.find(node, name)?;
-                if self.protocol.fifo_channels && self.undelivered(name.from, node).next()?.0 != index {
-                    return None;
+                if self.protocol.fifo_channels {
+                    let (oldest_index, _) = self.undelivered(name.from, node).next()?;
+                    if index != oldest_index {
+                        return None;
+                    }
                 }
                 self.sent[index].delivered = true;
                 Event::Receive(self.sent[index].envelope)
@@ -191,18 +195,7 @@ impl Walker {
                 timers.remove(timers.iter().position(|armed| armed.timer == timer)?);
                 Event::Fire(timer)
             }
-            Action::Request(special) => {
-                // Number clients and values in the same order as the simulator does.
-                let number = self.checked.commands.len() as u32;
-                let text = match special {
-                    Some(index) => config.special_values[index].clone(),
-                    None => format!("v{}", number + 1),
-                };
-                let value = self.values.parse(&text, StateMachine::Log, self.members.len());
-                let command = Command { client: ClientId(FIRST_ONE_SHOT + number), serial: 1, value };
-                self.checked.commands.push(command);
-                Event::Request(command)
-            }
+            Action::Request(special) => Event::Request(self.new_command(config, special)),
             Action::Restart { disk_lost } => Event::Restart { disk_lost },
         };
         self.execute(step.label, node, event, step.cut);
@@ -211,6 +204,20 @@ impl Walker {
         }
         let cut = if self.writes_before_cut.is_some() { step.cut } else { None };
         Some(Step { cut, ..step })
+    }
+
+    /// Creates and records a request for the special value with index `special`, or for a unique value.
+    fn new_command(&mut self, config: &WalkConfig, special: Option<usize>) -> Command {
+        // Number clients and values in the same order as the simulator does.
+        let number = self.checked.commands.len() as u32;
+        let text = match special {
+            Some(index) => config.special_values[index].clone(),
+            None => format!("v{}", number + 1),
+        };
+        let value = self.values.parse(&text, StateMachine::Log, self.members.len());
+        let command = Command { client: ClientId(FIRST_ONE_SHOT + number), serial: 1, value };
+        self.checked.commands.push(command);
+        command
     }
 
     /// Describes `step`, which was the last one taken.
@@ -244,21 +251,15 @@ impl Walker {
         self.writes_before_cut = cut;
         let sent: Vec<Envelope> = sent.into_iter().map(|(to, message)| Envelope { from: node, to, message }).collect();
         self.record_sent(label, &sent);
+
         self.violations.clear();
         if after.state.is_some_and(|state| self.handlers.has_failed(state)) {
             self.violations.push(RuleViolation { name: NO_FAILURE, why: None });
             return;
         }
-        // One bit for each property in `checked.judged`.
-        let mut violated_mask: u64 = 0;
-        for history_event in &history_events {
-            violated_mask |= self.history.record(&self.checked, node, history_event);
-        }
-        if before != after && self.update_log(node) && self.checked.judges(Name::LogMatching) {
-            violated_mask |= self.checked.marks_if(!self.log_matches(node), &[Name::LogMatching]);
-        }
-        let violated = self.checked.judged.iter().enumerate().filter(|(bit, _)| violated_mask >> bit & 1 == 1);
-        self.violations.extend(violated.map(|(_, name)| RuleViolation { name: name.text(), why: None }));
+        let log_changed = before != after && self.update_log(node);
+        self.check_properties(node, &history_events, log_changed);
+
         let mut observed = Observed {
             node,
             event,
@@ -276,6 +277,23 @@ impl Walker {
         for rule in &mut self.rules {
             if let Some(why) = rule.judge(&mut observed) {
                 self.violations.push(RuleViolation { name: rule.name(), why: Some(why) });
+            }
+        }
+    }
+
+    /// Adds the `events` of a step at `node` to the history, and records the safety properties that the step violates.
+    fn check_properties(&mut self, node: NodeId, events: &[HistoryEvent], log_changed: bool) {
+        let mut violated_mask: u64 = 0;
+        for event in events {
+            violated_mask |= self.history.record(&self.checked, node, event);
+        }
+        if log_changed && self.checked.judges(Name::LogMatching) && !self.log_matches(node) {
+            violated_mask |= self.checked.mark(Name::LogMatching);
+        }
+
+        for (bit, property) in self.checked.judged.iter().enumerate() {
+            if violated_mask & (1 << bit) != 0 {
+                self.violations.push(RuleViolation { name: property.text(), why: None });
             }
         }
     }
@@ -307,6 +325,7 @@ impl Walker {
             timer_order: false,
             recorded: self.recorded,
         };
+
         self.choices.answers.clear();
         let saved_choices = self.choices.clone();
         let result =
@@ -323,8 +342,8 @@ impl Walker {
     /// Returns the entries that `node` might compact in its next step: the committed log, then the rest of its own log.
     fn compactable_entries(&self, node: NodeId) -> Vec<Entry> {
         let committed = self.history.committed();
-        let own = self.logs[node.index()].iter().skip(committed.len()).map_while(|entry| *entry);
-        committed.iter().copied().chain(own).collect()
+        let uncommitted = self.logs[node.index()].iter().skip(committed.len()).map_while(|entry| *entry);
+        committed.iter().copied().chain(uncommitted).collect()
     }
 
     fn record_sent(&mut self, label: u32, envelopes: &[Envelope]) {
@@ -350,12 +369,15 @@ impl Walker {
 
     /// Returns whether Log Matching holds between the log of `node` and every other log.
     fn log_matches(&self, node: NodeId) -> bool {
-        self.logs.iter().all(|other| {
-            let pairs = self.logs[node.index()].iter().zip(other).filter_map(|(own, other)| own.zip(*other));
-            let (own, other): (Vec<Entry>, Vec<Entry>) = pairs.unzip();
-            // Checking the last index with equal epochs (terms) also covers all earlier indices.
-            let last = own.iter().zip(&other).rposition(|((own, _), (other, _))| own == other);
-            last.is_none_or(|last| log_matching::violation(&own[..], &other[..], last as u64 + 1).is_none())
-        })
+        self.logs.iter().all(|other| logs_match(&self.logs[node.index()], other))
     }
+}
+
+/// Returns whether Log Matching holds at the indices at which both logs have an entry.
+fn logs_match(left_log: &[Option<Entry>], right_log: &[Option<Entry>]) -> bool {
+    let pairs = left_log.iter().zip(right_log).filter_map(|(left, right)| left.zip(*right));
+    let (left, right): (Vec<Entry>, Vec<Entry>) = pairs.unzip();
+    // Checking the last index with equal epochs (terms) also covers all earlier indices.
+    let last = left.iter().zip(&right).rposition(|((left_epoch, _), (right_epoch, _))| left_epoch == right_epoch);
+    last.is_none_or(|last| log_matching::violation(&left[..], &right[..], last as u64 + 1).is_none())
 }

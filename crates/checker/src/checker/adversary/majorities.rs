@@ -1,0 +1,49 @@
+//! Lists the majorities that the adversarial scheduler runs in isolation, to find out what can still be decided.
+
+use consensus_protocols::protocol::{NodeId, NodeSet, majority};
+
+/// The largest cluster in which every majority is tried.
+pub(super) const MAX_EXHAUSTIVE_NODES: usize = 7;
+
+/// Which alternative a simulated run takes whenever it has a choice. Trying both extremes is a cheap way to reach
+/// different decisions.
+#[derive(Clone, Copy)]
+pub(super) enum Preference {
+    /// The oldest message, and the first result of a random choice.
+    First,
+    /// The newest message, and the last result of a random choice.
+    Last,
+}
+
+impl Preference {
+    pub fn choose<T>(self, mut alternatives: impl DoubleEndedIterator<Item = T>) -> Option<T> {
+        match self {
+            Preference::First => alternatives.next(),
+            Preference::Last => alternatives.next_back(),
+        }
+    }
+}
+
+/// A majority that runs in isolation, and how its steps are scheduled.
+#[derive(Clone, Copy)]
+pub(super) struct Majority {
+    /// The node whose timers fire first.
+    pub leader: NodeId,
+    pub group: NodeSet,
+    pub preference: Preference,
+}
+
+/// Returns the majorities to try, with every leader and with both preferences.
+pub(super) fn majorities(node_count: usize) -> impl Iterator<Item = Majority> {
+    [Preference::First, Preference::Last].into_iter().flat_map(move |preference| {
+        NodeId::all(node_count).flat_map(move |leader| led_by(leader, node_count, preference))
+    })
+}
+
+/// Returns the smallest majorities that include `leader`. Above [`MAX_EXHAUSTIVE_NODES`] nodes, returns only one.
+fn led_by(leader: NodeId, node_count: usize, preference: Preference) -> Vec<Majority> {
+    let limit = if node_count > MAX_EXHAUSTIVE_NODES { 1 } else { usize::MAX };
+    let all_subsets = (0..1u32 << node_count).map(NodeSet);
+    let groups = all_subsets.filter(|group| group.len() == majority(node_count) && group.contains(leader));
+    groups.take(limit).map(|group| Majority { leader, group, preference }).collect()
+}
