@@ -194,20 +194,29 @@ fn check_interventions(challenge: &Challenge, world: &World) -> Option<Reason> {
 /// Reports the first event by which `twin.node` can distinguish the learner's run from the run of `twin.scenario`.
 fn check_indistinguishable(twin: &Twin, world: &World) -> Option<Reason> {
     let mut other = Session::initial_world(Recording::new(twin.scenario.clone())).ok()?;
-    while other.next_at().is_some_and(|at| at <= world.now()) && other.step() {}
+    // Advance the other run to the same time.
+    while other.next_at().is_some_and(|at| at <= world.now()) {
+        if !other.step() {
+            break;
+        }
+    }
+
     let node = twin.node;
     let ours = events_observed_by(node, world);
     let theirs = events_observed_by(node, &other);
     let observation = |(_, event): &(u32, Event)| (event.at, event.kind, event.peer, event.aux);
     let common = ours.iter().zip(&theirs).take_while(|(left, right)| observation(left) == observation(right)).count();
+
     // Report the earlier of the two events that follow the common prefix.
     let ours_is_earlier = match (ours.get(common), theirs.get(common)) {
         (Some((_, our_event)), Some((_, their_event))) => our_event.at <= their_event.at,
-        (our_event, _) => our_event.is_some(),
+        (Some(_), None) => true,
+        (None, _) => false,
     };
-    let (events, run, location) =
-        if ours_is_earlier { (&ours, world, "here and not there") } else { (&theirs, &other, "there and not here") };
-    let (number, event) = events.get(common)?;
+    let (number, event) = if ours_is_earlier { ours.get(common)? } else { theirs.get(common)? };
+
+    let run = if ours_is_earlier { world } else { &other };
+    let location = if ours_is_earlier { "here and not there" } else { "there and not here" };
     let at_ms = event.at / 1000;
     let description = describe(run, event);
     Some(Reason {

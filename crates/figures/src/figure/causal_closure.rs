@@ -46,11 +46,7 @@ impl Excerpt {
         source.marks.retain(|mark| !comes_from_excerpt(mark));
         source.marks.extend(self.content.marks.iter().filter(|mark| comes_from_excerpt(mark)).cloned());
 
-        // Start from the messages that are shown, and from those that triggered a result or a violation.
-        let results =
-            self.content.marks.iter().filter(|mark| mark.kind.is_result() || mark.kind == MarkKind::Violation);
-        let triggers = results.filter_map(|mark| source.trigger(mark.event));
-        let seed_ids = Vec::from_iter(self.content.messages.iter().map(|message| message.id).chain(triggers));
+        let seed_ids = self.seed_messages(&source);
         let mut exchange = Exchange::of(&source, &seed_ids, events, |message| filter.wants_kind(message));
 
         let events = exchange.events.clone();
@@ -76,6 +72,14 @@ impl Excerpt {
         (world.clone(), exchange)
     }
 
+    /// Returns the IDs of the messages whose causes are needed: those shown, and the triggers of results or violations.
+    fn seed_messages(&self, source: &Source<'_>) -> Vec<u32> {
+        let results =
+            self.content.marks.iter().filter(|mark| mark.kind.is_result() || mark.kind == MarkKind::Violation);
+        let triggers = results.filter_map(|mark| source.trigger(mark.event));
+        Vec::from_iter(self.content.messages.iter().map(|message| message.id).chain(triggers))
+    }
+
     /// Replaces the content with the events of `exchange`, the `drawn` messages, and the marks that belong to them. A
     /// mark annotates an event such as a timeout, a fault or a delivery.
     pub fn set_content(
@@ -86,7 +90,8 @@ impl Excerpt {
         drawn: Vec<Message>,
         exchange: &Exchange,
     ) {
-        let (world, events) = (transcript.world(), exchange.events.clone());
+        let world = transcript.world();
+        let events = exchange.events.clone();
         let deliveries = transcript.marks(events.clone()).filter(|mark| mark.kind == MarkKind::Delivery);
         let is_drawn = |mark: &Mark| match mark.kind {
             MarkKind::Timeout => drawn.iter().any(|message| message.handler == mark.event),
@@ -94,10 +99,16 @@ impl Excerpt {
             _ => events.contains(&mark.event),
         };
         self.content.marks = marks.into_iter().chain(deliveries).filter(is_drawn).collect();
+        // A violation comes after the other marks of its event.
         self.content.marks.sort_by_key(|mark| (mark.event, mark.kind == MarkKind::Violation));
+
         let time_of = |event: u32| world.trace().events.get(event as usize).map_or(world.now(), |event| event.at);
-        self.times = (self.times.0.min(time_of(events.start)), self.times.1.max(time_of(events.end.saturating_sub(1))));
-        self.content.spans = milestones.spans(world, events.clone(), self.times.1);
+        let (start_us, end_us) = self.times;
+        let start_us = start_us.min(time_of(events.start));
+        let end_us = end_us.max(time_of(events.end.saturating_sub(1)));
+        self.times = (start_us, end_us);
+
+        self.content.spans = milestones.spans(world, events.clone(), end_us);
         self.content.messages = drawn;
         self.content.events = events;
     }

@@ -139,18 +139,16 @@ impl Episodes {
 
         let (drawn, others): (Vec<_>, Vec<_>) =
             source.messages.into_iter().partition(|message| exchange.messages.contains(&message.id));
-        let others =
-            others.iter().filter(|message| events.contains(&message.record.sent) && filter.wants_kind(message));
-        let repetitions = episode.attempts.iter().flat_map(|attempt| &attempt.repetitions).copied();
-        let episode_ids: BTreeSet<u32> = repetitions.chain(episode.messages()).collect();
-        let others: Vec<&Message> = others.filter(|message| !episode_ids.contains(&message.id)).collect();
+        let mut unrelated = outside_episode(&others, episode);
+        unrelated.retain(|message| events.contains(&message.record.sent) && filter.wants_kind(message));
         let notes = [
             describe_initial_state(&session.at(events.start)),
             self.describe_later_events(session.world(), events.end, bare),
             filter.kinds.map(|kinds| words::only_kinds(world.scenario().protocol, kinds)),
-            describe_omitted(world, &others, &drawn, words::OUTSIDE_EPISODE),
+            describe_omitted(world, &unrelated, &drawn, words::OUTSIDE_EPISODE),
         ];
         excerpt.notes = notes.into_iter().flatten().collect();
+
         excerpt.set_content(&self.transcript, &self.milestones, source.marks, drawn, &exchange);
         excerpt.content.messages.iter_mut().for_each(|message| message.truncate_at(events.end));
         if bare {
@@ -420,21 +418,32 @@ fn least_important_phase(source: &Source<'_>, episode: &Episode, drawn: &BTreeSe
         phases.entry((request.record.kind, request.round())).or_default().push(message.id);
     }
     if run::problem(source.world) == Problem::Broadcast {
-        // Keep the first phase, which is the broadcast itself, and every message that triggers a delivery.
-        let delivers = |action: &&NodeAction| matches!(action.kind, NodeActionKind::Delivery { .. });
-        let needed = BTreeSet::from_iter(
-            source.actions.iter().filter(delivers).filter_map(|action| source.trigger(action.event)),
-        );
-        let without_needed = |ids: Vec<u32>| Vec::from_iter(ids.into_iter().filter(|id| !needed.contains(id)));
-        let first_message = episode.attempts[episode.main].first_message;
-        let later = phases.into_values().filter(|ids| !ids.contains(&first_message));
-        return later.map(without_needed).filter(|ids| !ids.is_empty()).max_by_key(Vec::len);
+        return largest_optional_broadcast_phase(source, episode, phases.into_values());
     }
     let trigger = episode.result.and_then(|event| source.trigger(event));
-    let kept = phases.values().position(|ids| trigger.is_some_and(|id| ids.contains(&id)));
-    phases.shift_remove_index(kept.unwrap_or(phases.len().checked_sub(1)?));
+    let result_phase = phases.values().position(|ids| trigger.is_some_and(|id| ids.contains(&id)));
+    let last_phase = phases.len().checked_sub(1)?;
+    phases.shift_remove_index(result_phase.unwrap_or(last_phase));
+
+    // Confirmations rank first, then larger phases. Reversing makes the earliest phase win a tie.
     let confirms = |ids: &[u32]| source.message(ids[0]).is_some_and(|first| first.purpose == Purpose::Confirm);
     phases.into_values().rev().max_by_key(|ids| (confirms(ids), ids.len()))
+}
+
+/// Returns the most messages that can be omitted from one phase of a broadcast.
+fn largest_optional_broadcast_phase(
+    source: &Source<'_>,
+    episode: &Episode,
+    phases: impl Iterator<Item = Vec<u32>>,
+) -> Option<Vec<u32>> {
+    // Keep the first phase, which is the broadcast itself, and every message that triggers a delivery.
+    let delivers = |action: &&NodeAction| matches!(action.kind, NodeActionKind::Delivery { .. });
+    let needed =
+        BTreeSet::from_iter(source.actions.iter().filter(delivers).filter_map(|action| source.trigger(action.event)));
+    let without_needed = |ids: Vec<u32>| Vec::from_iter(ids.into_iter().filter(|id| !needed.contains(id)));
+    let first_message = episode.attempts[episode.main].first_message;
+    let later = phases.filter(|ids| !ids.contains(&first_message));
+    later.map(without_needed).filter(|ids| !ids.is_empty()).max_by_key(Vec::len)
 }
 
 /// Returns the placeholders and the note for each omitted phase and each series of omitted attempts.
@@ -487,4 +496,11 @@ fn explanations(session: &Session, drawn: &Exchange) -> Vec<Beat> {
     };
     let beats: Vec<Beat> = beats::between(session, drawn.events.clone()).into_iter().filter(is_drawn).collect();
     rounds::explanatory_beats(&beats).into_iter().take(MAX_EXPLANATIONS).collect()
+}
+
+/// Returns the messages that neither belong to `episode` nor repeat one of its messages.
+fn outside_episode<'a>(messages: &'a [Message], episode: &Episode) -> Vec<&'a Message> {
+    let repetitions = episode.attempts.iter().flat_map(|attempt| &attempt.repetitions).copied();
+    let episode_ids: BTreeSet<u32> = repetitions.chain(episode.messages()).collect();
+    messages.iter().filter(|message| !episode_ids.contains(&message.id)).collect()
 }

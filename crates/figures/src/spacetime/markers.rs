@@ -31,6 +31,21 @@ pub const HEAD: f64 = 8.0;
 pub(crate) const BAND: f64 = 6.0;
 /// The length of a line in the legend.
 const SAMPLE_WIDTH: f64 = 24.0;
+/// Half the width of an arrow's head.
+const HEAD_HALF_WIDTH: f64 = 2.9;
+/// Prevents a division by zero when both ends of an arrow coincide.
+const MIN_ARROW_LENGTH: f64 = 0.1;
+/// The distance between a Byzantine node's line and the thin lines beside it.
+const RAIL_OFFSET: f64 = 4.5;
+/// The sizes of the dot and square symbols.
+const DOT_RADIUS: f64 = 2.8;
+const SQUARE_SIZE: f64 = 5.5;
+/// The thickness of an arrow in the legend.
+const ARROW_LINE_WIDTH: f64 = 1.1;
+/// The gaps in the legend: between rows, between entries, and between a sample and its label.
+const LEGEND_ROW_GAP: f64 = 4.0;
+const LEGEND_ENTRY_GAP: f64 = 10.0;
+const LEGEND_LABEL_GAP: f64 = 5.0;
 
 /// A symbol or line style of the diagram. The legend lists them in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -125,10 +140,12 @@ impl Marker {
                     drawing.line(offset((-arm, -slope)), offset((arm, slope)), Stroke::solid(Ink::Alarm, width));
                 }
             }
-            Marker::Blocked => drawing.add(Form::Box(Rect::around(at, 5.5, 5.5), 0.0), Style::filled(Ink::Alarm)),
-            Marker::Event => drawing.add(Form::Circle(at, 2.8), Style::filled(Ink::Text)),
+            Marker::Blocked => {
+                drawing.add(Form::Box(Rect::around(at, SQUARE_SIZE, SQUARE_SIZE), 0.0), Style::filled(Ink::Alarm))
+            }
+            Marker::Event => drawing.add(Form::Circle(at, DOT_RADIUS), Style::filled(Ink::Text)),
             Marker::SecondFace => {
-                drawing.add(Form::Box(Rect::around(at, 5.5, 5.5), 0.0), Style::hollow(Ink::Text, 1.1))
+                drawing.add(Form::Box(Rect::around(at, SQUARE_SIZE, SQUARE_SIZE), 0.0), Style::hollow(Ink::Text, 1.1))
             }
             Marker::Restart => drawing.add(Form::Circle(at, 4.5), Style::hollow(Ink::Text, 2.0)),
             Marker::Delivery => {
@@ -136,7 +153,7 @@ impl Marker {
             }
             Marker::Coin => {
                 drawing.add(Form::Circle(at, 5.0), Style::hollow(Ink::Text, 1.0));
-                drawing.add(Form::Circle(at, 2.8), Style::filled(Ink::Text));
+                drawing.add(Form::Circle(at, DOT_RADIUS), Style::filled(Ink::Text));
             }
             Marker::Timeout => {
                 let hourglass = polygon([(-4.0, -5.0), (4.0, -5.0), (-4.0, 5.0), (4.0, 5.0)]);
@@ -173,7 +190,7 @@ impl Marker {
         let [quarter, middle, to] = [0.25, 0.5, 1.0].map(|part| point(from.x + part * SAMPLE_WIDTH, from.y));
         match self {
             Marker::Message | Marker::Reply | Marker::Lost | Marker::Blocked | Marker::Earlier | Marker::InFlight => {
-                drawing.line(from, to, Stroke { ink: Ink::Text, width: 1.1, dashes: self.dashes() });
+                drawing.line(from, to, Stroke { ink: Ink::Text, width: ARROW_LINE_WIDTH, dashes: self.dashes() });
                 match self {
                     Marker::Lost | Marker::Blocked => self.draw(drawing, to),
                     _ => head(drawing, from, to, Ink::Text, self == Marker::InFlight),
@@ -184,7 +201,8 @@ impl Marker {
             }
             Marker::Late => {
                 let path = [point(from.x, from.y - 5.0), quarter, point(to.x - 6.0, from.y), point(to.x, from.y + 5.0)];
-                path.windows(2).for_each(|ends| drawing.line(ends[0], ends[1], Stroke::solid(Ink::Text, 1.1)));
+                path.windows(2)
+                    .for_each(|ends| drawing.line(ends[0], ends[1], Stroke::solid(Ink::Text, ARROW_LINE_WIDTH)));
                 head(drawing, path[2], path[3], Ink::Text, false);
             }
             Marker::Election => drawing.line(from, to, Stroke::solid(Ink::Vote, 2.0)),
@@ -192,9 +210,10 @@ impl Marker {
                 drawing.line(from, to, Stroke { ink: Ink::Alarm, width: 2.0, dashes: Marker::Reply.dashes() })
             }
             Marker::Command => {
+                let segment_width = SAMPLE_WIDTH / 3.0;
                 for colour in 0..3 {
-                    let left = point(from.x + 8.0 * f64::from(colour), from.y);
-                    drawing.line(left, point(left.x + 8.0, left.y), Stroke::solid(Ink::Command(colour), 2.0));
+                    let left = point(from.x + segment_width * f64::from(colour), from.y);
+                    drawing.line(left, point(left.x + segment_width, left.y), Stroke::solid(Ink::Command(colour), 2.0));
                 }
             }
             Marker::Quorum => {
@@ -216,7 +235,7 @@ impl Marker {
                 Marker::Event.draw(drawing, middle);
             }
             Marker::SecondFace => {
-                drawing.line(from, to, Stroke::solid(Ink::Text, 1.1));
+                drawing.line(from, to, Stroke::solid(Ink::Text, ARROW_LINE_WIDTH));
                 self.draw(drawing, middle);
             }
             Marker::Leads => drawing.line(from, to, LEADS),
@@ -285,7 +304,7 @@ impl Marker {
 
 /// Marks a node as Byzantine by drawing a thin line above and below its own.
 pub(crate) fn rails(drawing: &mut Drawing, from: Point, to: Point) {
-    for offset in [-4.5, 4.5] {
+    for offset in [-RAIL_OFFSET, RAIL_OFFSET] {
         drawing.line(point(from.x, from.y + offset), point(to.x, to.y + offset), Stroke::solid(Ink::Alarm, 0.9));
     }
 }
@@ -293,11 +312,11 @@ pub(crate) fn rails(drawing: &mut Drawing, from: Point, to: Point) {
 /// Draws the head of an arrow from `from` to `tip`.
 #[doc(hidden)]
 pub fn head(drawing: &mut Drawing, from: Point, tip: Point, ink: Ink, hollow: bool) {
-    let length = from.distance(tip).max(0.1);
+    let length = from.distance(tip).max(MIN_ARROW_LENGTH);
     let (x, y) = ((from.x - tip.x) / length, (from.y - tip.y) / length);
     let corner = |side: f64| point(tip.x + HEAD * x - side * y, tip.y + HEAD * y + side * x);
     let style = if hollow { Style::hollow(ink, 1.0) } else { Style::filled(ink) };
-    drawing.add(Form::Polygon(vec![tip, corner(2.9), corner(-2.9)]), style);
+    drawing.add(Form::Polygon(vec![tip, corner(HEAD_HALF_WIDTH), corner(-HEAD_HALF_WIDTH)]), style);
 }
 
 /// Draws the beginning of an arrow whose message was sent earlier.
@@ -314,12 +333,12 @@ pub(crate) fn legend(
     font: Font,
 ) -> (Drawing, f64) {
     let mut drawing = Drawing::default();
-    let row_height = line_height(font) + 4.0;
+    let row_height = line_height(font) + LEGEND_ROW_GAP;
     let (mut x, mut y) = (0.0, 0.0);
     for marker in markers {
         let legend_label = marker.legend_label(protocol);
         // Measure the sample by drawing it into a scratch drawing.
-        let label_offset = marker.draw_sample(&mut Drawing::default(), corner) + 5.0;
+        let label_offset = marker.draw_sample(&mut Drawing::default(), corner) + LEGEND_LABEL_GAP;
         let entry_width = label_offset + f64::from(font.width(legend_label));
         if x > 0.0 && x + entry_width > width {
             (x, y) = (0.0, y + row_height);
@@ -327,7 +346,7 @@ pub(crate) fn legend(
         let at = point(corner.x + x, corner.y + y + row_height / 2.0);
         marker.draw_sample(&mut drawing, at);
         drawing.write(Text::new(legend_label, point(at.x + label_offset, at.y), Align::Left, font), Ink::Soft);
-        x += entry_width + 10.0;
+        x += entry_width + LEGEND_ENTRY_GAP;
     }
     (drawing, if markers.is_empty() { 0.0 } else { y + row_height })
 }

@@ -76,6 +76,23 @@ impl Milestones {
         let start_us = events.start.checked_sub(1).map_or(0, time);
         let end_us = time(events.end);
         let is_visible = |from: u32, to: Option<u32>| from < events.end && to.is_none_or(|to| to >= events.start);
+
+        let mut spans = self.leaderless_spans(world, start_us, end_us, now);
+        spans.extend(self.leadership_spans(world, start_us, end_us, now));
+        for &Outage { node, from, to } in self.outages.iter().filter(|outage| is_visible(outage.from, outage.to)) {
+            let words = vec![words::down_for(to.map_or(now, time).saturating_sub(time(from)))];
+            spans.push(Span { state: State::Down(node), from, to, words });
+        }
+        let from = trace.events.partition_point(|event| event.at < world.liars().from_us) as u32;
+        let byzantine_span = |node| Span { state: State::Byzantine(node), from, to: None, words: Vec::new() };
+        spans.extend(world.lying().iter().map(byzantine_span));
+        spans.retain(|span| is_visible(span.from, span.to));
+        spans
+    }
+
+    /// Returns the periods without a leader that overlap the time from `start_us` to `end_us`.
+    fn leaderless_spans(&self, world: &World, start_us: u64, end_us: u64, now: u64) -> Vec<Span> {
+        let trace = world.trace();
         let mut spans = Vec::new();
         for (from, to) in leaderless::from_leadership(world, 0, u64::MAX) {
             if from <= end_us && to >= start_us {
@@ -88,6 +105,13 @@ impl Milestones {
                 });
             }
         }
+        spans
+    }
+
+    /// Returns the periods of leadership that overlap the time from `start_us` to `end_us`.
+    fn leadership_spans(&self, world: &World, start_us: u64, end_us: u64, now: u64) -> Vec<Span> {
+        let trace = world.trace();
+        let mut spans = Vec::new();
         for leadership in world.leaderships().iter() {
             if leadership.from > end_us || leadership.to.is_some_and(|to| to < start_us) {
                 continue;
@@ -102,14 +126,6 @@ impl Milestones {
             let to = leadership.to.map(|to| self.leadership_end_at(trace, to, Some(leadership.node)).max(from));
             spans.push(Span { state: State::Leads(leadership.node), from, to, words });
         }
-        for &Outage { node, from, to } in self.outages.iter().filter(|outage| is_visible(outage.from, outage.to)) {
-            let words = vec![words::down_for(to.map_or(now, time).saturating_sub(time(from)))];
-            spans.push(Span { state: State::Down(node), from, to, words });
-        }
-        let from = trace.events.partition_point(|event| event.at < world.liars().from_us) as u32;
-        let byzantine_span = |node| Span { state: State::Byzantine(node), from, to: None, words: Vec::new() };
-        spans.extend(world.lying().iter().map(byzantine_span));
-        spans.retain(|span| is_visible(span.from, span.to));
         spans
     }
 

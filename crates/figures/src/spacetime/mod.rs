@@ -92,13 +92,12 @@ impl Confirmation {
         let trace = session.head().trace();
         let event = detail.number;
         let at = trace.events.get(event as usize)?.at;
-        let events_until = |at: u64| trace.events.partition_point(|event| event.at <= at) as u32;
-        let mut rounds = Rounds::default();
-        rounds.read(session, events_until(at.saturating_sub(SEARCH_BEFORE_US)), events_until(at + SEARCH_AFTER_US));
+        let rounds = rounds_around(session, at);
         let round = rounds.all().iter().find(|round| round.news() && round.confirmed == Some(event))?;
         if protocol.problem == Problem::Replication && !is_committed_directly(session, round, event) {
             return None;
         }
+
         let start_us = trace.events.get(round.event as usize)?.at;
         let messages = round.messages.iter().filter_map(|id| trace.messages.get(*id as usize));
         let answers: Vec<_> = messages.filter_map(|message| rounds.answer(session, message)).collect();
@@ -106,13 +105,18 @@ impl Confirmation {
         let in_time = answers.iter().filter(|answer| answer.message.ended <= event);
         let acknowledgements = in_time.clone().filter(|answer| answer.acknowledges());
         let acknowledged: NodeSet = acknowledgements.map(|answer| answer.message.from).collect();
+
         let problem = protocol.problem;
+        // The leader counts towards its own quorum.
         let have = acknowledged.len() + 1;
         let nodes = session.at(event).members().len();
         // This round may lack a majority, because some nodes stored the command in an earlier round.
-        if 2 * have <= nodes || have > nodes || acknowledged.is_empty() || problem == Problem::Broadcast {
+        let is_majority = 2 * have > nodes && have <= nodes;
+        if !is_majority || acknowledged.is_empty() || problem == Problem::Broadcast {
             return None;
         }
+
+        let last_answer_us = answers.iter().filter_map(|answer| time_of(answer.message.ended)).max().unwrap_or(at);
         Some(Confirmation {
             name: round.label(),
             leader: round.from,
@@ -124,7 +128,7 @@ impl Confirmation {
             took: at - start_us,
             round: round.event,
             from: start_us,
-            to: answers.iter().filter_map(|answer| time_of(answer.message.ended)).max().unwrap_or(at).max(at),
+            to: last_answer_us.max(at),
             rule: detail.rule,
         })
     }
@@ -187,6 +191,15 @@ impl Summary {
             now: world.now(),
         }
     }
+}
+
+/// Reads the rounds shortly before and after the time `at`, in µs.
+fn rounds_around(session: &Session, at: u64) -> Rounds {
+    let trace = session.head().trace();
+    let events_until = |at: u64| trace.events.partition_point(|event| event.at <= at) as u32;
+    let mut rounds = Rounds::default();
+    rounds.read(session, events_until(at.saturating_sub(SEARCH_BEFORE_US)), events_until(at + SEARCH_AFTER_US));
+    rounds
 }
 
 #[cfg(test)]

@@ -95,7 +95,22 @@ impl Selection {
             self.folded_attempts = if choice == Choice::Folded { self.folded_attempts + 1 } else { 0 };
         }
 
-        // The item follows the choice for its thread, with a few exceptions.
+        // The preceding summary has already said that elections fail.
+        let reports_failure = matches!(item.claim, BeatClaim::TimedOut { silence: Silence::Unsynchronized { .. }, .. });
+        if choice == Choice::Narrated && follows_fold && reports_failure {
+            return Choice::Skipped;
+        }
+        self.choose_within_thread(facts, thread, item, choice)
+    }
+
+    /// Applies the `choice` for a thread to one of its items, with a few exceptions.
+    fn choose_within_thread(
+        &mut self,
+        facts: &SegmentFacts<'_>,
+        thread: Thread,
+        item: &Item,
+        choice: Choice,
+    ) -> Choice {
         let is_decisive = facts.decisive.contains(&thread);
         // Candidates for leader often start together, so one folded rival is normal. Paxos proposers take turns.
         let max_concurrent_attempts = if facts.context.problem == Problem::Consensus { 0 } else { 1 };
@@ -107,10 +122,7 @@ impl Selection {
             {
                 Choice::Folded
             }
-            // The preceding summary has already said that elections fail.
-            (Choice::Narrated, BeatClaim::TimedOut { silence: Silence::Unsynchronized { .. }, .. }) if follows_fold => {
-                Choice::Skipped
-            }
+
             // A thread may win long after it was classified as a failure.
             (Choice::Folded, _) if item.wins() && is_decisive => {
                 self.threads.insert(thread, Choice::Narrated);

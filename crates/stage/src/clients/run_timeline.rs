@@ -41,11 +41,9 @@ impl Clients {
         let naming = Naming::of(world, &look_up(&conflicting));
         let selected = select_operations(world, &conflicting);
 
-        // The axis reaches back to the conflict, or else to the oldest operation that fits.
         let axis = TimeAxis::new(&selected, now);
         let axis_now = axis.convert(now);
-        let oldest_fitting = selected.get(selected.len().saturating_sub(capacity)).copied();
-        let oldest = conflicting.first().and_then(|index| history.get(*index)).or(oldest_fitting);
+        let oldest = oldest_to_show(world, &selected, &conflicting, capacity);
         let oldest_at = oldest.map(|operation| operation.invoked).map_or(axis_now, |(at, _)| axis.convert(at));
         let span = axis.span(axis_now.saturating_sub(oldest_at), capacity);
         let from = axis_now.saturating_sub(span);
@@ -156,4 +154,16 @@ fn to_operation(
 
 fn value_colour(name: Option<String>) -> u8 {
     name.and_then(|name| Label::of(&name)).map_or(NO_VALUE_COLOUR, |label| label.colour)
+}
+
+/// Returns the operation to which the time axis reaches back: the first of the conflict, or else the oldest that fits.
+fn oldest_to_show<'a>(
+    world: &'a World,
+    selected: &[&'a ClientOperation],
+    conflicting: &[usize],
+    capacity: usize,
+) -> Option<&'a ClientOperation> {
+    let first_conflicting = conflicting.first().and_then(|index| world.clients().history().get(*index));
+    let oldest_fitting = selected.get(selected.len().saturating_sub(capacity)).copied();
+    first_conflicting.or(oldest_fitting)
 }

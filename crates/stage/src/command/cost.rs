@@ -100,18 +100,15 @@ impl Meter {
         }
 
         if arrived_round.is_some() || event.request == Some(self.command) {
-            self.attributed_handlers.push(event.number);
-            if event.effects.iter().any(|effect| matches!(effect, Effect::Persist)) {
-                self.pending_writes.push((event.event.node, event.number));
-            }
+            self.attribute_handler(event);
         }
         if event.times_out() {
             self.timeout_handlers.push(event.number);
         }
 
-        let is_election = event.timer == Some(TimerPurpose::Election)
-            || event.milestones.iter().any(|kind| matches!(kind, MilestoneKind::Elected { .. }));
-        self.cost.has_election |= is_election && !self.is_answered;
+        if !self.is_answered && is_election_event(event) {
+            self.cost.has_election = true;
+        }
 
         let sending_handlers = self.count_sent_messages(event);
         self.count_write(event, &sending_handlers);
@@ -120,6 +117,14 @@ impl Meter {
             self.cost.delays = self.received_round[node];
         } else if !self.is_answered {
             self.cost.delays = self.cost.delays.max(arrived_round.unwrap_or(0));
+        }
+    }
+
+    /// Attributes the handler of `event`, and any disk write that it requests, to the command.
+    fn attribute_handler(&mut self, event: &TraceEvent) {
+        self.attributed_handlers.push(event.number);
+        if event.effects.iter().any(|effect| matches!(effect, Effect::Persist)) {
+            self.pending_writes.push((event.event.node, event.number));
         }
     }
 
@@ -213,4 +218,10 @@ impl Meter {
             self.in_flight.insert(message.id, round);
         }
     }
+}
+
+/// Returns whether an election timer fires or a node is elected in `event`.
+fn is_election_event(event: &TraceEvent) -> bool {
+    event.timer == Some(TimerPurpose::Election)
+        || event.milestones.iter().any(|kind| matches!(kind, MilestoneKind::Elected { .. }))
 }

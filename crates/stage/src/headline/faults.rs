@@ -4,8 +4,15 @@ use crate::state::run;
 use consensus_engine::simulation::{Event, EventKind, World};
 
 /// The events that crash, pause or restart a node, change a link or a clock, drop a message or switch to manual
-/// delivery. Each is paired with its index in the trace, oldest first. Delays are not included.
-pub(super) struct Faults(Vec<(u32, Event)>);
+/// delivery. The oldest comes first. Delays are not included.
+pub(super) struct Faults {
+    events: Vec<Fault>,
+}
+
+struct Fault {
+    trace_index: u32,
+    event: Event,
+}
 
 impl Faults {
     pub fn of(world: &World) -> Faults {
@@ -16,23 +23,25 @@ impl Faults {
                 Crash | Wipe | Start | Pause | Resume | Partition | Heal | Cut | Join | Drop | Rule | Skew | TakeOver
             )
         };
-        Faults(run::faults(world).filter(|(_, event)| is_fault(event)).collect())
+        let faults = run::faults(world).filter(|(_, event)| is_fault(event));
+        Faults { events: faults.map(|(trace_index, event)| Fault { trace_index, event }).collect() }
     }
 
-    /// Returns the latest fault or repair, with its index in the trace.
-    pub fn last(&self) -> Option<(u32, Event)> {
-        self.0.last().copied()
+    /// Returns the latest fault or repair.
+    pub fn last(&self) -> Option<Event> {
+        self.events.last().map(|fault| fault.event)
     }
 
-    /// Returns the latest crash, with its index in the trace.
-    pub fn last_crash(&self) -> Option<(u32, Event)> {
-        self.0.iter().rfind(|(_, event)| event.kind == EventKind::Crash).copied()
+    /// Returns the index of the latest crash in the trace.
+    pub fn last_crash(&self) -> Option<u32> {
+        self.events.iter().rfind(|fault| fault.event.kind == EventKind::Crash).map(|fault| fault.trace_index)
     }
 
     /// Returns the time of the last partition or cut, µs.
     pub fn last_cut(&self) -> Option<u64> {
-        let is_cut = |(_, event): &&(u32, Event)| matches!(event.kind, EventKind::Partition | EventKind::Cut);
-        self.0.iter().rfind(is_cut).map(|(_, event)| event.at)
+        let cut =
+            self.events.iter().rfind(|fault| matches!(fault.event.kind, EventKind::Partition | EventKind::Cut))?;
+        Some(cut.event.at)
     }
 
     /// Returns whether no node has crashed and no message was lost.

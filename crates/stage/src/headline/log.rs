@@ -161,7 +161,7 @@ fn stepped_down(situation: Situation<'_>) -> Option<LogClaim> {
 /// Summarises a moment at which the network is not partitioned and `leader` reaches a quorum.
 fn with_leader(situation: Situation<'_>, logs: &Logs, faults: &Faults, leader: &Node) -> Summary {
     let world = situation.world;
-    let Some((_, last_fault)) = faults.last() else {
+    let Some(last_fault) = faults.last() else {
         return before_any_fault(situation, logs, faults, leader.id);
     };
     if let Some(summary) = elections_since_cut(situation, faults, leader) {

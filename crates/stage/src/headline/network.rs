@@ -102,7 +102,7 @@ pub(super) fn suspicion(situation: Situation<'_>, faults: &Faults) -> Option<Net
     }
 
     let leadership = last_contested_leadership(situation)?;
-    if faults.last().is_some_and(|(_, fault)| fault.at >= leadership.from) {
+    if faults.last().is_some_and(|fault| fault.at >= leadership.from) {
         return None;
     }
 

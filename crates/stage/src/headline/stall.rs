@@ -64,7 +64,7 @@ fn suggest_remedy(situation: Situation<'_>, stall: &Stall) -> Option<Suggestion>
         return Some(remedy);
     }
     if stall.diagnosis.stuck {
-        let (crash, _) = Faults::of(world).last_crash()?;
+        let crash = Faults::of(world).last_crash()?;
         return Some(Suggestion::new(words::BEFORE_CRASH, Try::Seek(crash)));
     }
     Suggestion::heal(world).or(Suggestion::resume(world)).or(Suggestion::restart(situation.cluster.crashed()))

@@ -85,14 +85,8 @@ impl FaultSchedule {
             comparison::try_with_faults(recording).ok()?
         };
 
-        let is_fault = |(at_us, step): &(u64, &Step)| {
-            let is_in_setup = steps_with_times(&setup)
-                .any(|(setup_us, setup_step)| setup_us == *at_us && setup_step.verb == step.verb);
-            !is_in_setup && !matches!(step.verb, Verb::Expect { .. })
-        };
-        let faults = steps_with_times(&source.script).filter(is_fault);
-        let steps: Vec<(u64, Verb)> = faults.map(|(at_us, step)| (at_us, step.verb.clone())).collect();
-
+        let steps = steps_beyond_setup(&source.script, &setup);
+        // Proposals are repeated along with the faults, but are not faults themselves.
         let has_fault = steps.iter().any(|(_, verb)| !is_proposal(verb)) || source.setup().has_liars();
         has_fault.then_some(FaultSchedule { source, steps })
     }
@@ -140,4 +134,17 @@ impl FaultSchedule {
             && comparison::try_on_protocol(source, clean.protocol).is_ok()
             && (is_same_cluster || !source.setup().has_liars())
     }
+}
+
+/// Returns the steps of `script` that are neither in `setup` nor expectations, each with its time in µs.
+fn steps_beyond_setup(script: &[Step], setup: &[Step]) -> Vec<(u64, Verb)> {
+    let mut steps = Vec::new();
+    for (at_us, step) in steps_with_times(script) {
+        let is_in_setup =
+            steps_with_times(setup).any(|(setup_us, setup_step)| setup_us == at_us && setup_step.verb == step.verb);
+        if !is_in_setup && !matches!(step.verb, Verb::Expect { .. }) {
+            steps.push((at_us, step.verb.clone()));
+        }
+    }
+    steps
 }

@@ -53,6 +53,11 @@ pub fn find_with_heading(columns: &[Column], heading_width: usize, rows: &[Row])
         return Selection { ambiguous: indices(others), ..Selection::default() };
     }
 
+    select_student_columns(candidates, columns, rows)
+}
+
+/// Selects the `candidates` that students filled in. The result is ambiguous if all links may be the teacher's.
+fn select_student_columns(mut candidates: Vec<&Column>, columns: &[Column], rows: &[Row]) -> Selection {
     // A link in a comment column may be the teacher's solution.
     if candidates.iter().all(|column| column.has_comments) {
         let ambiguous = indices(columns.iter().filter(|column| may_have_answers(column)));

@@ -31,9 +31,26 @@ pub fn message_faults(world: &World) -> Vec<(u32, Event)> {
 /// Returns the candidate moments from `from` to the cursor in ascending order, including both ends and `fork`.
 pub fn between(session: &Session, from: u32, fork: Option<u32>) -> Vec<u32> {
     let world = session.world();
+    let mut moments = milestone_moments(world);
+    moments.extend(new_epochs(session, from));
+    moments.extend(byzantine_moments(session, from));
+    if !run::is_log(world) {
+        moments.extend(requests::sent(world).map(|(event, _)| event));
+    }
+
+    let moments: Vec<u32> = moments.into_iter().filter(|moment| (from..world.events()).contains(moment)).collect();
+    let stride = moments.len().div_ceil(MAX_CANDIDATES).max(1);
+    let sampled = moments.into_iter().step_by(stride);
+    let all: BTreeSet<u32> = sampled.chain([from, world.events()]).chain(violation(world)).chain(fork).collect();
+    all.into_iter().filter(|moment| *moment >= from).collect()
+}
+
+/// Returns the candidate moments that the trace records directly: the start, faults, elections and a delivery.
+fn milestone_moments(world: &World) -> BTreeSet<u32> {
     let milestones = || world.trace().milestones.iter();
     // The first candidate is the moment at which every node has started.
     let mut moments = BTreeSet::from([u32::from(world.scenario().nodes)]);
+
     // Consecutive faults at the same time count as one turning point.
     let faults: BTreeSet<u32> = run::faults(world).chain(message_faults(world)).map(|(event, _)| event).collect();
     let time = |event: u32| world.trace().events.get(event as usize).map(|event| event.at);
@@ -44,22 +61,14 @@ pub fn between(session: &Session, from: u32, fork: Option<u32>) -> Vec<u32> {
             .filter(|milestone| matches!(milestone.kind, MilestoneKind::Elected { .. }))
             .map(|milestone| milestone.event),
     );
+
     let deliveries: Vec<_> =
         milestones().filter(|milestone| matches!(milestone.kind, MilestoneKind::Delivered { .. })).collect();
     // Add a moment in the middle of a run without faults, or just before a single decision.
     if faults.is_empty() || deliveries.len() == 1 {
         moments.extend(deliveries.get(deliveries.len() / 2).map(|milestone| milestone.event));
     }
-    moments.extend(new_epochs(session, from));
-    moments.extend(byzantine_moments(session, from));
-    if !run::is_log(world) {
-        moments.extend(requests::sent(world).map(|(event, _)| event));
-    }
-
-    let moments: Vec<u32> = moments.into_iter().filter(|moment| (from..world.events()).contains(moment)).collect();
-    let sampled = moments.iter().copied().step_by(moments.len().div_ceil(MAX_CANDIDATES).max(1));
-    let all: BTreeSet<u32> = sampled.chain([from, world.events()]).chain(violation(world)).chain(fork).collect();
-    all.into_iter().filter(|moment| *moment >= from).collect()
+    moments
 }
 
 /// Returns the moment after the first violation.
@@ -117,10 +126,12 @@ fn byzantine_moments(session: &Session, from: u32) -> Vec<u32> {
         let honest = world.up().difference(world.lying());
         let entries: Vec<_> = honest.iter().filter_map(|node| world.cluster().log_entry(node, index)).collect();
         let differ = entries.iter().any(|entry| entry.epoch == entries[0].epoch && entry.command != entries[0].command);
-        match found {
-            Some(_) if !differ => break,
-            Some(equivocation) if equivocation.holders >= entries.len() => {}
-            _ => found = differ.then_some(Equivocation { index, holders: entries.len(), moment: world.events() }),
+        if found.is_some() && !differ {
+            break;
+        }
+        let has_spread = found.is_none_or(|equivocation| entries.len() > equivocation.holders);
+        if differ && has_spread {
+            found = Some(Equivocation { index, holders: entries.len(), moment: world.events() });
         }
     }
     [start].into_iter().chain(found.map(|equivocation| equivocation.moment)).collect()
@@ -133,10 +144,6 @@ pub fn fork(one: &World, other: &World, from: u32) -> Result<u32, FigureError> {
     let pairs = one.trace().events.iter().zip(other.trace().events.iter());
     let same_events = pairs.take_while(|(ours, theirs)| ours == theirs).count() as u32;
     // Two events can look the same although their commands differ, but the hash of the trace covers those, too.
-    let hashes = |world: &World| {
-        let mut world = world.try_at_start().ok();
-        std::iter::from_fn(move || world.as_mut().and_then(|world| world.step().then(|| world.trace().hash())))
-    };
     let common = hashes(one).zip(hashes(other)).take(same_events as usize).take_while(|(ours, theirs)| ours == theirs);
     let common = common.count() as u32;
     if (ours.protocol.id, ours.nodes) != (theirs.protocol.id, theirs.nodes) || common <= from.max(ours.nodes.into()) {
@@ -146,4 +153,13 @@ pub fn fork(one: &World, other: &World, from: u32) -> Result<u32, FigureError> {
     } else {
         Ok(common)
     }
+}
+
+/// Replays a run from its start, and yields the hash of the trace after each event.
+fn hashes(world: &World) -> impl Iterator<Item = u64> {
+    let mut replay = world.try_at_start().ok();
+    std::iter::from_fn(move || {
+        let world = replay.as_mut()?;
+        if world.step() { Some(world.trace().hash()) } else { None }
+    })
 }

@@ -20,6 +20,13 @@ const NARROW_WIDTH: f64 = 500.0;
 const CLIENT_ROW_OFFSET: f64 = 42.0;
 /// The space above the top line and below the bottom line.
 const VERTICAL_MARGIN: f64 = 22.0;
+/// The distance from an event within which the pointer shows its tooltip, px.
+const EVENT_HOVER_RADIUS: f64 = 1.5 * HOVER_RADIUS;
+/// The space that a label of two lines must leave between adjacent rows, px.
+const TWO_LINE_CLEARANCE: f64 = 10.0;
+/// The space above the legend, and on each side of it, px.
+const LEGEND_GAP: f64 = 10.0;
+const LEGEND_MARGIN: f64 = 2.0;
 
 /// What the plan depends on, besides the run.
 #[derive(PartialEq)]
@@ -47,18 +54,7 @@ impl SpacetimeDiagram {
         self.reset_if_run_changed(session);
         let (canvas_width, _) = window.size;
         let font = if canvas_width < NARROW_WIDTH { SMALL } else { FONT };
-        let narrated = match &window.beat {
-            Some(beat) if !beat.folded => beat.messages.iter().map(|message| message.id).collect(),
-            _ => Vec::new(),
-        };
-        let key = CacheKey {
-            present: session.world().events(),
-            narrated,
-            selected: window.selected,
-            perspective: window.perspective,
-            font,
-            allow_two_lines: window.row_spacing() > 2.0 * line_height(font) + 10.0,
-        };
+        let key = cache_key(session, window, font);
         let reusable = self.cached_plan.take().filter(|cached| cached.key == key);
         let cached = reusable.unwrap_or_else(|| self.build_plan(session, window, key));
         let CachedPlan { plan, spans, key } = &*self.cached_plan.insert(cached);
@@ -85,22 +81,25 @@ impl SpacetimeDiagram {
             strip.drawing.write(Text::new(words::CLIENT, at, Align::Right, font), Ink::Soft);
         }
 
-        let legend_corner = point(2.0, area.bottom() + 10.0);
+        let legend_corner = point(LEGEND_MARGIN, area.bottom() + LEGEND_GAP);
         if plan.columns() == 0 {
             strip.drawing.write(Text::new(words::NO_ROUNDS, legend_corner, Align::Left, font), Ink::Soft);
         }
-        let (legend, _) =
-            markers::legend(&strip.markers, session.scenario().protocol, legend_corner, width - 4.0, font);
+        let (legend, _) = markers::legend(
+            &strip.markers,
+            session.scenario().protocol,
+            legend_corner,
+            width - 2.0 * LEGEND_MARGIN,
+            font,
+        );
         strip.drawing.append(legend);
 
-        let hovered = window.pointer.and_then(|pointer| {
-            let distances = strip.events.iter().map(|(event, at)| (at.distance(pointer), *event, *at));
-            distances.filter(|(distance, ..)| *distance <= 1.5 * HOVER_RADIUS).min_by(|a, b| a.0.total_cmp(&b.0))
-        });
-        if let Some((_, event, at)) = hovered {
-            draw_tooltip(&mut strip.drawing, session, window, event, at);
-        }
-        (strip.drawing, hovered.map(|(_, event, _)| event))
+        let Some(pointer) = window.pointer else { return (strip.drawing, None) };
+        let nearby = strip.events.iter().filter(|(_, at)| at.distance(pointer) <= EVENT_HOVER_RADIUS);
+        let nearest = nearby.min_by(|(_, one), (_, other)| one.distance(pointer).total_cmp(&other.distance(pointer)));
+        let Some((event, at)) = nearest else { return (strip.drawing, None) };
+        draw_tooltip(&mut strip.drawing, session, window, *event, *at);
+        (strip.drawing, Some(*event))
     }
 
     /// Chooses the recent messages to show, and assigns them to columns.
@@ -134,5 +133,21 @@ impl SpacetimeDiagram {
             self.milestones.spans(head, exchange.events.clone(), head.now())
         };
         CachedPlan { plan: Plan::of(exchange, key.font, key.allow_two_lines), spans, key }
+    }
+}
+
+/// Collects the inputs on which the layout of the rounds depends.
+fn cache_key(session: &Session, window: &Window, font: Font) -> CacheKey {
+    let narrated = match &window.beat {
+        Some(beat) if !beat.folded => beat.messages.iter().map(|message| message.id).collect(),
+        _ => Vec::new(),
+    };
+    CacheKey {
+        present: session.world().events(),
+        narrated,
+        selected: window.selected,
+        perspective: window.perspective,
+        font,
+        allow_two_lines: window.row_spacing() > 2.0 * line_height(font) + TWO_LINE_CLEARANCE,
     }
 }

@@ -6,6 +6,7 @@ use crate::spacetime::content::{MarkKind, Message};
 use crate::spacetime::transcript::NodeActionKind;
 use consensus_engine::protocol::{Command, NodeId, Problem, Purpose};
 use consensus_engine::simulation::{MessageStatus, MilestoneKind};
+use consensus_stage::beats::faces::Face;
 use consensus_stage::protocols::narration::{Narration, Part, Succession};
 use consensus_stage::state::run;
 use indexmap::IndexMap;
@@ -134,17 +135,13 @@ impl<'a> Threads<'a> {
     /// receivers. A retransmission is drawn if it is the first to arrive, or if a drawn reply answers it.
     pub fn without_repetitions(&self, key: &Key) -> (BTreeSet<usize>, Vec<usize>) {
         let mut kept = BTreeSet::new();
-        let mut has_arrived = IndexMap::new();
+        let mut has_arrived: IndexMap<MessageIdentity<'_>, bool> = IndexMap::new();
         for &index in &self.all[key] {
             let message = &self.source.messages[index];
-            let Message { record, purpose, twin, traced, .. } = message;
-            // A command may be resent in a batch with later ones, so ignore the payload when comparing.
-            let label = if matches!(key.topic, Topic::Command(_)) { "" } else { &*message.payload };
-            let copy = (traced.original != message.id).then_some(message.id);
-            let identity = (record.from, record.to, record.kind, *purpose as u8, *twin, label, message.round(), copy);
-            let arrives = record.status == MessageStatus::Arrived;
+            let identity = MessageIdentity::of(message, key);
+            let arrives = message.record.status == MessageStatus::Arrived;
             let is_ignored = arrives && message.uncounted;
-            let is_new = has_arrived.get(&identity).is_none_or(|arrived_before: &bool| arrives && !arrived_before);
+            let is_new = has_arrived.get(&identity).is_none_or(|arrived_before| arrives && !arrived_before);
             if is_new && !is_ignored {
                 has_arrived.insert(identity, arrives);
                 kept.insert(index);
@@ -296,5 +293,36 @@ impl<'a> Threads<'a> {
         let is_long = self.time(event).saturating_sub(self.time(election.first_thread_start)) > LONG_ELECTION_US;
         since().any(|mark| mark.kind == MilestoneKind::Fault)
             && (is_long || since().any(|mark| matches!(mark.kind, MilestoneKind::Delivered { .. })))
+    }
+}
+
+/// The properties that a message shares with its retransmissions.
+#[derive(PartialEq, Eq, Hash)]
+struct MessageIdentity<'a> {
+    from: NodeId,
+    to: NodeId,
+    kind: u8,
+    purpose: u8,
+    twin: Option<Face>,
+    payload: &'a str,
+    round: u64,
+    /// Set for a copy of another message, so that the copy does not count as a retransmission.
+    copy_id: Option<u32>,
+}
+
+impl<'a> MessageIdentity<'a> {
+    fn of(message: &'a Message, thread: &Key) -> Self {
+        // A command may be resent in a batch with later ones, so ignore the payload when comparing.
+        let payload = if matches!(thread.topic, Topic::Command(_)) { "" } else { &*message.payload };
+        MessageIdentity {
+            from: message.record.from,
+            to: message.record.to,
+            kind: message.record.kind,
+            purpose: message.purpose as u8,
+            twin: message.twin,
+            payload,
+            round: message.round(),
+            copy_id: (message.traced.original != message.id).then_some(message.id),
+        }
     }
 }

@@ -135,22 +135,8 @@ impl LayoutBuilder<'_> {
     pub(super) fn draw_labels(&mut self, labels: &[Label]) {
         let frame = self.frame;
         let arrivals = std::mem::take(&mut self.arrivals);
-        let anchor_point = |label: &Label, (event, node): (u32, NodeId)| {
-            let coordinates = frame.coordinates(event);
-            point(if label.on_arrival { coordinates.arrives } else { coordinates.acts }, frame.y(node))
-        };
-        let visible_anchors = |label: &Label| {
-            label
-                .anchors
-                .iter()
-                .map(|anchor| anchor_point(label, *anchor))
-                .filter(|at| frame.shows(at.x))
-                .collect::<Vec<_>>()
-        };
-        // A printed figure may be split into several strips. Only the one with a label's first anchor shows the label.
-        let belongs_here = |label: &&Label| frame.folds || frame.shows(anchor_point(label, label.anchors[0]).x);
         let mut all: Vec<_> =
-            labels.iter().chain(&arrivals).filter(belongs_here).map(|label| (label, visible_anchors(label))).collect();
+            labels.iter().chain(&arrivals).map(|label| (label, self.visible_anchors(label))).collect();
         all.retain(|(_, anchors)| !anchors.is_empty());
         if frame.folds {
             all.sort_by_key(|(label, _)| label.rank);
@@ -182,6 +168,22 @@ impl LayoutBuilder<'_> {
         if frame.folds {
             self.draw_brackets(folded);
         }
+    }
+
+    /// Returns the visible points to which `label` may be attached.
+    fn visible_anchors(&self, label: &Label) -> Vec<Point> {
+        let frame = self.frame;
+        let anchor_point = |&(event, node): &(u32, NodeId)| {
+            let coordinates = frame.coordinates(event);
+            let x = if label.on_arrival { coordinates.arrives } else { coordinates.acts };
+            point(x, frame.y(node))
+        };
+        // A printed figure may be split into several strips. Only the one with a label's first anchor shows the label.
+        let is_printed = !frame.folds;
+        if is_printed && !frame.shows(anchor_point(&label.anchors[0]).x) {
+            return Vec::new();
+        }
+        label.anchors.iter().map(anchor_point).filter(|at| frame.shows(at.x)).collect()
     }
 
     /// Returns the cheapest free placement of a label for the event at `at`. If the event is `crowded` with labels, it

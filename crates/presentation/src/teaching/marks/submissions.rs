@@ -63,10 +63,7 @@ impl Submissions {
     pub fn of(table: &Table) -> Submissions {
         let layout = Layout::of_table(table);
         let worksheet = layout.as_ref().filter(|layout| layout.is_complete);
-        let named_status = table
-            .columns
-            .iter()
-            .position(|heading| STATUS_HEADINGS.split('|').any(|word| word == heading.to_lowercase()));
+        let named_status = status_by_heading(table);
         let status_column = named_status.or_else(|| status_by_shape(table, worksheet?));
         let time_column = time_column(table, layout.as_ref());
         let is_draft =
@@ -83,18 +80,22 @@ impl Submissions {
             let state = state_of(row, status_column);
             let has_text = row.has_submission() && (!answer_includes_name || row.links().next().is_some());
             let has_time = time::looks_like_time(cell(row, time_column));
-            let is_submitted = match named_status {
-                Some(_) => state.is_some_and(|state| {
-                    let is_saved_draft = is_draft(state) && has_time;
-                    submitted_states.contains(&Some(state)) || state.starts_with("Submitted") || is_saved_draft
-                }),
-                None => has_time,
+            let draft = state.filter(|state| is_draft(state));
+            // Without a recognised status heading, only a time indicates a submission.
+            let is_submitted = if named_status.is_none() {
+                has_time
+            } else if let Some(state) = state {
+                let is_saved_draft = draft.is_some() && has_time;
+                submitted_states.contains(&Some(state)) || state.starts_with("Submitted") || is_saved_draft
+            } else {
+                false
             };
+
             rows.push(Submission {
                 exists: has_text || is_submitted,
                 states_resubmission: resubmission::is_stated_in(status),
                 has_text,
-                draft: state.filter(|state| is_draft(state)).map(str::to_owned),
+                draft: draft.map(str::to_owned),
                 late: lateness(status).map(str::to_owned),
                 time: cell(row, time_column).to_owned(),
                 readings,
@@ -331,6 +332,11 @@ fn time_column(table: &Table, layout: Option<&Layout>) -> Option<usize> {
         return Some(columns[1]);
     }
     columns.first().copied()
+}
+
+/// Returns the first column that has a known heading for the submission status.
+fn status_by_heading(table: &Table) -> Option<usize> {
+    table.columns.iter().position(|heading| STATUS_HEADINGS.split('|').any(|word| word == heading.to_lowercase()))
 }
 
 #[cfg(test)]

@@ -117,16 +117,13 @@ impl Reader {
     }
 
     fn round_key(&self, thread: Thread, part: Part, message: &BeatMessage, depth: u32) -> RoundKey {
+        // A round belongs to the node that sends or collects its messages. An all-to-all round has no owner.
         let owner = match part {
             Part::Call | Part::Round | Part::Echo => None,
             Part::Report => Some(message.to),
             _ => Some(message.from),
         };
-        // Messages for several commands can leave after one disk write. They share a round only if the later commands
-        // imply the earlier ones, which requires an honest leader.
-        let has_round_per_command = self.has_echoes()
-            || self.world().lying().contains(message.from)
-            || self.protocol().problem == Problem::Broadcast;
+        let has_round_per_command = self.has_round_per_command(message.from);
         let last_command = message.commands().next_back();
         let command = match part {
             Part::Command if has_round_per_command => last_command.map(|command| (command, message.face)),
@@ -143,18 +140,25 @@ impl Reader {
         }
     }
 
+    /// Returns whether each command from `sender` gets its own round.
+    ///
+    /// Messages for several commands can leave after one disk write. They share a round only if the later commands
+    /// imply the earlier ones, which requires an honest leader.
+    fn has_round_per_command(&self, sender: NodeId) -> bool {
+        self.has_echoes() || self.world().lying().contains(sender) || self.protocol().problem == Problem::Broadcast
+    }
+
     /// Reduces `sent` to the messages that the narration shows, and records those in their round.
     fn select_messages(&mut self, request: &Request<'_>, sent: &mut Vec<BeatMessage>) {
         let node = request.first.from;
         let is_vote = request.part == Part::Call && self.narration().voting.is_some();
         let round = &mut self.rounds[request.round_index];
-        // When all nodes send to all, only one message per sender is shown: the vote to its candidate, or the call for
-        // an election back to the node that called first.
-        let only_receiver = match request.vote {
-            Some(vote) if vote.candidate != node => Some(vote.candidate),
-            _ if request.joins => Some(round.from),
-            _ => None,
-        };
+        sent.retain(|message| message.from != message.to);
+        if let Some(receiver) = only_shown_receiver(request, round.from) {
+            sent.retain(|message| message.to == receiver);
+        }
+
+        // Drop the messages that repeat what the round already shows.
         let is_new = |to: NodeId| match request.part {
             _ if is_vote => request.vote.is_some(),
             // Some messages of a round may leave before a disk write, and the rest after it.
@@ -162,15 +166,14 @@ impl Reader {
             Part::Call | Part::Report | Part::Echo => !round.senders.contains(node),
             _ => !round.receivers.contains(to),
         };
-        sent.retain(|&BeatMessage { from, to, .. }| {
-            from != to && is_new(to) && only_receiver.is_none_or(|receiver| receiver == to)
-        });
+        sent.retain(|message| is_new(message.to));
         if is_vote {
             // A handler may reply to one node and then send its vote to all. Drop the reply.
             let receivers: NodeSet = sent.iter().map(|message| message.to).collect();
             let duplicates = sent.len() - receivers.len();
             sent.drain(..duplicates);
         }
+
         round.senders.insert(node);
         round.request_ids.extend(sent.iter().map(|message| message.id));
         round.links.extend(sent.iter().map(|message| (node, message.to)));
@@ -292,5 +295,15 @@ impl Reader {
             }
             _ => Silence::Unknown,
         }
+    }
+}
+
+/// Picks the one receiver to show when all nodes send to all: a vote goes to its candidate, and a call for an election
+/// goes back to `first_caller`. Returns `None` if all receivers are shown.
+fn only_shown_receiver(request: &Request<'_>, first_caller: NodeId) -> Option<NodeId> {
+    match request.vote {
+        Some(vote) if vote.candidate != request.first.from => Some(vote.candidate),
+        _ if request.joins => Some(first_caller),
+        _ => None,
     }
 }

@@ -13,7 +13,7 @@ use consensus_engine::simulation::EventKind;
 use indexmap::{IndexMap, IndexSet};
 
 /// A list of changes with at most this many characters is used as the title.
-const MAX_NAME_CHARS: usize = 60;
+const MAX_TITLE_CHARS: usize = 60;
 
 impl Narrator<'_> {
     /// Returns the title and the text for faults that are narrated together.
@@ -31,12 +31,7 @@ impl Narrator<'_> {
                 (placeholders.fill("{from} {has} crashed"), self.crash_sentence(faults, &placeholders))
             }
             _ if all_are(EventKind::Start) => {
-                let mut sentence =
-                    placeholders.fill("{from} start{s} again, and know{s} only what is on {its} disk{plural}.");
-                if self.protocol.problem == Problem::Broadcast && self.protocol.restarts {
-                    sentence += " A restarted application is empty, so it gets the earlier messages again.";
-                }
-                (placeholders.fill("{from} restart{s}"), sentence)
+                (placeholders.fill("{from} restart{s}"), self.restart_sentence(&placeholders))
             }
             [Fault { sides, .. }] if sides.len() > 1 => (listed, partition_sentence(sides)),
             [Fault { sides, .. }] if sides.len() == 1 => {
@@ -51,15 +46,8 @@ impl Narrator<'_> {
                 (listed, "Every link carries messages again.".to_owned())
             }
             _ if all_are(EventKind::Cut) || all_are(EventKind::Join) => link_changes(faults),
-            _ if all_are(EventKind::Drop) || all_are(EventKind::Delay) => {
-                let fate = if all_are(EventKind::Drop) { "dropped" } else { "delayed" };
-                let name = match (self.all_messages.len(), faults.len()) {
-                    (1, 2) => format!("one message is {fate} twice"),
-                    (1, times @ 3..) => format!("one message is {fate} {} times", number(times)),
-                    (messages, _) => count(messages, &format!("message is {fate}"), &format!("messages are {fate}")),
-                };
-                (name, self.affected_messages(fate))
-            }
+            _ if all_are(EventKind::Drop) => self.message_faults(faults, "dropped"),
+            _ if all_are(EventKind::Delay) => self.message_faults(faults, "delayed"),
             _ if all_are(EventKind::Pause) => {
                 let sentence = "{from} keep{s} {its} memory, but handle{s} no message and no timer for now.";
                 (placeholders.fill("{from} {is} paused"), placeholders.fill(sentence))
@@ -68,12 +56,7 @@ impl Narrator<'_> {
                 let detail = run::detail(self.world, fault.number);
                 (listed.clone(), format!("{listed}{detail}."))
             }
-            _ if clauses.len() == 1 => (listed.clone(), format!("{listed}.")),
-            _ if listed.chars().count() <= MAX_NAME_CHARS => {
-                let sentence = format!("{} changes at once: {listed}.", upper(&number(clauses.len())));
-                (listed, sentence)
-            }
-            _ => (format!("{} changes at once", number(clauses.len())), format!("{listed}.")),
+            _ => mixed_changes(listed, clauses.len()),
         }
     }
 
@@ -103,6 +86,24 @@ impl Narrator<'_> {
             return format!("The {leader} {} falls silent. No message tells the others why.", fault.event.node);
         }
         placeholders.fill("{from} fall{s} silent. No message tells the others why.")
+    }
+
+    /// Returns the title and the text for messages that share a `fate`: "dropped" or "delayed".
+    fn message_faults(&self, faults: &[Fault], fate: &str) -> (String, String) {
+        let title = match (self.all_messages.len(), faults.len()) {
+            (1, 2) => format!("one message is {fate} twice"),
+            (1, times @ 3..) => format!("one message is {fate} {} times", number(times)),
+            (messages, _) => count(messages, &format!("message is {fate}"), &format!("messages are {fate}")),
+        };
+        (title, self.affected_messages(fate))
+    }
+
+    fn restart_sentence(&self, placeholders: &Placeholders<'_>) -> String {
+        let mut sentence = placeholders.fill("{from} start{s} again, and know{s} only what is on {its} disk{plural}.");
+        if self.protocol.problem == Problem::Broadcast && self.protocol.restarts {
+            sentence += " A restarted application is empty, so it gets the earlier messages again.";
+        }
+        sentence
     }
 
     /// Says which messages are dropped or delayed. Those of one kind and sender share a clause.
@@ -145,7 +146,19 @@ fn link_changes(faults: &[Fault]) -> (String, String) {
     let is_cut = faults.iter().all(|fault| fault.event.kind == EventKind::Cut);
     let (state, passes, separator) =
         if is_cut { ("cut", "No message passes", ", or ") } else { ("restored", "Messages pass again", ", and ") };
-    let name = count(pairs.len(), &format!("link is {state}"), &format!("links are {state}"));
+    let title = count(pairs.len(), &format!("link is {state}"), &format!("links are {state}"));
     let more = if pairs.len() > MAX_NAMED { ", among others" } else { "" };
-    (name, format!("{passes} {}{more}.", pairs[..pairs.len().min(MAX_NAMED)].join(separator)))
+    (title, format!("{passes} {}{more}.", pairs[..pairs.len().min(MAX_NAMED)].join(separator)))
+}
+
+/// Returns the title and the text for `total` changes that have no special wording. `listed` enumerates them.
+fn mixed_changes(listed: String, total: usize) -> (String, String) {
+    if total == 1 {
+        (listed.clone(), format!("{listed}."))
+    } else if listed.chars().count() <= MAX_TITLE_CHARS {
+        let sentence = format!("{} changes at once: {listed}.", upper(&number(total)));
+        (listed, sentence)
+    } else {
+        (format!("{} changes at once", number(total)), format!("{listed}."))
+    }
 }

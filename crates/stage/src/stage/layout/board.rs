@@ -73,8 +73,8 @@ impl Board {
         let groups = content.groups();
         let row_count = groups.iter().flatten().map(|node| content.row_count(*node)).sum::<usize>() as f64;
         let mut bands = Bands::new(content, room);
-        let opened = content.opened.filter(|node| content.inboxes.of(*node).next().is_some());
-        let tray_height = opened.map_or(0.0, |node| tray_height(content.inboxes.of(node).count(), room));
+
+        let tray_height = opened_inbox(content).map_or(0.0, |node| tray_height(content.inboxes.of(node).count(), room));
 
         // The rows share the height that the other parts leave.
         let work_below = sizes::work_below(content, room);
@@ -89,36 +89,13 @@ impl Board {
         let row_height = ((room.height - fixed_height) / row_count).clamp(min_row, max_row).floor();
         let sizes = Sizes::of(content, room, row_height);
 
-        // Stack the sides from top to bottom: first a side's band, then its rows.
-        let mut rows = Vec::new();
-        let mut work = Vec::new();
-        let mut tray = None;
-        let mut y = top_margin;
-        for (side, group) in groups.iter().enumerate() {
-            let band_top = y;
-            let first_row = rows.len();
-            y += bands.height(side);
-            for node in group {
-                for face in 0..content.row_count(*node) {
-                    let row = Row::new(content, room, &sizes, *node, face, y);
-                    work.extend(WorkArea::of(content, &row, &sizes, room));
-                    rows.push(row);
-                    y += sizes.row + work_below;
-                }
-                if opened == Some(*node) {
-                    let width = room.width.min(MAX_TRAY_WIDTH * room.scale());
-                    tray = Some((*node, Rect::new(0.0, y, width, tray_height - TRAY_GAP)));
-                    y += tray_height;
-                }
-            }
-            bands.place(side, band_top, &mut rows[first_row..], &sizes);
-        }
+        let RowStack { rows, work, tray, bottom } = stack_rows(content, room, &sizes, &mut bands, top_margin);
         let (unequal, aside) = bands.place_violation(&rows, &sizes, tray.is_none());
         let audiences = twins::frames(content, &rows, &sizes, room);
         let (rows, second_faces): (Vec<Row>, Vec<Row>) = rows.into_iter().partition(|row| row.face == 0);
 
         // Record what the moving messages must avoid.
-        let mut gutter = gutter_beside(content, &rows, &second_faces, &sizes, room, y);
+        let mut gutter = gutter_beside(content, &rows, &second_faces, &sizes, room, bottom);
         gutter.occupied.extend(bands.notes.iter().map(|note| note.area).chain(tray.map(|(_, area)| area)));
         gutter.countdowns = rows.iter().filter_map(|row| row.countdown.clone()).collect();
         gutter.occupied.extend(gutter.countdowns.iter().map(|countdown| countdown.area));
@@ -132,7 +109,7 @@ impl Board {
         let footnotes = rows.iter().filter_map(|row| content.evidence?.footnote(row.node, &row.unplaced)).collect();
         Board {
             sizes,
-            height: y,
+            height: bottom,
             heights: row_heights.map(|row| (fixed_height + row_count * row).ceil()),
             rows,
             second_faces,
@@ -151,6 +128,49 @@ impl Board {
             gutter,
         }
     }
+}
+
+/// The rows and the parts between them, at their final coordinates.
+struct RowStack {
+    rows: Vec<Row>,
+    work: Vec<WorkArea>,
+    tray: Option<(NodeId, Rect)>,
+    bottom: f64,
+}
+
+/// Stacks the sides from top to bottom: first a side's band, then its rows.
+fn stack_rows(content: &Content<'_>, room: Room, sizes: &Sizes, bands: &mut Bands<'_>, top_margin: f64) -> RowStack {
+    let opened = opened_inbox(content);
+    let mut rows = Vec::new();
+    let mut work = Vec::new();
+    let mut tray = None;
+    let mut y = top_margin;
+    for (side, group) in content.groups().iter().enumerate() {
+        let band_top = y;
+        let first_row = rows.len();
+        y += bands.height(side);
+        for node in group {
+            for face in 0..content.row_count(*node) {
+                let row = Row::new(content, room, sizes, *node, face, y);
+                work.extend(WorkArea::of(content, &row, sizes, room));
+                rows.push(row);
+                y += sizes.row + sizes.below;
+            }
+            if opened == Some(*node) {
+                let height = tray_height(content.inboxes.of(*node).count(), room);
+                let width = room.width.min(MAX_TRAY_WIDTH * room.scale());
+                tray = Some((*node, Rect::new(0.0, y, width, height - TRAY_GAP)));
+                y += height;
+            }
+        }
+        bands.place(side, band_top, &mut rows[first_row..], sizes);
+    }
+    RowStack { rows, work, tray, bottom: y }
+}
+
+/// Returns the node whose inbox the user has opened, unless that inbox is empty.
+fn opened_inbox(content: &Content<'_>) -> Option<NodeId> {
+    content.opened.filter(|node| content.inboxes.of(*node).next().is_some())
 }
 
 /// Returns the gutter to the left of the rows, whose total height is `height`.

@@ -35,6 +35,13 @@ const MIN_CARD_SIZE: f64 = 24.0;
 const DENSE_ROW_HEIGHT: f64 = 30.0;
 /// The maximum number of cards in an inbox, unless the cards are buttons.
 const MAX_CARDS: usize = 3;
+/// The horizontal padding of a detailed and of a terse card, as multiples of the font size.
+const WIDE_PADDING: f64 = 1.1;
+const TIGHT_PADDING: f64 = 0.5;
+/// Subtracted from the tight padding, so that it is about `GAP` at the default font size, px.
+const TIGHT_PADDING_OFFSET: f64 = 2.5;
+/// The horizontal padding of a command's name within its sign, px.
+const NAME_PADDING: f64 = 4.0;
 
 /// What is written on a card.
 #[derive(Clone, Debug, PartialEq)]
@@ -248,32 +255,43 @@ impl CardBuilder {
             let face = Face { sign: None, title: count.to_string(), kinds: state.to_owned(), sender: short_sender };
             return self.card(face, messages, detail);
         }
-        let (title, sender) = match (detail, self.named_receiver) {
-            (Detail::WithoutKind, Some(node)) if senders.len() > 1 => {
-                (format!("{count} {state}"), format!("for {node}"))
-            }
-            (Detail::Full | Detail::WithoutKind, Some(node)) => {
-                (format!("{count} {state}"), words::route(senders, node))
-            }
-            (Detail::Full | Detail::WithoutKind, None) => (format!("{count} {state}"), words::sender(senders)),
-            (Detail::Short, receiver) if (late || receiver.is_some()) && senders.len() == 1 => {
-                (format!("{count} {state}"), words::short_sender(senders))
-            }
-            (Detail::Short | Detail::CountOnly, _) => (count.to_string(), state.to_owned()),
-            (Detail::Minimal, _) => (if count > 99 { "99+".to_owned() } else { count.to_string() }, String::new()),
+
+        let (title, sender) = match self.summary_route(senders, late, detail) {
+            Some(route) => (format!("{count} {state}"), route),
+            // The state takes the line that would name the senders.
+            None if detail != Detail::Minimal => (count.to_string(), state.to_owned()),
+            None if count > 99 => ("99+".to_owned(), String::new()),
+            None => (count.to_string(), String::new()),
         };
         // List the kinds only if no other card needs the space.
-        let fits = |kinds: &String| {
-            !has_other_cards && text::regular(self.font).width(kinds) + self.padding(detail) <= self.kinds_width
-        };
-        let kinds = english::shortened_lists(&most_frequent_first(messages)).into_iter().find(fits).unwrap_or_default();
+        let kinds = if has_other_cards { String::new() } else { self.list_kinds(messages, detail) };
         self.card(Face { sign: None, title, kinds, sender }, messages, detail)
+    }
+
+    /// Returns the text that names the senders or the receiver on a summary card, or `None` if `detail` omits it.
+    fn summary_route(&self, senders: NodeSet, late: bool, detail: Detail) -> Option<String> {
+        match (detail, self.named_receiver) {
+            (Detail::WithoutKind, Some(node)) if senders.len() > 1 => Some(format!("for {node}")),
+            (Detail::Full | Detail::WithoutKind, Some(node)) => Some(words::route(senders, node)),
+            (Detail::Full | Detail::WithoutKind, None) => Some(words::sender(senders)),
+            (Detail::Short, receiver) if (late || receiver.is_some()) && senders.len() == 1 => {
+                Some(words::short_sender(senders))
+            }
+            _ => None,
+        }
+    }
+
+    /// Lists as many kinds of `messages` as fit on a summary card.
+    fn list_kinds(&self, messages: &[&Waiting], detail: Detail) -> String {
+        let fits = |kinds: &String| text::regular(self.font).width(kinds) + self.padding(detail) <= self.kinds_width;
+        english::shortened_lists(&most_frequent_first(messages)).into_iter().find(fits).unwrap_or_default()
     }
 
     /// Returns the sum of a card's left and right padding.
     fn padding(&self, detail: Detail) -> f64 {
         let is_spacious = matches!(detail, Detail::Full | Detail::WithoutKind);
-        let padding = if is_spacious { 1.1 * self.font } else { 0.5 * self.font - 2.5 };
+        let padding =
+            if is_spacious { WIDE_PADDING * self.font } else { TIGHT_PADDING * self.font - TIGHT_PADDING_OFFSET };
         padding.max(GAP)
     }
 
@@ -282,7 +300,7 @@ impl CardBuilder {
         let font = self.font;
         let two_lines = self.height >= TWO_LINE_HEIGHT * font;
         let sign_width = face.sign.as_ref().map_or(0.0, |sign| match (sign.glyph, &sign.name) {
-            (Glyph::Command, Some(name)) => (text::bold(font).width(name) + 4.0).max(SIGN_SIZE * font),
+            (Glyph::Command, Some(name)) => (text::bold(font).width(name) + NAME_PADDING).max(SIGN_SIZE * font),
             _ => SIGN_SIZE * font,
         });
         let title_width = text::width(&face.title, font, face.sign.is_none());

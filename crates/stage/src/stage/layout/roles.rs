@@ -81,22 +81,17 @@ pub(super) fn lines(
         text_box.add(&words::your_bet(index), RoleKind::Bet);
     }
 
-    // `unplaced` is empty for a second twin and beside the space–time diagram, so such rows get their epoch here.
-    let lacks_epoch = !unplaced.iter().any(|fact| matches!(fact, Fact::Epoch(_)));
-    let twin_needs_epoch = twin > 0 && content.evidence.is_some_and(|evidence| evidence.shows_node_epochs);
-    let mut explains_empty_log = false;
-    match content.picture {
-        // Pictures other than logs already show the epochs.
-        Picture::Lists if lacks_epoch && (twin_needs_epoch || cluster.shows_epoch(node)) && !is_large_cluster => {
-            text_box.add(&words::epoch(cluster.epoch_word, node.epoch), RoleKind::Fact);
-        }
-        Picture::Lists => explains_empty_log = is_crashed_without_log(content, node),
-        Picture::Attempts(attempts) if !attempts.detailed => {
-            if let Some(value) = &attempts.wants[id.index()] {
-                text_box.add(&format!("{} {}", paxos::words::WANTS, value.text), RoleKind::Fact);
-            }
-        }
-        _ => {}
+    // Pictures other than logs already show the epochs.
+    let shows_logs = matches!(content.picture, Picture::Lists);
+    let adds_epoch = shows_logs && !is_large_cluster && is_epoch_missing(content, node, twin, unplaced);
+    if adds_epoch {
+        text_box.add(&words::epoch(cluster.epoch_word, node.epoch), RoleKind::Fact);
+    }
+    if let Picture::Attempts(attempts) = content.picture
+        && !attempts.detailed
+        && let Some(value) = &attempts.wants[id.index()]
+    {
+        text_box.add(&format!("{} {}", paxos::words::WANTS, value.text), RoleKind::Fact);
     }
     if node.slow_ms > 0 {
         text_box.add(&words::slow(node.slow_ms), RoleKind::Fact);
@@ -109,10 +104,20 @@ pub(super) fn lines(
             _ => !text_box.try_add(&evidence.brief(*fact), RoleKind::Fact, Overflow::Omit),
         });
     }
-    if explains_empty_log {
+    if shows_logs && !adds_epoch && is_crashed_without_log(content, node) {
         text_box.add(words::NO_LOG_ON_DISK, RoleKind::Fact);
     }
     text_box.lines
+}
+
+/// Returns whether a row should show its epoch, but `facts` does not include it. This happens for a second twin and
+/// beside the space–time diagram, where `facts` is empty.
+fn is_epoch_missing(content: &Content<'_>, node: &Node, twin: usize, facts: &[Fact]) -> bool {
+    if facts.iter().any(|fact| matches!(fact, Fact::Epoch(_))) {
+        return false;
+    }
+    let twin_needs_epoch = twin > 0 && content.evidence.is_some_and(|evidence| evidence.shows_node_epochs);
+    twin_needs_epoch || content.cluster.shows_epoch(node)
 }
 
 /// Returns whether a crashed node, whose row shows what is on its disk, has an empty log while other nodes have

@@ -60,6 +60,23 @@ pub(super) const MIN_TOUCH_TARGET: f64 = 44.0;
 const MIN_NAME_FONT: f64 = 11.0;
 /// The width of the ellipsis between two columns whose log indexes are not consecutive.
 const ELLIPSIS_WIDTH: f64 = 14.0;
+/// The vertical padding of a chip and of a quorum tally, px.
+const CHIP_PADDING: f64 = 6.0;
+const TALLY_PADDING: f64 = 4.0;
+/// Heights as multiples of the font size.
+const MIN_ROW_EM: f64 = 1.6;
+const DENSE_MAX_ROW_EM: f64 = 2.0;
+const ROLE_HEADER_EM: f64 = 1.3;
+/// The gap between the cells of adjacent rows, as a fraction of the row height.
+const ROW_GAP_SHARE: f64 = 0.14;
+/// The gap between a node and its log if the role has no column, px.
+const COMPACT_LOG_INDENT: f64 = 10.0;
+/// The horizontal padding of the name and the term in a cell, px.
+const NAME_PADDING: f64 = 6.0;
+const MIN_NAME_PADDING: f64 = 4.0;
+const TERM_PADDING: f64 = 4.0;
+/// The maximum factor by which a large font widens `PICTURE_COLUMN`.
+const MAX_PICTURE_SCALE: f64 = 1.3;
 
 /// The space that is available for the rows.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -88,12 +105,12 @@ impl Room {
 
     /// Returns the height of a chip, which shows one item of pending work.
     pub(super) fn chip_height(self) -> f64 {
-        self.line_height() + 6.0
+        self.line_height() + CHIP_PADDING
     }
 
     /// Returns the height of a quorum tally.
     pub(super) fn tally_height(self) -> f64 {
-        self.line_height() + 4.0
+        self.line_height() + TALLY_PADDING
     }
 
     pub(super) fn is_compact(self) -> bool {
@@ -176,7 +193,7 @@ pub struct Sizes {
 pub(super) fn row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
     let nodes = content.cluster.nodes.len();
     if nodes > NAMED {
-        return [DENSE_MIN_ROW_HEIGHT, DENSE_PREFERRED_ROW_HEIGHT, 2.0 * room.font];
+        return [DENSE_MIN_ROW_HEIGHT, DENSE_PREFERRED_ROW_HEIGHT, DENSE_MAX_ROW_EM * room.font];
     }
     let min_height = if role_header_height(content, room) > 0.0 {
         let height = if content.shows_indexes() { MIN_INDEXED_ROW_HEIGHT } else { MIN_COMPACT_ROW_HEIGHT };
@@ -184,7 +201,7 @@ pub(super) fn row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
     } else if room.is_compact() || content.inboxes.by_hand {
         MIN_TOUCH_TARGET + ROW_GAP
     } else {
-        (1.6 * room.font).max(MIN_ROW_HEIGHT)
+        (MIN_ROW_EM * room.font).max(MIN_ROW_HEIGHT)
     };
     let min_height = match WorkLocation::of(content, room) {
         Some(WorkLocation::End) => min_height.max(work_height(content, room)),
@@ -221,7 +238,7 @@ fn role_header_height(content: &Content<'_>, room: Room) -> f64 {
         _ => false,
     };
     let shown = has_roles && room.is_compact() && !content.unrolled && content.cluster.nodes.len() <= NAMED;
-    if shown { (1.3 * room.font).ceil() } else { 0.0 }
+    if shown { (ROLE_HEADER_EM * room.font).ceil() } else { 0.0 }
 }
 
 /// Returns whether the ballots of Paxos would be cramped beside a gutter and roles of the usual widths.
@@ -296,7 +313,7 @@ fn cell_height(content: &Content<'_>, room: Room, row_height: f64) -> f64 {
         let space_for_term = if content.shows_indexes() { 6.0 } else { 0.0 };
         (available - ROW_GAP / 2.0).min(full_size + space_for_term)
     } else {
-        let gap = (0.14 * row_height).max(ROW_GAP);
+        let gap = (ROW_GAP_SHARE * row_height).max(ROW_GAP);
         full_size.min(row_height - gap)
     }
 }
@@ -313,7 +330,7 @@ impl Sizes {
         let slot = if is_large_cluster { DENSE_NODE_WIDTH } else { (full_size * node_to_cell_ratio).round() };
         let base_role_width = if are_ballots_cramped(content, room) { NARROW_ROLE_WIDTH } else { ROLE_WIDTH };
         let large_font_padding = if scale > 1.0 { ELLIPSIS_WIDTH } else { 0.0 };
-        let role = if compact { 10.0 } else { (base_role_width * scale).round() + large_font_padding };
+        let role = if compact { COMPACT_LOG_INDENT } else { (base_role_width * scale).round() + large_font_padding };
 
         let cell = if is_large_cluster { row - ROW_GAP } else { cell_height(content, room, row) };
         let node_gap = if is_large_cluster { 1.0 } else { ROW_GAP };
@@ -356,13 +373,16 @@ impl Sizes {
     /// and of its name when the row's height does not limit them.
     fn fit_columns(&mut self, content: &Content<'_>, room: Room, full_size: f64, font: f64) {
         let highest_term = || content.cluster.nodes.iter().map(|node| node.epoch).max().unwrap_or(0).to_string();
-        let term_width = if self.term_beside { text::regular(room.font).width(&highest_term()) + 4.0 } else { 0.0 };
+        let term_width =
+            if self.term_beside { text::regular(room.font).width(&highest_term()) + TERM_PADDING } else { 0.0 };
         let preferred_width = match content.picture {
             _ if self.many => DENSE_COLUMN_WIDTH,
             Picture::Lists if content.disagreement().is_some() => DISPUTED_COLUMN * room.scale(),
-            Picture::Lists | Picture::Orders(_) => full_size.max(content.name_width() * font + 6.0 + term_width).ceil(),
+            Picture::Lists | Picture::Orders(_) => {
+                full_size.max(content.name_width() * font + NAME_PADDING + term_width).ceil()
+            }
             // The other pictures measure their space in columns of a fixed width.
-            _ => PICTURE_COLUMN * room.scale().min(1.3),
+            _ => PICTURE_COLUMN * room.scale().min(MAX_PICTURE_SCALE),
         };
 
         let skips = content.logs.columns.windows(2).filter(|pair| pair[1] > pair[0] + 1).count() as f64;
@@ -381,7 +401,8 @@ impl Sizes {
         let available_per_column = (log_width - skips * self.skip) / shown_columns.max(1) as f64 - self.gap;
         self.column = preferred_width.min(available_per_column).floor().max(1.0);
         if self.column < preferred_width && !self.many {
-            self.name = self.name.min((self.column - 4.0 - term_width) / content.name_width()).max(MIN_NAME_FONT);
+            self.name =
+                self.name.min((self.column - MIN_NAME_PADDING - term_width) / content.name_width()).max(MIN_NAME_FONT);
         }
     }
 }

@@ -176,16 +176,22 @@ impl KeyScheme {
                     _ => digits(title).unwrap_or_else(|| title.clone()),
                 };
             }
-            let is_last = table.columns.get(index + 1).is_none_or(|next| next.group.is_some());
-            let has_cells = column.symbols.iter().any(|symbol| matches!(symbol, Symbol::Cell(_)));
-            let column = match (digits(&column.label), self.numbering) {
-                (Some(_), Numbering::Scrolled) => "numbered",
-                _ if column.label.is_empty() && is_last && !has_cells => REMARKS,
-                _ => &column.label,
-            };
-            keys.push(Key { group: group.clone(), column: column.to_owned() });
+
+            keys.push(Key { group: group.clone(), column: self.column_name(table, index).to_owned() });
         }
         keys
+    }
+
+    /// Returns the name that identifies the column at `index` within its group.
+    fn column_name<'t>(&self, table: &'t Table, index: usize) -> &'t str {
+        let column = &table.columns[index];
+        let ends_group = table.columns.get(index + 1).is_none_or(|next| next.group.is_some());
+        let has_cells = column.symbols.iter().any(|symbol| matches!(symbol, Symbol::Cell(_)));
+        match (digits(&column.label), self.numbering) {
+            (Some(_), Numbering::Scrolled) => "numbered",
+            _ if column.label.is_empty() && ends_group && !has_cells => REMARKS,
+            _ => &column.label,
+        }
     }
 }
 

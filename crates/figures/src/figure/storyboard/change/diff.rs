@@ -45,45 +45,17 @@ pub fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     if !newly_byzantine.is_empty() {
         changes.push(Change::Lie(newly_byzantine));
     }
-    let changes_links =
-        |kind| matches!(kind, EventKind::Partition | EventKind::Heal | EventKind::Cut | EventKind::Join);
-    let last_link_change = run::faults(world).rfind(|(_, fault)| changes_links(fault.kind)).map(|(event, _)| event);
+
     let has_leaders = matches!(after.picture, Picture::Lists) && !world.scenario().protocol.is_leaderless_log();
     if has_leaders {
         changes.extend(failed_election(before, after));
     }
 
-    let mut crashed = NodeSet::default();
-    let mut violations = Vec::new();
     // A snapshot is taken just before a message fault, so these faults come first.
     let message_faults = turning_points::message_faults(world).into_iter().filter(|(event, _)| events.contains(event));
     changes.extend(message_faults.map(|(_, event)| Change::Faults(vec![event])));
-    let mut milestones =
-        Vec::from_iter(world.trace().milestones.iter().filter(|milestone| events.contains(&milestone.event)));
-    // The trace records a restart after the actions of the restarted node, so sort faults first within an event.
-    milestones.sort_by_key(|milestone| (milestone.event, milestone.kind != MilestoneKind::Fault));
-    for milestone in milestones {
-        let event = world.trace().events[milestone.event as usize];
-        match milestone.kind {
-            MilestoneKind::Fault if event.kind == EventKind::Partition && last_link_change == Some(milestone.event) => {
-                changes.push(Change::Partitioned(after.sides()));
-            }
-            MilestoneKind::Fault if turning_points::is_shown(&event) => {
-                if matches!(event.kind, EventKind::Crash | EventKind::Wipe) {
-                    crashed.insert(event.node);
-                }
-                changes.push(Change::Faults(vec![event]));
-            }
-            MilestoneKind::Elected { epoch } if has_leaders => {
-                changes.push(Change::Leads { node: milestone.node, epoch });
-                changes.extend(reproposals(before, after, milestone.node, epoch));
-            }
-            MilestoneKind::Violated { property } if violations.is_empty() => {
-                violations.push(Change::Violated(property))
-            }
-            _ => {}
-        }
-    }
+    let MilestoneChanges { faults_and_elections, crashed, violation } = milestone_changes(before, after, has_leaders);
+    changes.extend(faults_and_elections);
     changes.extend(last_messages(before, after));
 
     // For a log, requests are not reported, because their commits are.
@@ -100,8 +72,53 @@ pub fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
 
     changes.extend(protocol_progress(before, after));
     changes.extend(decisions(before, after));
-    changes.extend(violations);
+    changes.extend(violation);
     changes
+}
+
+/// What the trace's milestones report between two snapshots.
+struct MilestoneChanges {
+    faults_and_elections: Vec<Change>,
+    crashed: NodeSet,
+    /// The first violation, which is reported after all other changes.
+    violation: Option<Change>,
+}
+
+fn milestone_changes(before: &Snapshot, after: &Snapshot, has_leaders: bool) -> MilestoneChanges {
+    let world = &after.world;
+    let events = before.world.events()..world.events();
+    let changes_links =
+        |kind| matches!(kind, EventKind::Partition | EventKind::Heal | EventKind::Cut | EventKind::Join);
+    let last_link_change = run::faults(world).rfind(|(_, fault)| changes_links(fault.kind)).map(|(event, _)| event);
+    let mut milestones =
+        Vec::from_iter(world.trace().milestones.iter().filter(|milestone| events.contains(&milestone.event)));
+    // The trace records a restart after the actions of the restarted node, so sort faults first within an event.
+    milestones.sort_by_key(|milestone| (milestone.event, milestone.kind != MilestoneKind::Fault));
+
+    let mut changes = Vec::new();
+    let mut crashed = NodeSet::default();
+    let mut violation = None;
+    for milestone in milestones {
+        let event = world.trace().events[milestone.event as usize];
+        match milestone.kind {
+            MilestoneKind::Fault if event.kind == EventKind::Partition && last_link_change == Some(milestone.event) => {
+                changes.push(Change::Partitioned(after.sides()));
+            }
+            MilestoneKind::Fault if turning_points::is_shown(&event) => {
+                if matches!(event.kind, EventKind::Crash | EventKind::Wipe) {
+                    crashed.insert(event.node);
+                }
+                changes.push(Change::Faults(vec![event]));
+            }
+            MilestoneKind::Elected { epoch } if has_leaders => {
+                changes.push(Change::Leads { node: milestone.node, epoch });
+                changes.extend(reproposals(before, after, milestone.node, epoch));
+            }
+            MilestoneKind::Violated { property } if violation.is_none() => violation = Some(Change::Violated(property)),
+            _ => {}
+        }
+    }
+    MilestoneChanges { faults_and_elections: changes, crashed, violation }
 }
 
 fn user_requests(world: &World, events: &Range<u32>) -> Vec<Change> {

@@ -20,6 +20,7 @@ use consensus_engine::protocol::NodeId;
 use labels::Labeller;
 use mark::sign_size;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 
 /// The fraction of the gutter that paths leave free at its left edge, except during a beat.
 const DEFAULT_MARGIN: f64 = 0.1;
@@ -176,22 +177,14 @@ impl Flow {
                 // Start where the path emerges from behind the sender's inbox.
                 first = (first + gutter.inbox_width(message.from) / arc.length()).min(last);
             }
+            // In a beat, the icon comes to rest halfway. Otherwise, it shows how far the message has travelled.
             let preferred = if in_beat { last.min(0.5) } else { first + (last - first) * message.part };
             let mut fraction = preferred;
 
             let avoids_overlap = traffic.still && (message.sign.glyph != Glyph::Plain || marks.len() <= DETAILED);
             if avoids_overlap {
                 let (min, max) = if in_beat { (0.0, 1.0) } else { order_preserving_range(message, &placed) };
-                fraction = preferred.max(min).min(max);
-                for sign in signs_by_size(&message.sign) {
-                    mark = Mark::new(gutter, &sign);
-                    if let Some(free) = mark.nearest_free(gutter, arc, stop, preferred, occupied)
-                        && (min..=max).contains(&free)
-                    {
-                        fraction = free;
-                        break;
-                    }
-                }
+                (mark, fraction) = fit_mark(gutter, message, arc, preferred, min..=max, occupied);
                 placed.push((message, fraction));
                 occupied.push(mark.area_at(gutter, arc, fraction));
             }
@@ -274,4 +267,27 @@ fn signs_by_size(sign: &Sign) -> [Sign; 3] {
     let without_vote = Sign { vote: None, ..sign.clone() };
     let arrowhead = Sign { glyph: Glyph::Plain, ..without_vote.clone() };
     [sign.clone(), without_vote, arrowhead]
+}
+
+/// Returns the largest mark for `message` that avoids `occupied`, and its location as a fraction of `arc` within
+/// `allowed`. If none fits, returns the smallest mark, as close to `preferred` as allowed.
+fn fit_mark(
+    gutter: &Gutter,
+    message: &Moving,
+    arc: &Arc,
+    preferred: f64,
+    allowed: RangeInclusive<f64>,
+    occupied: &[Rect],
+) -> (Mark, f64) {
+    let stop = loss_fraction(gutter, arc, message);
+    let mut mark = Mark::new(gutter, &message.sign);
+    for sign in signs_by_size(&message.sign) {
+        mark = Mark::new(gutter, &sign);
+        if let Some(free) = mark.nearest_free(gutter, arc, stop, preferred, occupied)
+            && allowed.contains(&free)
+        {
+            return (mark, free);
+        }
+    }
+    (mark, preferred.max(*allowed.start()).min(*allowed.end()))
 }
