@@ -19,6 +19,14 @@ pub struct PersistentMap<K, V = ()> {
     chunks: Arc<Vec<Chunk<K, V>>>,
 }
 
+/// Where a key is stored, or where it would be inserted.
+struct Location {
+    chunk: usize,
+    /// The index within the chunk.
+    index: usize,
+    found: bool,
+}
+
 impl<K, V> Default for PersistentMap<K, V> {
     fn default() -> Self {
         PersistentMap { chunks: Arc::default() }
@@ -32,13 +40,15 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
     }
 
     /// Returns the chunk and the index at which `key` is or belongs, and whether it is there.
-    fn find(&self, key: &K) -> (usize, usize, bool) {
-        let Some(last_chunk) = self.chunks.len().checked_sub(1) else { return (0, 0, false) };
+    fn find(&self, key: &K) -> Location {
+        let Some(last_chunk) = self.chunks.len().checked_sub(1) else {
+            return Location { chunk: 0, index: 0, found: false };
+        };
         // Fast path: most keys are greater than or equal to the current maximum.
         let last_index = self.chunks[last_chunk].len() - 1;
         match self.chunks[last_chunk][last_index].0.cmp(key) {
-            Ordering::Less => return (last_chunk, last_index + 1, false),
-            Ordering::Equal => return (last_chunk, last_index, true),
+            Ordering::Less => return Location { chunk: last_chunk, index: last_index + 1, found: false },
+            Ordering::Equal => return Location { chunk: last_chunk, index: last_index, found: true },
             Ordering::Greater => {}
         }
         // Other keys are usually near the end, so run an exponential search backwards from the last chunk.
@@ -51,32 +61,37 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
         }
         let chunk = start + self.chunks[start..end].partition_point(|chunk| chunk[0].0 <= *key).saturating_sub(1);
         match self.chunks[chunk].binary_search_by(|(other, _)| other.cmp(key)) {
-            Ok(index) => (chunk, index, true),
-            Err(index) => (chunk, index, false),
+            Ok(index) => Location { chunk, index, found: true },
+            Err(index) => Location { chunk, index, found: false },
         }
     }
 
     /// Returns the value of `key`.
     pub fn get(&self, key: &K) -> Option<&V> {
-        let (chunk, index, found) = self.find(key);
+        let Location { chunk, index, found } = self.find(key);
         found.then(|| &self.chunks[chunk][index].1)
     }
 
     /// Returns a mutable reference to the value of `key`.
     pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
-        let (chunk, index, found) = self.find(key);
-        found.then(|| &mut Arc::make_mut(&mut Arc::make_mut(&mut self.chunks)[chunk])[index].1)
+        let Location { chunk, index, found } = self.find(key);
+        if !found {
+            return None;
+        }
+        let chunks = Arc::make_mut(&mut self.chunks);
+        let (_, value) = &mut Arc::make_mut(&mut chunks[chunk])[index];
+        Some(value)
     }
 
     /// Returns whether the map has `key`.
     pub fn contains(&self, key: &K) -> bool {
-        self.find(key).2
+        self.find(key).found
     }
 
     /// Inserts `value` if `key` is absent. Returns a mutable reference to the stored value, and whether the key was
     /// already present.
     pub fn entry(&mut self, key: K, value: V) -> (&mut V, bool) {
-        let (mut chunk, mut index, found) = self.find(&key);
+        let Location { mut chunk, mut index, found } = self.find(&key);
         let chunks = Arc::make_mut(&mut self.chunks);
         if chunks.is_empty() {
             chunks.push(Arc::default());
@@ -108,7 +123,7 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
 
     /// Removes `key` and returns its value.
     pub fn remove(&mut self, key: &K) -> Option<V> {
-        let (chunk, index, found) = self.find(key);
+        let Location { chunk, index, found } = self.find(key);
         if !found {
             return None;
         }
@@ -123,14 +138,14 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
 
     /// Returns all entries from `key` on, in order.
     pub fn from(&self, key: K) -> impl Iterator<Item = (&K, &V)> {
-        let (chunk, index, _) = self.find(&key);
+        let Location { chunk, index, .. } = self.find(&key);
         let rest = self.chunks.iter().skip(chunk).flat_map(|entries| entries.iter());
         rest.skip(index).map(|(key, value)| (key, value))
     }
 
     /// Returns the last entry before `key`.
     pub fn before(&self, key: &K) -> Option<(&K, &V)> {
-        let (chunk, index, _) = self.find(key);
+        let Location { chunk, index, .. } = self.find(key);
         let (key, value) = match index.checked_sub(1) {
             Some(index) => &self.chunks[chunk][index],
             None => self.chunks[chunk.checked_sub(1)?].last()?,

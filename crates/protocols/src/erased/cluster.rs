@@ -87,7 +87,7 @@ pub trait Cluster {
         Vec::new()
     }
     /// See [`Inspect::log_entry`].
-    fn log_entry(&self, node: NodeId, position: u64) -> Option<LogEntry>;
+    fn log_entry(&self, node: NodeId, index: u64) -> Option<LogEntry>;
     /// Makes a [Byzantine node](liars) start equivocating, if it is up and has not started yet.
     fn begin_to_lie(&mut self, _node: NodeId) {}
     /// Returns the summary and the role of a Byzantine node's second twin.
@@ -95,11 +95,11 @@ pub trait Cluster {
         None
     }
     /// Returns an entry of the log of a Byzantine node's second twin.
-    fn second_log_entry(&self, _node: NodeId, _position: u64) -> Option<LogEntry> {
+    fn second_log_entry(&self, _node: NodeId, _index: u64) -> Option<LogEntry> {
         None
     }
-    /// Returns the entries after `position` that a crashed node has on its disk. It recovers them when it restarts.
-    fn on_disk(&self, node: NodeId, position: u64) -> Vec<LogEntry>;
+    /// Returns the entries after the index `after` that a crashed node will recover from its disk.
+    fn on_disk(&self, node: NodeId, after: u64) -> Vec<LogEntry>;
     /// Returns the same entries as [`Cluster::on_disk`] by their indexes, and also the [retained](Inspect::retained_entries) ones
     /// and those after an empty slot or a snapshot.
     #[doc(hidden)]
@@ -127,7 +127,7 @@ pub trait Cluster {
     /// See [`Inspect::waits`].
     fn waits(&self, node: NodeId) -> Vec<Wait>;
     /// See [`Inspect::holders`].
-    fn holders(&self, node: NodeId, position: u64) -> Option<Quorum>;
+    fn holders(&self, node: NodeId, index: u64) -> Option<Quorum>;
     /// See [`Inspect::counted_index`].
     #[doc(hidden)]
     fn counted_index(&self, _node: NodeId, index: u64) -> u64 {
@@ -354,8 +354,8 @@ impl<P: Inspect> Cluster for Nodes<P> {
         self.state(node).map_or_else(Vec::new, P::data)
     }
 
-    fn log_entry(&self, node: NodeId, position: u64) -> Option<LogEntry> {
-        self.state(node)?.log_entry(position)
+    fn log_entry(&self, node: NodeId, index: u64) -> Option<LogEntry> {
+        self.state(node)?.log_entry(index)
     }
 
     fn begin_to_lie(&mut self, node: NodeId) {
@@ -368,14 +368,14 @@ impl<P: Inspect> Cluster for Nodes<P> {
         self.state(node)?.second_summary(&self.config)
     }
 
-    fn second_log_entry(&self, node: NodeId, position: u64) -> Option<LogEntry> {
-        self.state(node)?.second_log_entry(position)
+    fn second_log_entry(&self, node: NodeId, index: u64) -> Option<LogEntry> {
+        self.state(node)?.second_log_entry(index)
     }
 
-    fn on_disk(&self, node: NodeId, position: u64) -> Vec<LogEntry> {
+    fn on_disk(&self, node: NodeId, after: u64) -> Vec<LogEntry> {
         let state = self.restarted(node);
         let last = state.summary(&self.config).last;
-        (position + 1..=last).map_while(|position| state.log_entry(position)).collect()
+        (after + 1..=last).map_while(|index| state.log_entry(index)).collect()
     }
 
     fn log_on_disk(&self, node: NodeId, after: u64) -> BTreeMap<u64, LogEntry> {
@@ -415,8 +415,8 @@ impl<P: Inspect> Cluster for Nodes<P> {
         self.state(node).map_or_else(Vec::new, |state| state.waits(&self.config))
     }
 
-    fn holders(&self, node: NodeId, position: u64) -> Option<Quorum> {
-        self.state(node)?.holders(&self.config, position)
+    fn holders(&self, node: NodeId, index: u64) -> Option<Quorum> {
+        self.state(node)?.holders(&self.config, index)
     }
 
     fn counted_index(&self, node: NodeId, index: u64) -> u64 {

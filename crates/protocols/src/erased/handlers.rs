@@ -123,7 +123,7 @@ pub trait ErasedProtocol: Send + Sync {
         self.summary(state).committed
     }
     /// See [`Inspect::log_entry`].
-    fn log_entry(&self, state: u32, position: u64) -> Option<LogEntry>;
+    fn log_entry(&self, state: u32, index: u64) -> Option<LogEntry>;
     /// See [`Message::fields`].
     fn message_fields(&self, message: u32, value: &dyn Fn(Value) -> String) -> Vec<(&'static str, String)>;
     /// Returns the variables of a state with their values as text. See [`Inspect::variables`].
@@ -311,8 +311,8 @@ impl<P: Inspect + Reductions> ErasedProtocol for Handlers<P> {
         self.states.get(state).summary(&self.config)
     }
 
-    fn log_entry(&self, state: u32, position: u64) -> Option<LogEntry> {
-        self.states.get(state).log_entry(position)
+    fn log_entry(&self, state: u32, index: u64) -> Option<LogEntry> {
+        self.states.get(state).log_entry(index)
     }
 
     fn message_fields(&self, message: u32, value: &dyn Fn(Value) -> String) -> Vec<(&'static str, String)> {

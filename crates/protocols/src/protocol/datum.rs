@@ -8,7 +8,7 @@ use super::{NodeId, NodeSet, Value};
 pub enum Datum {
     /// The variable is not set.
     Unset,
-    /// An epoch, a position or a count.
+    /// An epoch, an index or a count.
     Number(u64),
     Node(NodeId),
     Nodes(NodeSet),

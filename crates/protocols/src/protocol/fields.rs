@@ -13,7 +13,7 @@ pub enum FieldValue {
     None,
     /// `true` or `false`.
     Flag(bool),
-    /// An epoch, a position or a count.
+    /// An epoch, an index or a count.
     Number(u64),
     Node(NodeId),
     /// A value without its client.

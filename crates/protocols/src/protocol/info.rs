@@ -325,12 +325,14 @@ impl ProtocolInfo {
         if !self.settings.iter().any(|setting| setting.name == "f") {
             return None;
         }
-        match given.iter().find(|(name, _)| *name == "f") {
-            Some((_, SettingValue::Integer(f @ 1..))) => Some(*f as usize),
-            _ if (self.timing, self.problem) == (TimingModel::Synchronous, Problem::Replication) => {
-                Some(nodes.saturating_sub(1))
-            }
-            _ => Some(nodes.saturating_sub(1) / 2),
+
+        // The value 0 selects the default.
+        if let Some((_, SettingValue::Integer(f @ 1..))) = given.iter().find(|(name, _)| *name == "f") {
+            return Some(*f as usize);
         }
+
+        let all_but_one = nodes.saturating_sub(1);
+        let is_synchronous_log = self.timing == TimingModel::Synchronous && self.problem == Problem::Replication;
+        if is_synchronous_log { Some(all_but_one) } else { Some(all_but_one / 2) }
     }
 }

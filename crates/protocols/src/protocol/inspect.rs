@@ -93,7 +93,7 @@ pub trait Inspect: Protocol {
         Vec::new()
     }
     /// Returns the contents of a message that this node has sent. Example: a message of Zab names a transaction by its
-    /// zxid, and its sender knows the position.
+    /// zxid, and its sender knows the index.
     fn contents_of(&self, message: &Self::Message) -> Contents {
         message.contents()
     }
@@ -118,11 +118,11 @@ pub struct NodeSummary {
     pub leads: bool,
     /// The term, ballot, epoch or view; 0 if the protocol has none.
     pub epoch: u64,
-    /// The first position in the log; 1 unless the log has been compacted.
+    /// The first index in the log; 1 unless the log has been compacted.
     pub first: u64,
-    /// The last position in the log; 0 if the log is empty.
+    /// The last index in the log; 0 if the log is empty.
     pub last: u64,
-    /// The last position that the node knows to be committed.
+    /// The last index that the node knows to be committed.
     pub committed: u64,
     /// The leader, as far as the node knows.
     pub leader: Option<NodeId>,
@@ -184,6 +184,6 @@ pub enum Wait {
     Node { what: &'static str, node: NodeId },
     /// Message `number` of `from`, which precedes the messages that have arrived.
     Gap { from: NodeId, number: u64 },
-    /// A position that is empty while later ones are filled.
+    /// An index that is empty while later ones are filled.
     Slot { position: u64 },
 }

@@ -63,7 +63,7 @@ pub enum Fact {
     /// The log of the node now has `command` of `epoch` at `position`, in place of an earlier entry if there was one.
     /// Later entries stay.
     Appends { position: u64, epoch: u64, command: Command },
-    /// The node removed all entries from position `from` on.
+    /// The node removed all entries from index `from` on.
     Truncates { from: u64 },
     /// A snapshot replaces the entries up to `position`. Later entries stay.
     Compacts { position: u64 },
@@ -71,7 +71,7 @@ pub enum Fact {
     Commits { position: u64 },
     /// The node knows that `members` are the members of the cluster from `position` on.
     Members { position: u64, members: NodeSet },
-    /// A proposer proposes `command` in `ballot` at `position` (Paxos 2a). The position is 1 if one value is decided.
+    /// A proposer proposes `command` in `ballot` at `position` (Paxos 2a). The index is 1 if one value is decided.
     Proposes { position: u64, ballot: u64, command: Command },
     /// An acceptor accepts `command` in `ballot` at `position` (Paxos 2b).
     Accepts { position: u64, ballot: u64, command: Command },
@@ -216,7 +216,7 @@ impl<'a, P: Protocol> Context<'a, P> {
 
     /// Hands `command` to the application at `position`, and answers its client if the client has asked this node.
     ///
-    /// A node delivers positions 1, 2, 3, … without a gap. In consensus on one value, delivery at position 1 is the decision.
+    /// A node delivers indexes 1, 2, 3, … without a gap. In consensus on one value, delivery at index 1 is the decision.
     /// In broadcasts, each node counts its own deliveries.
     pub fn deliver(&mut self, position: u64, command: Command) {
         self.effects.push(Effect::Deliver { position, command });
@@ -249,7 +249,7 @@ impl<'a, P: Protocol> Context<'a, P> {
         SnapshotRef { taken_by: me, position }
     }
 
-    /// Replaces the state of the application by a snapshot. Delivery continues after the snapshot's position.
+    /// Replaces the state of the application by a snapshot. Delivery continues after the snapshot's index.
     pub fn install_snapshot(&mut self, snapshot: SnapshotRef) {
         self.effects.push(Effect::InstallSnapshot(snapshot));
     }
@@ -400,7 +400,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + Send + Sync + 'static {
     fn configure(setup: &Setup<'_>) -> Result<Self::Config, String>;
     /// Starts a node, for the first time or after a crash, using only the state on its disk.
     ///
-    /// The application is empty after a restart: the node delivers its commands again, from position 1.
+    /// The application is empty after a restart: the node delivers its commands again, from index 1.
     fn start(config: &Self::Config, me: NodeId, stable: &Self::Stable, ctx: &mut Context<Self>) -> Self;
     /// Handles a message.
     fn on_message(&mut self, config: &Self::Config, from: NodeId, message: Self::Message, ctx: &mut Context<Self>);

@@ -137,6 +137,7 @@ impl<P: Protocol> Twins<P> {
                 }
                 Effect::Redirect { .. } => ctx.effects.push(effect),
                 Effect::Observe(fact) if twin == 0 && fact.is_about_leader() => ctx.effects.push(effect),
+                // An equivocating node delivers nothing, answers no client, and reports no other facts.
                 _ if equivocates => {}
                 _ => ctx.effects.push(effect),
             }
@@ -209,10 +210,15 @@ impl<P: Protocol> Protocol for Twins<P> {
         let bit = 1 << timer.index();
         let [first_armed, second_armed] = self.armed.map(|armed| armed & bit != 0);
         // A timer that neither twin has armed goes to the first twin.
-        let is_due = [first_armed || !second_armed, second_armed];
+        let fires_at_first = first_armed || !second_armed;
         self.armed = self.armed.map(|armed| armed & !bit);
-        for twin in (0..2).filter(|twin| is_due[usize::from(*twin)]) {
-            self.run(&config.liars, twin, ctx, |state, ctx| state.on_timer(&config.inner, timer, ctx));
+
+        let fire = |state: &mut P, ctx: &mut Context<P>| state.on_timer(&config.inner, timer, ctx);
+        if fires_at_first {
+            self.run(&config.liars, 0, ctx, fire);
+        }
+        if second_armed {
+            self.run(&config.liars, 1, ctx, fire);
         }
     }
 
@@ -239,8 +245,8 @@ impl<P: Inspect> Inspect for Twins<P> {
         self.second.as_ref().map(|twin| (twin.summary(&config.inner), twin.role(&config.inner)))
     }
 
-    fn second_log_entry(&self, position: u64) -> Option<LogEntry> {
-        self.second.as_ref()?.log_entry(position)
+    fn second_log_entry(&self, index: u64) -> Option<LogEntry> {
+        self.second.as_ref()?.log_entry(index)
     }
 
     fn role(&self, config: &Self::Config) -> NodeRole {
@@ -252,8 +258,8 @@ impl<P: Inspect> Inspect for Twins<P> {
         if first_armed { self.first.timer_purpose(&config.inner, timer) } else { TimerPurpose::Other }
     }
 
-    fn log_entry(&self, position: u64) -> Option<LogEntry> {
-        self.first.log_entry(position)
+    fn log_entry(&self, index: u64) -> Option<LogEntry> {
+        self.first.log_entry(index)
     }
 
     fn variables(&self, value: &dyn Fn(Value) -> String) -> Vec<Variable> {
@@ -280,8 +286,8 @@ impl<P: Inspect> Inspect for Twins<P> {
         if self.second.is_some() { Vec::new() } else { self.first.waits(&config.inner) }
     }
 
-    fn holders(&self, config: &Self::Config, position: u64) -> Option<Quorum> {
-        if self.second.is_some() { None } else { self.first.holders(&config.inner, position) }
+    fn holders(&self, config: &Self::Config, index: u64) -> Option<Quorum> {
+        if self.second.is_some() { None } else { self.first.holders(&config.inner, index) }
     }
 
     fn counted_index(&self, config: &Self::Config, index: u64) -> u64 {

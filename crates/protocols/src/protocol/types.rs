@@ -228,7 +228,7 @@ pub struct Command {
 }
 
 impl Command {
-    /// The command that does nothing. It fills a position and is delivered, but the state machine ignores it.
+    /// The command that does nothing. It fills an index and is delivered, but the state machine ignores it.
     pub const NOOP: Command = Command { client: ClientId(u32::MAX), serial: 0, value: Value(u32::MAX) };
 
     /// Returns whether this is [`Command::NOOP`].
@@ -243,6 +243,6 @@ impl Command {
 pub struct SnapshotRef {
     /// The node that took it.
     pub taken_by: NodeId,
-    /// The last position that it includes.
+    /// The last index that it includes.
     pub position: u64,
 }

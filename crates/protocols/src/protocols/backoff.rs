@@ -3,6 +3,9 @@
 use crate::protocol::known_settings::BACKOFF_MAX_MS;
 use crate::protocol::{SettingsError, Setup};
 
+/// The limit on doublings, which keeps the factor from overflowing.
+const MAX_DOUBLINGS: u64 = 20;
+
 /// The range from which a wait is drawn. It doubles after each attempt, up to a bound.
 #[derive(Clone, Copy, Debug)]
 pub struct Backoff {
@@ -25,11 +28,12 @@ impl Backoff {
 
     /// Returns the range after this many doublings, in microseconds.
     pub fn wait(self, doublings: u64) -> (u64, u64) {
-        let factor = 1u64 << doublings.min(20);
-        let high = self.first.1.saturating_mul(factor).min(self.longest);
+        let factor = 1u64 << doublings.min(MAX_DOUBLINGS);
+        let (initial_low, initial_high) = self.first;
+        let high = initial_high.saturating_mul(factor).min(self.longest);
         // After a doubling, the lower end is at most half the upper one, so that the wait stays random.
-        let max_low = (high / 2).max(self.first.0);
-        let low = self.first.0.saturating_mul(factor).min(max_low);
+        let max_low = (high / 2).max(initial_low);
+        let low = initial_low.saturating_mul(factor).min(max_low);
         (low, high)
     }
 }

@@ -21,14 +21,14 @@ impl EpochLog {
         self.clients.has(command)
     }
 
-    pub fn entry(&self, position: u64) -> Option<LogEntry> {
-        let offset = usize::try_from(position.checked_sub(1)?).ok()?;
+    pub fn entry(&self, index: u64) -> Option<LogEntry> {
+        let offset = usize::try_from(index.checked_sub(1)?).ok()?;
         self.entries.get(offset).copied()
     }
 
-    /// Returns the entries after `position`.
-    pub fn after(&self, position: u64) -> impl Iterator<Item = LogEntry> {
-        self.entries.from(position.min(self.len()) as usize).copied()
+    /// Returns the entries after `index`.
+    pub fn after(&self, index: u64) -> impl Iterator<Item = LogEntry> {
+        self.entries.from(index.min(self.len()) as usize).copied()
     }
 
     /// Appends and delivers a command, unless it is delivered already.

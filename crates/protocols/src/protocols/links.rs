@@ -8,7 +8,7 @@
 //! - The interval between retransmissions to an unresponsive node grows up to [`LONGEST_SILENCE_US`]. The sender never
 //!   gives up, so that a restarted node receives everything. At most [`WINDOW`] messages, the oldest first, are
 //!   retransmitted to one node at a time.
-//! - The receiver recognises duplicates by the identity of the broadcast message (origin and number, or position). It
+//! - The receiver recognises duplicates by the identity of the broadcast message (origin and number, or index). It
 //!   acknowledges them again, because the first acknowledgement may be lost.
 //!
 //! A node numbers its messages from 1, with one number for all receivers of a message. Protocols only send what is on
@@ -33,6 +33,9 @@ pub const LONGEST_SILENCE_US: u64 = 2_000_000;
 
 /// The maximum number of messages that are retransmitted to one node at the same time.
 pub const WINDOW: u32 = 64;
+
+/// The limit on the back-off, which keeps its doubling from overflowing.
+const MAX_BACK_OFF_ROUNDS: u64 = 1 << 10;
 
 /// Whether unacknowledged messages are retransmitted.
 pub const RETRANSMIT: Setting = Setting::flag(known_settings::RETRANSMIT, true)
@@ -67,7 +70,8 @@ impl LinkConfig {
     /// Reads [`RETRANSMIT`] and [`RETRANSMIT_MS`].
     pub fn read(setup: &Setup<'_>) -> LinkConfig {
         let timeout = setup.timeout_us(RETRANSMIT_MS.name);
-        let max_back_off = (LONGEST_SILENCE_US / timeout.1.max(1)).clamp(1, 1 << 10) as u16;
+        let (_, longest_round_us) = timeout;
+        let max_back_off = (LONGEST_SILENCE_US / longest_round_us.max(1)).clamp(1, MAX_BACK_OFF_ROUNDS) as u16;
         LinkConfig { retransmit: setup.flag(RETRANSMIT.name), timeout, max_back_off }
     }
 }
@@ -231,15 +235,7 @@ impl<M: Clone> Links<M> {
         ctx: &mut Context<'_, P>,
     ) {
         let elapsed_rounds = std::mem::take(&mut self.armed);
-        let mut due = NodeSet::default();
-        for (node, peer) in NodeId::all(self.peers.len()).zip(&mut self.peers) {
-            if peer.unacked > 0 {
-                peer.wait = peer.wait.saturating_sub(elapsed_rounds);
-                if peer.wait == 0 {
-                    due.insert(node);
-                }
-            }
-        }
+        let due = self.count_down(elapsed_rounds);
         let retransmitted = self.retransmit(due, ctx);
         if retransmitted.is_empty() {
             ctx.report(rule::NOT_DUE, ());
@@ -256,6 +252,20 @@ impl<M: Clone> Links<M> {
             }
         }
         self.resume(config, ctx);
+    }
+
+    /// Subtracts `elapsed_rounds` from the wait of each peer with pending messages. Returns the peers that are now due.
+    fn count_down(&mut self, elapsed_rounds: u16) -> NodeSet {
+        let mut due = NodeSet::default();
+        for (node, peer) in NodeId::all(self.peers.len()).zip(&mut self.peers) {
+            if peer.unacked > 0 {
+                peer.wait = peer.wait.saturating_sub(elapsed_rounds);
+                if peer.wait == 0 {
+                    due.insert(node);
+                }
+            }
+        }
+        due
     }
 
     /// Retransmits the oldest pending messages to each node of `due`, at most [`WINDOW`] to each. Returns the nodes

@@ -47,7 +47,7 @@ impl BenOr {
         if let Some(message) = self.decision_message() {
             ctx.send_each(self.all_nodes().difference(self.known), &message);
         }
-        ctx.set_timer(Retry, DECIDED_RETRY_FACTOR * config.retry.0, DECIDED_RETRY_FACTOR * config.retry.1);
+        arm_announcement_timer(config, ctx);
     }
 
     /// Sends the decision to a node that is still in a round.
@@ -79,7 +79,7 @@ impl BenOr {
             ctx.report(rule::LEARN, (value, from));
             self.learn(value, ctx);
             // The sender is already announcing the decision, so this node waits for its timer.
-            ctx.set_timer(Retry, DECIDED_RETRY_FACTOR * config.retry.0, DECIDED_RETRY_FACTOR * config.retry.1);
+            arm_announcement_timer(config, ctx);
         }
         self.known = self.known.union(known);
         self.known.insert(from);
@@ -97,4 +97,10 @@ impl BenOr {
             self.answer_with_decision(config, from, ctx);
         }
     }
+}
+
+/// Schedules the next announcement of the decision.
+fn arm_announcement_timer(config: &Config, ctx: &mut Context<BenOr>) {
+    let (min_us, max_us) = config.retry;
+    ctx.set_timer(Retry, DECIDED_RETRY_FACTOR * min_us, DECIDED_RETRY_FACTOR * max_us);
 }

@@ -230,10 +230,10 @@ impl Inspect for BenOr {
         ]
     }
 
-    fn log_entry(&self, position: u64) -> Option<LogEntry> {
+    fn log_entry(&self, index: u64) -> Option<LogEntry> {
         let Disk { round, estimate, decided, .. } = self.disk;
         let value = decided.or((round > 0).then_some(estimate))?;
-        (position == 1).then_some(LogEntry { epoch: round, command: command(value) })
+        (index == 1).then_some(LogEntry { epoch: round, command: command(value) })
     }
 
     fn variables(&self, value: &dyn Fn(Value) -> String) -> Vec<Variable> {

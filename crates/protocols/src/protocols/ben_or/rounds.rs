@@ -99,7 +99,7 @@ impl BenOr {
         }
         let index = BINARY.iter().position(|bit| Some(*bit) == value).unwrap_or(NO_VALUE);
         self.proposals[index].insert(from);
-        ctx.report(rule::COUNT_PROPOSAL, (self.proposals[0], self.proposals[1], self.proposals[2], config.need));
+        ctx.report(rule::COUNT_PROPOSAL, (self.proposals[0], self.proposals[1], self.proposals[NO_VALUE], config.need));
         if self.disk.proposal.is_some() && union(&self.proposals).len() >= config.need {
             self.end_round(config, ctx);
         }
@@ -146,5 +146,7 @@ impl BenOr {
 /// Returns a coin that is the same for all nodes: one bit of a list that is fixed in advance, as in M. Rabin,
 /// *Randomized Byzantine generals*, FOCS 1983.
 fn global_coin(round: u64) -> usize {
-    (round.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 40 & 1) as usize
+    // Hash the round by multiplying it by 2⁶⁴ divided by the golden ratio, and take one of the well-mixed upper bits.
+    let hash = round.wrapping_mul(0x9e37_79b9_7f4a_7c15);
+    ((hash >> 40) & 1) as usize
 }

@@ -57,8 +57,8 @@ impl Inspect for BenOrLog {
         TimerPurpose::Retransmit
     }
 
-    fn log_entry(&self, position: u64) -> Option<LogEntry> {
-        self.log.entry(position)
+    fn log_entry(&self, index: u64) -> Option<LogEntry> {
+        self.log.entry(index)
     }
 
     fn data(&self) -> Vec<(&'static str, Datum)> {

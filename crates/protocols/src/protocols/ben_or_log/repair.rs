@@ -7,6 +7,13 @@ use crate::protocols::links::Retransmit;
 /// The maximum number of steps that a node retransmits in reply to one `Status`.
 const MAX_RESENT_STEPS: usize = 5;
 
+/// Whether a status message asks for the receiver's status, or answers such a request.
+#[derive(Clone, Copy)]
+enum StatusKind {
+    Request,
+    Reply,
+}
+
 impl BenOrLog {
     /// Returns the peers whose message for the current step is missing, and those that may be in another epoch.
     fn out_of_sync_peers(&self) -> NodeSet {
@@ -27,7 +34,8 @@ impl BenOrLog {
         self.is_timer_armed = is_needed;
     }
 
-    fn status(&self, asks: bool) -> Message {
+    fn status(&self, kind: StatusKind) -> Message {
+        let asks = matches!(kind, StatusKind::Request);
         Message::Status { epoch: self.epoch, step: self.step(), length: self.log.len(), asks }
     }
 
@@ -35,7 +43,7 @@ impl BenOrLog {
     pub(super) fn request_retransmission(&mut self, config: &Config, ctx: &mut Context<Self>) {
         let peers = self.out_of_sync_peers();
         ctx.report(rule::ASK, peers);
-        ctx.send_each(peers, &self.status(true));
+        ctx.send_each(peers, &self.status(StatusKind::Request));
         self.is_timer_armed = false;
         self.update_retransmit_timer(config, false, ctx);
     }
@@ -62,7 +70,7 @@ impl BenOrLog {
             }
         }
         if asks {
-            ctx.send(from, self.status(false));
+            ctx.send(from, self.status(StatusKind::Reply));
         }
     }
 }

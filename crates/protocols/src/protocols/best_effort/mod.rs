@@ -17,7 +17,7 @@
 //!
 //! Deviations from the book: the links (see [`super::links`]) retransmit a message until it is acknowledged, not for
 //! ever. Nodes also have a disk, which the crash-stop model lacks. A restarted node therefore never reuses a sequence
-//! number, and repeats its earlier deliveries from position 1.
+//! number, and repeats its earlier deliveries from index 1.
 
 pub mod pseudocode;
 

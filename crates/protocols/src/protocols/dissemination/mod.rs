@@ -6,7 +6,7 @@
 //! [`DeliveryRule`] of the protocol decides when the node delivers a message.
 //!
 //! After a restart, the protocol reads [`Disk::envelopes`] in order and applies its rule again. So it delivers the same
-//! messages in the same order from position 1. The links retransmit messages that may not have arrived. A node that has
+//! messages in the same order from index 1. The links retransmit messages that may not have arrived. A node that has
 //! lost its disk has also lost its sequence number, so the other nodes ignore its next messages as duplicates. A
 //! crash-stop algorithm does not survive that.
 

@@ -6,7 +6,7 @@ use crate::protocol::{Command, Context, Protocol};
 /// A sink for deliveries and for reports of pseudocode rules. Any `FnMut(Command)` is an outlet that discards the
 /// reports.
 pub trait Outlet {
-    /// Delivers `command` at the next position.
+    /// Delivers `command` at the next index.
     fn deliver(&mut self, command: Command);
     /// See [`Context::report`].
     fn report<const N: usize>(&mut self, _rule: TypedRule<N>, _operands: impl Operands<N>) {}

@@ -242,9 +242,9 @@ impl Inspect for FloodSet {
         ]
     }
 
-    fn log_entry(&self, position: u64) -> Option<LogEntry> {
+    fn log_entry(&self, index: u64) -> Option<LogEntry> {
         let command = *self.w.first()?;
-        (position == 1).then_some(LogEntry { epoch: u64::from(self.rounds.round), command })
+        (index == 1).then_some(LogEntry { epoch: u64::from(self.rounds.round), command })
     }
 
     fn variables(&self, value: &dyn Fn(Value) -> String) -> Vec<Variable> {

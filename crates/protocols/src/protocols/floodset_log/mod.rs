@@ -247,8 +247,8 @@ impl Inspect for FloodSetLog {
         TimerPurpose::RoundEnd
     }
 
-    fn log_entry(&self, position: u64) -> Option<LogEntry> {
-        self.log.entry(position)
+    fn log_entry(&self, index: u64) -> Option<LogEntry> {
+        self.log.entry(index)
     }
 
     fn data(&self) -> Vec<(&'static str, Datum)> {

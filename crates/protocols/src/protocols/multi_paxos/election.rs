@@ -94,8 +94,7 @@ impl MultiPaxos {
         for entry in self.log.entries(self.chosen + 1, self.log.last()) {
             merge_report(&mut reports, entry);
         }
-        let first = self.chosen + 1;
-        let last = reports.last().map_or(0, |entry| entry.slot);
+
         ctx.report(rule::LEAD, ballot);
         self.leader = Some(self.me);
         self.preemptions = 0;
@@ -104,6 +103,13 @@ impl MultiPaxos {
         set_quorum_check_timer(config, ctx);
         ctx.set_timer(MultiPaxosTimer::Heartbeat, config.heartbeat, config.heartbeat);
         ctx.send_each(self.peers(), &MultiPaxosMessage::Heartbeat { ballot, chosen: self.chosen });
+        self.propose_reported(config, &reports, ctx);
+    }
+
+    /// Proposes the reported command of each unchosen slot again, and a no-op for each gap between these slots.
+    fn propose_reported(&mut self, config: &Config, reports: &[Entry], ctx: &mut Context<Self>) {
+        let first = self.chosen + 1;
+        let last = reports.last().map_or(0, |entry| entry.slot);
         let mut reported = reports.iter().filter(|entry| entry.slot >= first).peekable();
         for slot in first..=last {
             let command = match reported.next_if(|entry| entry.slot == slot) {

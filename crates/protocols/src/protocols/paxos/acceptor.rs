@@ -51,6 +51,24 @@ impl Paxos {
         ctx.send(to, PaxosMessage::Promise { ballot, accepted });
     }
 
+    /// Persists `proposal` as accepted, and raises the promise to its ballot.
+    fn accept(&mut self, config: &Config, proposal: Proposal, ctx: &mut Context<Self>) {
+        let Proposal { ballot, command } = proposal;
+        let promised = self.disk.promised;
+        ctx.report(rule::ACCEPT, (command, ballot, promised));
+        // Paxos.tla, Phase2b: accepting raises maxBal as well.
+        let new_promise = if config.broken == Some(Broken::AcceptLeavesPromise) { promised } else { ballot };
+        if ballot > promised {
+            let applied_rule = if new_promise == ballot { rule::RAISE_PROMISE } else { rule::PROMISE_STAYS };
+            ctx.report(applied_rule, (promised, ballot));
+        }
+        self.write(Write::Acceptor { promised: new_promise, accepted: Some(proposal) }, ctx);
+        if new_promise > promised {
+            ctx.observe(Fact::Epoch { epoch: new_promise.0 });
+        }
+        ctx.observe(Fact::Accepts { position: 1, ballot: ballot.0, command });
+    }
+
     /// Accepts `proposal` unless a higher ballot was promised (§2.2, phase 2(b)), and notifies the learners (§2.3).
     pub(super) fn on_accept(&mut self, config: &Config, from: NodeId, proposal: Proposal, ctx: &mut Context<Self>) {
         let Proposal { ballot, command } = proposal;
@@ -65,18 +83,7 @@ impl Paxos {
             return;
         }
         if self.disk.accepted != Some(proposal) {
-            ctx.report(rule::ACCEPT, (command, ballot, promised));
-            // Paxos.tla, Phase2b: accepting raises maxBal as well.
-            let new_promise = if config.broken == Some(Broken::AcceptLeavesPromise) { promised } else { ballot };
-            if ballot > promised {
-                let applied_rule = if new_promise == ballot { rule::RAISE_PROMISE } else { rule::PROMISE_STAYS };
-                ctx.report(applied_rule, (promised, ballot));
-            }
-            self.write(Write::Acceptor { promised: new_promise, accepted: Some(proposal) }, ctx);
-            if new_promise > promised {
-                ctx.observe(Fact::Epoch { epoch: new_promise.0 });
-            }
-            ctx.observe(Fact::Accepts { position: 1, ballot: ballot.0, command });
+            self.accept(config, proposal, ctx);
             self.defer_to(config, from, ballot, ctx);
         } else {
             ctx.report(rule::ACCEPT_AGAIN, (command, ballot));

@@ -53,17 +53,8 @@ impl Paxos {
             ctx.report(rule::REPEATED_ACCEPTED, (from, ballot));
         }
         let acceptors = tally.acceptors;
-        let mut votes = acceptors.len() + usize::from(tally.duplicates);
-        let counts_all_ballots = config.broken == Some(Broken::CountPerValue);
-        // The correct protocol needs the count over all ballots only for its report.
-        if (counts_all_ballots || ctx.is_reporting()) && self.count_acceptors_of_value(proposal) > acceptors.len() {
-            if counts_all_ballots {
-                votes = self.count_acceptors_of_value(proposal);
-                ctx.report(rule::BALLOTS_ADDED, (command, votes));
-            } else {
-                ctx.report(rule::OTHER_BALLOTS, (command, ballot));
-            }
-        }
+        let votes = self.count_votes(config, &self.tallies[index], ctx);
+
         let required_votes = if config.broken == Some(Broken::DecideOnOne) { 1 } else { config.quorum };
         if votes < config.quorum {
             let applied_rule = if votes < required_votes { rule::NO_MAJORITY_YET } else { rule::MINORITY_SUFFICES };
@@ -74,6 +65,27 @@ impl Paxos {
             self.decide(proposal, Some(Fact::Learns { position: 1, ballot: ballot.0, command }), ctx);
             self.schedule_announcement(config, ballot, ctx);
         }
+    }
+
+    /// Returns the number of votes for the proposal of `tally`. Only a broken variant adds those of other ballots.
+    fn count_votes(&self, config: &Config, tally: &Tally, ctx: &mut Context<Self>) -> usize {
+        let votes_in_ballot = tally.acceptors.len() + usize::from(tally.duplicates);
+        let counts_all_ballots = config.broken == Some(Broken::CountPerValue);
+        // The correct protocol needs the count over all ballots only for its report.
+        if !counts_all_ballots && !ctx.is_reporting() {
+            return votes_in_ballot;
+        }
+
+        let Proposal { ballot, command } = tally.proposal;
+        let votes_in_all_ballots = self.count_acceptors_of_value(tally.proposal);
+        if votes_in_all_ballots > tally.acceptors.len() {
+            if counts_all_ballots {
+                ctx.report(rule::BALLOTS_ADDED, (command, votes_in_all_ballots));
+                return votes_in_all_ballots;
+            }
+            ctx.report(rule::OTHER_BALLOTS, (command, ballot));
+        }
+        votes_in_ballot
     }
 
     /// Returns the index of the tally of `proposal`, and inserts an empty tally if there is none.

@@ -12,6 +12,28 @@ use crate::protocol::{Command, Context, Fact, NodeId, NodeSet};
 /// In [`Broken::IdFirst`], the ballots of a node begin this many rounds above those of the node before it.
 const ROUNDS_PER_NODE: u64 = 1000;
 
+/// Returns the proposal to keep: the one `reported` by `from`, unless the `highest` one so far outranks it.
+fn merge_report(
+    config: &Config,
+    from: NodeId,
+    reported: Proposal,
+    highest: Option<Proposal>,
+    ctx: &mut Context<Paxos>,
+) -> Proposal {
+    let outranks_reported = |kept: &Proposal| reported.ballot <= kept.ballot && reported != *kept;
+    let Some(kept) = highest.filter(outranks_reported) else {
+        ctx.report(rule::HIGHEST_REPORT, (from, reported.command, reported.ballot));
+        return reported;
+    };
+
+    if config.broken == Some(Broken::AnyValue) {
+        ctx.report(rule::LOWER_REPORT_TAKEN, (reported.command, reported.ballot, kept.command, kept.ballot));
+        return reported;
+    }
+    ctx.report(rule::LOWER_REPORT, (from, reported.command, reported.ballot, kept.command, kept.ballot));
+    kept
+}
+
 /// Returns the value for phase 2: that of the `reported` proposal, or else the proposer's `own`.
 fn choose_value(
     config: &Config,
@@ -23,13 +45,20 @@ fn choose_value(
         ctx.report(rule::OWN_VALUE, own?);
         return own;
     };
+    let Some(own) = own else {
+        ctx.report(rule::KEEP_REPORTED_VALUE, (command, ballot));
+        return Some(command);
+    };
+
     let ignores_reported = config.broken == Some(Broken::OwnValue);
-    match own.filter(|own| own.value != command.value) {
-        Some(own) if ignores_reported => ctx.report(rule::INSIST, (own, command, ballot)),
-        Some(own) => ctx.report(rule::ADOPT_VALUE, (command, own, ballot)),
-        None => ctx.report(rule::KEEP_REPORTED_VALUE, (command, ballot)),
+    if own.value == command.value {
+        ctx.report(rule::KEEP_REPORTED_VALUE, (command, ballot));
+    } else if ignores_reported {
+        ctx.report(rule::INSIST, (own, command, ballot));
+    } else {
+        ctx.report(rule::ADOPT_VALUE, (command, own, ballot));
     }
-    Some(if ignores_reported { own.unwrap_or(command) } else { command })
+    if ignores_reported { Some(own) } else { Some(command) }
 }
 
 impl Paxos {
@@ -88,23 +117,7 @@ impl Paxos {
         promises.insert(from);
         ctx.report(rule::COUNT_PROMISE, (*promises, ballot, config.quorum));
         if let Some(reported) = accepted {
-            let outranked_by = highest.filter(|kept| reported.ballot <= kept.ballot && reported != *kept);
-            match outranked_by {
-                None => {
-                    ctx.report(rule::HIGHEST_REPORT, (from, reported.command, reported.ballot));
-                    *highest = Some(reported);
-                }
-                Some(kept) if config.broken == Some(Broken::AnyValue) => {
-                    ctx.report(
-                        rule::LOWER_REPORT_TAKEN,
-                        (reported.command, reported.ballot, kept.command, kept.ballot),
-                    );
-                    *highest = Some(reported);
-                }
-                Some(kept) => {
-                    ctx.report(rule::LOWER_REPORT, (from, reported.command, reported.ballot, kept.command, kept.ballot))
-                }
-            }
+            *highest = Some(merge_report(config, from, reported, *highest, ctx));
         }
         if promises.len() < config.quorum {
             return;

@@ -67,9 +67,9 @@ impl Inspect for Pbft {
         }
     }
 
-    fn log_entry(&self, position: u64) -> Option<LogEntry> {
-        let accepted = self.disk.accepted.get(&position).map(|&command| LogEntry { epoch: self.disk.view, command });
-        let offset = usize::try_from(position.checked_sub(1)?).ok()?;
+    fn log_entry(&self, index: u64) -> Option<LogEntry> {
+        let accepted = self.disk.accepted.get(&index).map(|&command| LogEntry { epoch: self.disk.view, command });
+        let offset = usize::try_from(index.checked_sub(1)?).ok()?;
         self.disk.log.get(offset).copied().or(accepted)
     }
 
@@ -142,18 +142,23 @@ impl Inspect for Pbft {
 
     fn waits(&self, config: &Config) -> Vec<Wait> {
         let quorum = |what, have| Wait::Quorum { what, epoch: self.disk.view, have, need: config.quorum };
-        let wait = match (self.view_change(), self.open()) {
-            // The replica is not blocked: no quorum has joined its view change, but it has no pending request, and
-            // still learns what the others execute.
-            (Some(senders), _) if senders.len() < config.quorum && self.pending.is_empty() => return Vec::new(),
-            (Some(senders), _) if senders.len() < config.quorum => quorum("VIEW-CHANGE messages", senders),
-            (Some(_), _) => Wait::Node { what: "NEW-VIEW", node: self.primary() },
-            (None, Some((number, command))) if self.is_prepared(number) => {
-                quorum("COMMIT messages", self.voters(number, Phase::Commit, command))
+
+        if let Some(senders) = self.view_change() {
+            if senders.len() >= config.quorum {
+                return vec![Wait::Node { what: "NEW-VIEW", node: self.primary() }];
             }
-            (None, Some((number, command))) => quorum("PREPARE messages", self.voters(number, Phase::Prepare, command)),
-            (None, None) => return Vec::new(),
-        };
-        vec![wait]
+            // Without a pending request, the replica is not blocked: it still learns what the others execute.
+            if self.pending.is_empty() {
+                return Vec::new();
+            }
+            return vec![quorum("VIEW-CHANGE messages", senders)];
+        }
+
+        let Some((number, command)) = self.open() else { return Vec::new() };
+        if self.is_prepared(number) {
+            vec![quorum("COMMIT messages", self.voters(number, Phase::Commit, command))]
+        } else {
+            vec![quorum("PREPARE messages", self.voters(number, Phase::Prepare, command))]
+        }
     }
 }

@@ -3,6 +3,13 @@
 use super::{Config, Message, Pbft, Timer, rule};
 use crate::protocol::{Context, NodeId, NodeSet};
 
+/// Whether a status message asks for the receiver's status, or answers such a request.
+#[derive(Clone, Copy)]
+enum StatusKind {
+    Request,
+    Reply,
+}
+
 impl Pbft {
     /// Returns all peers while this replica has unfinished work, and otherwise those that may be ahead or behind.
     fn out_of_sync_peers(&self) -> NodeSet {
@@ -26,7 +33,8 @@ impl Pbft {
         self.retry_armed_at = armed_at;
     }
 
-    fn status(&self, asks: bool) -> Message {
+    fn status(&self, kind: StatusKind) -> Message {
+        let asks = matches!(kind, StatusKind::Request);
         Message::Status { view: self.disk.view, changing: self.disk.changing, executed: self.executed(), asks }
     }
 
@@ -35,7 +43,7 @@ impl Pbft {
         self.retry_armed_at = None;
         let peers = self.out_of_sync_peers();
         ctx.report(rule::ASK, peers);
-        ctx.send_each(peers, &self.status(true));
+        ctx.send_each(peers, &self.status(StatusKind::Request));
         // In the paper, the client sends its request to all replicas, so that they all begin to wait for it.
         if let Some(&command) = self.pending.first() {
             ctx.send_each(self.others(), &Message::Request { command });
@@ -73,7 +81,7 @@ impl Pbft {
             }
         }
         if asks {
-            ctx.send(from, self.status(false));
+            ctx.send(from, self.status(StatusKind::Reply));
         }
     }
 }

@@ -25,7 +25,7 @@ impl Raft {
         let heard = std::mem::take(&mut leadership.heard);
         if self.is_majority(heard) {
             ctx.report(rule::QUORUM_ANSWERS, (heard, self.majority()));
-            ctx.set_timer(RaftTimer::Election, config.election.1, config.election.1);
+            arm_quorum_check_timer(config, ctx);
         } else {
             ctx.report(rule::QUORUM_SILENT, (heard, self.majority()));
             self.become_follower(config, None, ctx);
@@ -89,7 +89,7 @@ impl Raft {
         self.role = Role::Leader(Leadership::new(config.nodes, self.log.last_index()));
         ctx.observe(Fact::Leads { epoch: self.current_term.into() });
         if config.check_quorum {
-            ctx.set_timer(RaftTimer::Election, config.election.1, config.election.1);
+            arm_quorum_check_timer(config, ctx);
         } else {
             ctx.cancel_timer(RaftTimer::Election);
         }
@@ -296,4 +296,10 @@ impl Raft {
             self.start_election(config, ctx);
         }
     }
+}
+
+/// Schedules the leader's next quorum check, after the longest election timeout.
+fn arm_quorum_check_timer(config: &Config, ctx: &mut Context<Raft>) {
+    let (_, max_timeout) = config.election;
+    ctx.set_timer(RaftTimer::Election, max_timeout, max_timeout);
 }

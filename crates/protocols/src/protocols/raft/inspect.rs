@@ -82,8 +82,8 @@ impl Inspect for Raft {
         if config.broken == Some(Broken::VolatileTermAndVote) { &["currentTerm", "votedFor"] } else { &[] }
     }
 
-    fn log_entry(&self, position: u64) -> Option<LogEntry> {
-        entry_at(&self.log, position)
+    fn log_entry(&self, index: u64) -> Option<LogEntry> {
+        entry_at(&self.log, index)
     }
 
     /// Counts the node's log as accepted only while its last entry is of the node's current term. Once that entry is
@@ -128,18 +128,7 @@ impl Inspect for Raft {
             Role::PreCandidate { votes } => fields.push(Variable::volatile("pre-votes", format!("{votes:?}"))),
             Role::Candidate { votes } => fields.push(Variable::volatile("votes", format!("{votes:?}"))),
             Role::Leader(leadership) => {
-                let per_peer = |show: &dyn Fn(&super::Progress) -> String| {
-                    let peers = leadership.peers.iter().enumerate().filter(|(node, _)| *node != self.me.index());
-                    joined(peers.map(|(node, progress)| format!("n{node}: {}", show(progress))))
-                };
-                fields.push(Variable::volatile("nextIndex[]", per_peer(&|peer| peer.next_index.to_string())));
-                fields.push(Variable::volatile("matchIndex[]", per_peer(&|peer| peer.match_index.to_string())));
-                fields.push(Variable::volatile("in flight", per_peer(&|peer| peer.in_flight.len().to_string())));
-                fields.push(Variable::volatile("probing", per_peer(&|peer| peer.probing.to_string())));
-                fields.push(Variable::volatile("heard since check", format!("{:?}", leadership.heard)));
-                if leadership.round > 0 {
-                    fields.push(Variable::volatile("lease until", format!("{} ms", leadership.lease_until / 1000)));
-                }
+                fields.extend(self.leader_variables(leadership));
             }
         }
         fields
@@ -195,10 +184,10 @@ impl Inspect for Raft {
         }
     }
 
-    /// Returns the members that store the uncommitted entry at `position`.
-    fn holders(&self, config: &Config, position: u64) -> Option<Quorum> {
+    /// Returns the members that store the uncommitted entry at `index`.
+    fn holders(&self, config: &Config, index: u64) -> Option<Quorum> {
         let Role::Leader(leadership) = &self.role else { return None };
-        let index = Index::try_from(position).ok()?;
+        let index = Index::try_from(index).ok()?;
         let is_uncommitted = self.commit_index < index && index <= self.log.last_index();
         // An entry of an earlier term commits only together with an entry of the leader's own term (§5.4.2).
         let suffices = leadership.counts(config, self.log.last_index());
@@ -217,6 +206,25 @@ impl Raft {
     fn members_with(&self, leadership: &Leadership, index: Index) -> NodeSet {
         let has_entry = |node: &NodeId| *node == self.me || leadership.peers[node.index()].match_index >= index;
         self.members.iter().filter(has_entry).collect()
+    }
+
+    /// Returns the variables that only a leader has.
+    fn leader_variables(&self, leadership: &Leadership) -> Vec<Variable> {
+        let per_peer = |show: fn(&super::Progress) -> String| {
+            let peers = leadership.peers.iter().enumerate().filter(|(node, _)| *node != self.me.index());
+            joined(peers.map(|(node, progress)| format!("n{node}: {}", show(progress))))
+        };
+        let mut fields = vec![
+            Variable::volatile("nextIndex[]", per_peer(|peer| peer.next_index.to_string())),
+            Variable::volatile("matchIndex[]", per_peer(|peer| peer.match_index.to_string())),
+            Variable::volatile("in flight", per_peer(|peer| peer.in_flight.len().to_string())),
+            Variable::volatile("probing", per_peer(|peer| peer.probing.to_string())),
+            Variable::volatile("heard since check", format!("{:?}", leadership.heard)),
+        ];
+        if leadership.round > 0 {
+            fields.push(Variable::volatile("lease until", format!("{} ms", leadership.lease_until / 1000)));
+        }
+        fields
     }
 
     fn show_log(&self, value: &dyn Fn(Value) -> String) -> String {

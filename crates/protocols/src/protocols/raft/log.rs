@@ -9,7 +9,7 @@ use crate::protocol::{Membership, NodeSet, SnapshotRef};
 /// need little memory.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
-    /// The snapshot that replaces the first entries. Its position is lastIncludedIndex.
+    /// The snapshot that replaces the first entries. Its index is lastIncludedIndex.
     snapshot: Option<SnapshotRef>,
     /// lastIncludedIndex, 0 without a snapshot.
     base: Index,
@@ -131,25 +131,25 @@ impl Log {
     }
 
     /// Replaces the entries that `snapshot` includes. Later entries stay. `term` and `members` are those at its
-    /// position. `members` is `None` if they are still the initial ones.
+    /// index. `members` is `None` if they are still the initial ones.
     pub fn compact(&mut self, snapshot: SnapshotRef, term: Term, members: Option<NodeSet>) {
-        let position = snapshot.position as Index;
-        debug_assert!(self.base <= position && position <= self.last);
+        let snapshot_index = snapshot.position as Index;
+        debug_assert!(self.base <= snapshot_index && snapshot_index <= self.last);
         // Only a few entries remain: those that are not applied yet.
-        self.entries = self.entries.from((position - self.base) as usize).copied().collect();
+        self.entries = self.entries.from((snapshot_index - self.base) as usize).copied().collect();
         self.snapshot = Some(snapshot);
-        self.base = position;
+        self.base = snapshot_index;
         self.base_term = term;
-        self.changes.retain(|(index, _)| *index > position);
+        self.changes.retain(|(index, _)| *index > snapshot_index);
         self.base_members = members;
     }
 
     /// Installs a leader's snapshot. The entries after it stay only if the log has the snapshot's last entry (Fig. 13).
     pub fn install(&mut self, snapshot: SnapshotRef, term: Term, members: Option<NodeSet>) {
-        let position = snapshot.position as Index;
-        if position < self.base || self.term_at(position) != Some(term) {
+        let snapshot_index = snapshot.position as Index;
+        if snapshot_index < self.base || self.term_at(snapshot_index) != Some(term) {
             // The snapshot replaces the whole log.
-            *self = Log { base: position, last: position, last_term: term, ..Log::default() };
+            *self = Log { base: snapshot_index, last: snapshot_index, last_term: term, ..Log::default() };
         }
         self.compact(snapshot, term, members);
     }

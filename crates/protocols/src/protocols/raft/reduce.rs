@@ -53,6 +53,7 @@ impl Reductions for Raft {
             }
             RaftMessage::RequestVoteResponse { vote_granted, .. } => !vote_granted,
             RaftMessage::AppendEntriesResponse { success, conflict_term, conflict_index, .. } => {
+                // Only the rejection of a stale leader has no conflict hint.
                 !success && (conflict_term, conflict_index) == (0, 0)
             }
             _ => false,
@@ -75,15 +76,15 @@ impl Reductions for Raft {
         match *message {
             RequestVote { term, candidate_id, .. } => {
                 term < self.current_term
-                    || term == self.current_term && self.voted_for.is_some_and(|voted| voted != candidate_id)
+                    || (term == self.current_term && self.voted_for.is_some_and(|voted| voted != candidate_id))
             }
             RequestVoteResponse { term, .. } => {
-                term < self.current_term || term == self.current_term && !matches!(self.role, Role::Candidate { .. })
+                term < self.current_term || (term == self.current_term && !matches!(self.role, Role::Candidate { .. }))
             }
             AppendEntries { term, .. } => term < self.current_term,
             AppendEntriesResponse { .. } if config.broken == Some(Broken::CountOldAnswers) => false,
             AppendEntriesResponse { term, .. } => {
-                term < self.current_term || term == self.current_term && !matches!(self.role, Role::Leader(_))
+                term < self.current_term || (term == self.current_term && !matches!(self.role, Role::Leader(_)))
             }
             _ => false,
         }

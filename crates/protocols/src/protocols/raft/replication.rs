@@ -207,12 +207,14 @@ impl Raft {
             ctx.report(rule::FOLLOWER_LOST_LOG, from);
             progress.match_index = 0;
         }
+        // Resume after the leader's last entry of the conflicting term, or at the hinted index if it has none.
         let next_index = match hint.term {
             0 => hint.index,
             term => self.log.last_of_term(term, prev_log_index).map_or(hint.index, |last| last + 1),
         };
         let min_next = progress.match_index + 1;
-        progress.probe_from(next_index.clamp(min_next, prev_log_index.max(min_next)));
+        let max_next = prev_log_index.max(min_next);
+        progress.probe_from(next_index.clamp(min_next, max_next));
         ctx.report(rule::BACK_UP, (from, prev_log_index, progress.next_index));
         self.probe(config, from, ctx);
     }
@@ -375,14 +377,7 @@ impl Raft {
         if self.members != old_members {
             ctx.report(rule::CHANGE_MEMBERS, self.members);
         }
-        // This broken variant writes the term after the entries.
-        let writes_term_late = config.broken == Some(Broken::EntriesBeforeTerm);
-        let vote = if term_changed && !writes_term_late { self.vote_to_write(config, ctx) } else { None };
-        if vote.is_some() {
-            ctx.report(rule::WRITE_TERM_WITH_ENTRIES, self.current_term);
-        } else if term_changed && writes_term_late {
-            ctx.report(rule::WRITE_TERM_LATE, self.current_term);
-        }
+        let vote = if term_changed { self.vote_to_write_with_entries(config, ctx) } else { None };
         ctx.persist(Write { vote, change: Change::Entries { first, entries: entries.clone() } });
         if term_changed {
             self.observe_term(ctx);
@@ -393,6 +388,17 @@ impl Raft {
         for (index, entry) in (first..).zip(entries.iter()) {
             observe_append(index, *entry, ctx);
         }
+    }
+
+    /// Returns the new term and vote to write together with entries, or `None` if a broken variant omits them.
+    fn vote_to_write_with_entries(&self, config: &Config, ctx: &mut Context<Self>) -> Option<(Term, Option<NodeId>)> {
+        if config.broken == Some(Broken::EntriesBeforeTerm) {
+            ctx.report(rule::WRITE_TERM_LATE, self.current_term);
+            return None;
+        }
+        let vote = self.vote_to_write(config, ctx)?;
+        ctx.report(rule::WRITE_TERM_WITH_ENTRIES, self.current_term);
+        Some(vote)
     }
 
     /// Reports the pseudocode rules for writing `entries` from index `first` on. `force_truncate` says whether the log

@@ -62,11 +62,11 @@ impl Raft {
     fn install(&mut self, config: &Config, received: Snapshot, term_changed: bool, ctx: &mut Context<Self>) {
         let Snapshot { snapshot, term, members } = received;
         let (first, last) = (self.log.base() + 1, self.log.last_index());
-        let position = snapshot.position as Index;
-        let keeps_suffix = self.log.term_at(position) == Some(term);
+        let snapshot_index = snapshot.position as Index;
+        let keeps_suffix = self.log.term_at(snapshot_index) == Some(term);
         self.log.install(snapshot, term, members);
         self.refresh_members(config);
-        self.commit_index = position;
+        self.commit_index = snapshot_index;
         let vote = if term_changed { self.vote_to_write(config, ctx) } else { None };
         ctx.persist(Write { vote, change: Change::Install { snapshot, term, members } });
         if term_changed {

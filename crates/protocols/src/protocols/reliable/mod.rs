@@ -20,7 +20,7 @@
 //!
 //! Deviations from the book: the links retransmit a message until it is acknowledged, not for ever. A relayed DATA is
 //! called `Relay`, so that the page can show the difference. Nodes have a disk, so a restarted node never reuses a
-//! sequence number, repeats its earlier deliveries from position 1, and resends the relays that may not have arrived.
+//! sequence number, repeats its earlier deliveries from index 1, and resends the relays that may not have arrived.
 
 pub mod pseudocode;
 mod variant;

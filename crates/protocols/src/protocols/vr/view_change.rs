@@ -149,22 +149,10 @@ impl Vr {
 
     /// Starts the view with the longest log of the latest normal view, and the largest commit-number (§4.2, step 3).
     fn start_view(&mut self, config: &Config, reports: &[(NodeId, Report)], ctx: &mut Context<Self>) {
-        let rank = |report: &Report| match config.broken {
-            Some(Broken::LongestLog) => (0, report.n()),
-            _ => (report.normal, report.n()),
-        };
-        let mut commit = self.commit;
-        let mut best_sender = reports[0].0;
-        let mut best = &reports[0].1;
-        let mut latest_normal_view = 0;
-        for (sender, report) in reports {
-            commit = commit.max(report.k);
-            latest_normal_view = latest_normal_view.max(report.normal);
-            if rank(report) > rank(best) {
-                best_sender = *sender;
-                best = report;
-            }
-        }
+        let (best_sender, best) = most_recent_report(config, reports);
+        let commit = reports.iter().map(|(_, report)| report.k).fold(self.commit, OpNumber::max);
+        let latest_normal_view = reports.iter().map(|(_, report)| report.normal).max().unwrap_or(0);
+
         if best.normal == latest_normal_view {
             ctx.report(rule::LATEST_VIEW, latest_normal_view);
         } else {
@@ -201,4 +189,24 @@ impl Vr {
             ctx.report(rule::OLD_START_VIEW, (view, self.view));
         }
     }
+}
+
+/// Returns the report with the longest log of the latest normal view, and its sender. The first one wins a tie.
+fn most_recent_report<'a>(config: &Config, reports: &'a [(NodeId, Report)]) -> (NodeId, &'a Report) {
+    let ignores_view = config.broken == Some(Broken::LongestLog);
+    let (first_sender, first_report) = &reports[0];
+    let mut best_sender = *first_sender;
+    let mut best = first_report;
+    for (sender, report) in reports {
+        let is_more_recent = if ignores_view || report.normal == best.normal {
+            report.n() > best.n()
+        } else {
+            report.normal > best.normal
+        };
+        if is_more_recent {
+            best_sender = *sender;
+            best = report;
+        }
+    }
+    (best_sender, best)
 }

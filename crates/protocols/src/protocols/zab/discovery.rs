@@ -1,7 +1,7 @@
 //! Phase 1, Discovery: the prospective leader chooses a new epoch, and adopts the most recent history of a quorum.
 
 use super::pseudocode as rule;
-use super::{Body, Broken, Config, Epoch, Phase, State, Txns, Write, Zab, Zxid};
+use super::{Body, Broken, Config, Epoch, Phase, State, Txns, Write, Zab};
 use crate::protocol::{Context, Fact, NodeId, NodeSet};
 
 impl Zab {
@@ -117,7 +117,7 @@ impl Zab {
             return;
         }
         let ignores_epoch = config.broken == Some(Broken::HistoryByZxid);
-        let rank = |epoch: Epoch, zxid: Zxid| if ignores_epoch { (0, zxid) } else { (epoch, zxid) };
+
         let mut best_node = self.me;
         let mut best_epoch = self.current_epoch;
         let mut best_zxid = self.history.last_zxid();
@@ -128,7 +128,9 @@ impl Zab {
             let Some((epoch, history)) = &leadership.peers[follower.index()].ack_epoch else { continue };
             let last_zxid = history.last().map(|txn| txn.zxid).unwrap_or_default();
             latest_epoch = latest_epoch.max(*epoch);
-            if rank(*epoch, last_zxid) > rank(best_epoch, best_zxid) {
+            let is_more_recent =
+                if ignores_epoch || *epoch == best_epoch { last_zxid > best_zxid } else { *epoch > best_epoch };
+            if is_more_recent {
                 best_node = follower;
                 best_epoch = *epoch;
                 best_zxid = last_zxid;

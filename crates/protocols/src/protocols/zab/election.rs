@@ -16,6 +16,13 @@ use std::cmp::Reverse;
 /// votes for another node, it starts a new round.
 pub(super) const MAX_VOTE_REPEATS: u32 = 8;
 
+/// Whether the node has already waited `finalize_ms` for a better vote.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum FinalizeWait {
+    NotElapsed,
+    Elapsed,
+}
+
 impl Following {
     /// Creates the state of a follower that has not heard from `leader` yet.
     pub(super) fn new(leader: NodeId, session: u64) -> Self {
@@ -74,14 +81,13 @@ impl Zab {
         let vote = election.vote;
         ctx.set_timer(ZabTimer::Election, config.election.0, config.election.1);
         ctx.send_each(NodeSet::all(config.nodes.into()).without(self.me), &self.notification(Mode::Looking, vote));
-        self.count_votes(config, false, ctx);
+        self.count_votes(config, FinalizeWait::NotElapsed, ctx);
     }
 
     /// Ends the election if a quorum that includes the candidate shares this node's vote.
     ///
-    /// Unless the vote is unanimous, the node first waits `finalize_ms` for a better one. `has_waited` says whether
-    /// that time has passed.
-    fn count_votes(&mut self, config: &Config, has_waited: bool, ctx: &mut Context<Self>) {
+    /// Unless the vote is unanimous, the node first waits `finalize_ms` for a better one.
+    fn count_votes(&mut self, config: &Config, wait: FinalizeWait, ctx: &mut Context<Self>) {
         let State::Looking(election) = &mut self.state else { return };
         let vote = election.vote;
         let supporters = 1 + election.received_votes.iter().filter(|received| **received == Some(vote)).count();
@@ -89,7 +95,7 @@ impl Zab {
         if supporters < config.quorum() || !candidate_agrees {
             return;
         }
-        if has_waited || supporters == usize::from(config.nodes) {
+        if wait == FinalizeWait::Elapsed || supporters == usize::from(config.nodes) {
             ctx.report(rule::ELECTED, (supporters, config.nodes, vote.leader));
             ctx.cancel_timer(ZabTimer::Election);
             if vote.leader == self.me {
@@ -108,7 +114,7 @@ impl Zab {
     pub(super) fn on_election_timer(&mut self, config: &Config, ctx: &mut Context<Self>) {
         let State::Looking(election) = &self.state else { return ctx.report(rule::ELECTION_OVER, ()) };
         if election.finalizing {
-            self.count_votes(config, true, ctx);
+            self.count_votes(config, FinalizeWait::Elapsed, ctx);
         }
         let State::Looking(election) = &mut self.state else { return };
         if election.vote.leader == self.me {
@@ -184,7 +190,7 @@ impl Zab {
         if is_new_round || vote > my_vote {
             self.broadcast_vote(config, ctx);
         } else {
-            self.count_votes(config, false, ctx);
+            self.count_votes(config, FinalizeWait::NotElapsed, ctx);
         }
     }
 

@@ -68,14 +68,7 @@ impl Zab {
         } else {
             (Sync::Diff, common)
         };
-        let txns: Txns = if config.broken == Some(Broken::HoleInDiff) {
-            let (first, last) = self.omitted_range;
-            let indices = after + 1..=self.history.last();
-            let included = indices.filter(|index| *index < first || *index > last);
-            included.filter_map(|index| self.history.get(index).copied()).collect()
-        } else {
-            self.history.after(after)
-        };
+        let txns = self.txns_to_sync(config, after);
         let missing = self.history.last() - after;
         if (txns.len() as Index) < missing {
             ctx.report(rule::HOLE_IN_DIFF, (follower, txns.len(), missing));
@@ -83,6 +76,18 @@ impl Zab {
             ctx.report(rule::SEND_HISTORY, (follower, common, self.history.last()));
         }
         self.send_to_followers(NodeSet::of(follower), Body::NewLeader { epoch, sync, after, txns }, ctx);
+    }
+
+    /// Returns the transactions after the index `after`, for NEWLEADER. [`Broken::HoleInDiff`] omits some of them.
+    fn txns_to_sync(&self, config: &Config, after: Index) -> Txns {
+        if config.broken == Some(Broken::HoleInDiff) {
+            let (first, last) = self.omitted_range;
+            let indices = after + 1..=self.history.last();
+            let included = indices.filter(|index| *index < first || *index > last);
+            included.filter_map(|index| self.history.get(index).copied()).collect()
+        } else {
+            self.history.after(after)
+        }
     }
 
     /// Accepts and acknowledges the leader's history, if `epoch` is the one that the follower has promised (step
