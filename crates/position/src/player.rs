@@ -63,7 +63,7 @@ impl Player {
         });
         let scenario = Arc::new(Scenario::try_from_json(file.to_string())?);
         let mut world = World::try_new(scenario, Arc::default(), Options { trace: false, properties: false })?;
-        while (!world.started(node_id(nodes - 1)) || is_busy(&world)) && world.step() {}
+        step_while(&mut world, |world| !world.started(node_id(nodes - 1)) || is_busy(world));
         Ok(Player { world, next_at_us: None, clients_deadline_us: 0 })
     }
 
@@ -87,36 +87,44 @@ impl Player {
     pub fn fire(&mut self, node: usize, timer: &str) -> Result<(), ScriptError> {
         let index = self.world.scenario().protocol.timers().iter().position(|name| *name == timer);
         let timer = index.ok_or_else(|| ScriptError::UnknownTimer { timer: timer.to_owned() })? as u8;
-        self.play(Verb::Fire { node: node_id(node), timer }, 1)
+        self.play_single(Verb::Fire { node: node_id(node), timer })
     }
 
     /// Sends a client request to a node, without retries.
     pub fn propose(&mut self, node: usize, value: &str) -> Result<(), ScriptError> {
-        self.play(Verb::ProposeOnce { node: node_id(node), value: value.to_owned() }, 1)?;
+        self.play_single(Verb::ProposeOnce { node: node_id(node), value: value.to_owned() })?;
         self.clients_deadline_us = self.world.now() + CLIENT_TIMEOUT_US;
         Ok(())
     }
 
     /// Crashes a node, if it is up.
     pub fn crash(&mut self, node: usize) -> Result<(), ScriptError> {
-        self.play(Verb::Crash { node: node_id(node) }, usize::from(self.world.up().contains(node_id(node))))
+        if !self.world.up().contains(node_id(node)) {
+            return Ok(());
+        }
+        self.play_single(Verb::Crash { node: node_id(node) })
     }
 
     /// Restarts a node from its disk, if it is down.
     pub fn restart(&mut self, node: usize) -> Result<(), ScriptError> {
-        let verb = Verb::Restart { node: node_id(node), disk_lost: false };
-        self.play(verb, usize::from(!self.world.up().contains(node_id(node))))
+        if self.world.up().contains(node_id(node)) {
+            return Ok(());
+        }
+        self.play_single(Verb::Restart { node: node_id(node), disk_lost: false })
     }
 
     /// Partitions the nodes. Those that no group names form another group.
     pub fn partition(&mut self, groups: Vec<NodeSet>) -> Result<(), ScriptError> {
-        self.play(Verb::Partition { groups }, 1)
+        self.play_single(Verb::Partition { groups })
     }
 
     /// Ends the partition, if there is one.
     pub fn heal(&mut self) -> Result<(), ScriptError> {
         let all = NodeSet::all(self.world.scenario().nodes.into());
-        self.play(Verb::Heal, usize::from(self.world.network().neighbors(node_id(0), all) != all))
+        if self.world.network().neighbors(node_id(0), all) == all {
+            return Ok(());
+        }
+        self.play_single(Verb::Heal)
     }
 
     /// Partitions or heals the network so that `node` reaches exactly the running nodes in `group`, which includes
@@ -158,8 +166,11 @@ impl Player {
 
     /// Delivers one of the selected messages, which overtakes the oldest `skip` of them.
     pub fn deliver_one(&mut self, messages: MessageFilter, skip: usize) -> Result<(), ScriptError> {
+        if self.in_flight(messages) <= skip {
+            return Ok(());
+        }
         let pattern = Pattern { skip: skip as u32, ..self.pattern(messages) };
-        self.play(Verb::Deliver { pattern, count: Count::Number(1) }, usize::from(self.in_flight(messages) > skip))
+        self.play_single(Verb::Deliver { pattern, count: Count::Number(1) })
     }
 
     /// Drops up to `count` of the selected messages, oldest first.
@@ -175,7 +186,7 @@ impl Player {
             return self.heal();
         }
         self.next_at_us = Some((self.clients_deadline_us + 1).next_multiple_of(US_PER_MS));
-        self.play(Verb::Heal, 1)
+        self.play_single(Verb::Heal)
     }
 
     /// Returns a time at which the scenario can open to show the present state, µs. The next step comes after it.
@@ -211,6 +222,11 @@ impl Player {
         }
     }
 
+    /// Appends a step that causes one event, and runs it.
+    fn play_single(&mut self, verb: Verb) -> Result<(), ScriptError> {
+        self.play(verb, 1)
+    }
+
     /// Appends a step that causes at least `min_events` events, and runs it. A step without events is skipped, because
     /// the simulation would advance to an unrelated future event.
     fn play(&mut self, verb: Verb, min_events: usize) -> Result<(), ScriptError> {
@@ -222,13 +238,18 @@ impl Player {
         let target_events = world.events() + min_events as u32;
         append_step(world, Step { at_us: self.next_at_us.take(), verb, optional: false });
         let is_under_way = |world: &World| if settles { world.in_flight().next().is_some() } else { world.scripted() };
-        while (world.events() < target_events || is_under_way(world) || is_busy(world)) && world.step() {}
+        step_while(world, |world| world.events() < target_events || is_under_way(world) || is_busy(world));
         match world.ended() {
             None => Ok(()),
             Some(EndReason::Refused(reason)) => Err(ScriptError::StepRejected { reason: reason.clone() }),
             Some(_) => Err(ScriptError::EndedEarly),
         }
     }
+}
+
+/// Runs the simulation until `condition` fails or the run ends.
+fn step_while(world: &mut World, condition: impl Fn(&World) -> bool) {
+    while condition(world) && world.step() {}
 }
 
 /// Returns whether a disk is writing, or a message from a node to itself is in flight.

@@ -59,7 +59,7 @@ impl<'a> Execution<'a> {
         let rows = diagram.nodes.len();
         let has_event =
             |predicate: fn(&Event) -> bool| diagram.nodes.iter().flat_map(|node| &node.events).any(predicate);
-        let (order, cycle) = schedule(diagram);
+        let Schedule { order, cycle } = schedule(diagram);
         let mut execution = Execution {
             diagram,
             messages: Vec::new(),
@@ -74,11 +74,17 @@ impl<'a> Execution<'a> {
         };
         let clock_len = execution.find_messages();
         execution.compute_clocks(clock_len);
-        let mut sent =
-            execution.messages.iter().enumerate().filter_map(|(index, message)| Some((index, message.send?.row)));
-        execution.omits_own_deliveries = has_event(|event| matches!(event, Event::Send(_)))
-            && sent.all(|(index, row)| execution.delivery(row, index).is_none());
+        execution.omits_own_deliveries =
+            has_event(|event| matches!(event, Event::Send(_))) && !execution.shows_own_delivery();
         execution
+    }
+
+    /// Returns whether some process delivers a message that it has sent.
+    fn shows_own_delivery(&self) -> bool {
+        self.deliveries
+            .iter()
+            .flatten()
+            .any(|delivery| self.messages[delivery.message].send.is_some_and(|send| send.row == delivery.cell.row))
     }
 
     /// Lists the messages, and returns the number of entries in a clock.
@@ -254,37 +260,54 @@ fn send_of(diagram: &Diagram, name: &str) -> Option<Cell> {
     })
 }
 
-/// Schedules the processes round-robin. Returns the order of the events, and the first causal cycle, if any.
-fn schedule(diagram: &Diagram) -> (Vec<Cell>, Vec<Cell>) {
+struct Schedule {
+    order: Vec<Cell>,
+    /// The first causal cycle, or empty if there is none.
+    cycle: Vec<Cell>,
+}
+
+/// Orders the events by running the processes round-robin.
+fn schedule(diagram: &Diagram) -> Schedule {
     let rows = 0..diagram.nodes.len();
     let mut order = Vec::new();
     let mut cycle = Vec::new();
     let mut next_column = vec![0; rows.len()];
-    // Returns the process that must first send the message of this row's next event.
-    let blocked_by = |next_column: &[usize], row: usize| match &diagram.nodes[row].events[next_column[row]] {
-        Event::Receive(name) | Event::Deliver(name) => {
-            send_of(diagram, name).filter(|send| next_column[send.row] <= send.column).map(|send| send.row)
-        }
-        Event::Send(_) | Event::Crash => None,
-    };
     loop {
         let unfinished =
             Vec::from_iter(rows.clone().filter(|row| next_column[*row] < diagram.nodes[*row].events.len()));
-        let Some(&first) = unfinished.first() else { return (order, cycle) };
-        let mut ready = Vec::from_iter(unfinished.into_iter().filter(|row| blocked_by(&next_column, *row).is_none()));
+        let Some(&first) = unfinished.first() else { return Schedule { order, cycle } };
+        let mut ready =
+            Vec::from_iter(unfinished.into_iter().filter(|row| blocked_by(diagram, &next_column, *row).is_none()));
         if ready.is_empty() {
-            // Every row waits for another one, so a walk of as many steps as there are rows ends on a cycle.
-            let walk = |from| std::iter::successors(Some(from), |row| blocked_by(&next_column, *row));
-            let start = walk(first).nth(rows.len()).unwrap_or(first);
+            // Break the deadlock, so that even an impossible diagram gets an order.
+            let deadlock = find_cycle(diagram, &next_column, first);
+            ready.push(deadlock[0].row);
             if cycle.is_empty() {
-                let others = walk(start).skip(1).take_while(|row| *row != start);
-                cycle = [start].into_iter().chain(others).map(|row| Cell { row, column: next_column[row] }).collect();
+                cycle = deadlock;
             }
-            ready.push(start);
         }
         for row in ready {
             order.push(Cell { row, column: next_column[row] });
             next_column[row] += 1;
         }
     }
+}
+
+/// Returns the process that must first send the message of this row's next event.
+fn blocked_by(diagram: &Diagram, next_column: &[usize], row: usize) -> Option<usize> {
+    match &diagram.nodes[row].events[next_column[row]] {
+        Event::Receive(name) | Event::Deliver(name) => {
+            send_of(diagram, name).filter(|send| next_column[send.row] <= send.column).map(|send| send.row)
+        }
+        Event::Send(_) | Event::Crash => None,
+    }
+}
+
+/// Returns the next events of processes that wait for each other. Every unfinished process must be blocked.
+fn find_cycle(diagram: &Diagram, next_column: &[usize], blocked_row: usize) -> Vec<Cell> {
+    // Every row waits for another one, so a walk of as many steps as there are rows ends on a cycle.
+    let walk = |from| std::iter::successors(Some(from), |row| blocked_by(diagram, next_column, *row));
+    let start = walk(blocked_row).nth(diagram.nodes.len()).unwrap_or(blocked_row);
+    let others = walk(start).skip(1).take_while(|row| *row != start);
+    [start].into_iter().chain(others).map(|row| Cell { row, column: next_column[row] }).collect()
 }

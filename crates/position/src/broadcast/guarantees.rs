@@ -61,15 +61,16 @@ fn describe_events(
     verb: &str,
     predicate: impl Fn(Cell, usize) -> bool,
 ) -> Option<(String, Vec<Cell>)> {
-    let all = (0..execution.row_count()).flat_map(|row| execution.cells(row));
-    let found = all
-        .filter_map(|cell| Some((cell, execution.message_at(cell)?)))
-        .filter(|(cell, message)| predicate(*cell, *message));
-    let (mut clauses, cells): (Vec<_>, Vec<_>) = found
-        .map(|(cell, message)| {
-            (format!("{} {verb} {}", execution.process_name(cell.row), execution.message_name(message)), cell)
-        })
-        .unzip();
+    let mut clauses = Vec::new();
+    let mut cells = Vec::new();
+    for cell in (0..execution.row_count()).flat_map(|row| execution.cells(row)) {
+        if let Some(message) = execution.message_at(cell)
+            && predicate(cell, message)
+        {
+            clauses.push(format!("{} {verb} {}", execution.process_name(cell.row), execution.message_name(message)));
+            cells.push(cell);
+        }
+    }
     clauses.dedup();
     (!cells.is_empty()).then(|| (abridged_list(clauses), cells))
 }
@@ -103,58 +104,86 @@ fn find_undelivered(execution: &Execution<'_>) -> Option<Finding> {
 fn check_reliability(execution: &Execution<'_>) -> Option<Finding> {
     let (correct, crashed): (Vec<_>, Vec<_>) =
         (0..execution.row_count()).partition(|row| execution.crash(*row).is_none());
-    // Describes the first message that a correct process fails to deliver. `obligation` says why a message must be
-    // delivered, or returns `None` if it need not be.
-    let find_violation = |obligation: &dyn Fn(usize) -> Option<String>| {
-        (0..execution.messages.len()).find_map(|message| {
-            let missing =
-                Vec::from_iter(correct.iter().filter(|row| execution.effective_delivery(**row, message).is_none()));
-            if missing.is_empty() {
-                return None;
-            }
-            let reason = obligation(message)?;
-            let verb = form(missing.len(), "does", "do");
-            let names = missing.iter().map(|row| execution.process_name(**row));
-            Some(format!("{reason}, but {} {verb} not deliver it", english::and(names)))
-        })
-    };
-    let validity = find_violation(&|message| {
-        let sender = execution.messages[message].send.map(|send| send.row).filter(|row| correct.contains(row))?;
-        Some(format!("{} sends {}", execution.process_name(sender), execution.message_name(message)))
-    });
-    let agreement = find_violation(&|message| {
-        let row = correct.iter().find(|row| execution.effective_delivery(**row, message).is_some())?;
-        Some(format!("{} delivers {}", execution.process_name(*row), execution.message_name(message)))
-    });
-    let uniform = find_violation(&|message| {
-        let row = crashed.iter().find(|row| execution.delivery(**row, message).is_some())?;
-        Some(format!("{} delivers {} before it crashes", execution.process_name(*row), execution.message_name(message)))
-    });
+    if correct.is_empty() {
+        return None;
+    }
+    let violations = Violations::find(execution, &correct, &crashed);
     if crashed.is_empty() {
-        let (names, why) = match (validity, agreement) {
+        violations.describe_without_crashes()
+    } else {
+        Some(violations.describe_with_crashes(execution, &correct))
+    }
+}
+
+/// A description of the first violation of each reliability property. A process is *correct* if it never crashes.
+#[derive(Default)]
+struct Violations {
+    validity: Option<String>,
+    agreement: Option<String>,
+    uniform_agreement: Option<String>,
+}
+
+impl Violations {
+    fn find(execution: &Execution<'_>, correct: &[usize], crashed: &[usize]) -> Violations {
+        let mut violations = Violations::default();
+        for (index, message) in execution.messages.iter().enumerate() {
+            let (delivering, missing): (Vec<usize>, Vec<usize>) =
+                correct.iter().copied().partition(|&row| execution.effective_delivery(row, index).is_some());
+            if missing.is_empty() {
+                continue;
+            }
+            let name = message.name;
+            let missing_names = english::and(missing.iter().map(|&row| execution.process_name(row)));
+            let failure = format!("but {missing_names} {} not deliver it", form(missing.len(), "does", "do"));
+
+            if let Some(send) = message.send
+                && correct.contains(&send.row)
+            {
+                let process = execution.process_name(send.row);
+                violations.validity.get_or_insert(format!("{process} sends {name}, {failure}"));
+            }
+            if let Some(&row) = delivering.first() {
+                let process = execution.process_name(row);
+                violations.agreement.get_or_insert(format!("{process} delivers {name}, {failure}"));
+            }
+            if let Some(&row) = crashed.iter().find(|&&row| execution.delivery(row, index).is_some()) {
+                let process = execution.process_name(row);
+                violations
+                    .uniform_agreement
+                    .get_or_insert(format!("{process} delivers {name} before it crashes, {failure}"));
+            }
+        }
+        violations
+    }
+
+    fn describe_without_crashes(self) -> Option<Finding> {
+        let (names, why) = match (self.validity, self.agreement) {
             (Some(why), Some(_)) => ("validity and agreement", why),
             (Some(why), None) => ("validity", why),
             (None, why) => ("agreement", why?),
         };
-        return Some(Finding::new(format!(
-            "{why}. If the run ends here, the broadcast is not reliable: it breaks {names}."
-        )));
+        Some(Finding::new(format!("{why}. If the run ends here, the broadcast is not reliable: it breaks {names}.")))
     }
-    let validity = match validity {
-        Some(why) => format!(" The validity of best-effort broadcast is broken: {why}."),
-        None if !execution.unsent_messages().is_empty() => String::new(),
-        None => " Validity holds: it covers only correct senders, and every correct process delivers their messages."
-            .to_owned(),
-    };
-    let agreement = match (agreement, uniform) {
-        (Some(why), _) => format!("Agreement is broken, and so is uniform agreement: {why}."),
-        (None, Some(why)) => format!("{AGREEMENT} Uniform agreement is broken: {why}."),
-        (None, None) => {
-            format!("{AGREEMENT} Uniform agreement holds: they also deliver whatever a crashed process delivered.")
-        }
-    };
-    let names = correct.iter().map(|row| execution.process_name(*row));
-    let verb = form(correct.len(), "is", "are");
-    let text = format!("If the run ends here, only {} {verb} correct.{validity} {agreement}", english::and(names));
-    (!correct.is_empty()).then(|| Finding::new(text))
+
+    fn describe_with_crashes(self, execution: &Execution<'_>, correct: &[usize]) -> Finding {
+        let validity = match self.validity {
+            Some(why) => format!(" The validity of best-effort broadcast is broken: {why}."),
+            None if !execution.unsent_messages().is_empty() => String::new(),
+            None => {
+                " Validity holds: it covers only correct senders, and every correct process delivers their messages."
+                    .to_owned()
+            }
+        };
+        let agreement = match (self.agreement, self.uniform_agreement) {
+            (Some(why), _) => format!("Agreement is broken, and so is uniform agreement: {why}."),
+            (None, Some(why)) => format!("{AGREEMENT} Uniform agreement is broken: {why}."),
+            (None, None) => {
+                format!("{AGREEMENT} Uniform agreement holds: they also deliver whatever a crashed process delivered.")
+            }
+        };
+        let names = correct.iter().map(|row| execution.process_name(*row));
+        let verb = form(correct.len(), "is", "are");
+        let text = format!("If the run ends here, only {} {verb} correct.{validity} {agreement}", english::and(names));
+        Finding::new(text)
+    }
 }

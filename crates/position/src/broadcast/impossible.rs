@@ -42,28 +42,33 @@ fn sent_twice(execution: &Execution<'_>, message: usize) -> Option<Finding> {
 
 /// Reports a cycle in the happens-before relation.
 fn cycle(execution: &Execution<'_>) -> Option<Finding> {
-    let arrivals =
-        Vec::from_iter(execution.cycle.iter().rev().filter_map(|cell| Some((*cell, execution.message_at(*cell)?))));
-    let &(_, first) = arrivals.first()?;
-    // Pair each arrival with the next one, whose message the same process sends afterwards.
-    let steps = arrivals.iter().zip(arrivals.iter().cycle().skip(1));
-    let facts = join_clauses(steps.clone().map(|(&(arrival, _), &(_, sent))| {
+    // Each process in the cycle gets one message, and afterwards sends the message of the next arrival.
+    let arrivals: Vec<Cell> = execution.cycle.iter().rev().copied().collect();
+    let messages: Vec<usize> = arrivals.iter().filter_map(|&cell| execution.message_at(cell)).collect();
+    let first = execution.message_name(*messages.first()?);
+
+    let mut clauses = Vec::new();
+    let mut cells = Vec::new();
+    for (index, &arrival) in arrivals.iter().enumerate() {
+        let sent = &execution.messages[messages[(index + 1) % messages.len()]];
         let process = execution.process_name(arrival.row);
         let action = execution.action(arrival);
-        format!("{process} {action} before it sends {}", execution.message_name(sent))
-    }));
+        clauses.push(format!("{process} {action} before it sends {}", sent.name));
+        cells.push(arrival);
+        cells.extend(sent.send);
+    }
+
+    let facts = join_clauses(clauses);
     let text = if arrivals.len() == 1 {
         format!("{facts}, but a message cannot arrive before it is sent.")
     } else {
-        let chain = Vec::from_iter(arrivals.iter().map(|(_, message)| execution.message_name(*message))).join(" → ");
-        let first = execution.message_name(first);
+        let chain = Vec::from_iter(messages.iter().map(|&message| execution.message_name(message))).join(" → ");
         format!(
             "{facts}. A message is sent before it arrives, so {chain} → {first}: {first} would have to be sent before \
              itself. Happens-before has no cycles."
         )
     };
-    let cells = steps.flat_map(|(&(arrival, _), &(_, sent))| [Some(arrival), execution.messages[sent].send]);
-    Some(finding(text, cells.flatten().collect()))
+    Some(finding(text, cells))
 }
 
 /// Reports a message that is delivered before it is received. A sender may do this with its own message.

@@ -119,8 +119,10 @@ fn violation(execution: &Execution<'_>, order: Order, pair: Pair, early: &[Cell]
 /// `earlier`, and then sends `later`.
 fn link_cells(execution: &Execution<'_>, earlier: usize, later: usize) -> Option<[Cell; 2]> {
     let send = execution.messages[later].send?;
-    let own = execution.messages[earlier].send.filter(|own| own.row == send.row);
-    let cause = own.or_else(|| execution.delivery(send.row, earlier))?;
+    let cause = match execution.messages[earlier].send {
+        Some(earlier_send) if earlier_send.row == send.row => earlier_send,
+        _ => execution.delivery(send.row, earlier)?,
+    };
     (cause < send).then_some([cause, send])
 }
 
@@ -155,10 +157,14 @@ fn chain(execution: &Execution<'_>, earlier: usize, later: usize) -> Vec<usize> 
 }
 
 fn explain_fifo(execution: &Execution<'_>) -> String {
-    let sends = (0..execution.row_count()).filter_map(|row| {
-        let own = Vec::from_iter(execution.messages.iter().filter(|message| message.sender == row).map(|own| own.name));
-        (own.len() > 1).then(|| format!("{} sends {}", execution.process_name(row), own.join(" before ")))
-    });
+    let mut sends = Vec::new();
+    for row in 0..execution.row_count() {
+        let sent = execution.messages.iter().filter(|message| message.sender == row);
+        let names: Vec<&str> = sent.map(|message| message.name).collect();
+        if names.len() > 1 {
+            sends.push(format!("{} sends {}", execution.process_name(row), names.join(" before ")));
+        }
+    }
     match join_clauses(sends).as_str() {
         "" => "It is FIFO: FIFO order relates only messages of one sender, and no process sends two.".to_owned(),
         sends => format!(
@@ -169,48 +175,65 @@ fn explain_fifo(execution: &Execution<'_>) -> String {
 }
 
 fn explain_causal(execution: &Execution<'_>) -> String {
-    let messages = &execution.messages;
-    let precedes = |earlier: usize, later: usize| messages[earlier].precedes(&messages[later]);
-    let pairs = (0..messages.len()).flat_map(|later| (0..later).map(move |earlier| (earlier, later)));
-    let direct = pairs.clone().filter(|&(earlier, later)| {
-        precedes(earlier, later)
-            && !(earlier..later).any(|between| precedes(earlier, between) && precedes(between, later))
-    });
-    let arrows = Vec::from_iter(direct.filter_map(|(earlier, later)| {
-        let reason = link(execution, earlier, later)?.text;
-        Some(format!("{} → {} ({reason})", execution.message_name(earlier), execution.message_name(later)))
-    }));
-    let mut text = match arrows.len() {
+    let dependencies = describe_direct_dependencies(execution);
+    let mut text = match dependencies.len() {
         0 => "It is causal: no process sends a message after it has sent or delivered another one. All messages are \
               therefore concurrent, and may be delivered in any order."
             .to_owned(),
-        count => {
-            let concurrent_example =
-                disagreements(&execution.sequences(Execution::delivery)).into_iter().next().map(|(first, second)| {
-                    let first = execution.message_name(first);
-                    let second = execution.message_name(second);
-                    format!(" {first} and {second} are concurrent, so they may be delivered in either order.")
-                });
-            format!(
-                "It is causal: no process delivers a message ahead of one that it depends on. The {} {}.{}",
-                form(count, "only dependency is", "direct dependencies are"),
-                abridged_list(arrows),
-                concurrent_example.unwrap_or_default()
-            )
-        }
+        count => format!(
+            "It is causal: no process delivers a message ahead of one that it depends on. The {} {}.{}",
+            form(count, "only dependency is", "direct dependencies are"),
+            abridged_list(dependencies),
+            describe_concurrent_pair(execution).unwrap_or_default()
+        ),
     };
-    // Happens-before also runs through a message that has only arrived, so a student may see a dependency here.
-    let undelivered = pairs.filter(|&(earlier, later)| !precedes(earlier, later)).find(|&(earlier, later)| {
-        let send = messages[later].send;
-        send.is_some_and(|send| execution.arrival(send.row, earlier).is_some_and(|arrival| arrival < send))
-    });
-    if let Some((earlier, later)) = undelivered {
-        let process = execution.process_name(messages[later].sender);
-        let first = execution.message_name(earlier);
-        let second = execution.message_name(later);
-        text += &format!(" {second} does not depend on {first}, which {process} had received but not delivered.");
-    }
+    text.extend(describe_apparent_dependency(execution));
     text
+}
+
+/// Returns all pairs of messages, with the lower index first.
+fn message_pairs(message_count: usize) -> impl Iterator<Item = (usize, usize)> {
+    (0..message_count).flat_map(|later| (0..later).map(move |earlier| (earlier, later)))
+}
+
+/// Describes each dependency that does not follow from two others.
+fn describe_direct_dependencies(execution: &Execution<'_>) -> Vec<String> {
+    let messages = &execution.messages;
+    let precedes = |earlier: usize, later: usize| messages[earlier].precedes(&messages[later]);
+    let mut descriptions = Vec::new();
+    for (earlier, later) in message_pairs(messages.len()) {
+        let is_transitive = (earlier..later).any(|between| precedes(earlier, between) && precedes(between, later));
+        if precedes(earlier, later)
+            && !is_transitive
+            && let Some(reason) = link(execution, earlier, later)
+        {
+            descriptions.push(format!("{} → {} ({})", messages[earlier].name, messages[later].name, reason.text));
+        }
+    }
+    descriptions
+}
+
+/// Points out two messages that are delivered in both orders.
+fn describe_concurrent_pair(execution: &Execution<'_>) -> Option<String> {
+    let (first, second) = *disagreements(&execution.sequences(Execution::delivery)).first()?;
+    let first = execution.message_name(first);
+    let second = execution.message_name(second);
+    Some(format!(" {first} and {second} are concurrent, so they may be delivered in either order."))
+}
+
+/// Points out a message that had arrived, but was not delivered, when another was sent. Happens-before relates the two,
+/// so a student may see a dependency.
+fn describe_apparent_dependency(execution: &Execution<'_>) -> Option<String> {
+    let messages = &execution.messages;
+    let (earlier, later) = message_pairs(messages.len()).find(|&(earlier, later)| {
+        let Some(send) = messages[later].send else { return false };
+        let had_arrived = execution.arrival(send.row, earlier).is_some_and(|arrival| arrival < send);
+        had_arrived && !messages[earlier].precedes(&messages[later])
+    })?;
+    let process = execution.process_name(messages[later].sender);
+    let first = execution.message_name(earlier);
+    let second = execution.message_name(later);
+    Some(format!(" {second} does not depend on {first}, which {process} had received but not delivered."))
 }
 
 /// Explains why missing sends leave the order undecided.
@@ -223,8 +246,8 @@ fn explain_undecided(execution: &Execution<'_>, order: Order) -> String {
     };
     let mut text = format!("Whether it is {} depends on who sends {names}, {unknown}.", order.name());
     let mut pairs = disagreements(&execution.sequences(Execution::delivery)).into_iter();
-    if let Some(pair) = pairs.find(|(first, second)| unsent.contains(first) || unsent.contains(second)) {
-        let both = english::and([pair.0, pair.1].map(|message| execution.message_name(message)));
+    if let Some((first, second)) = pairs.find(|(first, second)| unsent.contains(first) || unsent.contains(second)) {
+        let both = english::and([first, second].map(|message| execution.message_name(message)));
         text += &format!(
             " It can be {} only if {both} {condition}, because they are delivered in both orders.",
             order.name()

@@ -19,22 +19,7 @@ pub fn check(execution: &Execution<'_>) -> Verdict {
     if !pairs.is_empty() {
         let violations = pairs.iter().map(|pair| violation(execution, locate, *pair));
         let mut verdict = Verdict::broken(ADJECTIVE, violations);
-        if disagreements(&execution.sequences(Execution::delivery)).is_empty() {
-            verdict.add(
-                "This counts each sender as delivering its own message when it sends it. The receives alone agree.",
-            );
-        }
-        let correct = execution
-            .sequences(Execution::effective_delivery)
-            .into_iter()
-            .enumerate()
-            .filter(|(row, _)| execution.crash(*row).is_none());
-        if disagreements(&Vec::from_iter(correct.map(|(_, sequence)| sequence))).is_empty() {
-            verdict.add(
-                "The processes that do not crash agree, so this breaks uniform total order, but not a definition that \
-                 covers only correct processes.",
-            );
-        }
+        add_weaker_definitions(execution, &mut verdict);
         return verdict;
     }
     let mut verdict = match common_order(execution.messages.len(), &sequences) {
@@ -52,6 +37,25 @@ pub fn check(execution: &Execution<'_>) -> Verdict {
         ));
     }
     verdict
+}
+
+/// Adds to a negative verdict the weaker definitions of total order that still hold.
+fn add_weaker_definitions(execution: &Execution<'_>, verdict: &mut Verdict) {
+    if disagreements(&execution.sequences(Execution::delivery)).is_empty() {
+        verdict
+            .add("This counts each sender as delivering its own message when it sends it. The receives alone agree.");
+    }
+    let correct = execution
+        .sequences(Execution::effective_delivery)
+        .into_iter()
+        .enumerate()
+        .filter(|(row, _)| execution.crash(*row).is_none());
+    if disagreements(&Vec::from_iter(correct.map(|(_, sequence)| sequence))).is_empty() {
+        verdict.add(
+            "The processes that do not crash agree, so this breaks uniform total order, but not a definition that \
+                 covers only correct processes.",
+        );
+    }
 }
 
 /// Describes which processes deliver two messages in which order. `locate` finds the delivery for a row and a message.
@@ -87,31 +91,53 @@ fn common_order(message_count: usize, sequences: &[Vec<usize>]) -> Result<Vec<us
     let mut remaining = sequences.to_vec();
     let mut order = Vec::new();
     loop {
-        // Returns an edge into `to` from the head of a remaining sequence, if there is one.
-        let blocker = |to: usize| {
-            let row = remaining.iter().position(|sequence| sequence.iter().skip(1).any(|message| *message == to))?;
-            Some(Edge { row, from: remaining[row][0], to })
-        };
-        let mut heads = remaining.iter().filter_map(|sequence| sequence.first().copied()).peekable();
-        let Some(&first_head) = heads.peek() else { return Ok(order) };
-        let Some(next) = heads.filter(|head| blocker(*head).is_none()).min() else {
-            // Every head has a blocker, so a walk of as many steps as there are messages ends on a cycle.
-            let walk = std::iter::successors(blocker(first_head), |edge| blocker(edge.from)).skip(message_count);
-            let mut cycle: Vec<Edge> = Vec::new();
-            for edge in walk {
-                if cycle.first().is_some_and(|first| first.to == edge.to) {
-                    break;
-                }
-                cycle.push(edge);
-            }
-            cycle.reverse();
-            return Err(cycle);
+        let heads: Vec<usize> = remaining.iter().filter_map(|sequence| sequence.first().copied()).collect();
+        let Some(&first_head) = heads.first() else { return Ok(order) };
+        let Some(next) = heads.into_iter().filter(|&head| blocker(&remaining, head).is_none()).min() else {
+            return Err(find_cycle(&remaining, first_head, message_count));
         };
         for sequence in remaining.iter_mut() {
             sequence.retain(|message| *message != next);
         }
         order.push(next);
     }
+}
+
+/// Returns an edge into `to` from the first message of a remaining sequence, if there is one.
+fn blocker(remaining: &[Vec<usize>], to: usize) -> Option<Edge> {
+    let row = remaining.iter().position(|sequence| sequence.iter().skip(1).any(|message| *message == to))?;
+    Some(Edge { row, from: remaining[row][0], to })
+}
+
+/// Finds a cycle among sequences whose first messages are all blocked.
+fn find_cycle(remaining: &[Vec<usize>], start: usize, message_count: usize) -> Vec<Edge> {
+    // A walk along the blockers is on a cycle after as many steps as there are messages.
+    let walk =
+        std::iter::successors(blocker(remaining, start), |edge| blocker(remaining, edge.from)).skip(message_count);
+    let mut cycle: Vec<Edge> = Vec::new();
+    for edge in walk {
+        if cycle.first().is_some_and(|first| first.to == edge.to) {
+            break;
+        }
+        cycle.push(edge);
+    }
+    cycle.reverse();
+    cycle
+}
+
+/// Returns an edge, and another process that delivers the edge's second message without its first.
+fn find_gap(execution: &Execution<'_>, sequences: &[Vec<usize>]) -> Option<(Edge, usize)> {
+    for (row, sequence) in sequences.iter().enumerate() {
+        for pair in sequence.windows(2) {
+            let edge = Edge { row, from: pair[0], to: pair[1] };
+            for (other, delivered) in sequences.iter().enumerate() {
+                if delivered.contains(&edge.to) && execution.effective_delivery(other, edge.from).is_none() {
+                    return Some((edge, other));
+                }
+            }
+        }
+    }
+    None
 }
 
 /// Builds the verdict for processes that all follow `order`, and points out a process that skips a message.
@@ -127,14 +153,7 @@ fn with_common_order(execution: &Execution<'_>, sequences: &[Vec<usize>], order:
         )
     };
     let mut verdict = Verdict::new(Some(true), ADJECTIVE, format!("It is {ADJECTIVE}: {reason}"));
-    let edges = sequences
-        .iter()
-        .enumerate()
-        .flat_map(|(row, sequence)| sequence.windows(2).map(move |ends| Edge { row, from: ends[0], to: ends[1] }));
-    let gap = edges.flat_map(|edge| (0..sequences.len()).map(move |other| (edge, other))).find(|(edge, other)| {
-        sequences[*other].contains(&edge.to) && execution.effective_delivery(*other, edge.from).is_none()
-    });
-    if let Some((Edge { row, from, to }, other)) = gap {
+    if let Some((Edge { row, from, to }, other)) = find_gap(execution, sequences) {
         let process = execution.process_name(row);
         let other = execution.process_name(other);
         let from = execution.message_name(from);

@@ -64,22 +64,23 @@ fn play(execution: &Execution<'_>, protocol: &str) -> Option<Player> {
 /// deliveries before its next send or arrival.
 fn expected_deliveries<'a>(execution: &Execution<'a>, cell: Cell) -> Vec<&'a str> {
     let row = cell.row;
-    let messages = execution.cells(row).filter_map(|event_cell| Some((event_cell, execution.message_at(event_cell)?)));
-    let is_input = |event_cell: Cell, message: usize| {
-        if execution.messages[message].sender == row {
-            matches!(execution.event(event_cell), Event::Send(_))
+    let mut delivered = Vec::new();
+    for event_cell in execution.cells(row) {
+        let Some(message) = execution.message_at(event_cell) else { continue };
+        let event = execution.event(event_cell);
+        let is_send_or_arrival = if execution.messages[message].sender == row {
+            matches!(event, Event::Send(_))
         } else {
             execution.arrival(row, message) == Some(event_cell)
+        };
+        if event_cell > cell && is_send_or_arrival {
+            break;
         }
-    };
-    messages
-        .take_while(|&(event_cell, message)| event_cell <= cell || !is_input(event_cell, message))
-        .filter(|&(event_cell, message)| {
-            matches!(execution.event(event_cell), Event::Deliver(_))
-                || execution.effective_delivery(row, message) == Some(event_cell)
-        })
-        .map(|(_, message)| execution.message_name(message))
-        .collect()
+        if matches!(event, Event::Deliver(_)) || execution.effective_delivery(row, message) == Some(event_cell) {
+            delivered.push(execution.message_name(message));
+        }
+    }
+    delivered
 }
 
 fn actual_deliveries(player: &Player, row: usize) -> Vec<String> {

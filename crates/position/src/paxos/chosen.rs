@@ -31,11 +31,11 @@ impl Chosen {
     /// history chooses nothing.
     pub fn decide(cluster: &Cluster<'_>, budget: &Budget) -> Result<Option<(Chosen, History)>, GaveUp> {
         let proposals = cluster.proposals();
-        let held = proposals.iter().find(|(rank, _)| cluster.holders(*rank).len() >= cluster.majority());
+        let on_majority = proposals.iter().find(|(rank, _)| cluster.holders(*rank).len() >= cluster.majority());
         let value = proposals.last().map_or(cluster.fresh_value(), |(_, value)| *value);
-        let chosen = match held {
+        let chosen = match on_majority {
             Some((rank, value)) => Chosen::Now(*rank, *value),
-            None if possible_choosers(cluster).1.len() < cluster.majority() => Chosen::No,
+            None if possible_choosers(cluster).acceptors.len() < cluster.majority() => Chosen::No,
             None => match search(cluster, Goal::ChooseNothing, budget)? {
                 Some(history) => return Ok(Some((Chosen::Perhaps(value), history))),
                 None => Chosen::Earlier(value),
@@ -101,15 +101,26 @@ fn last_conflicting_proposal(cluster: &Cluster<'_>) -> Option<(Rank, Value)> {
     cluster.proposals().into_iter().rfind(|(_, other)| *other != value)
 }
 
+/// The acceptors that may have accepted one ballot.
+struct Choosers {
+    /// `None` if the position shows no proposal.
+    ballot: Option<Rank>,
+    acceptors: NodeSet,
+}
+
 /// Returns the given ballot that comes closest to choosing a value, and the acceptors that may have accepted it.
 ///
 /// All proposals after a chosen one have the same value, so only ballots above the last conflicting proposal count.
 /// Ballots that the position does not mention cannot have more acceptors.
-fn possible_choosers(cluster: &Cluster<'_>) -> (Option<Rank>, NodeSet) {
+fn possible_choosers(cluster: &Cluster<'_>) -> Choosers {
     let conflicting = last_conflicting_proposal(cluster).map_or(0, |(rank, _)| rank);
     let ballots = cluster.proposals().into_iter().rev().map(|(rank, _)| rank).filter(|rank| *rank > conflicting);
-    let choosers = ballots.map(|rank| (Some(rank), cluster.holders(rank).union(cluster.may_have_accepted(rank))));
-    choosers.max_by_key(|(_, rows)| rows.len()).unwrap_or((None, cluster.unknown()))
+    let candidates = ballots.map(|rank| Choosers {
+        ballot: Some(rank),
+        acceptors: cluster.holders(rank).union(cluster.may_have_accepted(rank)),
+    });
+    let largest = candidates.max_by_key(|choosers| choosers.acceptors.len());
+    largest.unwrap_or(Choosers { ballot: None, acceptors: cluster.unknown() })
 }
 
 /// Explains that no majority currently holds a proposal from one ballot.
@@ -132,7 +143,7 @@ fn no_majority_now(cluster: &Cluster<'_>) -> Finding {
 
 /// Explains how `value` may have been chosen, with a run in which it is.
 fn explain_possible_choice(cluster: &Cluster<'_>, history: &History, value: Value) -> Finding {
-    let (given_ballot, choosers) = possible_choosers(cluster);
+    let Choosers { ballot: given_ballot, acceptors: choosers } = possible_choosers(cluster);
     let ballot = given_ballot.unwrap_or(cluster.ballots().last().map_or(1, |last| last + 1));
     // Extend the history so that a majority accepts this ballot.
     let mut history = history.clone();
@@ -166,7 +177,7 @@ fn explain_possible_choice(cluster: &Cluster<'_>, history: &History, value: Valu
 
 /// Explains why no majority may have accepted a proposal that it has since replaced.
 fn no_majority_earlier(cluster: &Cluster<'_>) -> Option<Finding> {
-    let rows = possible_choosers(cluster).1;
+    let rows = possible_choosers(cluster).acceptors;
     let (last, _) = cluster.highest(cluster.all())?;
     let text = match last_conflicting_proposal(cluster) {
         _ if !cluster.rows_with_history().is_empty() => format!(

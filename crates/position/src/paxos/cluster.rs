@@ -35,6 +35,30 @@ pub struct Row {
 }
 
 impl Row {
+    /// Converts an acceptor, and adds its new values to `values`.
+    fn new<'a>(node: &'a Acceptor, numbering: &Numbering, values: &mut Vec<&'a str>) -> Row {
+        let Some(state) = &node.state else { return Row::default() };
+        let promised = match state.promised {
+            Promised::Unknown => None,
+            Promised::Nothing => Some(0),
+            Promised::Ballot(ballot) => Some(numbering.rank(ballot)),
+        };
+        let mut to_numbers =
+            |proposal: &'a Proposal| (numbering.rank(proposal.ballot), intern(values, &proposal.value));
+        let accepted = state.accepted.as_ref().map(&mut to_numbers);
+        let mut row = Row { is_known: true, promised, accepted, ..Row::default() };
+        if state.history.is_empty() {
+            return row;
+        }
+
+        row.all_accepted = Some(state.granted_requests().filter_map(Request::proposal).map(to_numbers).collect());
+        if promised.is_some() {
+            let prepares = state.granted_requests().filter(|request| request.proposal().is_none());
+            row.all_promised = Some(prepares.map(|request| numbering.rank(request.ballot())).collect());
+        }
+        row
+    }
+
     /// Returns the proposals that it is known to have accepted, in ascending order.
     pub fn proposals(&self) -> &[(Rank, Value)] {
         self.all_accepted.as_deref().unwrap_or(self.accepted.as_slice())
@@ -61,30 +85,7 @@ impl<'a> Cluster<'a> {
     pub fn of(input: &'a Acceptors) -> Cluster<'a> {
         let numbering = Numbering::of(input);
         let mut values: Vec<&str> = Vec::new();
-        let row = |node: &'a Acceptor| {
-            let Some(state) = &node.state else { return Row::default() };
-            let promised = match state.promised {
-                Promised::Unknown => None,
-                Promised::Nothing => Some(0),
-                Promised::Ballot(ballot) => Some(numbering.rank(ballot)),
-            };
-            let mut ranked = |proposal: &'a Proposal| {
-                let value = values.iter().position(|value| *value == proposal.value).unwrap_or_else(|| {
-                    values.push(&proposal.value);
-                    values.len() - 1
-                });
-                (numbering.rank(proposal.ballot), value)
-            };
-            let accepted = state.accepted.as_ref().map(&mut ranked);
-            let has_history = !state.history.is_empty();
-            let all_accepted =
-                has_history.then(|| state.requests(true).filter_map(Request::proposal).map(ranked).collect());
-            let prepares = state.requests(true).filter(|request| request.proposal().is_none());
-            let all_promised = (has_history && promised.is_some())
-                .then(|| prepares.map(|request| numbering.rank(request.ballot())).collect());
-            Row { is_known: true, promised, accepted, all_accepted, all_promised }
-        };
-        let rows = input.nodes.iter().map(row).collect();
+        let rows = input.nodes.iter().map(|node| Row::new(node, &numbering, &mut values)).collect();
         values.push(unused_value(&values));
         Cluster { input, numbering, rows, values }
     }
@@ -201,6 +202,13 @@ impl<'a> Cluster<'a> {
         self.rows.iter().flat_map(Row::proposals).copied().collect::<BTreeSet<_>>().into_iter().collect()
     }
 
+    /// Returns two given proposals with the same ballot but different values, which no run can produce.
+    pub fn proposals_sharing_ballot(&self) -> Option<[(Rank, Value); 2]> {
+        let proposals = self.proposals();
+        let mut neighbours = proposals.windows(2).map(|pair| [pair[0], pair[1]]);
+        neighbours.find(|[(first_rank, _), (second_rank, _)]| first_rank == second_rank)
+    }
+
     /// Returns the highest given proposal of some rows.
     pub fn highest(&self, rows: NodeSet) -> Option<(Rank, Value)> {
         rows.iter().filter_map(|node| self.rows[node.index()].accepted).max()
@@ -215,6 +223,7 @@ impl<'a> Cluster<'a> {
     /// Returns the minimal majorities among `members`, in lexicographic order.
     pub fn quorums(&self, members: NodeSet) -> Vec<NodeSet> {
         let mut quorums: Vec<NodeSet> = subsets(members).filter(|set| set.len() == self.majority()).collect();
+        // Reversing the bit mask makes the first node the most significant.
         quorums.sort_by_key(|quorum| std::cmp::Reverse(quorum.0.reverse_bits()));
         quorums
     }
@@ -258,6 +267,15 @@ pub fn subsets(set: NodeSet) -> impl Iterator<Item = NodeSet> {
     // `(subset - mask) & mask` is the next larger submask, and wraps around to 0 after the last.
     let next_subset = move |subset: &u32| Some(subset.wrapping_sub(set.0) & set.0).filter(|next| *next > 0);
     std::iter::successors(Some(0), next_subset).map(NodeSet)
+}
+
+/// Returns the index of `value` in `values`, and appends it if it is new.
+fn intern<'a>(values: &mut Vec<&'a str>, value: &'a str) -> Value {
+    if let Some(index) = values.iter().position(|known| *known == value) {
+        return index;
+    }
+    values.push(value);
+    values.len() - 1
 }
 
 /// Returns a value that is not given, but looks like the given ones.

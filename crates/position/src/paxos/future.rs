@@ -11,7 +11,7 @@ use super::script;
 use super::search::{Budget, GaveUp, Goal, search};
 use crate::answer::{Detail, Finding, Proof, Run};
 use consensus_engine::internal::english::{and, form, or};
-use consensus_engine::protocol::NodeSet;
+use consensus_engine::protocol::{NodeId, NodeSet};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -68,14 +68,18 @@ impl Future<'_> {
         let cluster = self.cluster;
         let mut quorums: BTreeMap<_, Vec<NodeSet>> = BTreeMap::new();
         for quorum in cluster.quorums(cluster.up()) {
-            let key = (Reverse(cluster.highest(quorum)), !quorum.is_disjoint(cluster.unknown()));
-            quorums.entry(key).or_default().push(quorum);
+            let has_unknown = !quorum.is_disjoint(cluster.unknown());
+            quorums.entry((Reverse(cluster.highest(quorum)), has_unknown)).or_default().push(quorum);
         }
         let groups = quorums.into_iter().map(|((Reverse(report), has_unknown), quorums)| {
             let outcomes = if has_unknown && self.chosen.value().is_none() {
                 self.search_outcomes(&quorums)?
             } else {
-                let value = self.chosen.value().or(report.map(|(_, value)| value)).unwrap_or(cluster.fresh_value());
+                let value = match (self.chosen.value(), report) {
+                    (Some(chosen), _) => chosen,
+                    (None, Some((_, reported))) => reported,
+                    (None, None) => cluster.fresh_value(),
+                };
                 BTreeMap::from([(value, (quorums[0], self.history.clone()))])
             };
             Ok(QuorumGroup { report, has_unknown, quorums, outcomes })
@@ -117,9 +121,10 @@ impl Future<'_> {
             [value] if !rest.is_empty() && rest.iter().all(is_same) && value != cluster.fresh_value() => {
                 let name = cluster.values[value];
                 let among = self.running_qualifier();
-                let words = format!("must propose {name}");
-                let text = format!("A new ballot {words}, because every majority{among} reports it as the highest.");
-                vec![self.finding_with_run(text, words, first, value)]
+                let link_text = format!("must propose {name}");
+                let text =
+                    format!("A new ballot {link_text}, because every majority{among} reports it as the highest.");
+                vec![self.finding_with_run(text, link_text, first, value)]
             }
             _ => groups.iter().filter_map(|group| self.explain_group(group)).collect(),
         }
@@ -137,7 +142,7 @@ impl Future<'_> {
         let value = group.outcomes.keys().copied().max_by_key(|value| (Some(*value) != known, *value))?;
         let is_forced = group.outcomes.len() == 1 && value != cluster.fresh_value();
         // With at least one report, the proposer has no free choice, even if the highest report is unknown.
-        let words = match (is_forced, known) {
+        let link_text = match (is_forced, known) {
             (true, _) => format!("must propose {}", self.describe_outcome(group)),
             (false, Some(_)) => "must adopt the highest report".to_owned(),
             (false, None) => format!("may propose {}", self.describe_outcome(group)),
@@ -152,8 +157,8 @@ impl Future<'_> {
             (None, true) => format!(": it is free unless {unknown} reports a proposal"),
         };
         let promisers = self.describe_quorums(group, members);
-        let text = format!("With promises from {promisers}, a new ballot {words}{reason}.");
-        Some(self.finding_with_run(text, words, group, value))
+        let text = format!("With promises from {promisers}, a new ballot {link_text}{reason}.");
+        Some(self.finding_with_run(text, link_text, group, value))
     }
 
     fn describe_outcome(&self, group: &QuorumGroup) -> String {
@@ -166,13 +171,18 @@ impl Future<'_> {
     /// Describes a group's majorities, by listing them or by a rule. `members` is their union.
     fn describe_quorums(&self, group: &QuorumGroup, members: NodeSet) -> String {
         let cluster = self.cluster;
-        if group.quorums.len() <= MAX_LISTED_QUORUMS && group.quorums.len() < cluster.quorums(cluster.up()).len().max(2)
-        {
+        let is_every_quorum = group.quorums.len() == cluster.quorums(cluster.up()).len();
+        let is_short_list = group.quorums.len() <= MAX_LISTED_QUORUMS && !is_every_quorum;
+        if group.quorums.len() == 1 || is_short_list {
             return group.quorums.iter().map(|quorum| cluster.names(*quorum)).collect::<Vec<_>>().join(", or from ");
         }
-        let holders = group.report.map(|(rank, _)| cluster.holders(rank));
-        let needed = holders.into_iter().chain(group.has_unknown.then(|| cluster.unknown()));
-        let needed = needed.map(|rows| rows.intersection(members));
+
+        // Each majority includes an acceptor with the highest report, and an unknown row if the group has any.
+        let mut required_sets = Vec::from_iter(group.report.map(|(rank, _)| cluster.holders(rank)));
+        if group.has_unknown {
+            required_sets.push(cluster.unknown());
+        }
+        let needed = required_sets.into_iter().map(|rows| rows.intersection(members));
         // Mention a required set only if some majority could avoid it.
         let binding = needed.filter(|rows| members.difference(*rows).len() >= cluster.majority());
         let included = binding.map(|rows| cluster.names_with_or(rows)).collect::<Vec<_>>().join(", and also ");
@@ -187,10 +197,10 @@ impl Future<'_> {
     }
 
     /// Returns a finding with the run in which a group leads to `value`.
-    fn finding_with_run(&self, text: String, words: String, group: &QuorumGroup, value: Value) -> Finding {
+    fn finding_with_run(&self, text: String, link_text: String, group: &QuorumGroup, value: Value) -> Finding {
         let (quorum, history) = &group.outcomes[&value];
         let holders = group.report.map(|(rank, _)| self.cluster.holders(rank)).unwrap_or_default();
-        let proof = self.run_that_chooses(history, *quorum, value).map(|run| Proof { words, run });
+        let proof = self.run_that_chooses(history, *quorum, value).map(|run| Proof { words: link_text, run });
         Finding { text, cells: cells(holders.intersection(self.cluster.up()), PROPOSAL), proof }
     }
 
@@ -203,20 +213,20 @@ impl Future<'_> {
     /// message.
     fn explain_choosable_values(&self, groups: &[QuorumGroup]) -> Result<Vec<Finding>, GaveUp> {
         let cluster = self.cluster;
-        let other = self.cluster.fresh_value();
+        let fresh_value = self.cluster.fresh_value();
         let is_direct = |value: &Value| groups.iter().any(|group| group.outcomes.contains_key(value));
-        if is_direct(&other) {
+        if is_direct(&fresh_value) {
             let opening = if self.chosen == Chosen::No { "Any" } else { "Depending on what has happened, any" };
             return Ok(vec![Finding::new(format!("{opening} value can still be chosen."))]);
         }
         let mut indirect_choices = Vec::new();
         for value in self.values().filter(|value| !is_direct(value)) {
             indirect_choices.extend(self.explain_indirect_choice(value)?);
-            if value == other && !indirect_choices.is_empty() {
+            if value == fresh_value && !indirect_choices.is_empty() {
                 break;
             }
         }
-        let direct = or((0..other).filter(is_direct).map(|value| cluster.values[value]));
+        let direct = or((0..fresh_value).filter(is_direct).map(|value| cluster.values[value]));
         let restart = if cluster.up() == cluster.all() { "" } else { "an acceptor restarts or " };
         if groups.is_empty() && !indirect_choices.is_empty() {
             return Ok(indirect_choices);
@@ -237,24 +247,12 @@ impl Future<'_> {
         for late in [None].into_iter().chain(members.iter().map(Some)) {
             let Some(history) = self.search(Goal::Propose { value, members, late })? else { continue };
             let Some(quorum) = history.next_quorum(cluster, members, value) else { continue };
-            let down = quorum.union(NodeSet::from_iter(late)).difference(cluster.up());
-            let restart = format!("{} {}", cluster.names(down), form(down.len(), "restarts", "restart"));
-            let mut events = Vec::new();
-            if !down.is_empty() {
-                events.push(restart);
-            }
-            for (vote, late) in history.late() {
-                let promisers = cluster.names(history.eventual_quorum(cluster, vote).unwrap_or_default());
-                events
-                    .push(format!("ballot {} proposes it with promises from {promisers}", cluster.ballot(vote.ballot)));
-                events.push(format!("{} accepts it late", cluster.name(late)));
-            }
-            events.push(format!("a new ballot gets its promises from {}", cluster.names(quorum)));
-            let words = "can be chosen".to_owned();
+            let events = self.describe_events(&history, quorum, late);
+            let link_text = "can be chosen".to_owned();
             let is_fresh = value == cluster.fresh_value();
             let opening = if is_fresh { "A new value such as" } else { "The value" };
-            let text = format!("{opening} {} {words} if {}.", cluster.values[value], and(events));
-            let proof = self.run_that_chooses(&history, quorum, value).map(|run| Proof { words, run });
+            let text = format!("{opening} {} {link_text} if {}.", cluster.values[value], and(events));
+            let proof = self.run_that_chooses(&history, quorum, value).map(|run| Proof { words: link_text, run });
             let finding = Finding { text, cells: Vec::new(), proof };
             if finding.proof.is_some() {
                 return Ok(Some(finding));
@@ -262,6 +260,24 @@ impl Future<'_> {
             without_run.get_or_insert(finding);
         }
         Ok(without_run)
+    }
+
+    /// Lists the restarts and delayed messages that lead to a new ballot with promises from `quorum`.
+    fn describe_events(&self, history: &History, quorum: NodeSet, late: Option<NodeId>) -> Vec<String> {
+        let cluster = self.cluster;
+        let down = quorum.union(NodeSet::from_iter(late)).difference(cluster.up());
+        let restart = format!("{} {}", cluster.names(down), form(down.len(), "restarts", "restart"));
+        let mut events = Vec::new();
+        if !down.is_empty() {
+            events.push(restart);
+        }
+        for (vote, late) in history.late() {
+            let promisers = cluster.names(history.eventual_quorum(cluster, vote).unwrap_or_default());
+            events.push(format!("ballot {} proposes it with promises from {promisers}", cluster.ballot(vote.ballot)));
+            events.push(format!("{} accepts it late", cluster.name(late)));
+        }
+        events.push(format!("a new ballot gets its promises from {}", cluster.names(quorum)));
+        events
     }
 
     /// Explains whether an acceptor can still accept another value than the chosen one.
@@ -282,14 +298,14 @@ impl Future<'_> {
         if rows.is_empty() {
             return Ok(Finding::new("No other value can ever be chosen, or even be accepted from now on."));
         }
-        let words = "can still accept another value".to_owned();
+        let link_text = "can still accept another value".to_owned();
         let text = format!(
-            "No other value can ever be chosen. But {} {words} from an older ballot that is still under way, as long \
-             as {} promised no higher one.",
+            "No other value can ever be chosen. But {} {link_text} from an older ballot that is still under way, as \
+             long as {} promised no higher one.",
             cluster.names(rows),
             form(rows.len(), "it has", "they have"),
         );
-        Ok(Finding { text, cells: Vec::new(), proof: run.map(|run| Proof { words, run }) })
+        Ok(Finding { text, cells: Vec::new(), proof: run.map(|run| Proof { words: link_text, run }) })
     }
 
     /// Returns the fresh value first, then the given ones. Any outcome that is possible for the fresh value is possible

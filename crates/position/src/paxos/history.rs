@@ -48,8 +48,10 @@ impl History {
     ///
     /// Returns `None` if the ballot needs a later promise. That happens only if its sole acceptor is the late one.
     pub fn quorum(&self, cluster: &Cluster<'_>, vote: &Vote) -> Option<NodeSet> {
-        let lower = self.votes.iter().filter(|lower| lower.ballot < vote.ballot);
-        let members = cluster.may_have_promised(vote.ballot).difference(lower.filter_map(|lower| lower.late).collect());
+        // An acceptor that had promised this ballot could no longer accept a lower ballot late.
+        let lower_votes = self.votes.iter().filter(|lower| lower.ballot < vote.ballot);
+        let late_acceptors: NodeSet = lower_votes.filter_map(|lower| lower.late).collect();
+        let members = cluster.may_have_promised(vote.ballot).difference(late_acceptors);
         let proposer = cluster.numbering.proposer(vote.ballot);
         let promisers = cluster.promisers(vote.ballot);
         self.quorums(cluster, members, vote.ballot, vote.value).into_iter().min_by_key(|quorum| {

@@ -67,7 +67,7 @@ pub fn answer(acceptors: &Acceptors, effort: Effort) -> Answer {
 /// Lists the messages in the input that their acceptors reject.
 fn describe_rejections(acceptors: &Acceptors) -> Option<Finding> {
     let clauses = acceptors.nodes.iter().filter_map(|node| {
-        let rejected = and(node.state.as_ref()?.requests(false).map(Request::to_string));
+        let rejected = and(node.state.as_ref()?.rejected_requests().map(Request::to_string));
         (!rejected.is_empty()).then(|| format!("{} refuses {rejected}", node.name))
     });
     let clauses = and(clauses);
@@ -168,7 +168,7 @@ fn impossible_answer(cluster: &Cluster<'_>, refutation: Refutation, budget: &Bud
         answer.findings.push(Finding { text, cells: cells(without_promise, PROMISE), proof: None });
     }
     // An exercise may show only some of the acceptors, so try the next larger odd cluster size.
-    let nodes = (cluster.rows.len() + 1) | 1;
+    let nodes = cluster.rows.len().next_multiple_of(2) + 1;
     if nodes <= MAX_NODES && find_history(&cluster.enlarged(nodes)).is_some() {
         answer.assumptions =
             format!(" In a cluster of {}, with ? for the other rows, the state can occur.", number(nodes));
@@ -182,11 +182,10 @@ fn explain_ballot_shortage(cluster: &Cluster<'_>, spread: &History, consequence:
     let ballots = cluster.ballots();
     let mut gaps = [0].into_iter().chain(ballots.iter().copied()).zip(ballots.iter().copied());
     let (lower, upper) = gaps.find(|(lower, upper)| {
-        let between = spread
-            .votes
-            .iter()
-            .filter(|vote| (lower * SPARE_BALLOTS + 1..upper * SPARE_BALLOTS).contains(&vote.ballot));
-        between.count() as u64 >= upper - lower
+        let spread_gap = lower * SPARE_BALLOTS + 1..upper * SPARE_BALLOTS;
+        let needed = spread.votes.iter().filter(|vote| spread_gap.contains(&vote.ballot)).count() as u64;
+        // Only `upper - lower - 1` ballots fit between the two.
+        needed >= upper - lower
     })?;
     let range = match lower {
         0 => format!("below {}", cluster.ballot(upper)),

@@ -29,45 +29,52 @@ impl Numbering {
         let proposer_ids = ballots.clone().filter_map(|ballot| ballot.proposer.map(u64::from));
         let name = acceptors.nodes.first().map_or("", |node| &node.name);
         let has_zero = name.trim_matches(|character: char| !character.is_ascii_digit()) == "0";
-        let first = proposer_ids.clone().fold(u64::from(!has_zero), u64::min);
+        let default_first = if has_zero { 0 } else { 1 };
+        let first = proposer_ids.clone().fold(default_first, u64::min);
+        // Every node gets a proposer id, even if no ballot mentions it.
         let proposers = proposer_ids.max().map(|last| first..=last.max(first + nodes - 1));
         Numbering { first_round: ballots.map(|ballot| ballot.round).fold(1, u32::min), proposers, nodes }
     }
 
-    /// Returns the number of the first proposer, and the number of ballots in a round.
-    fn layout(&self) -> (u64, u64) {
-        self.proposers.as_ref().map_or((0, 1), |ids| (*ids.start(), ids.end() - ids.start() + 1))
+    fn first_proposer(&self) -> u64 {
+        self.proposers.as_ref().map_or(0, |ids| *ids.start())
+    }
+
+    fn ballots_per_round(&self) -> u64 {
+        self.proposers.as_ref().map_or(1, |ids| ids.end() - ids.start() + 1)
     }
 
     pub fn rank(&self, ballot: Ballot) -> Rank {
-        let (first, per_round) = self.layout();
-        let round_offset = u64::from(ballot.round - self.first_round) * per_round;
-        let proposer_offset = ballot.proposer.map_or(0, |proposer| u64::from(proposer) - first);
+        let round_offset = u64::from(ballot.round - self.first_round) * self.ballots_per_round();
+        let proposer_offset = ballot.proposer.map_or(0, |proposer| u64::from(proposer) - self.first_proposer());
         round_offset + proposer_offset + 1
     }
 
     pub fn ballot(&self, rank: Rank) -> Ballot {
-        let (first, per_round) = self.layout();
-        let round = u32::try_from((rank - 1) / per_round + u64::from(self.first_round)).unwrap_or(u32::MAX);
-        Ballot { round, proposer: self.proposers.as_ref().map(|_| (first + (rank - 1) % per_round) as u8) }
+        let round = u64::from(self.first_round) + (rank - 1) / self.ballots_per_round();
+        let proposer = self.first_proposer() + (rank - 1) % self.ballots_per_round();
+        Ballot {
+            round: u32::try_from(round).unwrap_or(u32::MAX),
+            proposer: self.proposers.is_some().then_some(proposer as u8),
+        }
     }
 
     /// Returns the ballot number to use in a simulated run. It keeps the user's digits: 5.1 becomes 51.
     pub fn simulated_ballot(&self, rank: Rank) -> u64 {
         let Ballot { round, proposer } = self.ballot(rank);
-        let shift = self.proposers.as_ref().map_or(1, |ids| 10_u64.pow((*ids.end()).max(1).ilog10() + 1));
-        u64::from(round) * shift + proposer.map_or(0, u64::from)
+        let proposer_digits = self.proposers.as_ref().map_or(0, |ids| (*ids.end()).max(1).ilog10() + 1);
+        u64::from(round) * 10_u64.pow(proposer_digits) + proposer.map_or(0, u64::from)
     }
 
     /// Returns the row that a ballot such as `5.1` names as its proposer.
     pub fn proposer(&self, rank: Rank) -> Option<NodeId> {
-        let row = (rank - 1) % self.layout().1;
+        let row = (rank - 1) % self.ballots_per_round();
         (self.proposers.is_some() && row < self.nodes).then_some(NodeId(row as u8))
     }
 
     /// Returns the first rank in `ranks` whose proposer is suitable, or the start of the range if there is none.
     pub fn pick(&self, ranks: RangeInclusive<Rank>, is_suitable: impl Fn(NodeId) -> bool) -> Rank {
-        let mut round = ranks.clone().take(self.layout().1 as usize);
+        let mut round = ranks.clone().take(self.ballots_per_round() as usize);
         round.find(|rank| self.proposer(*rank).is_some_and(&is_suitable)).unwrap_or(*ranks.start())
     }
 

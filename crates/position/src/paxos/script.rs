@@ -46,7 +46,8 @@ pub fn continue_from_position(
     title: &str,
 ) -> Option<Run> {
     let attempts = attempts(cluster, history, next)?;
-    let (past, future) = attempts.split_at(attempts.len() - usize::from(next.is_some()));
+    let past_len = if next.is_some() { attempts.len() - 1 } else { attempts.len() };
+    let (past, future) = attempts.split_at(past_len);
     let mut script = Script::reach(cluster, history, &attempts, past).ok()?;
     if history.late().next().is_none() {
         script.player.quiesce().ok()?;
@@ -74,26 +75,44 @@ fn attempts(cluster: &Cluster<'_>, history: &History, next: Option<(NodeSet, Val
         phases.push((ballot, Some((quorum, Vote { ballot, value, acceptors: quorum, late: None }))));
     }
     let mut client_values: Vec<Option<Value>> = vec![None; cluster.rows.len()];
-    let attempts = phases.into_iter().map(|(ballot, phase_2): (Rank, Option<(NodeSet, Vote)>)| {
-        let (candidates, acceptors, value) = match phase_2 {
-            Some((quorum, vote)) => (quorum, vote.acceptors, vote.value),
-            None => (cluster.promisers(ballot), cluster.all(), cluster.fresh_value()),
-        };
-        let has_free_choice = phase_2.is_some() && history.report(candidates, ballot).is_none();
+    phases
+        .into_iter()
+        .map(|(ballot, phase_2)| assign_proposer(cluster, history, ballot, phase_2, &mut client_values))
+        .collect()
+}
+
+/// Picks the proposer of a ballot. `client_values` records the value that each node has got from a client so far.
+fn assign_proposer(
+    cluster: &Cluster<'_>,
+    history: &History,
+    ballot: Rank,
+    phase_2: Option<(NodeSet, Vote)>,
+    client_values: &mut [Option<Value>],
+) -> Option<Attempt> {
+    let (promisers, acceptors, value) = match phase_2 {
+        Some((quorum, vote)) => (quorum, vote.acceptors, vote.value),
+        None => (cluster.promisers(ballot), cluster.all(), cluster.fresh_value()),
+    };
+
+    let mut candidates: Vec<NodeId> = promisers.iter().collect();
+    if let Some((quorum, vote)) = phase_2 {
         // A message from a node to itself cannot be delayed.
-        let late = phase_2.and_then(|(_, vote)| vote.late);
-        let has_other_value = |node: &NodeId| client_values[node.index()].is_some_and(|requested| requested != value);
-        let can_propose = |node: &NodeId| late != Some(*node) && (!has_free_choice || !has_other_value(node));
-        let named = cluster.numbering.proposer(ballot);
-        // Prefer the node that the ballot names, then one that accepts it, then one that has not proposed yet.
-        let penalty =
-            |node: &NodeId| (named != Some(*node), !acceptors.contains(*node), client_values[node.index()].is_some());
-        let proposer = candidates.iter().filter(can_propose).min_by_key(penalty)?;
-        let request = client_values[proposer.index()].is_none().then_some(value);
-        client_values[proposer.index()].get_or_insert(value);
-        Some(Attempt { ballot, proposer, request, phase_2 })
-    });
-    attempts.collect()
+        candidates.retain(|&node| vote.late != Some(node));
+        // If no promise reports a value, the proposer proposes its client's value.
+        if history.report(quorum, ballot).is_none() {
+            candidates.retain(|node| client_values[node.index()].is_none_or(|requested| requested == value));
+        }
+    }
+
+    let named = cluster.numbering.proposer(ballot);
+    // Prefer the node that the ballot names, then one that accepts it, then one that has not proposed yet.
+    let penalty =
+        |node: &NodeId| (named != Some(*node), !acceptors.contains(*node), client_values[node.index()].is_some());
+    let proposer = candidates.into_iter().min_by_key(penalty)?;
+
+    let request = client_values[proposer.index()].is_none().then_some(value);
+    client_values[proposer.index()].get_or_insert(value);
+    Some(Attempt { ballot, proposer, request, phase_2 })
 }
 
 /// A run under construction.
@@ -307,7 +326,7 @@ impl<'a> Script<'a> {
             let number = cluster.numbering.simulated_ballot(rank);
             format!("Ballots are written without the dot, so {ballot} is {number}.")
         });
-        let story = match opens_at_us {
+        let narration = match opens_at_us {
             Some(_) => self.panels.iter().map(|panel| format!("{}. {}", panel.title, panel.caption)).collect(),
             None => vec![
                 "The run has reached the position. Step back to see how. To play on, select a node: crash it, or let \
@@ -315,7 +334,7 @@ impl<'a> Script<'a> {
                     .to_owned(),
             ],
         };
-        let watch: Vec<String> = describe_renaming(&names).into_iter().chain(numbers).chain(story).collect();
-        Run { scenario: self.player.scenario(title, &watch.join(" "), opens_at_us), panels: self.panels }
+        let introduction: Vec<String> = describe_renaming(&names).into_iter().chain(numbers).chain(narration).collect();
+        Run { scenario: self.player.scenario(title, &introduction.join(" "), opens_at_us), panels: self.panels }
     }
 }

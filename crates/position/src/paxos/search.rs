@@ -38,22 +38,25 @@ pub enum Goal {
 pub struct GaveUp;
 
 /// The steps that are left for all searches of one answer.
-pub struct Budget(Cell<usize>);
+pub struct Budget {
+    steps_left: Cell<usize>,
+}
 
 impl Budget {
     pub fn new(effort: Effort) -> Budget {
-        Budget(Cell::new(match effort {
+        let steps = match effort {
             Effort::Quick => 1_000_000,
             Effort::Full => 100_000_000,
-        }))
+        };
+        Budget { steps_left: Cell::new(steps) }
     }
 
     pub fn is_spent(&self) -> bool {
-        self.0.get() == 0
+        self.steps_left.get() == 0
     }
 
     fn spend(&self, steps: usize) -> Result<(), GaveUp> {
-        self.0.set(self.0.get().saturating_sub(steps));
+        self.steps_left.set(self.steps_left.get().saturating_sub(steps));
         if self.is_spent() { Err(GaveUp) } else { Ok(()) }
     }
 }
@@ -125,36 +128,69 @@ struct State {
 }
 
 impl State {
+    /// Returns the state in which no ballot is decided, and only the goal constrains the history.
+    fn initial(cluster: &Cluster<'_>, goal: Goal) -> State {
+        let (constraint, late) = match goal {
+            Goal::Reach | Goal::ChooseNothing => (None, None),
+            Goal::Propose { value, members, late } => {
+                (Some(Constraint { kind: ConstraintKind::FuturePromises, value, members }), late)
+            }
+            Goal::Accept { value, late } => {
+                (Some(Constraint { kind: ConstraintKind::LateAcceptance, value, members: cluster.all() }), Some(late))
+            }
+        };
+        let late = NodeSet::from_iter(late);
+        let constraints = Vec::from_iter(constraint);
+        State { range: 0, used: 0, late, constraints, cost: 0, parent: None }
+    }
+
+    fn count_met(&self, value: Value, acceptors: NodeSet, late: NodeSet) -> usize {
+        self.constraints.iter().filter(|constraint| constraint.is_met(value, acceptors, late)).count()
+    }
+
+    /// Returns whether a vote would meet fewer constraints without any one of its `hidden` or late acceptors.
+    fn is_minimal(&self, vote: Vote, hidden: NodeSet) -> bool {
+        let Vote { value, acceptors, .. } = vote;
+        let late = NodeSet::from_iter(vote.late);
+        let met = self.count_met(value, acceptors, late);
+        if hidden.iter().any(|node| self.count_met(value, acceptors.difference(NodeSet::of(node)), late) >= met) {
+            return false;
+        }
+        late.is_empty() || self.count_met(value, acceptors, NodeSet::default()) < met
+    }
+
     /// Returns whether every solution for `other` also solves this state. Both must be at the same range.
     fn subsumes(&self, other: &State) -> bool {
-        let is_implied = |own: &Constraint| other.constraints.iter().any(|constraint| constraint.implies(own));
+        let is_implied =
+            |required: &Constraint| other.constraints.iter().any(|constraint| constraint.implies(required));
         self.late == other.late && self.used <= other.used && self.constraints.iter().all(is_implied)
+    }
+}
+
+/// A state that waits to be expanded. The lowest cost goes first, then the most progress, then the oldest state.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Queued {
+    cost: Reverse<usize>,
+    range: usize,
+    index: Reverse<usize>,
+}
+
+impl Queued {
+    fn new(state: &State, index: usize) -> Queued {
+        Queued { cost: Reverse(state.cost), range: state.range, index: Reverse(index) }
     }
 }
 
 /// Returns the simplest history that leads to the position and reaches the goal, or `None` if there is none.
 pub fn search(cluster: &Cluster<'_>, goal: Goal, budget: &Budget) -> Result<Option<History>, GaveUp> {
-    // No ballot can have two values.
-    if cluster.proposals().windows(2).any(|pair| pair[0].0 == pair[1].0) {
+    if cluster.proposals_sharing_ballot().is_some() {
         return Ok(None);
     }
-    let (constraint, late) = match goal {
-        Goal::Reach | Goal::ChooseNothing => (None, None),
-        Goal::Propose { value, members, late } => {
-            (Some(Constraint { kind: ConstraintKind::FuturePromises, value, members }), late)
-        }
-        Goal::Accept { value, late } => {
-            (Some(Constraint { kind: ConstraintKind::LateAcceptance, value, members: cluster.all() }), Some(late))
-        }
-    };
-    let late = NodeSet::from_iter(late);
-    let constraints = Vec::from_iter(constraint);
     let search = Search { cluster, goal, ranges: ranges(cluster) };
-    let mut states = vec![State { range: 0, used: 0, late, constraints, cost: 0, parent: None }];
-    // Ordered by lowest cost, then most ranges decided, then lowest state index.
-    let mut queue = BinaryHeap::from([(Reverse(0), 0, Reverse(0))]);
+    let mut states = vec![State::initial(cluster, goal)];
+    let mut queue = BinaryHeap::from([Queued::new(&states[0], 0)]);
     let mut expanded: Vec<Vec<usize>> = vec![Vec::new(); search.ranges.len()];
-    while let Some((_, range, Reverse(index))) = queue.pop() {
+    while let Some(Queued { range, index: Reverse(index), .. }) = queue.pop() {
         let state = &states[index];
         let Some(visited) = expanded.get_mut(range) else {
             // All ranges are decided.
@@ -164,11 +200,12 @@ pub fn search(cluster: &Cluster<'_>, goal: Goal, budget: &Budget) -> Result<Opti
             continue;
         };
         let subsumed_by = visited.iter().position(|other| states[*other].subsumes(state));
-        budget.spend(1 + subsumed_by.unwrap_or(visited.len()))?;
+        let comparisons = subsumed_by.unwrap_or(visited.len());
+        budget.spend(1 + comparisons)?;
         if subsumed_by.is_none() {
             visited.push(index);
             for next in search.successors(state, index, budget)? {
-                queue.push((Reverse(next.cost), next.range, Reverse(states.len())));
+                queue.push(Queued::new(&next, states.len()));
                 states.push(next);
             }
         }
@@ -185,7 +222,7 @@ fn ranges(cluster: &Cluster<'_>) -> Vec<BallotRange> {
         if first < rank {
             ranges.push(BallotRange { first, last: rank - 1, value: None });
         }
-        let value = proposals.iter().find(|(own, _)| *own == rank).map(|(_, value)| *value);
+        let value = proposals.iter().find(|(ballot, _)| *ballot == rank).map(|(_, value)| *value);
         ranges.push(BallotRange { first: rank, last: rank, value });
         first = rank + 1;
     }
@@ -218,29 +255,41 @@ impl Search<'_> {
             values.sort_unstable();
             values.dedup();
         }
-        let holders = self.cluster.holders(first);
-        let candidates = self.cluster.may_have_accepted(first).difference(state.late);
         for value in values {
-            let count_met = |acceptors, late| {
-                state.constraints.iter().filter(|constraint| constraint.is_met(value, acceptors, late)).count()
-            };
-            budget.spend(1 << candidates.len())?;
-            for (added, late) in subsets(candidates).flat_map(|set| subsets(state.late).map(move |late| (set, late))) {
-                let acceptors = holders.union(added);
-                let met = count_met(acceptors, late);
-                // Every added acceptance must be needed to meet some constraint.
-                let is_minimal =
-                    added.iter().all(|node| count_met(acceptors.difference(NodeSet::of(node)), late) < met)
-                        && (late.is_empty() || count_met(acceptors, NodeSet::default()) < met);
-                let violates_goal = self.goal == Goal::ChooseNothing && acceptors.len() >= self.cluster.majority();
-                if is_minimal && !violates_goal && !acceptors.union(late).is_empty() {
-                    let vote = Vote { ballot: first, value, acceptors, late: late.iter().next() };
-                    self.apply_vote(state, index, vote, &mut successors);
-                }
-            }
+            self.try_votes(state, index, value, budget, &mut successors)?;
         }
         budget.spend(STEPS_PER_STATE * successors.len())?;
         Ok(successors)
+    }
+
+    /// Adds a successor for each useful set of acceptors that can accept `value` in the current range.
+    fn try_votes(
+        &self,
+        state: &State,
+        index: usize,
+        value: Value,
+        budget: &Budget,
+        successors: &mut Vec<State>,
+    ) -> Result<(), GaveUp> {
+        let ballot = self.ranges[state.range].first;
+        let holders = self.cluster.holders(ballot);
+        let candidates = self.cluster.may_have_accepted(ballot).difference(state.late);
+        let subset_count = 1 << candidates.len();
+        budget.spend(subset_count)?;
+
+        for hidden in subsets(candidates) {
+            let acceptors = holders.union(hidden);
+            if self.goal == Goal::ChooseNothing && acceptors.len() >= self.cluster.majority() {
+                continue;
+            }
+            for late in subsets(state.late) {
+                let vote = Vote { ballot, value, acceptors, late: late.iter().next() };
+                if !acceptors.union(late).is_empty() && state.is_minimal(vote, hidden) {
+                    self.apply_vote(state, index, vote, successors);
+                }
+            }
+        }
+        Ok(())
     }
 
     /// Returns whether the constraints and the given proposals up to `ballot` need more values than the acceptors can
@@ -250,8 +299,9 @@ impl Search<'_> {
         let holders = cluster.select(|row| row.accepted.is_some_and(|(rank, _)| rank <= ballot));
         let held = holders.difference(state.late).iter().filter_map(|node| cluster.rows[node.index()].accepted);
         let values = held.map(|(_, value)| value).chain(state.constraints.iter().map(|constraint| constraint.value));
-        let count = values.fold(0_u32, |mask, value| mask | 1 << value).count_ones() as usize;
-        holders.len() >= cluster.max_values() && count > cluster.max_values()
+        let value_mask = values.fold(0_u32, |mask, value| mask | (1 << value));
+        let distinct_values = value_mask.count_ones() as usize;
+        holders.len() >= cluster.max_values() && distinct_values > cluster.max_values()
     }
 
     /// Adds the states that result from `vote` to `successors`, unless the vote makes a constraint fail.
@@ -269,24 +319,35 @@ impl Search<'_> {
         }
         let is_given = self.ranges[state.range].value.is_some();
         let (range, used) = if is_given { (state.range + 1, 0) } else { (state.range, state.used + 1) };
-        let added = acceptors.difference(cluster.holders(ballot));
-        let changed_value = added.difference(cluster.select(|row| row.accepted.is_some_and(|(_, own)| own == value)));
-        let cost = state.cost
-            + HIDDEN_BALLOT_COST * usize::from(!is_given)
-            + HIDDEN_ACCEPTANCE_COST * added.len()
-            + changed_value.len();
+        let ballot_cost = if is_given { 0 } else { HIDDEN_BALLOT_COST };
+        let cost = state.cost + ballot_cost + self.hidden_acceptance_cost(vote);
+
         // The late acceptor either has no further late acceptance, or also accepts a lower ballot late.
         for late in subsets(late).map(|done| state.late.difference(done)) {
-            let past = (ConstraintKind::PastPromises, cluster.may_have_promised(ballot).difference(late), cost);
-            let future =
-                (ConstraintKind::FuturePromises, cluster.may_ever_promise(ballot), cost + FUTURE_PROMISES_COST);
-            for (kind, members, cost) in [past].into_iter().chain(acceptors.is_empty().then_some(future)) {
+            let mut add_successor = |kind: ConstraintKind, members: NodeSet, cost: usize| {
                 if members.len() >= cluster.majority() {
                     let constraints = unmet.iter().copied().chain([Constraint { kind, value, members }]).collect();
                     successors.push(State { range, used, late, constraints, cost, parent: Some((index, Some(vote))) });
                 }
+            };
+            add_successor(ConstraintKind::PastPromises, cluster.may_have_promised(ballot).difference(late), cost);
+            // A ballot that nobody has accepted yet can still collect its promises after the position.
+            if acceptors.is_empty() {
+                add_successor(
+                    ConstraintKind::FuturePromises,
+                    cluster.may_ever_promise(ballot),
+                    cost + FUTURE_PROMISES_COST,
+                );
             }
         }
+    }
+
+    /// Returns the penalty for the acceptances of a vote that the position does not show. An acceptor that is not known
+    /// to end with the same value costs one more.
+    fn hidden_acceptance_cost(&self, vote: Vote) -> usize {
+        let hidden = vote.acceptors.difference(self.cluster.holders(vote.ballot));
+        let same_value = self.cluster.select(|row| row.accepted.is_some_and(|(_, value)| value == vote.value));
+        HIDDEN_ACCEPTANCE_COST * hidden.len() + hidden.difference(same_value).len()
     }
 
     /// Builds the history from the path to the final state `last`. Votes in the same range get ascending ballots.

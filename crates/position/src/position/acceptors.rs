@@ -75,12 +75,20 @@ impl AcceptorState {
     pub fn after(history: Vec<Request>) -> AcceptorState {
         let mut state = AcceptorState { promised: Promised::Nothing, accepted: None, history };
         state.promised = state.history.iter().map(Request::ballot).max().map_or(Promised::Nothing, Promised::Ballot);
-        state.accepted = state.requests(true).filter_map(Request::proposal).last().cloned();
+        state.accepted = state.granted_requests().filter_map(Request::proposal).last().cloned();
         state
     }
 
+    pub(crate) fn granted_requests(&self) -> impl Iterator<Item = &Request> {
+        self.requests(true)
+    }
+
+    pub(crate) fn rejected_requests(&self) -> impl Iterator<Item = &Request> {
+        self.requests(false)
+    }
+
     /// Returns the messages of the history that the acceptor has granted, or those that it has rejected.
-    pub fn requests(&self, granted: bool) -> impl Iterator<Item = &Request> {
+    fn requests(&self, granted: bool) -> impl Iterator<Item = &Request> {
         let mut highest = None;
         self.history.iter().filter(move |request| {
             let ballot = Some(request.ballot());

@@ -26,17 +26,19 @@ impl Cluster {
         let logs: Vec<Option<Log>> = input.nodes.iter().map(|node| node.log.as_ref().map(terms)).collect();
         let last_entry_term = logs.iter().flatten().flatten().copied().max().unwrap_or(0);
         let highest_term = input.nodes.iter().filter_map(|node| node.term).fold(last_entry_term, Term::max);
+
         let leader = input.leader.map(|leader| {
-            // A leader that lacks an entry of the last written term must lead a later one.
-            let len_if_current = |log: &Log| if log.last() == Some(&last_entry_term) { log.len() } else { 0 };
-            let longest = logs.iter().flatten().map(len_if_current).max().unwrap_or(0);
-            let has_latest_entries =
-                last_entry_term > 0 && logs[leader.node].as_ref().is_none_or(|log| len_if_current(log) == longest);
-            let assumed = highest_term.max(last_entry_term + Term::from(!has_latest_entries));
+            // The most specific statement about the leader's term wins.
             let given_term = leader.term.or(input.nodes[leader.node].term).or(input.latest_term);
-            (leader.node, given_term.unwrap_or(assumed))
+            let assumed_term = highest_term.max(min_leader_term(&logs, leader.node, last_entry_term));
+            (leader.node, given_term.unwrap_or(assumed_term))
         });
-        let latest = input.latest_term.or(leader.map(|(_, term)| term.max(highest_term))).unwrap_or(ANY_TERM);
+        let latest = match (input.latest_term, leader) {
+            (Some(latest), _) => latest,
+            (None, Some((_, leader_term))) => leader_term.max(highest_term),
+            (None, None) => ANY_TERM,
+        };
+
         let mut max_terms: Vec<Term> = input.nodes.iter().map(|node| node.term.unwrap_or(latest)).collect();
         if let Some((node, term)) = leader {
             max_terms[node] = term;
@@ -103,12 +105,22 @@ impl Cluster {
     /// prefix of another. Each was on a different node when the term began, because a lost entry never comes back.
     pub fn branches_before(&self, term: Term) -> Vec<&[Term]> {
         let mut logs: Vec<&[Term]> = self.known().map(|(_, log)| entries_before(log, term)).collect();
+        // In descending order, each prefix comes directly after a log that extends it.
         logs.sort();
         logs.reverse();
         logs.dedup_by(|shorter, longer| longer.starts_with(shorter));
         logs.reverse();
         logs
     }
+}
+
+/// Returns the lowest term that `leader` can lead. A leader has all entries of its own term, so a node that lacks an
+/// entry of `last_entry_term` must lead a later term.
+fn min_leader_term(logs: &[Option<Log>], leader: usize, last_entry_term: Term) -> Term {
+    let len_if_current = |log: &Log| if log.last() == Some(&last_entry_term) { log.len() } else { 0 };
+    let longest = logs.iter().flatten().map(len_if_current).max().unwrap_or(0);
+    let has_latest_entries = logs[leader].as_ref().is_none_or(|log| len_if_current(log) == longest);
+    if last_entry_term > 0 && has_latest_entries { last_entry_term } else { last_entry_term + 1 }
 }
 
 /// Returns the entries of a log that are older than `term`.

@@ -75,24 +75,42 @@ impl Future {
         if self.missing_votes(candidate) == 0 {
             return Some(self.clone());
         }
-        let nodes = || 0..self.logs.len();
-        let electable = || nodes().filter(|&node| self.missing_votes(node) == 0);
-        let conflicts =
-            electable().flat_map(|source| electable().filter_map(move |rival| self.conflict(source, rival)));
-        let conflict = conflicts.min_by_key(|conflict| (conflict.end, self.down[conflict.source]))?;
-        if conflict.end <= last_term_and_index(&self.logs[candidate]) {
+        let conflict = self.oldest_electable_conflict()?;
+        if conflict.source_entry <= last_term_and_index(&self.logs[candidate]) {
             return Some(self.roll_back_followers(conflict, candidate));
         }
         // This conflict does not roll back far enough. Use it to make a node with an older conflict electable.
-        let newly_electable = nodes()
-            .filter(|&node| self.missing_votes(node) > 0 && conflict.end <= last_term_and_index(&self.logs[node]));
-        let oldest_conflict = |node: usize| {
-            let both_ways = [self.conflict(conflict.source, node), self.conflict(node, conflict.source)];
-            Some((both_ways.iter().flatten().map(|conflict| conflict.end).min()?, node))
-        };
-        let (_, intermediate) =
-            newly_electable.filter_map(oldest_conflict).min().filter(|&(end, _)| end < conflict.end)?;
+        let intermediate = self.node_with_older_conflict(conflict)?;
         self.roll_back_followers(conflict, intermediate).before_election_of(candidate)
+    }
+
+    /// Returns the conflict between electable nodes that has the oldest entry. A running source wins a tie.
+    fn oldest_electable_conflict(&self) -> Option<Conflict> {
+        let electable = || (0..self.logs.len()).filter(|&node| self.missing_votes(node) == 0);
+        let conflicts =
+            electable().flat_map(|source| electable().filter_map(move |rival| self.conflict(source, rival)));
+        conflicts.min_by_key(|conflict| (conflict.source_entry, self.down[conflict.source]))
+    }
+
+    /// Among the nodes that `conflict` can make electable, returns the node whose conflict with the source is oldest.
+    /// Returns `None` unless that is older than `conflict` itself.
+    fn node_with_older_conflict(&self, conflict: Conflict) -> Option<usize> {
+        let mut oldest_entry = conflict.source_entry;
+        let mut best_node = None;
+        for (node, log) in self.logs.iter().enumerate() {
+            let becomes_electable = self.missing_votes(node) > 0 && conflict.source_entry <= last_term_and_index(log);
+            if !becomes_electable {
+                continue;
+            }
+            let both_ways = [self.conflict(conflict.source, node), self.conflict(node, conflict.source)];
+            for other in both_ways.into_iter().flatten() {
+                if other.source_entry < oldest_entry {
+                    oldest_entry = other.source_entry;
+                    best_node = Some(node);
+                }
+            }
+        }
+        best_node
     }
 
     /// Returns the first conflict between two logs, or `None` if one is a prefix of the other.
@@ -101,7 +119,7 @@ impl Future {
         if length > self.logs[source].len() || length > self.logs[rival].len() {
             return None;
         }
-        Some(Conflict { source, rival, length, end: last_term_and_index(&self.logs[source][..length]) })
+        Some(Conflict { source, rival, length, source_entry: last_term_and_index(&self.logs[source][..length]) })
     }
 
     /// Returns the future in which `source` overwrites enough followers for `candidate` to be elected.
@@ -111,6 +129,7 @@ impl Future {
             node != source && last_term_and_index(&self.logs[node]) > last_term_and_index(&self.logs[candidate])
         };
         let mut followers: Vec<usize> = (0..self.logs.len()).filter(rejects).collect();
+        // Prefer followers that need no extra term (see below), and then those that need no restart.
         followers.sort_by_key(|node| (has_entry(node), self.down[*node]));
         followers.truncate(self.missing_votes(candidate));
         followers.sort();
@@ -142,5 +161,5 @@ struct Conflict {
     /// The length of the logs up to and including the conflict.
     length: usize,
     /// The term and index of the source's entry.
-    end: (Term, usize),
+    source_entry: (Term, usize),
 }

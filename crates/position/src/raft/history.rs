@@ -21,7 +21,12 @@ pub struct Leadership {
 
 /// Returns the key of the election restriction: the log with the greater key is more up to date (Raft paper, §5.4.1).
 pub fn last_term_and_index(log: &[Term]) -> (Term, usize) {
-    (log.last().copied().unwrap_or(0), log.len())
+    (last_term(log), log.len())
+}
+
+/// Returns the term of the last entry, or 0 if the log is empty.
+pub fn last_term(log: &[Term]) -> Term {
+    log.last().copied().unwrap_or(0)
 }
 
 impl Leadership {

@@ -66,26 +66,30 @@ pub fn can_occur(input: &Logs, effort: Effort) -> Option<bool> {
 /// Searches for a history of logs that satisfy the basic invariants. `subject` is "This log" or "These logs".
 fn search(context: Context<'_>, subject: &str, effort: Effort) -> Answer {
     // Exam questions often assume that no term later than those shown has begun, so try that case first.
-    let shown = context.cluster.latest_shown();
-    let (verdict, refutation) =
-        match decide(Context { cluster: &context.cluster.with_max_term(shown), ..context }, effort) {
-            Verdict::Impossible(refutation) if context.cluster.latest() == ANY_TERM => {
-                (decide(context, effort), Some(refutation))
+    let latest_shown = context.cluster.latest_shown();
+    let mut verdict = decide(Context { cluster: &context.cluster.with_max_term(latest_shown), ..context }, effort);
+    let mut refutation = None;
+    if context.cluster.latest() == ANY_TERM {
+        verdict = match verdict {
+            Verdict::Impossible(argument) => {
+                let text = format!(
+                    "If term {latest_shown} is the latest, {} cannot occur. {}",
+                    subject.to_lowercase(),
+                    argument.text
+                );
+                refutation = Some(Finding { text, ..argument });
+                decide(context, effort)
             }
-            Verdict::GaveUp if context.cluster.latest() == ANY_TERM && effort == Effort::Full => {
-                (decide(context, effort), None)
-            }
-            verdict => (verdict, None),
+            Verdict::GaveUp if effort == Effort::Full => decide(context, effort),
+            other => other,
         };
-    let refutation = refutation.map(|refutation| Finding {
-        text: format!("If term {shown} is the latest, {} cannot occur. {}", subject.to_lowercase(), refutation.text),
-        ..refutation
-    });
+    }
+
     match verdict {
         Verdict::Possible(history) => {
             let mut answer = Answer::new(Some(true), format!("{subject} can occur."), NO_FACTS);
             if let Some(refutation) = refutation {
-                answer.headline = format!("{subject} can occur, but only after term {shown}.");
+                answer.headline = format!("{subject} can occur, but only after term {latest_shown}.");
                 answer.findings = vec![words::later_leaders(context, &history), refutation];
             }
             if context.cluster.known().count() == 1 {
@@ -199,10 +203,13 @@ fn add_safety(context: Context<'_>, now: &Future, last_led: Term, answer: &mut A
     let Context { input, cluster, .. } = context;
     let mut starts = vec![now.clone()];
     // A deposed leader can still make its own log more up to date.
-    if let Some((leader, term)) = cluster.leader.filter(|&(leader, term)| term < last_led && !input.nodes[leader].down)
+    if let Some((leader, term)) = cluster.leader
+        && term < last_led
+        && !input.nodes[leader].down
     {
-        starts.push(now.clone());
-        starts[1].add(Leadership { term, leader, voters: Vec::new(), appended: 1, copies: Vec::new() });
+        let mut after_append = now.clone();
+        after_append.add(Leadership { term, leader, voters: Vec::new(), appended: 1, copies: Vec::new() });
+        starts.push(after_append);
     }
     let leaders = Leaders::after(&starts);
     words::describe_safety(context, &leaders, answer);

@@ -28,29 +28,7 @@ pub struct Cluster {
 
 impl Cluster {
     pub fn of(layout: Layout) -> Result<Cluster> {
-        let name = |item: &Item| if let Item::Row(row) = item { Some(row.name.clone()) } else { None };
-        let mut known: Vec<String> = layout.items.iter().filter_map(name).collect();
-        let mut rows = Vec::new();
-        let mut statements = Vec::new();
-        for item in layout.items {
-            match item {
-                Item::Row(row) => add_row(&mut rows, row)?,
-                Item::Statement(statement) => {
-                    // A row that has no name yet could be the one that the statement refers to.
-                    let is_new = |name: &&Name| {
-                        !known.contains(&String::new())
-                            && names::find(known.iter().map(String::as_str), &name.text).is_none()
-                    };
-                    if statement.is_row
-                        && let Some(name) = statement.names.first().filter(is_new)
-                    {
-                        known.push(name.text.clone());
-                        add_row(&mut rows, unknown_row(name.text.clone(), name.location))?;
-                    }
-                    statements.push(statement);
-                }
-            }
-        }
+        let (mut rows, statements) = separate_items(layout.items)?;
         name_all(&mut rows)?;
         pad_to_stated_size(&mut rows, &statements)?;
         if rows.is_empty() {
@@ -61,21 +39,29 @@ impl Cluster {
             return location.fail(format!("There are fewer rows than this, so add a line “{size} nodes”."));
         }
         let mut cluster = Cluster { kind: layout.kind, rows, indexes: layout.indexes, statements: Vec::new() };
-        for Statement { names, notes, .. } in statements {
-            for name in &names {
-                let rows = match cluster.find(name) {
-                    Err(_) if names::key(&name.text) == "all" => 0..cluster.rows.len(),
-                    Err(_) if name.text == OTHERS && notes.is_empty() => 0..0,
-                    Err(_) if name.text == OTHERS => return name.location.fail(NAME_THE_NODES),
-                    row => row.map(|row| row..row + 1)?,
-                };
-                cluster.statements.extend(rows.map(|row| (Some(row), notes.clone())));
-            }
-            if names.is_empty() && !notes.is_empty() {
-                cluster.statements.push((None, notes));
-            }
+        for statement in statements {
+            cluster.add_statement(statement)?;
         }
         Ok(cluster)
+    }
+
+    /// Records the notes of a statement once for each row that it names.
+    fn add_statement(&mut self, Statement { names, notes, .. }: Statement) -> Result<()> {
+        for name in &names {
+            let rows = match self.find(name) {
+                Ok(row) => row..row + 1,
+                Err(_) if names::key(&name.text) == "all" => 0..self.rows.len(),
+                // `the others are followers` records nothing, so it does not matter who they are.
+                Err(_) if name.text == OTHERS && notes.is_empty() => continue,
+                Err(_) if name.text == OTHERS => return name.location.fail(NAME_THE_NODES),
+                Err(mistake) => return Err(mistake),
+            };
+            self.statements.extend(rows.map(|row| (Some(row), notes.clone())));
+        }
+        if names.is_empty() && !notes.is_empty() {
+            self.statements.push((None, notes));
+        }
+        Ok(())
     }
 
     pub fn bodies(&self) -> impl Iterator<Item = &[Token]> {
@@ -118,11 +104,67 @@ fn unknown_row(name: String, location: Location) -> Row {
     Row { location, name, notes: Notes::default(), body: Vec::new(), is_implied: true }
 }
 
+/// Separates rows from statements. A statement such as `S3: down` also adds a row if its node has none.
+fn separate_items(items: Vec<Item>) -> Result<(Vec<Row>, Vec<Statement>)> {
+    let mut row_names = Vec::new();
+    for item in &items {
+        if let Item::Row(row) = item {
+            row_names.push(row.name.clone());
+        }
+    }
+
+    let mut rows = Vec::new();
+    let mut statements = Vec::new();
+    for item in items {
+        match item {
+            Item::Row(row) => add_row(&mut rows, row)?,
+            Item::Statement(statement) => {
+                if statement.is_row
+                    && let Some(name) = statement.names.first()
+                    && !may_have_row(name, &row_names)
+                {
+                    row_names.push(name.text.clone());
+                    add_row(&mut rows, unknown_row(name.text.clone(), name.location))?;
+                }
+                statements.push(statement);
+            }
+        }
+    }
+    Ok((rows, statements))
+}
+
+/// Returns whether some row has this name, or has no name yet and so could get it.
+fn may_have_row(name: &Name, row_names: &[String]) -> bool {
+    row_names.iter().any(String::is_empty) || names::find(row_names.iter().map(String::as_str), &name.text).is_some()
+}
+
 /// Adds a row. The events of a process can take several lines, each under its name.
 fn add_row(rows: &mut Vec<Row>, row: Row) -> Result<()> {
-    let has_events = row.body.iter().any(|token| token.meaning.kind() == Some(Kind::Broadcast));
-    let same_name =
-        rows.iter().position(|other| !row.name.is_empty() && names::key(&other.name) == names::key(&row.name));
+    check_is_node(&row, rows)?;
+
+    let same_name = rows.iter_mut().find(|other| names::key(&other.name) == names::key(&row.name));
+    if !row.name.is_empty()
+        && let Some(earlier) = same_name
+    {
+        let has_events = row.body.iter().any(|token| token.meaning.kind() == Some(Kind::Broadcast));
+        if has_events {
+            earlier.body.extend(row.body);
+            return earlier.notes.add(row.notes);
+        }
+        if !is_follower(&row) {
+            return reject_repeated_name(&row);
+        }
+    }
+
+    if rows.len() == MAX_NODES {
+        return too_many_nodes(row.location);
+    }
+    rows.push(row);
+    Ok(())
+}
+
+/// Fails if the name of `row` suggests something other than a single node. `rows` are the rows above it.
+fn check_is_node(row: &Row, rows: &[Row]) -> Result<()> {
     // `leader: 2` could be the leader's log, or could name node 2 as the leader.
     if let [number] = &row.body[..]
         && names::key(&row.name) == "leader"
@@ -142,29 +184,17 @@ fn add_row(rows: &mut Vec<Row>, row: Row) -> Result<()> {
     if words::contains_word("answer solution note hint", &key) {
         return row.location.fail(STRAY_LINE);
     }
-    match same_name {
-        Some(same_name) if has_events => {
-            rows[same_name].body.extend(row.body);
-            return rows[same_name].notes.add(row.notes);
-        }
-        Some(_)
-            if !is_follower(&row)
-                && !messages::starts_history(&row.body)
-                && row.body.first().is_some_and(|first| first.meaning == Meaning::Filler || first.is_identifier()) =>
-        {
-            return row
-                .location
-                .fail("Expected a statement such as “leader S1 in term 4”, “S1 in term 4” or “down S1”.");
-        }
-        Some(_) if !is_follower(&row) => {
-            return row
-                .location
-                .fail(format!("Two rows are named “{}”, so type one case at a time, or rename one row.", row.name));
-        }
-        _ if rows.len() == MAX_NODES => return too_many_nodes(row.location),
-        _ => rows.push(row),
-    }
     Ok(())
+}
+
+/// Fails at the second row with a name. If words follow the name, the row was probably meant as a statement.
+fn reject_repeated_name(row: &Row) -> Result<()> {
+    let starts_with_word =
+        row.body.first().is_some_and(|first| first.meaning == Meaning::Filler || first.is_identifier());
+    if starts_with_word && !messages::starts_history(&row.body) {
+        return row.location.fail("Expected a statement such as “leader S1 in term 4”, “S1 in term 4” or “down S1”.");
+    }
+    row.location.fail(format!("Two rows are named “{}”, so type one case at a time, or rename one row.", row.name))
 }
 
 fn too_many_nodes(location: Location) -> Result<()> {

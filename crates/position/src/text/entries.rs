@@ -27,10 +27,11 @@ pub struct RawEntry {
     pub command: Option<String>,
     /// The second of two bare numbers, as in `(3, 1)` or `3.1`. Either of the two can be the index.
     pub second: Option<String>,
-    /// Whether the second number can be a command.
-    pub is_pair: bool,
-    /// Whether the first number and the second one are labelled as a term, as in `t3`.
-    pub is_labelled: [bool; 2],
+    /// Whether nothing follows the second number, so that it could be the command.
+    pub second_may_be_command: bool,
+    /// Whether the first number is labelled as a term, as in `t3`.
+    pub first_is_labelled: bool,
+    pub second_is_labelled: bool,
     /// Whether only a space joins the command to the term, so that it could be a remark.
     pub is_detached: bool,
     /// The offsets of its tokens in the row.
@@ -49,13 +50,46 @@ impl RawEntry {
             term: term.to_owned(),
             command: None,
             second,
-            is_pair: false,
-            is_labelled: [false; 2],
+            second_may_be_command: false,
+            first_is_labelled: false,
+            second_is_labelled: false,
             is_detached: false,
             span: 0..0,
             has_term_keyword: false,
         }
     }
+
+    /// Creates an entry that is written as `term 3`.
+    pub fn with_term_keyword(number: &Token) -> RawEntry {
+        RawEntry { has_term_keyword: true, first_is_labelled: true, ..RawEntry::of(&number.text, number.location) }
+    }
+
+    pub fn has_term_label(&self) -> bool {
+        self.first_is_labelled || self.second_is_labelled
+    }
+
+    /// Takes a number at the start of `command` as the entry's second number, as in `3:2` or `(3, 2, x)`. Returns the
+    /// rest of the command.
+    fn take_second_number<'a>(&mut self, command: &'a [Token]) -> &'a [Token] {
+        let Some((number, rest)) = term(command) else { return command };
+        let has_too_many_numbers = self.second.is_some() || number.second.is_some();
+        let is_whole_field = rest.first().is_none_or(|next| next.is_symbol(",:/"));
+        if has_too_many_numbers || !is_whole_field {
+            return command;
+        }
+        self.second = Some(number.term);
+        self.second_is_labelled = number.first_is_labelled;
+        self.second_may_be_command = rest.is_empty();
+        skip_while(rest, |token| token.is_symbol(",:/"))
+    }
+}
+
+/// An entry whose command is still a list of tokens.
+struct SplitEntry<'a> {
+    entry: RawEntry,
+    command: &'a [Token],
+    /// The tokens after the entry.
+    rest: &'a [Token],
 }
 
 /// The notation of the entries, inferred from all rows together.
@@ -81,10 +115,11 @@ fn is_command(token: &Token) -> bool {
 
 impl Style {
     pub fn of(rows: &[Row]) -> Style {
-        let words = |row: &Row| row.body.windows(2).filter(|pair| pair[0].is_number() && is_command(&pair[1])).count();
+        let count_commands =
+            |row: &Row| row.body.windows(2).filter(|pair| pair[0].is_number() && is_command(&pair[1])).count();
         Style {
             has_tuples: rows.iter().filter_map(tuple).any(|inner| count_numbers(inner) > 2),
-            has_words: rows.iter().any(|row| words(row) > 1),
+            has_words: rows.iter().any(|row| count_commands(row) > 1),
             has_commands_first: rows.iter().any(|row| count_commands_first(&row.body) > Some(0)),
         }
     }
@@ -101,58 +136,56 @@ impl Style {
 
     /// Parses the entry at the start of `tokens`, and returns it with the tokens after it.
     pub fn entry(self, tokens: &[Token]) -> Result<Option<(RawEntry, &[Token])>> {
-        let (mut entry, command, rest) = if self.has_commands_first
-            && let Some(found) = command_first(tokens)
-        {
-            found
-        } else if self.has_commands_first && tokens.first().is_some_and(|first| first.is_symbol(OPENERS)) {
-            return Ok(None);
-        } else if self.has_commands_first && tokens.first().is_some_and(is_command) {
-            return tokens[0]
-                .location
-                .fail("Give this command one term, as in “x(2)”; type a node’s term as “currentTerm 3”.");
-        } else if let Some((inner, rest)) = split_bracketed(tokens) {
-            let Some((entry, command)) = pair(inner, &tokens[0]) else { return Ok(None) };
-            (entry, command, rest)
-        } else {
-            let Some((mut entry, rest)) = term(tokens) else { return Ok(None) };
-            if self.has_commands_first && !entry.has_term_keyword {
-                return entry
-                    .location
-                    .fail("Another row has the command before the term, so write this entry in that order too.");
-            }
-            check_suffix(rest)?;
-            let is_spaced = rest.first().is_some_and(|next| next.after_space && !next.is_symbol(":/"));
-            let (command, rest) = command_after(rest, entry.has_term_keyword || self.has_words);
-            entry.is_detached = is_spaced && !command.is_empty();
-            (entry, command, rest)
-        };
+        let Some(SplitEntry { mut entry, command, rest }) = self.split_entry(tokens)? else { return Ok(None) };
+        // With a command, `term 3` cannot be the node's current term.
         entry.has_term_keyword &= command.is_empty();
-        // A number at the start of the command is the entry's second number, as in `3:2` or `(3, 2, x)`.
-        let command = match term(command) {
-            Some((second, rest))
-                if entry.second.is_none()
-                    && second.second.is_none()
-                    && rest.first().is_none_or(|next| next.is_symbol(",:/")) =>
-            {
-                entry.second = Some(second.term);
-                entry.is_labelled[1] = second.is_labelled[0];
-                entry.is_pair = rest.is_empty();
-                skip_while(rest, |token| token.is_symbol(",:/"))
-            }
-            _ => command,
-        };
+
+        let command = entry.take_second_number(command);
         check_command(&entry, command)?;
-        entry.command =
-            command.first().map(|first| check_length(to_text(command), "A command", first.location)).transpose()?;
+        if let Some(first) = command.first() {
+            entry.command = Some(check_length(to_text(command), "A command", first.location)?);
+        }
         Ok(Some((entry, rest)))
+    }
+
+    /// Finds the term and the command of the entry at the start of `tokens`.
+    fn split_entry(self, tokens: &[Token]) -> Result<Option<SplitEntry<'_>>> {
+        let Some(first) = tokens.first() else { return Ok(None) };
+        if self.has_commands_first {
+            if let Some(found) = command_first(tokens) {
+                return Ok(Some(found));
+            }
+            if first.is_symbol(OPENERS) {
+                return Ok(None);
+            }
+            if is_command(first) {
+                return first
+                    .location
+                    .fail("Give this command one term, as in “x(2)”; type a node’s term as “currentTerm 3”.");
+            }
+        }
+        if let Some((inner, rest)) = split_bracketed(tokens) {
+            return Ok(bracketed_entry(inner, first).map(|(entry, command)| SplitEntry { entry, command, rest }));
+        }
+
+        let Some((mut entry, rest)) = term(tokens) else { return Ok(None) };
+        if self.has_commands_first && !entry.has_term_keyword {
+            return entry
+                .location
+                .fail("Another row has the command before the term, so write this entry in that order too.");
+        }
+        check_suffix(rest)?;
+        let is_spaced = rest.first().is_some_and(|next| next.after_space && !next.is_symbol(":/"));
+        let (command, rest) = command_after(rest, entry.has_term_keyword || self.has_words);
+        entry.is_detached = is_spaced && !command.is_empty();
+        Ok(Some(SplitEntry { entry, command, rest }))
     }
 }
 
 /// Fails if a command contains something that could be the entry's term or the start of a remark.
 fn check_command(entry: &RawEntry, command: &[Token]) -> Result<()> {
     if let Some(label) = command.iter().find(|token| is_term_label(token))
-        && !entry.is_labelled.contains(&true)
+        && !entry.has_term_label()
     {
         return label
             .location
@@ -175,7 +208,7 @@ fn count_commands_first(mut tokens: &[Token]) -> Option<usize> {
     let mut count = 0;
     while let [_, after @ ..] = tokens {
         tokens = match (command_first(tokens), Notes::default().take(tokens)) {
-            (Some((.., rest)), _) => {
+            (Some(SplitEntry { rest, .. }), _) => {
                 count += 1;
                 rest
             }
@@ -187,29 +220,34 @@ fn count_commands_first(mut tokens: &[Token]) -> Option<usize> {
     Some(count)
 }
 
-/// Parses an entry such as `P(1)`, `x←3 (t2)`, `put(x, 1)@2` or `x:2`. Returns it with its command and the tokens after
-/// it.
-fn command_first(tokens: &[Token]) -> Option<(RawEntry, &[Token], &[Token])> {
+/// Parses an entry such as `P(1)`, `x←3 (t2)`, `put(x, 1)@2` or `x:2`.
+fn command_first(tokens: &[Token]) -> Option<SplitEntry<'_>> {
     if !is_command(tokens.first()?) {
         return None;
     }
     let mut end = 1;
     loop {
         let (command, rest) = tokens.split_at(end);
-        let found = term_after(rest).map(|(entry, after)| (entry, after, term_after(after)));
-        match found {
-            Some((entry, after, None)) => return Some((entry, command, after)),
-            // In `x(1) (term 2)`, either number could be the entry's term.
-            Some((.., Some((next, _)))) if next.has_term_keyword => return None,
-            _ => {}
+        if let Some((entry, after)) = term_after(rest) {
+            match term_after(after) {
+                None => return Some(SplitEntry { entry, command, rest: after }),
+                // In `x(1) (term 2)`, either number could be the entry's term.
+                Some((next, _)) if next.has_term_keyword => return None,
+                // In `x(1)@2`, the first number belongs to the command.
+                Some(_) => {}
+            }
         }
-        let next = rest.first()?;
-        let assigns = next.is_symbol("←=") || tokens[end - 1].is_symbol("←=");
-        if next.is_symbol(SEPARATORS) || next.is_symbol(CLOSERS) || (next.after_space && !assigns) {
+        if ends_command(&tokens[end - 1], rest.first()?) {
             return None;
         }
         end = split_bracketed(rest).map_or(end + 1, |(_, after)| tokens.len() - after.len());
     }
+}
+
+/// Returns whether a command ends between two tokens. A space ends it, except in an assignment such as `x ← 3`.
+fn ends_command(previous: &Token, next: &Token) -> bool {
+    let is_assignment = next.is_symbol("←=") || previous.is_symbol("←=");
+    next.is_symbol(SEPARATORS) || next.is_symbol(CLOSERS) || (next.after_space && !is_assignment)
 }
 
 /// Parses the term that ends a command: `(2)`, `(t2)`, `@2` or `:2`.
@@ -232,14 +270,7 @@ pub fn term(tokens: &[Token]) -> Option<(RawEntry, &[Token])> {
     let (first, rest) = tokens.split_first()?;
     if first.meaning == Meaning::Term {
         let (number, rest) = number_after(rest)?;
-        return Some((
-            RawEntry {
-                has_term_keyword: true,
-                is_labelled: [true, false],
-                ..RawEntry::of(&number.text, number.location)
-            },
-            rest,
-        ));
+        return Some((RawEntry::with_term_keyword(number), rest));
     }
     let digits = if first.is_number() {
         first.text.as_str()
@@ -248,7 +279,7 @@ pub fn term(tokens: &[Token]) -> Option<(RawEntry, &[Token])> {
     } else {
         return None;
     };
-    Some((RawEntry { is_labelled: [!first.is_number(), false], ..RawEntry::of(digits, first.location) }, rest))
+    Some((RawEntry { first_is_labelled: !first.is_number(), ..RawEntry::of(digits, first.location) }, rest))
 }
 
 fn is_term_label(token: &Token) -> bool {
@@ -273,7 +304,7 @@ fn check_suffix(tokens: &[Token]) -> Result<()> {
 }
 
 /// Parses the content of brackets as a term and a command. Returns `None` if it is something else, such as a whole log.
-fn pair<'a>(inner: &'a [Token], opener: &Token) -> Option<(RawEntry, &'a [Token])> {
+fn bracketed_entry<'a>(inner: &'a [Token], opener: &Token) -> Option<(RawEntry, &'a [Token])> {
     let (entry, command) = match term(inner) {
         Some((entry, [comma, command @ ..])) if comma.is_symbol(",;") => (entry, command),
         Some((_, suffix)) if check_suffix(suffix).is_err() => return None,
@@ -282,8 +313,10 @@ fn pair<'a>(inner: &'a [Token], opener: &Token) -> Option<(RawEntry, &'a [Token]
         }
         Some(_) => return None,
         None => {
+            // The term comes last, as in `(x, 2)`.
             let comma = inner.iter().rposition(|token| token.is_symbol(","))?;
-            (term(&inner[comma + 1..]).filter(|(_, rest)| rest.is_empty())?.0, &inner[..comma])
+            let (entry, []) = term(&inner[comma + 1..])? else { return None };
+            (entry, &inner[..comma])
         }
     };
     let command = match command {
@@ -293,7 +326,7 @@ fn pair<'a>(inner: &'a [Token], opener: &Token) -> Option<(RawEntry, &'a [Token]
     let is_entry = match command {
         [number] if number.is_number() => !opener.is_symbol("[{"),
         [number, comma, word, ..] if number.is_number() => comma.is_symbol(",") && is_command(word),
-        [first, ..] if is_term_label(first) => !entry.is_labelled[0],
+        [first, ..] if is_term_label(first) => !entry.first_is_labelled,
         [first, ..] => is_command(first),
         [] => false,
     };
@@ -308,36 +341,40 @@ fn command_after(tokens: &[Token], takes_word: bool) -> (&[Token], &[Token]) {
     if let Some((inner, rest)) = split_bracketed(tokens).filter(|(inner, _)| inner.first().is_some_and(is_command)) {
         return (inner, rest);
     }
-    let start = match tokens {
-        [symbol, next, ..]
-            if symbol.is_symbol(":/") && !symbol.after_space && !next.after_space && next.kind != TokenKind::Symbol =>
-        {
-            1
-        }
-        [symbol, next, ..] if symbol.is_symbol(":/") && is_command(next) => 1,
-        [word, ..] if !word.after_space && word.kind == TokenKind::Word => 0,
-        [word, ..] if word.is_word(words::ALTERNATIVE) => return (&[], tokens),
-        [word, rest @ ..]
-            if is_command(word) && (takes_word || rest.first().is_some_and(|symbol| symbol.is_symbol("←="))) =>
-        {
-            0
-        }
-        _ => return (&[], tokens),
-    };
+    let Some(start) = command_start(tokens, takes_word) else { return (&[], tokens) };
     let mut end = start + 1;
     let mut depth = 0_usize;
     while let Some(next) = tokens.get(end) {
-        let assigns = next.is_symbol("←=") || tokens[end - 1].is_symbol("←=");
+        // In `1:x→2:y`, the arrow separates two entries.
         let is_arrow_to_entry = next.is_symbol("→") && tokens.get(end + 2).is_some_and(|symbol| symbol.is_symbol(":/"));
-        let ends_command = next.is_symbol(SEPARATORS)
-            || next.is_symbol(CLOSERS)
-            || is_arrow_to_entry
-            || (next.after_space && !assigns);
-        if depth == 0 && ends_command {
+        if depth == 0 && (is_arrow_to_entry || ends_command(&tokens[end - 1], next)) {
             break;
         }
-        depth = depth + usize::from(next.is_symbol("(")) - usize::from(next.is_symbol(")"));
+        if next.is_symbol("()") {
+            depth = next.depth_after(depth);
+        }
         end += 1;
     }
     (&tokens[start..end], &tokens[end..])
+}
+
+/// Returns the offset at which a command starts in the tokens after a term, if there is a command.
+fn command_start(tokens: &[Token], takes_word: bool) -> Option<usize> {
+    let (first, rest) = tokens.split_first()?;
+    // `2:x`, `2:7` or `2: x`
+    if first.is_symbol(":/") {
+        let next = rest.first()?;
+        let is_attached = !first.after_space && !next.after_space && next.kind != TokenKind::Symbol;
+        return (is_attached || is_command(next)).then_some(1);
+    }
+    // `2x`
+    if !first.after_space && first.kind == TokenKind::Word {
+        return Some(0);
+    }
+    if first.is_word(words::ALTERNATIVE) || !is_command(first) {
+        return None;
+    }
+    // `2 add` or `2 x←3`
+    let is_assignment = rest.first().is_some_and(|symbol| symbol.is_symbol("←="));
+    (takes_word || is_assignment).then_some(0)
 }

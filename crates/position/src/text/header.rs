@@ -15,30 +15,36 @@ pub fn is_table_border(line: &[Token]) -> bool {
         || line.windows(2).any(|pair| pair[0].is_symbol("-=") && pair[1].is_symbol("-=") && !pair[1].after_space);
     // A spreadsheet can name its separator in the first line.
     let is_csv_directive = matches!(line, [word, symbol, _] if word.is_word("sep") && symbol.is_symbol("="));
-    is_csv_directive || is_border && line.iter().all(|token| token.is_symbol("-=|+:\t"))
+    is_csv_directive || (is_border && line.iter().all(|token| token.is_symbol("-=|+:\t")))
 }
 
 /// Parses a line of log indexes, or returns `None` if it is not a header. `below` holds the following lines, and
-/// `is_first` says that no node's row came before.
-pub fn indexes(line: &[Token], below: &[Vec<Token>], is_first: bool, context: &mut Context) -> Result<Option<Indexes>> {
+/// `is_above_rows` says that no node's row came before.
+pub fn indexes(
+    line: &[Token],
+    below: &[Vec<Token>],
+    is_above_rows: bool,
+    context: &mut Context,
+) -> Result<Option<Indexes>> {
     let rows = Vec::from_iter(below.iter().filter(|line| !is_table_border(line) && notes::statements(line).is_none()));
     let next_family = rows.first().and_then(|row| names::leading_family(row));
     let (label, cells) = match consecutive_numbers(line) {
         Some(_) => (None, line),
         None => split_label(line, next_family.as_ref()),
     };
-    let Some((numbers, is_titled)) = consecutive_numbers(cells) else { return Ok(None) };
+    let Some(NumberLine { numbers, is_titled }) = consecutive_numbers(cells) else { return Ok(None) };
     let as_header = format!("Line {} is read as a header with the indexes.", line[0].location.line);
-    let has_border_at = |offset: usize| below.get(offset).is_some_and(|line| is_table_border(line));
+    let is_unnamed_above_names = label.is_none() && next_family.is_some();
     let is_log = label.is_none() && line.iter().any(|token| token.is_symbol("([):"));
     let is_header = if is_titled && label.is_none() {
         true
-    } else if !is_first || rows.is_empty() || is_log {
+    } else if !is_above_rows || rows.is_empty() || is_log {
         false
-    } else if (has_border_at(0) && !has_border_at(2)) || (label.is_none() && next_family.is_some()) {
-        // Only this line is underlined, or only this line lacks a node's name.
+    } else if is_only_underlined_line(below) || is_unnamed_above_names {
         true
     } else {
+        // `Alice: 1 2` above `Bob: 1` is a log. Without a distinct label, a header needs at least three indexes, and
+        // one for each entry below it.
         let has_distinct_label = label.is_some() && !(cells[0].is_symbol(":=") && next_family == Some(Family::Word));
         let covers_rows = rows.iter().all(|row| label.is_some() || count_numbers(row) <= numbers.len());
         let could_be_header = numbers.len() > 1 && (has_distinct_label || (numbers.len() > 2 && covers_rows));
@@ -53,43 +59,70 @@ pub fn indexes(line: &[Token], below: &[Vec<Token>], is_first: bool, context: &m
     Indexes::of(&numbers).map(Some)
 }
 
+/// Returns whether `below` starts with a table border that does not repeat after the next row.
+fn is_only_underlined_line(below: &[Vec<Token>]) -> bool {
+    let has_border_at = |offset: usize| below.get(offset).is_some_and(|line| is_table_border(line));
+    has_border_at(0) && !has_border_at(2)
+}
+
 /// Splits off the table's top-left label: leading words that do not follow the naming pattern of the next row.
 fn split_label<'a>(line: &'a [Token], next_family: Option<&Family>) -> (Option<&'a [Token]>, &'a [Token]) {
     let line = trim(line);
     let is_noun = |token: &Token| matches!(token.meaning, Meaning::Node | Meaning::Nodes | Meaning::Log);
     let rest = skip_while(line, |token| is_unnumbered(token) || is_noun(token) || token.is_symbol("."));
-    let is_name = names::leading_family(line).is_some_and(|family| {
-        family != Family::Word && (Some(&family) == next_family || rest.iter().any(|token| token.is_symbol(":=)")))
-    });
-    if is_name || rest.len() == line.len() { (None, line) } else { (Some(&line[..line.len() - rest.len()]), rest) }
+    let label = &line[..line.len() - rest.len()];
+
+    let has_name_delimiter = rest.iter().any(|token| token.is_symbol(":=)"));
+    let is_name = match names::leading_family(line) {
+        None | Some(Family::Word) => false,
+        Some(family) => Some(&family) == next_family || has_name_delimiter,
+    };
+    if is_name || label.is_empty() { (None, line) } else { (Some(label), rest) }
 }
 
 fn is_unnumbered(token: &Token) -> bool {
     token.is_identifier() && !token.text.contains(char::is_numeric)
 }
 
-/// Returns the numbers of a line that consists of consecutive indexes, and whether a word such as "index" marks it as a
-/// header.
-fn consecutive_numbers(line: &[Token]) -> Option<(Vec<&Token>, bool)> {
-    let is_header_word = |token: &Token| {
-        matches!(token.meaning, Meaning::Index | Meaning::Node | Meaning::Nodes | Meaning::Log)
-            || token.is_word("i id position pos number")
-    };
+/// A line of consecutive numbers, which may be a header or a log.
+struct NumberLine<'a> {
+    numbers: Vec<&'a Token>,
+    /// Whether a word such as "index" marks it as a header.
+    is_titled: bool,
+}
+
+fn consecutive_numbers(line: &[Token]) -> Option<NumberLine<'_>> {
     let numbers: Vec<&Token> = line.iter().filter(|token| token.is_number()).collect();
     let values = numbers
         .iter()
         .map(|number| number.text.trim_end_matches(".0").parse::<u16>().ok())
         .collect::<Option<Vec<_>>>()?;
     let counts_up = values.windows(2).all(|pair| pair[0].checked_add(1) == Some(pair[1]));
-    let is_titled = line.iter().any(|token| token.meaning == Meaning::Index)
-        || line.windows(2).any(|pair| {
-            (matches!(pair[0].meaning, Meaning::Node | Meaning::Nodes) || pair[0].is_word("id position pos"))
-                && pair[1].is_symbol(SEPARATORS)
-        });
-    let has_others =
-        line.iter().any(|token| !token.is_number() && !is_header_word(token) && !token.is_symbol("\t|;,:/\\→←…()[]="));
-    let is_named = line.iter().any(is_header_word) && !is_titled;
-    (counts_up && !numbers.is_empty() && !has_others && !is_named).then_some((numbers, is_titled))
+    let fits_header =
+        |token: &Token| token.is_number() || is_header_word(token) || token.is_symbol("\t|;,:/\\→←…()[]=");
+    if numbers.is_empty() || !counts_up || !line.iter().all(fits_header) {
+        return None;
+    }
+
+    // In `Server 1: 2 3`, the word is part of a name.
+    let is_titled = has_title(line);
+    if !is_titled && line.iter().any(is_header_word) {
+        return None;
+    }
+    Some(NumberLine { numbers, is_titled })
+}
+
+fn is_header_word(token: &Token) -> bool {
+    matches!(token.meaning, Meaning::Index | Meaning::Node | Meaning::Nodes | Meaning::Log)
+        || token.is_word("i id position pos number")
+}
+
+/// Returns whether a line has a word such as "index", or a cell that ends in a word such as "server".
+fn has_title(line: &[Token]) -> bool {
+    let is_corner_word =
+        |token: &Token| matches!(token.meaning, Meaning::Node | Meaning::Nodes) || token.is_word("id position pos");
+    line.iter().any(|token| token.meaning == Meaning::Index)
+        || line.windows(2).any(|pair| is_corner_word(&pair[0]) && pair[1].is_symbol(SEPARATORS))
 }
 
 /// The indexes above the columns of a table.
@@ -126,52 +159,48 @@ pub fn check_not_transposed(line: &[Token]) -> Result<()> {
 }
 
 /// The keywords in each column's title, excluding the column of node names.
-pub struct Columns(Vec<Vec<Token>>);
+pub struct Columns {
+    titles: Vec<Vec<Token>>,
+}
 
 impl Columns {
     /// Parses a header such as `Server | currentTerm | Log` or `np na va`.
     pub fn of(line: &[Token]) -> Option<Columns> {
-        use Meaning::*;
-        let line = match skip_while(trim(line), |token| is_unnumbered(token) && Family::of(&token.text) == Family::Word)
-        {
-            rest @ [separator, ..] if separator.is_symbol(SEPARATORS) => rest,
-            _ => line,
-        };
-        let is_field_name =
-            |token: &Token| matches!(token.meaning, Term | CurrentTerm | Log) || is_paxos_keyword(token);
+        use Meaning::{Filler, Node};
+        let line = without_corner_cell(line);
         let is_ignorable =
             |token: &Token| matches!(token.meaning, Node | Filler) || token.is_word("id") || token.is_symbol("\t|;,()");
         if !line.iter().all(|token| is_field_name(token) || is_ignorable(token)) || !line.iter().any(is_field_name) {
-            return Option::None;
+            return None;
         }
+
         let mut cells = split(line, SEPARATORS);
         if cells.len() == 1 {
             cells = line.split_inclusive(|token| is_field_name(token) || token.meaning == Node).collect();
         }
         cells.retain(|cell| !cell.is_empty());
-        let is_table = cells.len() > 1;
+        if cells.len() < 2 {
+            return None;
+        }
+
         cells.retain(|cell| !cell.iter().all(|token| token.meaning == Node || token.is_word("id")));
         let title = |cell: &&[Token]| cell.iter().filter(|token| is_field_name(token)).cloned().collect();
-        is_table.then(|| Columns(cells.iter().map(title).collect()))
+        Some(Columns { titles: cells.iter().map(title).collect() })
     }
 
     /// Inserts each column's title before its cell, so that `5 | 3 | red` becomes `np 5 | na 3 | va red`.
     pub fn apply(&self, body: &[Token]) -> Vec<Token> {
-        let mut cells = split(body, if body.iter().any(|token| token.is_symbol("\t|")) { "\t|" } else { ";," });
-        if cells.len() == 1 {
-            let starts: Vec<usize> = top_level_offsets(body).take(self.0.len()).chain([body.len()]).collect();
-            cells = starts.windows(2).map(|pair| &body[pair[0]..pair[1]]).collect();
-        }
         if body.iter().all(|token| token.is_unknown() || token.is_symbol(SEPARATORS)) {
             return body.to_vec();
         }
         let mut titled = Vec::new();
-        for (column, cell) in cells.into_iter().enumerate() {
+        for (column, cell) in self.split_cells(body).into_iter().enumerate() {
             let location = cell.first().unwrap_or(&body[0]).location;
-            let title = self.0.get(column).map_or(&[][..], Vec::as_slice);
+            let title = self.titles.get(column).map_or(&[][..], Vec::as_slice);
             let is_term = title.iter().any(|token| token.meaning.kind() == Some(Kind::Raft));
             let lacks_promise = cell.is_empty() && title.iter().any(|token| token.meaning == Meaning::Promised);
-            if lacks_promise || (is_term && cell.iter().all(|token| token.is_placeholder() || token.is_unknown())) {
+            let lacks_term = is_term && cell.iter().all(|token| token.is_placeholder() || token.is_unknown());
+            if lacks_promise || lacks_term {
                 continue;
             }
             titled.extend(title.iter().map(|token| Token { location, after_space: true, ..token.clone() }));
@@ -183,6 +212,28 @@ impl Columns {
         }
         titled
     }
+
+    /// Splits a row at tabs or bars, or else at commas or semicolons. Without any of these, each token or bracketed
+    /// group is a cell, and the last column takes the rest.
+    fn split_cells<'a>(&self, body: &'a [Token]) -> Vec<&'a [Token]> {
+        let separators = if body.iter().any(|token| token.is_symbol("\t|")) { "\t|" } else { ";," };
+        let cells = split(body, separators);
+        if cells.len() > 1 {
+            return cells;
+        }
+        let starts: Vec<usize> = top_level_offsets(body).take(self.titles.len()).chain([body.len()]).collect();
+        starts.windows(2).map(|pair| &body[pair[0]..pair[1]]).collect()
+    }
+}
+
+/// Removes a first cell of ordinary words, such as `Member`, which titles the column of node names.
+fn without_corner_cell(line: &[Token]) -> &[Token] {
+    let rest = skip_while(trim(line), |token| is_unnumbered(token) && Family::of(&token.text) == Family::Word);
+    if rest.first().is_some_and(|next| next.is_symbol(SEPARATORS)) { rest } else { line }
+}
+
+fn is_field_name(token: &Token) -> bool {
+    matches!(token.meaning, Meaning::Term | Meaning::CurrentTerm | Meaning::Log) || is_paxos_keyword(token)
 }
 
 fn is_paxos_keyword(token: &Token) -> bool {

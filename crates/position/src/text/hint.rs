@@ -31,12 +31,13 @@ const BROADCASTS: Example = Example {
 pub fn add(mut mistake: Mistake, lines: &[Vec<Token>], expected: Option<Kind>) -> Mistake {
     let title = lines.iter().find_map(|line| words::kind_named(&line[0].key));
     let has_history = lines.iter().filter_map(|line| names::take(line)).any(|(_, body)| messages::starts_history(body));
-    let keywords: Vec<Kind> = lines.iter().filter_map(|line| kind::by_keyword(line)).collect();
-    let by_keyword = keywords.iter().copied().find(|kind| keywords.iter().all(|other| other == kind));
+    let by_keyword = unanimous_kind(lines);
     let by_history = has_history.then_some(Kind::Paxos);
     // Raft is the page's default, so that selection says nothing about a pasted text.
     let by_selection = expected.filter(|kind| *kind != Kind::Raft);
+    // The most reliable evidence comes first.
     let kind = title.or(by_history).or(by_keyword).or(by_selection);
+
     // Drop suggestions for other protocols, which can arise when the only Paxos keywords are in an ignored header.
     if title.is_none() && by_keyword == Some(Kind::Paxos) {
         mistake.readings.retain(|reading| reading.position.kind() == Kind::Paxos);
@@ -57,11 +58,19 @@ pub fn add(mut mistake: Mistake, lines: &[Vec<Token>], expected: Option<Kind>) -
     Mistake { hint, examples, ..mistake }
 }
 
+/// Returns the protocol that the keywords imply, if all lines with a keyword agree.
+fn unanimous_kind(lines: &[Vec<Token>]) -> Option<Kind> {
+    let mut kinds = lines.iter().filter_map(|line| kind::by_keyword(line));
+    let first = kinds.next()?;
+    kinds.all(|other| other == first).then_some(first)
+}
+
 /// Retypes a row whose terms are labelled, such as `S1: (index 1, term 1) (index 2, term 3)`.
 fn retyped_log(line: &[Token]) -> Option<String> {
     let (name, body) = names::take(line)?;
     let labels = (0..body.len()).filter(|&offset| !body[offset].is_number());
-    let terms: Vec<String> = labels.filter_map(|offset| Some(entries::term(&body[offset..])?.0.term)).collect();
+    let labelled_entries = labels.filter_map(|offset| entries::term(&body[offset..]));
+    let terms: Vec<String> = labelled_entries.map(|(entry, _)| entry.term).collect();
     let is_log = terms.len() > 1 && body[0].is_symbol(":=");
     is_log.then(|| format!("With only its terms, this row is “{}: {}”. ", name.text, terms.join(" ")))
 }

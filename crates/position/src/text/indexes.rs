@@ -6,7 +6,7 @@ use super::entries::RawEntry;
 use super::header::Indexes;
 use super::log_body::{Body, parse_term};
 use super::mistake::Result;
-use super::tokens::{OPENERS, check_length, quote};
+use super::tokens::{OPENERS, Token, check_length, quote};
 use crate::position::MAX_ENTRIES;
 
 /// What the two numbers of an entry are.
@@ -17,6 +17,18 @@ enum PairFormat {
     TermCommand,
 }
 
+impl PairFormat {
+    /// Returns the assumption that entries like `example` have this format.
+    fn describe(self, example: &[Token]) -> String {
+        let parts = match self {
+            PairFormat::IndexTerm => "an index and a term",
+            PairFormat::TermIndex => "a term and an index",
+            PairFormat::TermCommand => "a term and a command",
+        };
+        format!("Entries such as {} are read as {parts}.", quote(example))
+    }
+}
+
 /// Resolves entries with two numbers, in the same way in all rows. `first_index` is the index of the first column.
 pub fn resolve_pairs(bodies: &mut [Body], first_index: usize, context: &mut Context) -> Result<()> {
     let Some(pair) = infer_pair_format(bodies, first_index, context)? else { return Ok(()) };
@@ -24,8 +36,8 @@ pub fn resolve_pairs(bodies: &mut [Body], first_index: usize, context: &mut Cont
         let Some(second) = entry.second.take() else { continue };
         match pair {
             PairFormat::IndexTerm => entry.term = second,
-            PairFormat::TermIndex if !entry.is_labelled[1] => {}
-            PairFormat::TermCommand if entry.is_pair && !entry.is_labelled[1] => {
+            PairFormat::TermIndex if !entry.second_is_labelled => {}
+            PairFormat::TermCommand if entry.second_may_be_command && !entry.second_is_labelled => {
                 entry.command = Some(check_length(second, "A command", entry.location)?);
             }
             _ => {
@@ -42,43 +54,47 @@ pub fn resolve_pairs(bodies: &mut [Body], first_index: usize, context: &mut Cont
 fn infer_pair_format(bodies: &[Body], first_index: usize, context: &mut Context) -> Result<Option<PairFormat>> {
     let Some((body, sample)) = sample(bodies, |entry| entry.second.is_some()) else { return Ok(None) };
     let tokens = &body.tokens[sample.span.clone()];
-    let describe = |pair| {
-        let parts = match pair {
-            PairFormat::IndexTerm => "an index and a term",
-            PairFormat::TermIndex => "a term and an index",
-            PairFormat::TermCommand => "a term and a command",
-        };
-        format!("Entries such as {} are read as {parts}.", quote(tokens))
-    };
-    let is_labelled = sample.is_labelled.contains(&true);
-    let max_length = max_length(bodies);
-    if max_length == 1 && sample.is_pair && !is_labelled {
+    if max_length(bodies) == 1 && sample.second_may_be_command && !sample.has_term_label() {
         return sample.location.fail("These numbers could be one entry or two, so type only the terms, as in “1 2”.");
     }
+
     let has_only_pairs = bodies.iter().flat_map(Body::entries).all(|entry| entry.second.is_some());
-    let pair = if has_only_pairs && !sample.is_labelled[0] && matches_indexes(bodies, first_index, first) {
-        // `2:7` could also be a term and a command, but that is unlikely with three consecutive indexes and
-        // non-decreasing terms.
-        let is_convincing = max_length > 2 && neighbours(bodies, second).all(|(left, right)| left <= right);
-        let is_certain = is_labelled || !sample.is_pair || tokens[0].is_symbol(OPENERS) || is_convincing;
-        let options = [&*describe(PairFormat::IndexTerm), &*describe(PairFormat::TermCommand)];
-        if is_certain || context.choose(sample.location, INDEX_OR_TERM, options) {
-            PairFormat::IndexTerm
-        } else {
-            PairFormat::TermCommand
-        }
-    } else if has_only_pairs && matches_indexes(bodies, first_index, second) {
+    let pair = if has_only_pairs && !sample.first_is_labelled && matches_indexes(bodies, first_index, first_number) {
+        choose_index_or_term(bodies, sample, tokens, context)
+    } else if has_only_pairs && matches_indexes(bodies, first_index, second_number) {
         PairFormat::TermIndex
     } else {
-        let first_rises = !is_labelled && neighbours(bodies, first).all(|(left, right)| left < right);
-        if first_rises || neighbours(bodies, second).all(|(left, right)| right.checked_sub(left) == Some(1)) {
+        let first_rises =
+            !sample.has_term_label() && neighbours(bodies, first_number).all(|(left, right)| left < right);
+        let second_counts_up =
+            neighbours(bodies, second_number).all(|(left, right)| right.checked_sub(left) == Some(1));
+        if first_rises || second_counts_up {
             let message = "One of these numbers could be an index, but neither counts the entries from 1.";
-            context.confirm(sample.location, message, describe(PairFormat::TermCommand));
+            context.confirm(sample.location, message, PairFormat::TermCommand.describe(tokens));
         }
         PairFormat::TermCommand
     };
-    context.assume(describe(pair));
+    context.assume(pair.describe(tokens));
     Ok(Some(pair))
+}
+
+/// Chooses the format of entries whose first numbers equal their indexes. `tokens` is the text of `sample`.
+fn choose_index_or_term(bodies: &[Body], sample: &RawEntry, tokens: &[Token], context: &mut Context) -> PairFormat {
+    let is_bare_pair = sample.second_may_be_command && !sample.has_term_label() && !tokens[0].is_symbol(OPENERS);
+    // `2:7` could also be a term and a command, but that is unlikely with three consecutive indexes and
+    // non-decreasing terms.
+    let is_convincing = max_length(bodies) > 2 && neighbours(bodies, second_number).all(|(left, right)| left <= right);
+    if !is_bare_pair || is_convincing {
+        return PairFormat::IndexTerm;
+    }
+
+    let as_index = PairFormat::IndexTerm.describe(tokens);
+    let as_term = PairFormat::TermCommand.describe(tokens);
+    if context.choose(sample.location, INDEX_OR_TERM, [&as_index, &as_term]) {
+        PairFormat::IndexTerm
+    } else {
+        PairFormat::TermCommand
+    }
 }
 
 const INDEX_OR_TERM: &str = "This number could be the entry’s index or its term.";
@@ -89,30 +105,45 @@ pub fn check_commands(bodies: &[Body], context: &mut Context) {
     let Some((body, entry)) = sample(bodies, |entry| entry.command.is_some() && entry.second.is_none()) else { return };
     let written = quote(&body.tokens[entry.span.clone()]);
     let assumption = format!("{written} is read as an entry of term {} with a command.", entry.term);
-    let entries = || bodies.iter().flat_map(Body::entries);
-    let are_unlabelled = entries().all(|entry| entry.command.is_some() && !entry.is_labelled[0]);
-    let may_hold_terms = entries().flat_map(|entry| &entry.command).all(|command| {
-        command.contains(char::is_numeric) && (!command.contains(['←', '=']) || command.starts_with(['t', 'T']))
-    });
-    let min_length = if may_hold_terms { 2 } else { 3 };
-    let first_index = body.entries().next().and_then(first).unwrap_or(1);
-    // Detects a command such as `i5` or `index=5` that disagrees with the entry's actual index.
-    let is_other_index = |(cell, index): (&Option<RawEntry>, usize)| {
-        let command = cell.as_ref().and_then(|entry| entry.command.as_ref()?.strip_prefix(['i', 'I']));
-        let digits = command.map(|command| command.trim_start_matches(|character| "ndex=: ".contains(character)));
-        digits.is_some_and(|digits| digits.parse::<usize>().is_ok_and(|written| written != index))
-    };
-    if bodies.iter().flat_map(|body| body.cells.iter().zip(1..)).any(is_other_index) {
+    let first_index = body.entries().next().and_then(first_number).unwrap_or(1);
+    let starts_with_word = body.tokens[entry.span.start].is_identifier();
+    if bodies.iter().any(has_mismatched_index) {
         context.confirm(entry.location, "These entries could have indexes that do not count from 1.", assumption);
-    } else if are_unlabelled
-        && !body.tokens[entry.span.start].is_identifier()
-        && max_length(bodies) >= min_length
-        && matches_indexes(bodies, first_index, first)
-    {
+    } else if !starts_with_word && terms_could_be_indexes(bodies, first_index) {
         context.confirm(entry.location, INDEX_OR_TERM, assumption);
     } else {
         context.assume(assumption);
     }
+}
+
+/// Returns whether a command such as `i5` or `index=5` disagrees with its entry's actual index.
+fn has_mismatched_index(body: &Body) -> bool {
+    body.cells
+        .iter()
+        .zip(1_usize..)
+        .any(|(cell, index)| cell.as_ref().and_then(index_in_command).is_some_and(|written| written != index))
+}
+
+fn index_in_command(entry: &RawEntry) -> Option<usize> {
+    let after_initial = entry.command.as_ref()?.strip_prefix(['i', 'I'])?;
+    // Skip the rest of "index" or "idx", and any punctuation.
+    after_initial.trim_start_matches(['n', 'd', 'e', 'x', '=', ':', ' ']).parse().ok()
+}
+
+/// Returns whether every entry has a command, and an unlabelled number that counts up from `first_index`.
+fn terms_could_be_indexes(bodies: &[Body], first_index: usize) -> bool {
+    let entries = || bodies.iter().flat_map(Body::entries);
+    let are_unlabelled = entries().all(|entry| entry.command.is_some() && !entry.first_is_labelled);
+    // Two consecutive terms are common. They raise doubt only if the real terms could be in the commands.
+    let commands_may_hold_terms = entries().filter_map(|entry| entry.command.as_deref()).all(may_hold_term);
+    let min_length = if commands_may_hold_terms { 2 } else { 3 };
+    are_unlabelled && max_length(bodies) >= min_length && matches_indexes(bodies, first_index, first_number)
+}
+
+/// Returns whether a number in a command could be a term, as in `x3` or `t=3`, but not in `x=3`.
+fn may_hold_term(command: &str) -> bool {
+    let assigns_other_variable = command.contains(['←', '=']) && !command.starts_with(['t', 'T']);
+    command.contains(char::is_numeric) && !assigns_other_variable
 }
 
 /// Picks an example to quote: the last entry that satisfies `predicate`, in the first row that has one.
@@ -127,11 +158,11 @@ pub fn max_length(bodies: &[Body]) -> usize {
 /// Selects one of the numbers of an entry.
 type Field = fn(&RawEntry) -> Option<usize>;
 
-fn first(entry: &RawEntry) -> Option<usize> {
+fn first_number(entry: &RawEntry) -> Option<usize> {
     entry.term.parse().ok()
 }
 
-fn second(entry: &RawEntry) -> Option<usize> {
+fn second_number(entry: &RawEntry) -> Option<usize> {
     entry.second.as_ref()?.parse().ok()
 }
 

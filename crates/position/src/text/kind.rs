@@ -7,7 +7,7 @@ use super::mistake::Result;
 use super::tokens::{OPENERS, Token};
 use super::words::{self, Meaning};
 use super::{acceptors, diagram, logs, messages, prose};
-use crate::position::{Kind, Position};
+use crate::position::{Acceptors, Kind, Position};
 
 const AS_LOGS: &str = "The rows are read as Raft logs.";
 const AS_ACCEPTORS: &str = "The rows are read as Paxos acceptors.";
@@ -49,22 +49,21 @@ fn by_grammar(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) 
     }
     let fits_logs = logs::read(cluster, &mut context.clone()).is_ok();
     let has_history = cluster.bodies().any(messages::starts_history);
-    // Only the log parser accepts remarks in parentheses. Also try the rows without them, so that a remark does not
-    // decide the protocol.
-    let rows = logs::without_remarks(cluster, &mut context.clone());
-    let without_remarks = Cluster { kind: None, rows, indexes: None, statements: cluster.statements.clone() };
     let has_tuple = cluster.bodies().any(has_tuple);
-    let parse_acceptors = |cluster: &Cluster| acceptors::read(cluster, &mut context.clone());
-    let Ok(acceptors) = parse_acceptors(cluster).or_else(|_| parse_acceptors(&without_remarks)) else {
+    let Ok(acceptors) = try_acceptors(cluster, context) else {
         if fits_logs && has_tuple {
             context.assume(AS_LOGS);
         }
-        return match (fits_logs, has_history) {
-            (true, _) => Kind::Raft,
-            (false, true) => Kind::Paxos,
-            (false, false) => expected.unwrap_or(Kind::Raft),
+        return if fits_logs {
+            Kind::Raft
+        } else if has_history {
+            Kind::Paxos
+        } else {
+            expected.unwrap_or(Kind::Raft)
         };
     };
+
+    // Short logs such as `1 1 2` also parse as acceptors, so only a value that is a word is evidence for Paxos.
     let values: Vec<&str> = acceptors.states().filter_map(|state| Some(&*state.accepted.as_ref()?.value)).collect();
     let has_word =
         values.iter().any(|value| !value.starts_with(char::is_numeric) && words::term_digits(value).is_none());
@@ -75,15 +74,12 @@ fn by_grammar(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) 
     if !expects_paxos && (!has_word || has_plain_log(cluster)) {
         return Kind::Raft;
     }
+
     // `(3, red)` is the usual notation of a proposal, and `3:red` that of an entry.
     let usual = if has_word && has_tuple { Kind::Paxos } else { Kind::Raft };
     let kind = if !fits_logs {
-        if !expects_paxos
-            && let Some(body) = cluster
-                .bodies()
-                .find(|body| matches!(body, [first, second, _] if first.is_number() && second.is_number()))
-        {
-            context.confirm(body[2].location, "This could be an accepted value or a mark after a log.", AS_ACCEPTORS);
+        if !expects_paxos {
+            check_mark_after_log(cluster, context);
         }
         Kind::Paxos
     } else if usual == expected.unwrap_or(Kind::Paxos) {
@@ -95,6 +91,31 @@ fn by_grammar(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) 
     };
     context.assume(if kind == Kind::Raft { AS_LOGS } else { AS_ACCEPTORS });
     kind
+}
+
+/// Parses the rows as acceptors, without recording any assumption.
+fn try_acceptors(cluster: &Cluster, context: &Context) -> Result<Acceptors> {
+    if let Ok(acceptors) = acceptors::read(cluster, &mut context.clone()) {
+        return Ok(acceptors);
+    }
+    // Only the log parser accepts remarks in parentheses. Also try the rows without them, so that a remark does not
+    // decide the protocol.
+    let rows = logs::without_remarks(cluster, &mut context.clone());
+    let without_remarks = Cluster { kind: None, rows, indexes: None, statements: cluster.statements.clone() };
+    acceptors::read(&without_remarks, &mut context.clone())
+}
+
+/// Asks the user to confirm a row such as `1 2 x`, which could be a log with a mark after it.
+fn check_mark_after_log(cluster: &Cluster, context: &mut Context) {
+    for body in cluster.bodies() {
+        if let [first, second, mark] = body
+            && first.is_number()
+            && second.is_number()
+        {
+            context.confirm(mark.location, "This could be an accepted value or a mark after a log.", AS_ACCEPTORS);
+            return;
+        }
+    }
 }
 
 fn has_tuple(body: &[Token]) -> bool {

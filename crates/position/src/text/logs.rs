@@ -50,6 +50,11 @@ pub fn read(cluster: &Cluster, context: &mut Context) -> Result<Logs> {
     if let Some(header) = header {
         indexes::fill_earlier(&mut bodies, header, context)?;
     }
+    assemble(cluster, bodies)
+}
+
+/// Validates the parsed rows, and applies the notes from rows and statements.
+fn assemble(cluster: &Cluster, bodies: Vec<Body>) -> Result<Logs> {
     let mut logs = Logs::default();
     let mut terms = BTreeSet::new();
     let mut notes = Vec::new();
@@ -90,21 +95,12 @@ fn check_cells(body: &Body, header: Option<&Indexes>, context: &mut Context) {
 /// Returns the rows without the remarks in parentheses at their ends.
 pub fn without_remarks(cluster: &Cluster, context: &mut Context) -> Vec<Row> {
     let mut rows = cluster.rows.clone();
-    let has_command = |body: &[Token]| {
-        let entries = prose::before_final_parentheses(body);
-        entries
-            .windows(3)
-            .any(|tokens| tokens[0].kind != TokenKind::Symbol && tokens[1].is_symbol("(") && tokens[2].is_identifier())
-    };
-    let has_commands = cluster.bodies().any(has_command);
+    let has_commands = cluster.bodies().any(has_command_in_parentheses);
     for row in &mut rows {
         let Some((before, remark)) = prose::final_parentheses(&row.body) else { continue };
-        let is_note = Notes::default().take_all(remark).is_empty() || remark.iter().all(Token::is_placeholder);
-        let is_entry = remark.iter().any(|token| token.is_symbol("←="))
-            || matches!(remark, [.., comma, term] if comma.is_symbol(",") && term.is_number());
         let may_be_command =
             remark[0].is_identifier() && before.last().is_some_and(|last| last.kind != TokenKind::Symbol);
-        if is_note || is_entry || prose::may_state_fact(remark) || (may_be_command && has_commands) {
+        if may_describe_state(remark) || (may_be_command && has_commands) {
             continue;
         }
         let ignored = prose::ignored(remark);
@@ -117,6 +113,22 @@ pub fn without_remarks(cluster: &Cluster, context: &mut Context) -> Vec<Row> {
         }
     }
     rows
+}
+
+/// Returns whether a row has an entry such as `1 (x)` before its final parentheses.
+fn has_command_in_parentheses(body: &[Token]) -> bool {
+    let entries = prose::before_final_parentheses(body);
+    entries
+        .windows(3)
+        .any(|tokens| tokens[0].kind != TokenKind::Symbol && tokens[1].is_symbol("(") && tokens[2].is_identifier())
+}
+
+/// Returns whether text in parentheses may be a note or an entry, so that it must not be ignored.
+fn may_describe_state(remark: &[Token]) -> bool {
+    let is_note = Notes::default().take_all(remark).is_empty() || remark.iter().all(Token::is_placeholder);
+    let is_entry = remark.iter().any(|token| token.is_symbol("←="))
+        || matches!(remark, [.., comma, term] if comma.is_symbol(",") && term.is_number());
+    is_note || is_entry || prose::may_state_fact(remark)
 }
 
 /// Parses a row's tokens into entries, holes and notes.
@@ -144,7 +156,6 @@ fn take_item<'a>(body: &mut Body, tokens: &'a [Token], style: Style) -> Result<&
     let [first, after @ ..] = tokens else { return Ok(tokens) };
     let length = body.tokens.len();
     let span = |rest: &[Token]| length - tokens.len()..length - rest.len();
-    let has_entries = body.entries().any(|entry| !entry.has_term_keyword);
     let mut notes = Notes::default();
     if let Some((inner, rest)) = split_bracketed(tokens)
         && notes.take_all(inner).is_empty()
@@ -156,13 +167,7 @@ fn take_item<'a>(body: &mut Body, tokens: &'a [Token], style: Style) -> Result<&
             && let Some(term) = notes.term.take()
         {
             // `(term 1) (term 2)` are entries.
-            let entry = RawEntry::of(&term.text, term.location);
-            body.cells.push(Some(RawEntry {
-                has_term_keyword: true,
-                is_labelled: [true, false],
-                span: span(rest),
-                ..entry
-            }));
+            body.cells.push(Some(RawEntry { span: span(rest), ..RawEntry::with_term_keyword(&term) }));
         }
         body.notes.add(notes)?;
         return Ok(rest);
@@ -171,22 +176,13 @@ fn take_item<'a>(body: &mut Body, tokens: &'a [Token], style: Style) -> Result<&
         body.cells.push(Some(RawEntry { span: span(rest), ..entry }));
         return Ok(rest);
     }
-    let mut notes = Notes::default();
-    let phrase = if first.is_symbol("←") { skip_while(after, |token| token.is_symbol("-")) } else { tokens };
-    let rest = notes.take_all(phrase);
-    let begins_note = first.is_symbol("←") || first.is_word("current in") || Notes::default().take(tokens).is_some();
-    if begins_note && rest.len() < phrase.len() {
+    if let Some((notes, rest)) = leading_notes(tokens) {
         body.notes.add(notes)?;
         return Ok(rest);
     }
-    if let Some((inner, rest)) = split_bracketed(tokens)
-        && count_numbers(inner) > 1
-        && !inner.iter().any(|token| token.is_symbol(OPENERS))
-        && (has_entries
-            || skip_while(rest, |token| token.is_symbol(SEPARATORS) || token.is_symbol(OPENERS))
-                .first()
-                .is_some_and(Token::is_number))
-    {
+
+    let has_entries = body.entries().any(|entry| !entry.has_term_keyword);
+    if starts_partial_list(tokens, has_entries) {
         return first.location.fail("Brackets can hold a whole log, or one entry such as “(2, x)”.");
     }
     let touches_number = after.first().is_some_and(|next| !next.after_space && next.is_number());
@@ -206,6 +202,27 @@ fn take_item<'a>(body: &mut Body, tokens: &'a [Token], style: Style) -> Result<&
         is_punctuation || is_filler || (first.meaning == Meaning::Log && !has_entries)
     };
     if is_allowed { Ok(after) } else { first.unexpected("an entry’s term, such as 2") }
+}
+
+/// Parses notes such as `in term 3` or `← leader`, and returns them with the tokens after them.
+fn leading_notes(tokens: &[Token]) -> Option<(Notes, &[Token])> {
+    let (first, after) = tokens.split_first()?;
+    let begins_note = first.is_symbol("←") || first.is_word("current in") || Notes::default().take(tokens).is_some();
+    if !begins_note {
+        return None;
+    }
+    let mut notes = Notes::default();
+    let phrase = if first.is_symbol("←") { skip_while(after, |token| token.is_symbol("-")) } else { tokens };
+    let rest = notes.take_all(phrase);
+    (rest.len() < phrase.len()).then_some((notes, rest))
+}
+
+/// Returns whether the tokens start with a bracketed list of numbers that is not the whole log, as in `[1 1] 2`.
+fn starts_partial_list(tokens: &[Token], follows_entry: bool) -> bool {
+    let Some((inner, rest)) = split_bracketed(tokens) else { return false };
+    let is_flat_list = count_numbers(inner) > 1 && !inner.iter().any(|token| token.is_symbol(OPENERS));
+    let next = skip_while(rest, |token| token.is_symbol(SEPARATORS) || token.is_symbol(OPENERS)).first();
+    is_flat_list && (follows_entry || next.is_some_and(Token::is_number))
 }
 
 /// Asks the user to confirm `S1 (term 2)` if other entries are also written as `term 2`.
@@ -234,7 +251,7 @@ fn check_detached_commands(body: &Body, context: &mut Context) {
 fn separate_digits(bodies: &mut [Body], context: &mut Context) {
     let is_digit_string = |body: &Body| match &body.cells[..] {
         [Some(only)] => {
-            only.span.len() == 1 && !only.is_labelled[0] && only.second.is_none() && !only.term.contains('0')
+            only.span.len() == 1 && !only.first_is_labelled && only.second.is_none() && !only.term.contains('0')
         }
         others => others.is_empty(),
     };
@@ -257,43 +274,52 @@ fn separate_digits(bodies: &mut [Body], context: &mut Context) {
 /// Takes a lone `term 4` beside a log as the node's current term.
 fn find_current_terms(bodies: &mut [Body], context: &mut Context) -> Result<()> {
     let count_term_keywords = |body: &Body| body.entries().filter(|entry| entry.has_term_keyword).count();
-    if bodies.iter().any(|body| count_term_keywords(body) > 1) {
-        let mut mixed = bodies.iter().filter(|body| count_term_keywords(body) > 0).flat_map(Body::entries);
-        return mixed.find(|entry| !entry.has_term_keyword && entry.command.is_none()).map_or(Ok(()), |entry| {
+    if bodies.iter().all(|body| count_term_keywords(body) <= 1) {
+        return bodies.iter_mut().try_for_each(|body| extract_current_term(body, context));
+    }
+
+    // Some row repeats "term", so the word marks entries.
+    let mut entries = bodies.iter().filter(|body| count_term_keywords(body) > 0).flat_map(Body::entries);
+    match entries.find(|entry| !entry.has_term_keyword && entry.command.is_none()) {
+        Some(entry) => {
             entry.location.fail("Write “term” before every entry of this row, or only before the node’s current term.")
-        });
+        }
+        None => Ok(()),
     }
+}
+
+/// Moves `term 4` from the entries of a row to its notes.
+fn extract_current_term(body: &mut Body, context: &mut Context) -> Result<()> {
+    let offset = body.cells.iter().position(|cell| cell.as_ref().is_some_and(|entry| entry.has_term_keyword));
+    let Some(offset) = offset else { return Ok(()) };
+    let Some(entry) = body.cells.remove(offset) else { return Ok(()) };
+    let before = &body.tokens[..entry.span.start];
+    let after = &body.tokens[entry.span.end..];
+    body.remove_final_holes();
+
     let marks_log = |token: &Token| token.is_symbol("[") || token.meaning == Meaning::Log;
-    for body in bodies {
-        let offset = body.cells.iter().position(|cell| cell.as_ref().is_some_and(|entry| entry.has_term_keyword));
-        let Some(offset) = offset else { continue };
-        let Some(entry) = body.cells.remove(offset) else { continue };
-        let before = &body.tokens[..entry.span.start];
-        let after = &body.tokens[entry.span.end..];
-        body.remove_final_holes();
-        let shows_log =
-            before.iter().chain(after).any(|token| marks_log(token) || token.is_placeholder() || token.is_unknown());
-        if body.cells.is_empty() && !shows_log {
-            let term = entry.term;
-            return entry
-                .location
-                .fail(format!("Type “{term}” alone for an entry, or “currentTerm {term}” for the node’s term."));
-        }
-        let options = [
-            "The number after “term” is read as the node’s current term.",
-            "The number after “term” is read as an entry.",
-        ];
-        let begins_list = body.tokens[entry.span.start].kind == TokenKind::Word
-            && skip_while(after, |token| token.is_symbol(SEPARATORS)).first().is_some_and(Token::is_number);
-        if begins_list && !context.choose(entry.location, TERM_OR_ENTRY, options) {
-            body.cells.insert(offset.min(body.cells.len()), Some(RawEntry { is_labelled: [false; 2], ..entry }));
-            continue;
-        }
-        context.assume(options[0]);
-        let term = Token { kind: TokenKind::Number, text: entry.term, ..Token::symbol(' ', entry.location) };
-        body.notes.add(Notes { term: Some(term), ..Notes::default() })?;
+    let shows_log =
+        before.iter().chain(after).any(|token| marks_log(token) || token.is_placeholder() || token.is_unknown());
+    if body.cells.is_empty() && !shows_log {
+        let term = entry.term;
+        return entry
+            .location
+            .fail(format!("Type “{term}” alone for an entry, or “currentTerm {term}” for the node’s term."));
     }
-    Ok(())
+
+    // In `term 1 1 2`, the word could title the whole list.
+    let options =
+        ["The number after “term” is read as the node’s current term.", "The number after “term” is read as an entry."];
+    let begins_list = body.tokens[entry.span.start].kind == TokenKind::Word
+        && skip_while(after, |token| token.is_symbol(SEPARATORS)).first().is_some_and(Token::is_number);
+    if begins_list && !context.choose(entry.location, TERM_OR_ENTRY, options) {
+        let unlabelled = RawEntry { first_is_labelled: false, second_is_labelled: false, ..entry };
+        body.cells.insert(offset.min(body.cells.len()), Some(unlabelled));
+        return Ok(());
+    }
+    context.assume(options[0]);
+    let term = Token { kind: TokenKind::Number, text: entry.term, ..Token::symbol(' ', entry.location) };
+    body.notes.add(Notes { term: Some(term), ..Notes::default() })
 }
 
 /// Returns the log of a row, and adds its terms to those of the earlier rows.
@@ -338,6 +364,7 @@ fn apply_notes(logs: &mut Logs, mut row: Option<usize>, notes: &Notes) -> Result
         (_, None) => {}
     }
     let Some(token) = &notes.term else { return Ok(()) };
+    // A node can be in term 0, but the first term with a leader is 1.
     let (known, min) = match (&mut logs.leader, row) {
         (Some(leader), _) if notes.leader.is_some() => (&mut leader.term, 1),
         (_, Some(row)) => (&mut logs.nodes[row].term, 0),

@@ -50,7 +50,8 @@ fn scan(body: &[Token]) -> (Vec<RawMessage>, &[Token]) {
 
 /// Returns whether a row begins with messages that cannot describe a state.
 pub fn starts_history(body: &[Token]) -> bool {
-    scan(body).0.iter().any(|message| message.is_unambiguous)
+    let (messages, _) = scan(body);
+    messages.iter().any(|message| message.is_unambiguous)
 }
 
 /// Returns whether a history ends with a crash.
@@ -135,9 +136,13 @@ fn accept_after<'a>(prepare: &RawMessage, tokens: &'a [Token]) -> Option<(RawMes
 pub fn read(body: &[Token]) -> Option<Vec<RawMessage>> {
     let (messages, []) = scan(body) else { return None };
     let accepts = messages.iter().filter(|message| message.value.is_some()).count();
-    let is_repeated = accepts > 1 || messages.len() - accepts > 1;
+    let prepares = messages.len() - accepts;
+    // A state has at most one promise and one accepted proposal.
+    if accepts > 1 || prepares > 1 {
+        return Some(messages);
+    }
     let has_state_word = body.iter().any(|token| token.meaning.kind().is_some() && !token.is_word("prepare accept"));
-    (is_repeated || (!has_state_word && messages.iter().any(|message| message.is_unambiguous))).then_some(messages)
+    (!has_state_word && messages.iter().any(|message| message.is_unambiguous)).then_some(messages)
 }
 
 fn is_delimiter(token: &Token) -> bool {
@@ -157,71 +162,83 @@ fn split_compact(token: &Token) -> Option<(&str, &str)> {
 /// Parses one leading message, compact (`a1X`) or spelled out (`accept(1, X)`), and returns it with the remaining
 /// tokens.
 fn message(tokens: &[Token]) -> Option<(RawMessage, &[Token])> {
-    let (first, mut rest) = tokens.split_first()?;
-    let is_label = |token: &Token| is_delimiter(token) || matches!(token.meaning, Meaning::Ballot | Meaning::Value);
-    let new_token = |kind, text: &str| Token { kind, text: text.to_owned(), ..first.clone() };
-    let is_accept;
-    let is_unambiguous;
-    let ballot;
-    let mut attached_value;
-    if let Some((digits, suffix)) = split_compact(first) {
-        let mut number = digits.to_owned();
-        attached_value = suffix;
-        // The tokeniser splits `a5.1X` into `a5`, `.`, `1` and `X`.
-        if let [point, proposer, after @ ..] = rest
-            && suffix.is_empty()
-            && point.is_symbol(".")
-            && proposer.is_number()
-            && !proposer.after_space
-        {
-            number = format!("{digits}.{}", proposer.text);
-            rest = after;
-            if let [word, after @ ..] = rest
-                && word.kind == TokenKind::Word
-                && !word.after_space
-            {
-                attached_value = word.text.as_str();
-                rest = after;
-            }
-        }
-        is_accept = first.text.starts_with(['a', 'A']);
-        is_unambiguous = true;
-        ballot = new_token(TokenKind::Number, &number);
-    } else {
-        let has_arguments = rest.first().is_some_and(|open| open.is_symbol("(") && !open.after_space);
-        is_accept = first.is_word("acc accept accepts accepted") || (has_arguments && first.is_word("a"));
-        let is_prepare =
-            first.is_word("prep prepare prepared promise promises promised") || (has_arguments && first.is_word("p"));
-        if !is_accept && !is_prepare {
-            return None;
-        }
-        let (number, after) = skip_while(rest, is_label).split_first().filter(|(number, _)| number.is_number())?;
-        is_unambiguous = has_arguments || first.is_word("prep prepare");
-        ballot = number.clone();
-        attached_value = "";
+    let (first, rest) = tokens.split_first()?;
+    if split_compact(first).is_some() { compact_message(first, rest) } else { spelled_message(first, rest) }
+}
+
+/// Parses a message such as `p1`, `a1X` or `a1 X`.
+fn compact_message<'a>(first: &'a Token, mut rest: &'a [Token]) -> Option<(RawMessage, &'a [Token])> {
+    let (digits, mut attached_value) = split_compact(first)?;
+    let mut number = digits.to_owned();
+    // The tokeniser splits `a5.1X` into `a5`, `.`, `1` and `X`.
+    if let [point, proposer, after @ ..] = rest
+        && attached_value.is_empty()
+        && point.is_symbol(".")
+        && proposer.is_number()
+        && !proposer.after_space
+    {
+        number = format!("{digits}.{}", proposer.text);
         rest = after;
-    }
-    let value = match (is_accept, attached_value) {
-        (false, "") => None,
-        (false, _) => return None,
-        (true, "") => {
-            let (value, after) = skip_while(rest, is_label).split_first()?;
-            let is_message = split_compact(first).is_some() && (split_compact(value).is_some() || value.is_word("ok"));
+        if let [word, after @ ..] = rest
+            && word.kind == TokenKind::Word
+            && !word.after_space
+        {
+            attached_value = word.text.as_str();
             rest = after;
-            if is_message || !(value.is_identifier() || value.is_number()) {
+        }
+    }
+
+    let is_accept = first.text.starts_with(['a', 'A']);
+    let value = match attached_value {
+        "" if !is_accept => None,
+        _ if !is_accept => return None,
+        "" => {
+            let (value, after) = take_value(rest)?;
+            let is_next_message = split_compact(value).is_some() || value.is_word("ok");
+            if is_next_message {
                 return None;
             }
+            rest = after;
             Some(value.clone())
         }
-        (true, _) => {
-            // The `v` of `a1vA` introduces the value.
-            let is_value =
-                |text: &&str| text.len() == 1 || text.starts_with(|character: char| !character.is_lowercase());
-            Some(new_token(
-                TokenKind::Quoted,
-                attached_value.strip_prefix('v').filter(is_value).unwrap_or(attached_value),
-            ))
-        }
+        text => Some(Token { kind: TokenKind::Quoted, text: without_value_marker(text).to_owned(), ..first.clone() }),
     };
-    Some((RawMessage { ballot, value, is_unambiguous }, rest))
+    let ballot = Token { kind: TokenKind::Number, text: number, ..first.clone() };
+    Some((RawMessage { ballot, value, is_unambiguous: true }, rest))
+}
+
+/// Removes the `v` that introduces the value in `a1vA`, but not the first letter of a word such as `violet`.
+fn without_value_marker(text: &str) -> &str {
+    match text.strip_prefix('v') {
+        Some(value) if value.len() == 1 || value.starts_with(|character: char| !character.is_lowercase()) => value,
+        _ => text,
+    }
+}
+
+/// Parses a message such as `prepare 1`, `p(1)` or `accept(1, X)`.
+fn spelled_message<'a>(first: &Token, rest: &'a [Token]) -> Option<(RawMessage, &'a [Token])> {
+    let has_arguments = rest.first().is_some_and(|open| open.is_symbol("(") && !open.after_space);
+    let is_accept = first.is_word("acc accept accepts accepted") || (has_arguments && first.is_word("a"));
+    let is_prepare =
+        first.is_word("prep prepare prepared promise promises promised") || (has_arguments && first.is_word("p"));
+    if !is_accept && !is_prepare {
+        return None;
+    }
+
+    let (ballot, rest) = skip_labels(rest).split_first().filter(|(ballot, _)| ballot.is_number())?;
+    let is_unambiguous = has_arguments || first.is_word("prep prepare");
+    if is_prepare {
+        return Some((RawMessage { ballot: ballot.clone(), value: None, is_unambiguous }, rest));
+    }
+    let (value, rest) = take_value(rest)?;
+    Some((RawMessage { ballot: ballot.clone(), value: Some(value.clone()), is_unambiguous }, rest))
+}
+
+fn take_value(tokens: &[Token]) -> Option<(&Token, &[Token])> {
+    skip_labels(tokens).split_first().filter(|(value, _)| value.is_identifier() || value.is_number())
+}
+
+/// Skips punctuation and words such as "ballot" and "value".
+fn skip_labels(tokens: &[Token]) -> &[Token] {
+    skip_while(tokens, |token| is_delimiter(token) || matches!(token.meaning, Meaning::Ballot | Meaning::Value))
 }

@@ -17,6 +17,7 @@
 //! a [`Mistake`]. Where two rules fit, the [`Context`] tries both, and the user chooses between the resulting
 //! interpretations (*readings*). `write` prints the standard notation, which is never ambiguous.
 
+mod acceptor_parts;
 mod acceptors;
 mod cluster;
 mod context;
@@ -27,6 +28,7 @@ mod hint;
 mod indexes;
 mod kind;
 mod layout;
+mod line_parts;
 mod log_body;
 mod logs;
 mod messages;

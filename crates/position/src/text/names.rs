@@ -113,12 +113,15 @@ pub fn take(tokens: &[Token]) -> Option<(Name, &[Token])> {
         }
         // `T1` is a name only before a colon. Otherwise it is an entry of term 1.
         [word, rest @ ..] if word.kind == TokenKind::Word && words::term_digits(&word.text).is_some() => {
-            usize::from(ends_name(rest))
+            if !ends_name(rest) {
+                return None;
+            }
+            1
         }
         [word, ..] if word.is_identifier() || is_noun(word) || word.is_word("follower candidate") => 1,
-        _ => 0,
+        _ => return None,
     };
-    (length > 0).then(|| (Name::of(&tokens[..length]), &tokens[length..]))
+    Some((Name::of(&tokens[..length]), &tokens[length..]))
 }
 
 /// Rewrites a line that begins with a range, such as `S1-S3:`, `S1..3:` or `A-C:`, as one that lists the names.
@@ -130,9 +133,10 @@ pub fn range(line: &[Token]) -> Option<Vec<Token>> {
         None => {
             let (last, rest) =
                 skip_while(after, |token| token.is_symbol("-.…") || token.is_word("to through")).split_first()?;
-            let is_joined =
-                rest.len() + 1 < after.len() && (last.is_identifier() || (!last.after_space && ends_name(rest)));
-            if !is_joined {
+            let has_range_mark = rest.len() + 1 < after.len();
+            // A number ends the range in `S1-3:`, but is an entry in `S1 - 3`.
+            let can_end_range = last.is_identifier() || (!last.after_space && ends_name(rest));
+            if !has_range_mark || !can_end_range {
                 return None;
             }
             (first.text.as_str(), last.text.as_str(), rest)
@@ -140,14 +144,22 @@ pub fn range(line: &[Token]) -> Option<Vec<Token>> {
     };
     let (stem, end) = split_suffix(from);
     let is_countable = end.parse::<u16>().is_ok() || matches!(end.as_bytes(), [b'a'..=b'h' | b'A'..=b'H']);
+    if !is_countable || words::term_digits(from).is_some() {
+        return None;
+    }
+
     // Expand ranges with too many nodes as well, so that the user gets the error about the node limit.
     let mut names: Vec<String> = series(from).take(MAX_RANGE_LEN).collect();
     let last = names.iter().position(|name| name == to || name.strip_prefix(stem) == Some(to))?;
     names.truncate(last + 1);
-    let token = |text: String| Token { text, ..first.clone() };
-    let others = names.into_iter().flat_map(|name| [Token::symbol(',', first.location), token(name)]);
-    let all = [token(from.to_owned())].into_iter().chain(others).chain(rest.iter().cloned());
-    (is_countable && words::term_digits(from).is_none()).then(|| all.collect())
+
+    let mut expanded = vec![Token { text: from.to_owned(), ..first.clone() }];
+    for name in names {
+        expanded.push(Token::symbol(',', first.location));
+        expanded.push(Token { text: name, ..first.clone() });
+    }
+    expanded.extend_from_slice(rest);
+    Some(expanded)
 }
 
 /// Normalises a name for comparison: lower case, without spaces, brackets, hyphens or underscores.
@@ -166,21 +178,21 @@ fn split_suffix(name: &str) -> (&str, &str) {
 /// Returns the index of `wanted` in `names`. If it is unambiguous, `A` also matches `Node A`, and `2` or `server 2`
 /// matches `S2`.
 pub fn find<'a>(names: impl Iterator<Item = &'a str> + Clone, wanted: &str) -> Option<usize> {
-    let is_generic = |stem: &str| key(stem).is_empty() || Meaning::of(&key(stem)) == Meaning::Node;
-    let (stem, end) = split_suffix(wanted);
-    let resembles = |name: &str| {
-        let (name_stem, name_end) = split_suffix(name);
-        let abbreviates = key(name_stem).starts_with(&key(stem)) || key(name_stem).ends_with(&key(stem));
-        !end.is_empty() && key(name_end) == key(end) && (is_generic(stem) || abbreviates)
-    };
-    let similar: Vec<usize> = names.clone().zip(0..).filter(|(name, _)| resembles(name)).map(|(_, row)| row).collect();
-    let exact = names.map(key).position(|name_key| name_key == key(wanted));
-    if exact.is_none()
-        && let [only] = similar[..]
-    {
-        return Some(only);
+    if let Some(exact) = names.clone().position(|name| key(name) == key(wanted)) {
+        return Some(exact);
     }
-    exact
+    let mut similar = names.enumerate().filter(|(_, name)| can_refer_to(wanted, name));
+    let (index, _) = similar.next()?;
+    similar.next().is_none().then_some(index)
+}
+
+/// Returns whether `reference` ends in the same number or letter as `name`, after a generic or abbreviated stem.
+fn can_refer_to(reference: &str, name: &str) -> bool {
+    let (stem, end) = split_suffix(reference);
+    let (name_stem, name_end) = split_suffix(name);
+    let is_generic = key(stem).is_empty() || Meaning::of(&key(stem)) == Meaning::Node;
+    let abbreviates = key(name_stem).starts_with(&key(stem)) || key(name_stem).ends_with(&key(stem));
+    !end.is_empty() && key(name_end) == key(end) && (is_generic || abbreviates)
 }
 
 /// Returns names that continue the series of the first one: `S2`, `S3` and so on after `S1`, or `(b)` after `(a)`.

@@ -55,10 +55,10 @@ impl Notes {
 
     /// Merges further notes about the same node. Fails if they give a different term.
     pub fn add(&mut self, other: Notes) -> Result<()> {
-        if let (Some(own), Some(other)) = (&self.term, &other.term)
-            && own.text != other.text
+        if let (Some(existing), Some(other)) = (&self.term, &other.term)
+            && existing.text != other.text
         {
-            return other.location.fail(format!("This node is already in term {}.", own.text));
+            return other.location.fail(format!("This node is already in term {}.", existing.text));
         }
         self.leader = self.leader.or(other.leader);
         self.down = self.down.or(other.down);
@@ -125,128 +125,199 @@ fn group(tokens: &[Token]) -> Option<(Name, &[Token])> {
     Some((Name { text: if is_subset { OTHERS } else { "all" }.to_owned(), location: first.location }, rest))
 }
 
-/// Parses a leading name or group of nodes, if the statement so far, `current`, allows one here.
-fn next_name<'a>(
-    tokens: &'a [Token],
-    current: &Statement,
-    starts_with_name: bool,
-    after_separator: bool,
-) -> Option<(Name, &'a [Token])> {
-    let (first, rest) = tokens.split_first()?;
-    // A bare number names a node only in a list such as `down 2, 3`. After `leader`, it could be a log.
-    if first.is_number() && !starts_with_name && current.notes.down.is_some() && current.notes.term.is_none() {
-        return Some((Name::of(&tokens[..1]), rest));
-    }
-    if let Some(group) = group(tokens) {
-        return Some(group);
-    }
-    // In `S2 is a follower`, "follower" is a note and not a second name.
-    let is_role_note = first.meaning == Meaning::Role && !current.names.is_empty() && !after_separator;
-    if is_role_note { None } else { names::take(tokens) }
-}
-
 /// Parses a line that has nothing but statements, such as `S1 is the leader of term 4, and S2 and S3 are down`.
 pub fn statements(mut tokens: &[Token]) -> Option<Vec<Statement>> {
     if tokens.last()?.is_symbol(":") {
         return None;
     }
-    // `no leader` and `no crashes` only restate the defaults.
-    if let [first, .., last] = tokens
-        && tokens.len() <= 3
-        && (first.is_word("no") && last.is_word("leader failures crashes")
-            || first.is_word("leader") && last.is_word("none unknown") && !tokens[1].is_number())
-    {
+    if restates_default(tokens) {
         return Some(vec![Statement::default()]);
     }
-    let mut statements = Vec::new();
-    let mut current = Statement::default();
-    let mut starts_with_name = false;
-    // Whether punctuation or "and" has appeared since the last name or note.
-    let mut after_separator = false;
-    // The number of open brackets.
-    let mut depth = 0_usize;
-    // Whether the line has words that make it a sentence rather than a table row.
-    let mut is_phrase = false;
-    // Whether the last note was a role that records nothing, such as "follower".
-    let mut ends_in_role = false;
-    while let [first, rest @ ..] = tokens {
-        let mut note = Notes::default();
+    let mut parser = StatementParser::default();
+    while !tokens.is_empty() {
+        tokens = parser.advance(tokens)?;
+    }
+    parser.finish()
+}
+
+/// Recognises lines such as `no crashes` and `leader: none`.
+fn restates_default(tokens: &[Token]) -> bool {
+    let ([first, last] | [first, _, last]) = tokens else { return false };
+    if first.is_word("no") {
+        return last.is_word("leader failures crashes");
+    }
+    first.is_word("leader") && last.is_word("none unknown") && !tokens[1].is_number()
+}
+
+/// Collects the statements of one line. Its steps return `None` if the line turns out to be something else.
+#[derive(Default)]
+struct StatementParser {
+    finished: Vec<Statement>,
+    current: Statement,
+    /// Whether the current statement has the order of `S1 down` rather than `down S1`.
+    starts_with_name: bool,
+    /// Whether punctuation or "and" has appeared since the last name or note.
+    after_separator: bool,
+    bracket_depth: usize,
+    /// Whether the line has words that a table row would not have.
+    is_sentence: bool,
+    /// Whether the last note was a role that records nothing, such as "follower".
+    ends_in_role: bool,
+}
+
+impl StatementParser {
+    /// Consumes one size, name, note, filler word or punctuation mark, and returns the remaining tokens.
+    fn advance<'a>(&mut self, tokens: &'a [Token]) -> Option<&'a [Token]> {
+        let (first, rest) = tokens.split_first()?;
         if let Some((count, rest)) = size(tokens) {
-            statements.push(Statement { size: Some((count, first.location)), ..Statement::default() });
-            tokens = rest;
-        } else if first.is_word("a")
-            && rest.first().is_some_and(|next| next.is_number() || next.is_word("cluster follower"))
-        {
+            self.finished.push(Statement { size: Some((count, first.location)), ..Statement::default() });
+            return Some(rest);
+        }
+        if first.is_word("a") && rest.first().is_some_and(|next| next.is_number() || next.is_word("cluster follower")) {
             // This "a" is an article, not a node's name.
-            tokens = rest;
-        } else if first.is_word(STATEMENT_FILLERS) {
-            tokens = rest;
-            is_phrase = true;
-            current.is_row = false;
-        } else if let Some((name, rest)) = next_name(tokens, &current, starts_with_name, after_separator) {
-            let is_list = if starts_with_name { current.notes.is_empty() } else { current.notes.down.is_some() };
-            let starts_new_statement = if current.names.is_empty() {
-                after_separator && current.notes.leader.is_none() && !current.notes.is_empty()
-            } else {
-                !is_list
-            };
-            let follows_name = !current.names.is_empty() && current.notes.is_empty();
-            if !after_separator && (starts_new_statement || follows_name) {
-                return None;
-            } else if starts_new_statement {
-                statements.push(std::mem::take(&mut current));
+            return Some(rest);
+        }
+        if first.is_word(STATEMENT_FILLERS) {
+            self.is_sentence = true;
+            self.current.is_row = false;
+            return Some(rest);
+        }
+        if let Some((name, rest)) = self.leading_name(tokens) {
+            self.add_name(name)?;
+            if group(tokens).is_some() {
+                self.is_sentence = true;
+                self.current.is_row = false;
             }
-            starts_with_name = current.notes.is_empty();
-            let is_group = group(tokens).is_some();
-            is_phrase |= is_group;
-            current.is_row = starts_with_name && current.names.is_empty() && !is_group;
-            current.names.push(name);
-            ends_in_role = false;
-            tokens = rest;
-            after_separator = false;
-        } else if let Some(rest) = note.take(tokens) {
-            let is_own_term = note.term.is_some() && (current.notes.leader.is_some() || depth > 0 || current.is_row);
-            let continues = is_own_term || (starts_with_name && note.term.is_none()) || current.notes.is_empty();
-            if after_separator && !continues {
-                statements.push(std::mem::take(&mut current));
-                starts_with_name = false;
-            } else if (!starts_with_name && current.names.len() > 1)
-                || (note.term.is_some() && current.notes.term.is_some())
-            {
-                return None;
-            }
-            ends_in_role = note.is_empty();
-            current.notes.add(note).ok()?;
-            tokens = rest;
-            after_separator = false;
-        } else if first.meaning == Meaning::Filler || first.meaning == Meaning::Nodes {
-            current.is_row &= depth > 0 || first.is_word("current");
-            is_phrase |= !first.is_word("and");
-            tokens = rest;
-            after_separator |= first.is_word("and");
-        } else if first.is_symbol(SEPARATORS)
-            || first.is_symbol(OPENERS)
-            || first.is_symbol(CLOSERS)
-            || first.is_symbol(":=.&")
-        {
-            depth =
-                (depth + usize::from(first.is_symbol(OPENERS))).saturating_sub(usize::from(first.is_symbol(CLOSERS)));
-            // In `S1: term 4`, the term could be an entry.
-            let is_entry = matches!(rest, [term, _] if term.meaning == Meaning::Term) && current.notes.is_empty();
-            if is_entry && current.is_row && !is_phrase {
-                return None;
-            }
-            tokens = rest;
-            after_separator |= first.is_symbol(",;|.&");
+            return Some(rest);
+        }
+        let mut note = Notes::default();
+        if let Some(rest) = note.take(tokens) {
+            self.add_note(note)?;
+            return Some(rest);
+        }
+
+        if matches!(first.meaning, Meaning::Filler | Meaning::Nodes) {
+            self.skip_filler(first);
         } else {
+            self.skip_punctuation(first, rest)?;
+        }
+        Some(rest)
+    }
+
+    /// Parses a leading name or group of nodes, if the current statement allows one here.
+    fn leading_name<'a>(&self, tokens: &'a [Token]) -> Option<(Name, &'a [Token])> {
+        let notes = &self.current.notes;
+        let (first, rest) = tokens.split_first()?;
+        // A bare number names a node only in a list such as `down 2, 3`. After `leader`, it could be a log.
+        if first.is_number() && !self.starts_with_name && notes.down.is_some() && notes.term.is_none() {
+            return Some((Name::of(&tokens[..1]), rest));
+        }
+        if let Some(group) = group(tokens) {
+            return Some(group);
+        }
+        // In `S2 is a follower`, "follower" is a note and not a second name.
+        let is_role_note = first.meaning == Meaning::Role && !self.current.names.is_empty() && !self.after_separator;
+        if is_role_note { None } else { names::take(tokens) }
+    }
+
+    fn add_name(&mut self, name: Name) -> Option<()> {
+        let starts_statement = self.name_starts_statement();
+        let follows_name = !self.current.names.is_empty() && self.current.notes.is_empty();
+        let needs_separator = starts_statement || follows_name;
+        if needs_separator && !self.after_separator {
             return None;
         }
+        if starts_statement {
+            self.end_statement();
+        }
+
+        self.starts_with_name = self.current.notes.is_empty();
+        self.current.is_row = self.starts_with_name && self.current.names.is_empty();
+        self.current.names.push(name);
+        self.ends_in_role = false;
+        self.after_separator = false;
+        Some(())
     }
-    if current.notes.is_empty() && !current.names.is_empty() && !(ends_in_role && is_phrase) {
-        return None;
+
+    fn name_starts_statement(&self) -> bool {
+        let notes = &self.current.notes;
+        if self.current.names.is_empty() {
+            // `term 4, S1 down` is two statements, but `leader, S1` is one.
+            self.after_separator && notes.leader.is_none() && !notes.is_empty()
+        } else if self.starts_with_name {
+            // In `S1, S2 down`, the list of names ends at the first note.
+            !notes.is_empty()
+        } else {
+            // Only a crash can come before a list of names, as in `down S1, S2`.
+            notes.down.is_none()
+        }
     }
-    if !current.notes.is_empty() || !current.names.is_empty() {
-        statements.push(current);
+
+    fn add_note(&mut self, note: Notes) -> Option<()> {
+        let follows_name_list = !self.starts_with_name && self.current.names.len() > 1;
+        let is_second_term = note.term.is_some() && self.current.notes.term.is_some();
+        if self.after_separator && !self.note_continues_statement(&note) {
+            self.end_statement();
+        } else if follows_name_list || is_second_term {
+            return None;
+        }
+
+        self.ends_in_role = note.is_empty();
+        self.after_separator = false;
+        self.current.notes.add(note).ok()
     }
-    (!statements.is_empty()).then_some(statements)
+
+    /// Returns whether a note after a separator is still about the same nodes.
+    fn note_continues_statement(&self, note: &Notes) -> bool {
+        if self.current.notes.is_empty() {
+            return true;
+        }
+        if note.term.is_none() {
+            return self.starts_with_name;
+        }
+        // The term is the node's in `leader S1, term 4` and `S1 (down, term 4)`, but not in `S1 is down, term 4`.
+        self.current.notes.leader.is_some() || self.bracket_depth > 0 || self.current.is_row
+    }
+
+    fn skip_filler(&mut self, word: &Token) {
+        if self.bracket_depth == 0 && !word.is_word("current") {
+            self.current.is_row = false;
+        }
+        if word.is_word("and") {
+            self.after_separator = true;
+        } else {
+            self.is_sentence = true;
+        }
+    }
+
+    fn skip_punctuation(&mut self, token: &Token, rest: &[Token]) -> Option<()> {
+        if ![SEPARATORS, OPENERS, CLOSERS, ":=.&"].iter().any(|symbols| token.is_symbol(symbols)) {
+            return None;
+        }
+        // In `S1: term 4`, the term could be an entry.
+        let has_only_term = matches!(rest, [term, _] if term.meaning == Meaning::Term) && self.current.notes.is_empty();
+        if has_only_term && self.current.is_row && !self.is_sentence {
+            return None;
+        }
+        self.bracket_depth = token.depth_after(self.bracket_depth);
+        self.after_separator |= token.is_symbol(",;|.&");
+        Some(())
+    }
+
+    fn end_statement(&mut self) {
+        self.finished.push(std::mem::take(&mut self.current));
+        self.starts_with_name = false;
+    }
+
+    fn finish(mut self) -> Option<Vec<Statement>> {
+        let has_names = !self.current.names.is_empty();
+        // Names without notes are a statement only in a sentence such as `S2 is a follower`.
+        let states_role = has_names && self.ends_in_role && self.is_sentence;
+        if states_role || !self.current.notes.is_empty() {
+            self.end_statement();
+        } else if has_names {
+            return None;
+        }
+        (!self.finished.is_empty()).then_some(self.finished)
+    }
 }

@@ -13,44 +13,57 @@ use super::{notes, prose};
 /// interpretation keeps it, and the other removes it.
 pub fn remove_stray_lines(lines: &mut Vec<&[Token]>, context: &mut Context) {
     let heads: Vec<Head> = lines.iter().filter(|line| has_rows(line)).filter_map(|line| head(trim(line))).collect();
-    let is_series = |family: &Family| heads.iter().filter(|head| head.family() == *family).count() > 1;
-    let has_series = heads.iter().map(Head::family).any(|family| family != Family::Word && is_series(&family));
-    let has_delimiters = heads.iter().filter(|head| head.symbol.is_some()).count() > 1;
-    let has_capital = heads.iter().any(|head| head.name.text.starts_with(char::is_uppercase));
+    let has_series = heads.iter().any(|head| is_series(&head.family(), &heads));
     lines.retain(|line| {
         if !has_rows(line) {
             return true;
         }
         let Some(first) = trim(line).first() else { return true };
-        let (name, is_stray) = match head(trim(line)) {
-            Some(head) if !head.notes.is_empty() => return true,
-            Some(head) => {
-                let is_stray = match head.family() {
-                    Family::Word if line.iter().any(is_verb) && (head.has_state() || !has_series) => false,
-                    Family::Word => {
-                        has_series
-                            || (has_delimiters && head.symbol.is_none())
-                            || (has_capital && head.name.text.starts_with(char::is_lowercase))
-                    }
-                    Family::Role => false,
-                    family if is_series(&family) || !has_series => false,
-                    Family::Lettered { is_uppercase: false, .. } => true,
-                    _ => !head.has_state(),
-                };
-                (head.name.text, is_stray)
-            }
-            None => {
-                let is_state = skip_while(line, |token| token.meaning == Meaning::Filler).first().is_some_and(is_verb);
-                let is_prose = matches!(first.meaning, Meaning::Filler | Meaning::Unsupported) && !is_state;
-                (first.text.clone(), is_prose && has_series)
-            }
+        let name = match head(trim(line)) {
+            Some(head) if has_stray_name(line, &head, &heads, has_series) => head.name.text,
+            None if starts_like_prose(line, first) && has_series => first.text.clone(),
+            _ => return true,
         };
-        if !is_stray {
-            return true;
-        }
         let as_node = format!("“{name}” is read as a node.");
         context.choose(first.location, STRAY_LINE, [&as_node, &prose::ignored(line)])
     });
+}
+
+/// Returns whether the name in `head`, with which `line` begins, does not fit the `heads` of all rows.
+/// `has_series` says whether any of their names form a series, such as `S1` and `S2`.
+fn has_stray_name(line: &[Token], head: &Head, heads: &[Head], has_series: bool) -> bool {
+    if !head.notes.is_empty() {
+        return false;
+    }
+    match head.family() {
+        Family::Role => false,
+        // Among `S1` and `S2`, an ordinary word is a name only in a row such as `Alice: send a`.
+        Family::Word if line.iter().any(is_verb) => !head.has_state() && has_series,
+        Family::Word => has_series || is_written_differently(head, heads),
+        family if is_series(&family, heads) || !has_series => false,
+        // A lone `(a)` probably labels a part of the question.
+        Family::Lettered { is_uppercase: false, .. } => true,
+        _ => !head.has_state(),
+    }
+}
+
+/// Returns whether several names follow the pattern `family`, as `S1` and `S2` do.
+fn is_series(family: &Family, heads: &[Head]) -> bool {
+    *family != Family::Word && heads.iter().filter(|head| head.family() == *family).count() > 1
+}
+
+/// Returns whether a name lacks the colon or the capital letter that other names have.
+fn is_written_differently(head: &Head, heads: &[Head]) -> bool {
+    let lacks_delimiter = head.symbol.is_none() && heads.iter().filter(|other| other.symbol.is_some()).count() > 1;
+    let lacks_capital = head.name.text.starts_with(char::is_lowercase)
+        && heads.iter().any(|other| other.name.text.starts_with(char::is_uppercase));
+    lacks_delimiter || lacks_capital
+}
+
+/// Returns whether a line starts with a word such as "the", other than in a state such as `has accepted 3 red`.
+fn starts_like_prose(line: &[Token], first: &Token) -> bool {
+    let is_state = skip_while(line, |token| token.meaning == Meaning::Filler).first().is_some_and(is_verb);
+    matches!(first.meaning, Meaning::Filler | Meaning::Unsupported) && !is_state
 }
 
 pub const STRAY_LINE: &str =

@@ -57,10 +57,10 @@ fn is_message(token: &Token) -> bool {
 }
 
 fn is_word_or_punctuation(token: &Token) -> bool {
-    token.is_symbol(",.?!()-/") || token.kind == TokenKind::Word && !token.text.contains(char::is_numeric)
+    token.is_symbol(",.?!()-/") || (token.kind == TokenKind::Word && !token.text.contains(char::is_numeric))
 }
 
-fn begins_with_identifier(tokens: &[Token]) -> bool {
+fn begins_with_node_name(tokens: &[Token]) -> bool {
     names::take(tokens).is_some_and(|(name, _)| Family::of(&name.text) != Family::Word)
 }
 
@@ -68,12 +68,15 @@ fn begins_with_identifier(tokens: &[Token]) -> bool {
 pub fn is_question(line: &[Token]) -> bool {
     let line = trim(line);
     match line {
+        // `Who can be elected`
         [first, _, ..] if first.is_word(QUESTION_WORDS) && !line.iter().any(|token| token.is_symbol(":")) => {
             line[1..].iter().any(|token| token.kind == TokenKind::Word || token.is_symbol("?"))
         }
+        // `Q1: who can be elected?`
         [_, colon, word, .., mark] if colon.is_symbol(":") => word.is_word(QUESTION_WORDS) && mark.is_symbol("?"),
+        // `Possible?`
         [.., word, mark] if word.kind == TokenKind::Word && mark.is_symbol("?") && !mark.after_space => {
-            line.iter().all(is_word_or_punctuation) && !begins_with_identifier(line)
+            line.iter().all(is_word_or_punctuation) && !begins_with_node_name(line)
         }
         _ => false,
     }
@@ -95,13 +98,16 @@ pub fn is_heading(line: &[Token]) -> bool {
     match Vec::from_iter(line.iter().filter(|token| token.kind == TokenKind::Word))[..] {
         [] => false,
         [only] => only.is_word("logs acceptors servers nodes processes state states"),
-        _ => line.iter().all(is_neutral) && !begins_with_identifier(line) && find_size(line).is_none(),
+        _ => line.iter().all(is_neutral) && !begins_with_node_name(line) && find_size(line).is_none(),
     }
 }
 
 /// Finds a phrase such as `five servers`.
 pub fn find_size(tokens: &[Token]) -> Option<(usize, Location)> {
-    (0..tokens.len()).find_map(|offset| Some((notes::size(&tokens[offset..])?.0, tokens[offset].location)))
+    (0..tokens.len()).find_map(|offset| {
+        let (size, _) = notes::size(&tokens[offset..])?;
+        Some((size, tokens[offset].location))
+    })
 }
 
 /// Records that a title, question or heading is skipped. Fails if it mentions a node's crash, which could change the

@@ -64,39 +64,59 @@ const MAX_NAME_WORDS: usize = 3;
 
 /// Parses the head of a row, or returns `None` if the tokens do not start with a name.
 pub fn head(tokens: &[Token]) -> Option<Head<'_>> {
-    let delimited_head = |name: &Name, notes: &Notes, rest| {
-        let (symbol, body) = <[Token]>::split_first(rest).filter(|(symbol, _)| symbol.is_symbol(":=→"))?;
-        Some(Head { name: name.clone(), notes: notes.clone(), symbol: symbol.text.chars().next(), body })
-    };
     let mut notes = Notes::default();
-    let word = skip_while(tokens, |token| token.is_word("the new current"));
-    let (name, rest) = if word.first()?.meaning == Meaning::Leader {
-        // In `leader for term 8`, "leader" serves as the name, unless a real name follows.
-        let rest = notes.take_all(word);
-        match names::take(rest) {
-            Some(named) if !rest[0].is_number() => named,
-            _ => (Name::of(&word[..1]), rest),
-        }
-    } else if matches!(tokens, [log, of, ..] if log.meaning == Meaning::Log && of.is_word("of")) {
-        names::take(&tokens[2..])?
-    } else {
-        names::take(tokens)?
-    };
-    let mut all_notes = notes.clone();
-    let after_notes = all_notes.take_all(rest);
-    let word_count =
-        tokens.iter().take(MAX_NAME_WORDS).take_while(|token| token.is_identifier() || token.is_word("leader")).count();
-    let is_multi_word = word_count > 1
-        && tokens.get(word_count + 1).is_none_or(|next| next.after_space || next.is_symbol(OPENERS))
-        && (tokens[0].is_word("old former previous") || tokens[..word_count].iter().all(Token::is_identifier));
-    if is_multi_word
-        && let Some(head) = delimited_head(&Name::of(&tokens[..word_count]), &Notes::default(), &tokens[word_count..])
-    {
+    let (name, rest) = take_name(tokens, &mut notes)?;
+    if let Some(head) = multi_word_head(tokens) {
         return Some(head);
     }
+
+    // Notes after the name belong to the head only if a delimiter follows, as in `S1 (leader) log:`.
+    let mut all_notes = notes.clone();
+    let after_notes = all_notes.take_all(rest);
     let after_log_keyword = skip_while(after_notes, |token| token.meaning == Meaning::Log);
-    if let Some(head) = delimited_head(&name, &all_notes, after_log_keyword) {
+    if let Some(head) = delimited_head(name.clone(), all_notes, after_log_keyword) {
         return Some(head);
     }
     Some(Head { name, notes, symbol: None, body: rest })
+}
+
+/// Parses the name in `S1`, `log of S1` or `the leader S1`, and returns it with the tokens after it. Adds any notes
+/// before the name to `notes`.
+fn take_name<'a>(tokens: &'a [Token], notes: &mut Notes) -> Option<(Name, &'a [Token])> {
+    let after_article = skip_while(tokens, |token| token.is_word("the new current"));
+    if after_article.first()?.meaning == Meaning::Leader {
+        // In `leader for term 8`, "leader" serves as the name, unless a real name follows.
+        let rest = notes.take_all(after_article);
+        return match names::take(rest) {
+            Some(named) if !rest[0].is_number() => Some(named),
+            _ => Some((Name::of(&after_article[..1]), rest)),
+        };
+    }
+    match tokens {
+        [log, of, rest @ ..] if log.meaning == Meaning::Log && of.is_word("of") => names::take(rest),
+        _ => names::take(tokens),
+    }
+}
+
+/// Parses a head such as `old leader:` or `San Jose:`.
+fn multi_word_head(tokens: &[Token]) -> Option<Head<'_>> {
+    let word_count =
+        tokens.iter().take(MAX_NAME_WORDS).take_while(|token| token.is_identifier() || token.is_word("leader")).count();
+    if word_count < 2 {
+        return None;
+    }
+    let (name, rest) = tokens.split_at(word_count);
+    // In `S1 leader:`, the second word is a note. In `S1 x:1`, it begins an entry.
+    let is_one_name = name[0].is_word("old former previous") || name.iter().all(Token::is_identifier);
+    let is_body_separate = rest.get(1).is_none_or(|next| next.after_space || next.is_symbol(OPENERS));
+    if !is_one_name || !is_body_separate {
+        return None;
+    }
+    delimited_head(Name::of(name), Notes::default(), rest)
+}
+
+/// Completes a head if `rest` starts with `:`, `=` or `→`.
+fn delimited_head(name: Name, notes: Notes, rest: &[Token]) -> Option<Head<'_>> {
+    let (symbol, body) = rest.split_first().filter(|(symbol, _)| symbol.is_symbol(":=→"))?;
+    Some(Head { name, notes, symbol: symbol.text.chars().next(), body })
 }

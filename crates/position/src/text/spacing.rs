@@ -16,34 +16,28 @@ const ONE_LOG: &str = "Each row is read as one log, without regard to its spacin
 
 /// Checks that a row has the same separator between all entries. `max_length` is the length of the longest log.
 pub fn check_separators(body: &Body, max_length: usize, context: &mut Context) -> Result<()> {
-    let mut previous_separator = None;
+    let mut previous_separator: Option<Option<&str>> = None;
     let mut separator_changes = 0;
     for (left, right) in body.neighbours() {
         let between = body.between(left, right);
         let is_joined = matches!(between, [dash] if dash.is_symbol("-") && !dash.after_space);
-        let mut symbols: Vec<&Token> =
-            between.iter().filter(|token| is_joined || !(token.is_placeholder() || token.is_unknown())).collect();
-        symbols.dedup_by_key(|token| &token.text);
-        let count = |brackets| symbols.iter().filter(|token| token.is_symbol(brackets)).count();
-        if count(OPENERS) == count(CLOSERS) {
-            symbols.retain(|token| !token.is_symbol(OPENERS) && !token.is_symbol(CLOSERS));
-        }
-        if let Some(other) = symbols.iter().find(|token| !token.is_symbol(SEPARATORS) && !token.is_symbol("-→")) {
-            return other.unexpected("a space or a comma between two entries");
-        }
+        let separator = if is_joined { Some("-") } else { find_separator(between)? };
         if is_joined && max_length == 2 && left.term != right.term {
             context.confirm(left.location, "This could be a range or a pair.", DASH_SEPARATES);
         } else if is_joined {
             context.assume(DASH_SEPARATES);
         }
-        let separator = symbols.first().map(|token| &token.text);
-        let has_changed = previous_separator.replace(separator).is_some_and(|previous| previous != separator);
-        separator_changes += usize::from(has_changed);
+
+        let has_changed = previous_separator.is_some_and(|previous| previous != separator);
+        previous_separator = Some(separator);
+        if has_changed {
+            separator_changes += 1;
+        }
         // Alternating separators, as in `1,1 1,2`, form groups, so the row cannot be a plain list of terms.
         if separator_changes > 1 {
             return left.location.fail(MIXED_NOTATION);
         }
-        if has_changed || left.is_labelled[0] != right.is_labelled[0] {
+        if has_changed || left.first_is_labelled != right.first_is_labelled {
             context.confirm(right.location, MIXED_NOTATION, ONE_LOG);
         }
     }
@@ -57,6 +51,35 @@ pub fn check_separators(body: &Body, max_length: usize, context: &mut Context) -
         );
     }
     Ok(())
+}
+
+/// Returns the first separator between two entries, or `None` if they have only spaces, holes and balanced brackets
+/// between them.
+fn find_separator(between: &[Token]) -> Result<Option<&str>> {
+    let mut symbols: Vec<&Token> =
+        between.iter().filter(|token| !token.is_placeholder() && !token.is_unknown()).collect();
+    symbols.dedup_by_key(|token| &token.text);
+    let count = |brackets| symbols.iter().filter(|token| token.is_symbol(brackets)).count();
+    if count(OPENERS) == count(CLOSERS) {
+        symbols.retain(|token| !token.is_symbol(OPENERS) && !token.is_symbol(CLOSERS));
+    }
+    if let Some(other) = symbols.iter().find(|token| !token.is_symbol(SEPARATORS) && !token.is_symbol("-→")) {
+        return other.unexpected("a space or a comma between two entries");
+    }
+    Ok(symbols.first().map(|&token| token.text.as_str()))
+}
+
+/// Returns whether each entry that skips a header column follows a gap with room for an entry of the same width.
+fn holes_are_blank(body: &Body, columns: &[usize]) -> bool {
+    let mut next_column = 0;
+    for (entry, &column) in body.entries().zip(columns) {
+        let has_room = body.tokens[entry.span.start].indent > extent(body, entry).len() + 1;
+        if column != next_column && !has_room {
+            return false;
+        }
+        next_column = column + 1;
+    }
+    true
 }
 
 /// Returns the text columns that an entry occupies.
@@ -74,13 +97,8 @@ fn aligned_columns(body: &Body, indexes: &Indexes) -> Option<Vec<usize>> {
     // A long name can push its row to the right.
     let is_pushed = columns.first() > Some(&0) && name_end(body) >= indexes.numbers[0].location.column;
     let has_cells = body.tokens.iter().any(|token| token.is_symbol(SEPARATORS) || token.is_symbol("_"));
-    let expected = [0].into_iter().chain(columns.iter().map(|column| column + 1));
-    let mut cells = body.entries().zip(&columns).zip(expected);
-    let holes_are_blank = cells.all(|((entry, column), expected)| {
-        *column == expected || body.tokens[entry.span.start].indent > extent(body, entry).len() + 1
-    });
     let is_ascending = columns.is_sorted_by(|left, right| left < right);
-    if is_pushed || has_cells || !holes_are_blank || !is_ascending {
+    if is_pushed || has_cells || !holes_are_blank(body, &columns) || !is_ascending {
         return None;
     }
     Some(columns)
@@ -106,17 +124,26 @@ fn name_end(body: &Body) -> usize {
     body.row.location.column + body.row.name.chars().count()
 }
 
-/// Asks the user to confirm a gap that has room for another entry.
-pub fn check_gaps(bodies: &[Body], context: &mut Context) {
+/// Returns the widest gap between two entries that does not suggest a hole.
+fn max_ordinary_gap(bodies: &[Body]) -> usize {
+    // Narrow entries may be padded to line up with the widest entry.
     let widths = || bodies.iter().flat_map(|body| body.entries().map(|entry| extent(body, entry).len()));
     let padding = widths().max().unwrap_or(0) - widths().min().unwrap_or(0);
     let min_gap = bodies.iter().flat_map(gaps).map(|(gap, _)| gap).min().unwrap_or(0);
+    let padded_gap = min_gap + padding;
+
     // One extra space is a typing error, unless several rows have it.
     let is_uneven =
-        |body: &&Body| gaps(body).any(|(gap, _)| gap == min_gap) && gaps(body).any(|(gap, _)| gap > min_gap + padding);
-    let tolerance = usize::from(bodies.iter().filter(is_uneven).count() < 2);
+        |body: &&Body| gaps(body).any(|(gap, _)| gap == min_gap) && gaps(body).any(|(gap, _)| gap > padded_gap);
+    let uneven_rows = bodies.iter().filter(is_uneven).count();
+    if uneven_rows > 1 { padded_gap } else { padded_gap + 1 }
+}
+
+/// Asks the user to confirm a gap that has room for another entry.
+pub fn check_gaps(bodies: &[Body], context: &mut Context) {
+    let max_gap = max_ordinary_gap(bodies);
     for body in bodies {
-        if let Some((_, entry)) = gaps(body).find(|(gap, _)| *gap > min_gap + padding + tolerance) {
+        if let Some((_, entry)) = gaps(body).find(|(gap, _)| *gap > max_gap) {
             let before = body.entries().take_while(|other| other.span != entry.span);
             let first_case = Vec::from_iter(before.map(|other| to_text(&body.tokens[other.span.clone()]))).join(" ");
             let message = format!(
@@ -148,8 +175,9 @@ fn is_indented(body: &Body, other: &Body) -> bool {
     let Some(token) = body.tokens.first() else { return false };
     let Some(entry) = body.entries().next() else { return false };
     let Some((first, second)) = other.neighbours().next() else { return false };
-    token.location.column.saturating_sub(token.indent) < extent(other, first).start
-        && token.location.column >= extent(other, first).end
-        && extent(body, entry).start >= extent(other, second).start
-        && token.location != body.row.location
+    let blank = token.location.column.saturating_sub(token.indent)..token.location.column;
+    let is_blank_below_first = blank.start < extent(other, first).start && blank.end >= extent(other, first).end;
+    let starts_below_later = extent(body, entry).start >= extent(other, second).start;
+    let has_name = token.location != body.row.location;
+    has_name && is_blank_below_first && starts_below_later
 }

@@ -60,6 +60,17 @@ impl Token {
         self.location.column + self.text.chars().count()
     }
 
+    /// Returns the number of open brackets after the token, given the number before it.
+    pub fn depth_after(&self, depth: usize) -> usize {
+        if self.is_symbol(OPENERS) {
+            depth + 1
+        } else if self.is_symbol(CLOSERS) {
+            depth.saturating_sub(1)
+        } else {
+            depth
+        }
+    }
+
     pub fn is_number(&self) -> bool {
         self.kind == TokenKind::Number
     }
@@ -124,8 +135,7 @@ pub fn top_level_offsets(tokens: &[Token]) -> impl Iterator<Item = usize> {
     let mut depth = 0_usize;
     (0..tokens.len()).filter(move |&offset| {
         let is_outside = depth == 0;
-        depth = (depth + usize::from(tokens[offset].is_symbol(OPENERS)))
-            .saturating_sub(usize::from(tokens[offset].is_symbol(CLOSERS)));
+        depth = tokens[offset].depth_after(depth);
         is_outside
     })
 }
@@ -213,16 +223,23 @@ fn normalise(character: char) -> Option<char> {
     })
 }
 
-fn tokenise_line(line: &str, line_number: usize) -> Result<Vec<Token>> {
-    let (mut characters, columns): (Vec<char>, Vec<usize>) =
-        line.chars().zip(1..).filter_map(|(character, column)| Some((normalise(character)?, column))).unzip();
-    // A spreadsheet can put every cell into quotation marks.
+/// Replaces quotation marks by spaces in a line such as `"S1","1","2"`, where a spreadsheet has quoted every cell.
+fn unquote_cells(characters: &mut [char]) {
     let has = |symbols: &[char]| characters.windows(symbols.len()).any(|window| window == symbols);
-    if SEPARATORS.chars().any(|symbol| has(&['"', symbol, '"'])) && characters[0] == '"' && !has(&['"', ':']) {
+    let has_quoted_cells = SEPARATORS.chars().any(|separator| has(&['"', separator, '"']));
+    let has_quoted_name = has(&['"', ':']);
+    if has_quoted_cells && characters[0] == '"' && !has_quoted_name {
         for character in characters.iter_mut().filter(|character| **character == '"') {
             *character = ' ';
         }
     }
+}
+
+fn tokenise_line(line: &str, line_number: usize) -> Result<Vec<Token>> {
+    let (mut characters, columns): (Vec<char>, Vec<usize>) =
+        line.chars().zip(1..).filter_map(|(character, column)| Some((normalise(character)?, column))).unzip();
+    unquote_cells(&mut characters);
+
     let mut tokens = Vec::new();
     let mut offset = 0;
     let mut after_space = true;
@@ -231,6 +248,7 @@ fn tokenise_line(line: &str, line_number: usize) -> Result<Vec<Token>> {
         let location = Location { line: line_number, column: columns[offset] };
         let take = |kind, length: usize| (kind, rest[..length].iter().collect::<String>(), length);
         let (kind, text, length) = match rest {
+            // Markdown's bold markers
             ['*', '*', ..] => {
                 offset += 2;
                 continue;
@@ -280,6 +298,7 @@ fn number_length(characters: &[char]) -> usize {
     }
 }
 
+/// Measures a word, which can contain `_`, `'`, combining accents, and hyphens between letters.
 fn word_length(characters: &[char]) -> usize {
     let continues = |offset: &usize| match characters[offset - 1..] {
         [before, '-', after, ..] => before.is_alphabetic() && after.is_alphabetic(),
@@ -294,7 +313,9 @@ fn quoted(characters: &[char]) -> Option<(String, usize)> {
     let mut text = String::new();
     let mut offset = 1;
     while *characters.get(offset)? != characters[0] {
-        offset += usize::from(characters[offset] == '\\');
+        if characters[offset] == '\\' {
+            offset += 1;
+        }
         text.push(*characters.get(offset)?);
         offset += 1;
     }

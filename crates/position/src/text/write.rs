@@ -26,15 +26,17 @@ fn quoted(text: &str) -> String {
 
 /// Returns a name, in quotation marks if it would be read as something else.
 fn name(text: &str) -> String {
-    let parses_as_name = |tokens: &Vec<tokens::Token>| {
-        let is_whole = names::take(tokens).is_some_and(|(name, rest)| name.text == text && rest.len() == 1);
-        is_whole
-            && names::range(tokens).is_none()
-            && !matches!(&tokens[..], [role, _] if !role.is_identifier())
-            && prose::after_title(tokens).len() == tokens.len()
-    };
-    let round_trips = tokens::lines(&format!("{text}:")).is_ok_and(|lines| lines.first().is_some_and(parses_as_name));
-    if round_trips && words::term_digits(text).is_none() { text.to_owned() } else { quoted(text) }
+    if parses_as_name(text) && words::term_digits(text).is_none() { text.to_owned() } else { quoted(text) }
+}
+
+/// Returns whether the parser reads `text:` as a row with exactly this name.
+fn parses_as_name(text: &str) -> bool {
+    let Ok(lines) = tokens::lines(&format!("{text}:")) else { return false };
+    let Some(line) = lines.first() else { return false };
+    let is_whole_name = names::take(line).is_some_and(|(name, rest)| name.text == text && rest.len() == 1);
+    let is_keyword = matches!(&line[..], [word, _colon] if !word.is_identifier());
+    let has_title = prose::after_title(line).len() < line.len();
+    is_whole_name && !is_keyword && !has_title && names::range(line).is_none()
 }
 
 /// Formats a value or a message's name, in quotation marks if necessary.

@@ -3,8 +3,8 @@
 use crate::position::Term;
 use crate::raft::cluster::Cluster;
 
-/// Either one term that must have had a leader, or a range of terms that left no trace in the logs. No node's maximum
-/// term lies before the end of a range that contains it.
+/// Either one term that must have had a leader, or a range of terms that left no trace in the logs. A range ends at any
+/// node's maximum term, so each node can take part in either all of its terms or none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Period {
     pub first: Term,
@@ -19,19 +19,23 @@ impl Period {
     /// Returns all periods, the earliest first.
     pub fn all(cluster: &Cluster) -> Vec<Period> {
         let mut periods: Vec<Period> = Vec::new();
-        let shown = cluster.latest_shown();
+        let latest_shown = cluster.latest_shown();
         for term in 1..=cluster.latest() {
             let leader = cluster.leader.filter(|&(_, leader_term)| leader_term == term).map(|(node, _)| node);
-            let has_entries = term <= shown && cluster.written_in(term).is_some();
+            let has_entries = term <= latest_shown && cluster.written_in(term).is_some();
             let period = Period { first: term, last: term, has_entries, leader };
             match periods.last_mut() {
-                Some(last) if !last.has_leader() && !period.has_leader() && !cluster.max_terms.contains(&last.last) => {
-                    last.last = term;
+                Some(previous) if previous.can_grow(cluster) && !period.has_leader() => {
+                    previous.last = term;
                 }
                 _ => periods.push(period),
             }
         }
         periods
+    }
+
+    fn can_grow(&self, cluster: &Cluster) -> bool {
+        !self.has_leader() && !cluster.max_terms.contains(&self.last)
     }
 
     /// Returns whether it must have had a leader.

@@ -10,7 +10,7 @@ use super::periods::Period;
 use super::set::{CAPACITY, LogSet};
 use crate::position::Term;
 use crate::raft::cluster::Cluster;
-use crate::raft::history::{Log, last_term_and_index};
+use crate::raft::history::{Log, last_term};
 
 /// The id of the empty log.
 pub const EMPTY: usize = 0;
@@ -38,44 +38,52 @@ impl PossibleLogs {
         let surviving = logs.len();
         if with_vanished {
             for period in periods {
-                let written = cluster.written_in(period.first);
-                let can_be_extended =
-                    |log: &&Log| written.map_or(last_term_and_index(log).0 < period.first, |written| *log == written);
-                let longer: Vec<Log> = logs[..surviving]
-                    .iter()
-                    .filter(can_be_extended)
-                    .map(|log| [log, &[period.first][..]].concat())
-                    .collect();
-                logs.extend(longer);
+                let extended = with_vanished_entry(&logs[..surviving], cluster, period.first);
+                logs.extend(extended);
             }
         }
         if logs.len() > CAPACITY {
             return None;
         }
-        let ids = || 0..logs.len();
-        let surviving_part = |log: usize| &logs[log][..logs[log].len() - usize::from(log >= surviving)];
-        let is_prefix = |part: usize, log: usize| {
-            if part < surviving {
-                surviving_part(log).starts_with(&logs[part])
-            } else {
-                log >= surviving && surviving_part(part) == surviving_part(log) && part <= log
-            }
-        };
+
+        let mut possible =
+            PossibleLogs { logs, surviving, prefixes: Vec::new(), replaced: Vec::new(), voters: Vec::new() };
+        let election_keys = Vec::from_iter((0..possible.logs.len()).map(|log| possible.election_key(log)));
+        possible.prefixes = possible.tabulate(|log, prefix| possible.starts_with(log, prefix));
+        // An AppendEntries does not truncate a log that already has all its entries.
+        possible.replaced =
+            possible.tabulate(|log, old| possible.has_vanished(log) || !possible.prefixes[old].contains(log));
+        possible.voters = possible.tabulate(|log, voter| election_keys[voter] <= election_keys[log]);
+        Some(possible)
+    }
+
+    /// Returns, for each log, the set of other logs for which `relation(log, other)` holds.
+    fn tabulate(&self, relation: impl Fn(usize, usize) -> bool) -> Vec<LogSet> {
+        let count = self.logs.len();
+        (0..count).map(|log| (0..count).filter(|&other| relation(log, other)).collect()).collect()
+    }
+
+    /// Returns a log without its vanished entry.
+    fn surviving_part(&self, log: usize) -> &[Term] {
+        let entries = self.logs[log].as_slice();
+        if self.has_vanished(log) { &entries[..entries.len() - 1] } else { entries }
+    }
+
+    fn starts_with(&self, log: usize, prefix: usize) -> bool {
+        if !self.has_vanished(prefix) {
+            return self.surviving_part(log).starts_with(&self.logs[prefix]);
+        }
+        // A vanished suffix can begin with the vanished suffix of an earlier period, which has a lower id.
+        prefix <= log && self.surviving_part(prefix) == self.surviving_part(log)
+    }
+
+    /// Returns the last term and the length by which a log is compared in an election.
+    fn election_key(&self, log: usize) -> (Term, usize) {
+        let term = last_term(&self.logs[log]);
         // Vanished entries in a period without known entries have no fixed length or term, so such logs all tie in an
         // election.
-        let is_ordered = |log: usize| {
-            log < surviving || last_term_and_index(surviving_part(log)).0 == last_term_and_index(&logs[log]).0
-        };
-        let election_keys: Vec<_> = ids()
-            .map(|log| (last_term_and_index(&logs[log]).0, if is_ordered(log) { logs[log].len() } else { 0 }))
-            .collect();
-        let relation = |holds: &dyn Fn(usize, usize) -> bool| -> Vec<LogSet> {
-            ids().map(|log| ids().filter(|&other| holds(log, other)).collect()).collect()
-        };
-        let prefixes = relation(&|log, part| is_prefix(part, log));
-        let replaced = relation(&|log, old| log >= surviving || !prefixes[old].contains(log));
-        let voters = relation(&|log, voter| election_keys[voter] <= election_keys[log]);
-        Some(PossibleLogs { logs, surviving, prefixes, replaced, voters })
+        let has_known_length = last_term(self.surviving_part(log)) == term;
+        if has_known_length { (term, self.logs[log].len()) } else { (term, 0) }
     }
 
     /// Returns the id of `log`, which must be a prefix of a known log.
@@ -92,4 +100,14 @@ impl PossibleLogs {
     pub fn matching(&self, predicate: impl Fn(&[Term]) -> bool) -> LogSet {
         (0..self.logs.len()).filter(|&log| predicate(&self.logs[log])).collect()
     }
+}
+
+/// Appends a vanished entry of `term` to each of `logs` that the leader of that term may have had.
+fn with_vanished_entry(logs: &[Log], cluster: &Cluster, term: Term) -> Vec<Log> {
+    let written = cluster.written_in(term);
+    let leader_logs = logs.iter().filter(|log| match written {
+        Some(written) => log.as_slice() == written,
+        None => last_term(log) < term,
+    });
+    leader_logs.map(|log| [log.as_slice(), &[term][..]].concat()).collect()
 }

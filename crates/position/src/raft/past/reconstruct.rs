@@ -8,7 +8,7 @@ use super::possible_logs::{EMPTY, PossibleLogs};
 use super::set::LogSet;
 use crate::position::{MAX_NODES, Term};
 use crate::raft::cluster::Cluster;
-use crate::raft::history::{Leadership, Log, common_prefix_len, last_term_and_index};
+use crate::raft::history::{Leadership, Log, common_prefix_len, last_term, last_term_and_index};
 use std::collections::BTreeMap;
 
 /// The cost of replicating an entry in its own term.
@@ -40,12 +40,14 @@ pub fn reconstruct(
     let mut logs = vec![Log::new(); cluster.size()];
     let mut history = Vec::<Leadership>::new();
     for (step_index, step) in path.iter().rev().enumerate() {
-        let term = periods[step.period].first.max(history.last().map_or(0, |last| last.term + 1));
+        let next_unused_term = history.last().map_or(0, |last| last.term + 1);
+        let term = periods[step.period].first.max(next_unused_term);
         let leader = step.leader;
         let elected_with = logs[step.leader].clone();
         let appended = if periods[step.period].has_entries {
             possible.logs[step.log].len().checked_sub(elected_with.len())?
         } else {
+            // No entry of this term survives, so a single entry represents whatever the leader appended.
             usize::from(step.log != step.elected_with)
         };
         let log = [&elected_with[..], &vec![term; appended]].concat();
@@ -55,8 +57,7 @@ pub fn reconstruct(
                 continue;
             }
             let wanted = &possible.logs[sequence[step_index + 1]];
-            let length = (wanted.len()..=log.len())
-                .find(|&length| last_term_and_index(&log[..length]).0 >= last_term_and_index(wanted).0)?;
+            let length = prefix_len_for(&log, wanted)?;
             if !logs[node].starts_with(&log[..length]) {
                 copies.push((node, length));
             }
@@ -69,6 +70,24 @@ pub fn reconstruct(
     cluster.known().all(|(node, log)| logs[node] == *log).then_some(history)
 }
 
+/// Returns the length of the shortest prefix of `leader_log` that reaches the length and the last term of `wanted`.
+fn prefix_len_for(leader_log: &[Term], wanted: &[Term]) -> Option<usize> {
+    (wanted.len()..=leader_log.len()).find(|&length| last_term(&leader_log[..length]) >= last_term(wanted))
+}
+
+/// The successive logs of one node. Cheaper sequences sort first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct LogSequence {
+    cost: usize,
+    logs: Vec<usize>,
+}
+
+/// Returns the cost of the entries that a node receives in `term` to get from the log `old` to `new`.
+fn copy_cost(old: &[Term], new: &[Term], term: Term) -> usize {
+    let copied = &new[common_prefix_len(new, old)..];
+    copied.iter().map(|&entry_term| if entry_term == term { TIMELY_COPY_COST } else { LATE_COPY_COST }).sum()
+}
+
 /// Chooses a node's log at the start and after each term, minimising the cost of the entries that it receives.
 fn cheapest_log_sequence(
     cluster: &Cluster,
@@ -77,12 +96,12 @@ fn cheapest_log_sequence(
     path: &[Step],
     node: usize,
 ) -> Vec<usize> {
-    // Maps each log that the node can have so far to the cost and the sequence of the cheapest way there.
-    let mut best = BTreeMap::from([(EMPTY, (0, vec![EMPTY]))]);
+    // Maps each log that the node can have so far to the cheapest sequence that ends in it.
+    let mut best = BTreeMap::from([(EMPTY, LogSequence { cost: 0, logs: vec![EMPTY] })]);
     for step in path.iter().rev() {
         let period = periods[step.period];
-        let mut next = BTreeMap::new();
-        for (&old, (cost, sequence)) in &best {
+        let mut next = BTreeMap::<usize, LogSequence>::new();
+        for (&old, sequence) in &best {
             let can_receive =
                 |&log: &usize| cluster.max_terms[node] >= period.last && possible.replaced[log].contains(old);
             let logs = if node == step.leader {
@@ -91,17 +110,15 @@ fn cheapest_log_sequence(
                 possible.prefixes[step.log].iter().filter(can_receive).chain([old]).collect()
             };
             for log in (logs & step.after[node]).iter() {
-                let copied = &possible.logs[log][common_prefix_len(&possible.logs[log], &possible.logs[old])..];
-                let copy_cost = |&term: &Term| if term == period.first { TIMELY_COPY_COST } else { LATE_COPY_COST };
-                let cost = cost + copied.iter().map(copy_cost).sum::<usize>();
-                if next.get(&log).is_none_or(|(min_cost, _)| cost < *min_cost) {
-                    next.insert(log, (cost, [sequence, &[log][..]].concat()));
+                let cost = sequence.cost + copy_cost(&possible.logs[old], &possible.logs[log], period.first);
+                if next.get(&log).is_none_or(|cheapest| cost < cheapest.cost) {
+                    next.insert(log, LogSequence { cost, logs: [&sequence.logs[..], &[log][..]].concat() });
                 }
             }
         }
         best = next;
     }
-    best.into_values().min().expect("the search keeps only logs that lead to the position").1
+    best.into_values().min().expect("the search keeps only logs that lead to the position").logs
 }
 
 /// Chooses the voters: every willing follower that receives entries, plus enough others for a majority. Returns `None`
@@ -114,6 +131,7 @@ fn voters(cluster: &Cluster, logs: &[Log], term: Term, leader: usize, copies: &[
             && last_term_and_index(&logs[node]) <= last_term_and_index(&logs[leader])
     };
     let mut willing: Vec<usize> = (0..cluster.size()).filter(is_willing).collect();
+    // Followers that receive entries come first, and then nodes with the same log as the leader.
     willing.sort_by_key(|node| (!follows(node), logs[*node] != logs[leader]));
     let wanted = willing.iter().filter(|node| follows(node)).count().max(cluster.majority() - 1);
     let mut voters = willing.get(..wanted)?.to_vec();

@@ -11,7 +11,7 @@ use super::reconstruct::{Step, reconstruct};
 use super::set::LogSet;
 use crate::position::MAX_NODES;
 use crate::raft::cluster::{Cluster, entries_before};
-use crate::raft::history::{Leadership, last_term_and_index};
+use crate::raft::history::{Leadership, last_term};
 
 /// The logs that each node may have.
 type State = [LogSet; MAX_NODES];
@@ -32,7 +32,7 @@ struct PeriodFacts {
     /// For each divergent branch that must exist at the end of the period, the logs that contain it.
     branches: Vec<LogSet>,
     /// The log with which the leader was elected, if an entry of its term survives.
-    base: Option<usize>,
+    elected_with: Option<usize>,
     /// The logs that the leader can end with.
     final_logs: LogSet,
     /// The nodes that may have seen it, the likeliest leader first.
@@ -46,6 +46,14 @@ struct Visit {
     state: State,
     terms: usize,
     hidden_leaders: usize,
+}
+
+/// A possible leader of a term, with its logs at the start and at the end of the term.
+#[derive(Clone, Copy)]
+struct LeaderChoice {
+    leader: usize,
+    elected_with: usize,
+    log: usize,
 }
 
 pub struct Search<'a> {
@@ -76,9 +84,11 @@ impl<'a> Search<'a> {
     /// Tries all histories with at most `hidden_leaders` hidden leaders. Returns `Ok` if none leads to the logs.
     pub fn run(&mut self, hidden_leaders: usize) -> Result<(), Stop> {
         let mut state = State::default();
-        for (set, (log, &max_term)) in state.iter_mut().zip(self.cluster.logs.iter().zip(&self.cluster.max_terms)) {
-            let any = || self.possible.matching(|log| last_term_and_index(log).0 <= max_term);
-            *set = log.as_ref().map_or_else(any, |log| LogSet::of(self.possible.id_of(log)));
+        for (node, final_log) in self.cluster.logs.iter().enumerate() {
+            state[node] = match final_log {
+                Some(log) => LogSet::of(self.possible.id_of(log)),
+                None => self.possible.matching(|log| last_term(log) <= self.cluster.max_terms[node]),
+            };
         }
         self.visits.iter_mut().for_each(Vec::clear);
         self.undo_periods(self.periods.len(), hidden_leaders, &state)
@@ -87,8 +97,10 @@ impl<'a> Search<'a> {
     /// Undoes the earliest `periods_left` periods, latest first.
     fn undo_periods(&mut self, periods_left: usize, hidden_leaders: usize, state: &State) -> Result<(), Stop> {
         let nodes = &state[..self.cluster.size()];
-        let can_hold = |period: usize| has_holders(&self.facts[period].branches, nodes, 0);
-        if nodes.iter().any(|set| set.is_empty()) || !periods_left.checked_sub(1).is_none_or(can_hold) {
+        if nodes.iter().any(|set| set.is_empty()) {
+            return Ok(());
+        }
+        if periods_left > 0 && !has_holders(&self.facts[periods_left - 1].branches, nodes, 0) {
             return Ok(());
         }
         self.min_periods_left = self.min_periods_left.min(periods_left);
@@ -103,21 +115,32 @@ impl<'a> Search<'a> {
     }
 
     /// Undoes the first `terms` terms of a period, and all before them.
-    fn undo_terms(&mut self, period: usize, terms: usize, hidden_leaders: usize, state: &State) -> Result<(), Stop> {
-        let is_optional = !self.periods[period].has_leader();
-        if terms > 0 && !self.record_visit(period, terms, hidden_leaders, state)? {
+    fn undo_terms(
+        &mut self,
+        period: usize,
+        terms: usize,
+        mut hidden_leaders: usize,
+        state: &State,
+    ) -> Result<(), Stop> {
+        if terms == 0 {
+            return self.leave_period(period, hidden_leaders, state);
+        }
+        if !self.record_visit(period, terms, hidden_leaders, state)? {
             return Ok(());
         }
-        if terms == 0 || is_optional {
-            self.undo_periods(period, hidden_leaders, &state.map(|set| set & self.facts[period].earlier))?;
+        if !self.periods[period].has_leader() {
+            // First try the remaining terms without a leader, and only then with a hidden leader.
+            self.leave_period(period, hidden_leaders, state)?;
+            if hidden_leaders == 0 {
+                return Ok(());
+            }
+            hidden_leaders -= 1;
         }
-        if terms == 0 || (is_optional && hidden_leaders == 0) {
-            return Ok(());
-        }
-        let hidden_leaders = hidden_leaders - usize::from(is_optional);
-        for (leader, elected_with, log) in self.leader_choices(period, state) {
+
+        for choice in self.leader_choices(period, state) {
+            let LeaderChoice { leader, elected_with, log } = choice;
             self.path.push(Step { period, leader, elected_with, log, after: *state });
-            for earlier in self.undo(period, leader, elected_with, log, state) {
+            for earlier in self.states_before(period, choice, state) {
                 self.spend(STATE_COST)?;
                 self.undo_terms(period, terms - 1, hidden_leaders, &earlier)?;
             }
@@ -125,6 +148,12 @@ impl<'a> Search<'a> {
             self.path.pop();
         }
         Ok(())
+    }
+
+    /// Continues with the periods before `period`, keeping only the logs that can exist by then.
+    fn leave_period(&mut self, period: usize, hidden_leaders: usize, state: &State) -> Result<(), Stop> {
+        let earlier_state = state.map(|logs| logs & self.facts[period].earlier);
+        self.undo_periods(period, hidden_leaders, &earlier_state)
     }
 
     /// Records a state and returns `true`, unless an explored state subsumes it.
@@ -152,45 +181,51 @@ impl<'a> Search<'a> {
         Ok(found.is_none())
     }
 
-    /// Returns each possible leader of a term, with its logs at the term's beginning and at its end.
-    fn leader_choices(&self, period: usize, state: &State) -> Vec<(usize, usize, usize)> {
+    /// Returns the possible leaders of a term. Those that end with a vanished (later overwritten) entry come last.
+    fn leader_choices(&self, period: usize, state: &State) -> Vec<LeaderChoice> {
         let facts = &self.facts[period];
-        let Period { first, leader: named, .. } = self.periods[period];
-        let mut leader_choices = Vec::new();
+        let mut choices = Vec::new();
         for (rank, &leader) in facts.nodes.iter().enumerate() {
-            // Nodes with the same possible logs are symmetric, so try only one. The input's leader is an exception.
-            let is_unnamed = |node: usize| self.cluster.leader.is_none_or(|(named, _)| named != node);
-            let is_equivalent =
-                |&other: &usize| state[other] == state[leader] && is_unnamed(other) && is_unnamed(leader);
-            let is_skipped = match named {
+            let is_skipped = match self.periods[period].leader {
                 Some(named) => named != leader,
-                None => facts.nodes[..rank].iter().any(is_equivalent),
+                None => facts.nodes[..rank].iter().any(|&tried| self.are_symmetric(tried, leader, state)),
             };
             if is_skipped {
                 continue;
             }
             for log in (state[leader] & facts.final_logs).iter() {
-                let bases = match facts.base {
-                    Some(base) => LogSet::of(base),
-                    // The log ends in a vanished entry of this period, which this leader may have appended.
-                    None if last_term_and_index(&self.possible.logs[log]).0 == first => {
-                        let surviving_len = self.possible.logs[log].len() - 1;
-                        let has_surviving_part = |&base: &usize| {
-                            self.possible.has_vanished(base) || self.possible.logs[base].len() == surviving_len
-                        };
-                        self.possible.prefixes[log].iter().filter(has_surviving_part).collect()
-                    }
-                    None => LogSet::of(log),
-                };
-                leader_choices.extend(bases.iter().map(|base| (leader, base, log)));
+                for elected_with in self.election_logs(period, log).iter() {
+                    choices.push(LeaderChoice { leader, elected_with, log });
+                }
             }
         }
-        leader_choices.sort_by_key(|&(_, _, log)| self.possible.has_vanished(log));
-        leader_choices
+        choices.sort_by_key(|choice| self.possible.has_vanished(choice.log));
+        choices
+    }
+
+    /// Returns whether two nodes are interchangeable: they have the same possible logs, and neither leads in the input.
+    fn are_symmetric(&self, one: usize, other: usize, state: &State) -> bool {
+        state[one] == state[other] && self.cluster.leader.is_none_or(|(leader, _)| leader != one && leader != other)
+    }
+
+    /// Returns the logs with which a leader may have been elected, if it ends its term with `log`.
+    fn election_logs(&self, period: usize, log: usize) -> LogSet {
+        if let Some(elected_with) = self.facts[period].elected_with {
+            return LogSet::of(elected_with);
+        }
+        if last_term(&self.possible.logs[log]) != self.periods[period].first {
+            return LogSet::of(log);
+        }
+        // The log ends in a vanished entry of this period, which this leader may have appended.
+        let surviving_len = self.possible.logs[log].len() - 1;
+        let has_surviving_part =
+            |&base: &usize| self.possible.has_vanished(base) || self.possible.logs[base].len() == surviving_len;
+        self.possible.prefixes[log].iter().filter(has_surviving_part).collect()
     }
 
     /// Returns the states before a term, one for each choice of voters, the likeliest first.
-    fn undo(&self, period: usize, leader: usize, elected_with: usize, log: usize, after: &State) -> Vec<State> {
+    fn states_before(&self, period: usize, choice: LeaderChoice, after: &State) -> Vec<State> {
+        let LeaderChoice { leader, elected_with, log } = choice;
         let facts = &self.facts[period];
         let willing = self.possible.voters[elected_with];
         let mut state = *after;
@@ -201,7 +236,7 @@ impl<'a> Search<'a> {
             if let Some(received) = (after[node] & self.possible.prefixes[log]).last() {
                 state[node] = state[node] | self.possible.replaced[received];
             }
-            let allowed = if facts.base.is_some() { facts.earlier } else { facts.final_logs };
+            let allowed = if facts.elected_with.is_some() { facts.earlier } else { facts.final_logs };
             state[node] = state[node] & allowed;
             if state[node].is_empty() {
                 return Vec::new();
@@ -214,16 +249,7 @@ impl<'a> Search<'a> {
         state[leader] = LogSet::of(elected_with);
         // Put the likely voters first, because subsets with low bits are tried first.
         undecided.sort_by_key(|&node| !(state[node] & willing).contains(facts.likely_logs[node]));
-        let subsets = (0..1_u32 << undecided.len()).filter(|subset| subset.count_ones() as usize == votes_needed);
-        let vote = |subset: u32| {
-            let mut state = state;
-            let voters = undecided.iter().enumerate().filter(|(bit, _)| subset >> bit & 1 == 1);
-            for (_, &node) in voters {
-                state[node] = state[node] & willing;
-            }
-            state
-        };
-        subsets.map(vote).collect()
+        choose_voters(&state, &undecided, votes_needed, willing)
     }
 
     fn spend(&mut self, work: u64) -> Result<(), Stop> {
@@ -235,11 +261,30 @@ impl<'a> Search<'a> {
 /// With this many terms or leaders left, one more makes no difference.
 const EFFECTIVELY_UNLIMITED: usize = 100;
 
+/// Returns one state for each way to pick `count` voters from `nodes`. A voter is restricted to the `willing` logs.
+fn choose_voters(state: &State, nodes: &[usize], count: usize, willing: LogSet) -> Vec<State> {
+    let mut states = Vec::new();
+    for mask in (0..1_u32 << nodes.len()).filter(|mask| mask.count_ones() as usize == count) {
+        let mut restricted = *state;
+        for (bit, &node) in nodes.iter().enumerate() {
+            if has_bit(mask, bit) {
+                restricted[node] = state[node] & willing;
+            }
+        }
+        states.push(restricted);
+    }
+    states
+}
+
+fn has_bit(mask: u32, bit: usize) -> bool {
+    mask & (1 << bit) != 0
+}
+
 /// Returns whether each branch can be assigned to a different node, excluding the nodes in the bit mask `taken`.
 fn has_holders(branches: &[LogSet], nodes: &[LogSet], taken: u32) -> bool {
     let Some((&branch, others)) = branches.split_first() else { return true };
-    let holds = |&node: &usize| taken >> node & 1 == 0 && !(nodes[node] & branch).is_empty();
-    (0..nodes.len()).filter(holds).any(|node| has_holders(others, nodes, taken | 1 << node))
+    let holds = |&node: &usize| !has_bit(taken, node) && !(nodes[node] & branch).is_empty();
+    (0..nodes.len()).filter(holds).any(|node| has_holders(others, nodes, taken | (1 << node)))
 }
 
 impl PeriodFacts {
@@ -248,18 +293,20 @@ impl PeriodFacts {
         let branches = cluster.branches_before(period.first.saturating_add(1));
         let mut nodes: Vec<usize> =
             (0..cluster.size()).filter(|&node| cluster.max_terms[node] >= period.last).collect();
-        let has_all = |log: &Vec<_>| written.is_none_or(|written| log.starts_with(written));
         // Prefer nodes that still have all entries of the term, then nodes with unknown logs.
-        nodes.sort_by_key(|&node| cluster.logs[node].as_ref().map_or(1, |log| if has_all(log) { 0 } else { 2 }));
+        nodes.sort_by_key(|&node| match &cluster.logs[node] {
+            Some(log) if log.starts_with(written.unwrap_or_default()) => 0,
+            None => 1,
+            Some(_) => 2,
+        });
         let likely_logs =
             |log: &Option<Vec<_>>| log.as_ref().map_or(EMPTY, |log| possible.id_of(entries_before(log, period.first)));
         PeriodFacts {
-            earlier: possible.matching(|log| last_term_and_index(log).0 < period.first),
+            earlier: possible.matching(|log| last_term(log) < period.first),
             branches: branches.iter().map(|branch| possible.matching(|log| log.starts_with(branch))).collect(),
-            base: written.map(|written| possible.id_of(entries_before(written, period.first))),
-            final_logs: possible.matching(|log| {
-                last_term_and_index(log).0 <= period.first && log.starts_with(written.unwrap_or_default())
-            }),
+            elected_with: written.map(|written| possible.id_of(entries_before(written, period.first))),
+            final_logs: possible
+                .matching(|log| last_term(log) <= period.first && log.starts_with(written.unwrap_or_default())),
             nodes,
             likely_logs: cluster.logs.iter().map(likely_logs).collect(),
         }

@@ -80,26 +80,35 @@ fn electorate(
     let logs = simulation.logs();
     let willing =
         simulation.nodes_where(|node| last_term_and_index(&logs[node]) <= last_term_and_index(&logs[term.leader]));
-    let required =
-        holders(term, 0).union(simulation.nodes_where(|node| !lookahead.is_past && term.voters.contains(&node)));
-    let ends_in_earlier_term =
-        |node| lookahead.is_past && simulation.given_term(node).is_some_and(|given| given < term.term);
-    let optional =
-        simulation.nodes_where(|node| simulation.is_up(node) && !ends_in_earlier_term(node)).difference(required);
+    // The leader and every follower that receives entries must take part.
+    let mut required = holders(term, 0);
+    let mut available = simulation.nodes_where(|node| simulation.is_up(node));
+    if lookahead.is_past {
+        let ending_earlier =
+            simulation.nodes_where(|node| simulation.given_term(node).is_some_and(|final_term| final_term < term.term));
+        available = available.difference(ending_earlier);
+    } else {
+        required = required.union(simulation.nodes_where(|node| term.voters.contains(&node)));
+    }
+    let optional = available.difference(required);
 
     let connected = simulation.player.neighbors(term.leader);
     let first_receivers = holders(term, logs[term.leader].len() + 1);
     let absence_costs: Vec<usize> =
         simulation.rows().map(|node| cost_of_absence(simulation, term, lookahead, node)).collect();
     let steps = |group: NodeSet| {
-        let election = if group.is_subset(full_replicas) {
-            // One step to settle, and another if the partition must change before the first new entry.
-            1 + usize::from(term.appended > 0 && group != first_receivers)
-        } else {
+        let partition_steps = usize::from(group != connected);
+        let election_steps = if !group.is_subset(full_replicas) {
             MANUAL_ELECTION_STEPS
+        } else if term.appended > 0 && group != first_receivers {
+            // Settle, and change the partition before the first new entry.
+            2
+        } else {
+            // Only settle.
+            1
         };
-        let later: usize = optional.difference(group).iter().map(|node| absence_costs[node.index()]).sum();
-        usize::from(group != connected) + election + later
+        let later_steps: usize = optional.difference(group).iter().map(|node| absence_costs[node.index()]).sum();
+        partition_steps + election_steps + later_steps
     };
     let groups =
         (0..1 << logs.len()).map(NodeSet).filter(|extra| extra.is_subset(optional)).map(|extra| extra.union(required));
@@ -112,17 +121,20 @@ fn electorate(
 fn cost_of_absence(simulation: &Simulation, term: &Leadership, lookahead: Lookahead<'_>, node: usize) -> usize {
     let timeouts = usize::from(term.term.saturating_sub(simulation.term(node)));
     let restart = if simulation.leads(node) { STEP_DOWN_STEPS } else { 0 };
-    let given = simulation.given_term(node);
-    let hears_later = lookahead.next.is_some_and(|next| given.is_none_or(|given| given >= next.term));
     if lookahead.next.is_some_and(|next| next.leader == node) {
-        timeouts + restart
-    } else if !lookahead.is_past || hears_later {
-        0
-    } else if given.is_some() {
-        timeouts + restart
-    } else if simulation.input.nodes[node].down {
-        0
-    } else {
-        restart
+        return timeouts + restart;
+    }
+
+    let final_term = simulation.given_term(node);
+    let can_join_next_term = lookahead.next.is_some_and(|next| final_term.is_none_or(|last| last >= next.term));
+    if !lookahead.is_past || can_join_next_term {
+        return 0;
+    }
+
+    // The node must reach its state in the position on its own.
+    match final_term {
+        Some(_) => timeouts + restart,
+        None if simulation.input.nodes[node].down => 0,
+        None => restart,
     }
 }

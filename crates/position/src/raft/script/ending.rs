@@ -52,6 +52,7 @@ fn target_terms(simulation: &Simulation) -> Vec<Term> {
     let mut target_terms: Vec<Term> = simulation.rows().map(goal).collect();
     if let Some(latest) = simulation.input.latest_term.filter(|latest| target_terms.iter().all(|goal| goal < latest)) {
         let unconstrained = simulation.rows().filter(|&node| simulation.given_term(node).is_none());
+        // Some node must reach the latest term. Prefer a follower, and then the node that needs the fewest timeouts.
         let nearest = unconstrained.max_by_key(|&node| (!simulation.leads(node), simulation.term(node)));
         // If every current term is given, the latest term is only a bound.
         if let Some(node) = nearest {

@@ -36,7 +36,8 @@ impl Script {
     }
 
     fn play(mut simulation: Simulation, history: Rc<[Leadership]>) -> Result<Script, ScriptError> {
-        let mut panels = play_terms(&mut simulation, &history, true)?;
+        let is_past = true;
+        let mut panels = play_terms(&mut simulation, &history, is_past)?;
         let ending = ending::play(&mut simulation)?;
         if let Some(last) = panels.last_mut() {
             if let Some(sentence) = words::ending(&simulation.input, &ending) {
@@ -67,10 +68,13 @@ impl Script {
         let mut simulation = self.simulation.clone();
         if !simulation.single_entry_batches && replication::needs_single_entry_batches(simulation.logs(), future) {
             // The batch size is fixed when a run starts, so replay the history with one entry per message.
-            simulation = Script::play(Simulation::new(input.clone(), true)?, self.history.clone())?.simulation;
+            let single_entry_batches = true;
+            let restarted = Simulation::new(input.clone(), single_entry_batches)?;
+            simulation = Script::play(restarted, self.history.clone())?.simulation;
         }
         let opens_at_us = simulation.player.mark();
-        let panels = play_terms(&mut simulation, future, false)?;
+        let is_past = false;
+        let panels = play_terms(&mut simulation, future, is_past)?;
         simulation.player.heal()?;
         let scenario = simulation.player.scenario(title, &words::after_position(input, future), Some(opens_at_us));
         Ok(Run { scenario, panels })
@@ -82,14 +86,7 @@ fn play_terms(simulation: &mut Simulation, terms: &[Leadership], is_past: bool) 
     let mut panels = Vec::new();
     for (index, term) in terms.iter().enumerate() {
         let before = simulation.logs();
-        let followers = term.copies.iter().map(|&(follower, _)| follower);
-        let takes_part = |node: &usize| {
-            *node == term.leader || term.voters.contains(node) || followers.clone().any(|follower| follower == *node)
-        };
-        let restarted: Vec<_> = simulation.rows().filter(takes_part).filter(|&node| !simulation.is_up(node)).collect();
-        for &node in &restarted {
-            simulation.player.restart(node)?;
-        }
+        let restarted = restart_participants(simulation, term)?;
 
         let already_leads = simulation.leads(term.leader) && simulation.term(term.leader) == term.term;
         let lookahead = Lookahead { is_past, next: terms.get(index + 1) };
@@ -109,4 +106,18 @@ fn play_terms(simulation: &mut Simulation, terms: &[Leadership], is_past: bool) 
         });
     }
     Ok(panels)
+}
+
+/// Restarts the crashed nodes that lead, vote or receive entries in a term, and returns them.
+fn restart_participants(simulation: &mut Simulation, term: &Leadership) -> Result<Vec<usize>, ScriptError> {
+    let mut restarted = Vec::new();
+    for node in simulation.rows() {
+        let receives_entries = term.copies.iter().any(|&(follower, _)| follower == node);
+        let takes_part = node == term.leader || term.voters.contains(&node) || receives_entries;
+        if takes_part && !simulation.is_up(node) {
+            simulation.player.restart(node)?;
+            restarted.push(node);
+        }
+    }
+    Ok(restarted)
 }

@@ -104,33 +104,16 @@ fn describe_votes(input: &Logs, voters: &[usize]) -> String {
 /// Describes what the leader appends and replicates. `initial_len` is the length of its log at the start of the term.
 fn describe_replication(input: &Logs, term: &Leadership, initial_len: usize) -> String {
     let appended = term.appended;
-    let final_len = initial_len + term.appended;
     let appends = match appended {
         0 => "It appends nothing".to_owned(),
         _ => format!("It appends {}", count(appended, "entry", "entries")),
     };
     let lengths: BTreeSet<usize> = term.copies.iter().map(|&(_, length)| length).collect();
-    let receivers = |length: usize| {
-        let followers = term.copies.iter().filter(|&&(_, copied)| copied == length).map(|&(follower, _)| follower);
-        Vec::from_iter(followers.collect::<BTreeSet<_>>())
-    };
-    let describe_copy = |length: usize| {
-        let what = match length.saturating_sub(initial_len) {
-            0 if length == final_len => "its log".to_owned(),
-            0 => format!("its log up to index {length}"),
-            1 if length == final_len => "it".to_owned(),
-            _ if length == final_len && lengths.len() == 1 => "them".to_owned(),
-            2 if length == final_len => "both".to_owned(),
-            new if length == final_len => format!("all {}", number(new)),
-            1 => "the first".to_owned(),
-            new => format!("the first {}", number(new)),
-        };
-        match receivers(length) {
-            all if all.len() > 1 && all.len() + 1 == input.nodes.len() => format!("{what} to all nodes"),
-            some => format!("{what} to {}", names(input, &some)),
-        }
-    };
-    let copies = clauses(lengths.iter().rev().map(|&length| describe_copy(length)).collect());
+    let copy_phrases = lengths.iter().rev().map(|&length| {
+        let entries = describe_copied_entries(term, initial_len, length);
+        format!("{entries} to {}", describe_receivers(input, term, length))
+    });
+    let copies = clauses(copy_phrases.collect());
     let copies_new_entries = lengths.last().is_some_and(|&longest| longest > initial_len);
     match lengths.len() {
         0 if appended == 0 || input.nodes.len() == 1 => format!("{appends}."),
@@ -139,6 +122,35 @@ fn describe_replication(input: &Logs, term: &Leadership, initial_len: usize) -> 
         _ if !copies_new_entries => format!("{appends}, but copies only {copies}."),
         _ => format!("{appends} and copies {copies}."),
     }
+}
+
+/// Refers to the leader's entries up to `length`, in a sentence that has just said how many it appends.
+fn describe_copied_entries(term: &Leadership, initial_len: usize, length: usize) -> String {
+    let new_entries = length.saturating_sub(initial_len);
+    let is_whole_log = length == initial_len + term.appended;
+    if !is_whole_log {
+        return match new_entries {
+            0 => format!("its log up to index {length}"),
+            1 => "the first".to_owned(),
+            _ => format!("the first {}", number(new_entries)),
+        };
+    }
+    let all_get_whole_log = term.copies.iter().all(|&(_, copied)| copied == length);
+    match new_entries {
+        0 => "its log".to_owned(),
+        1 => "it".to_owned(),
+        _ if all_get_whole_log => "them".to_owned(),
+        2 => "both".to_owned(),
+        _ => format!("all {}", number(new_entries)),
+    }
+}
+
+/// Names the followers that end the term with exactly `length` of the leader's entries.
+fn describe_receivers(input: &Logs, term: &Leadership, length: usize) -> String {
+    let followers = term.copies.iter().filter(|&&(_, copied)| copied == length).map(|&(follower, _)| follower);
+    let receivers = Vec::from_iter(followers.collect::<BTreeSet<_>>());
+    let is_every_follower = receivers.len() + 1 == input.nodes.len();
+    if is_every_follower && receivers.len() > 1 { "all nodes".to_owned() } else { names(input, &receivers) }
 }
 
 fn describe_overwrites(input: &Logs, term: &Leadership, before: &[Log]) -> Option<String> {

@@ -4,7 +4,7 @@ use super::{Context, describe_log, last_entry};
 use crate::answer::{Cell, Finding};
 use crate::position::Term;
 use crate::raft::cluster::{ANY_TERM, entries_before};
-use crate::raft::history::{Leadership, last_term_and_index};
+use crate::raft::history::{Leadership, last_term, last_term_and_index};
 use crate::raft::non_voters::{Election, NonVoter, leader_lacks};
 use consensus_engine::internal::english::{and, form, number, or};
 
@@ -47,21 +47,8 @@ pub fn lost_election(context: Context<'_>, election: &Election<'_>) -> Finding {
     }
     if !branches.is_empty() {
         finding.cells.extend(branches.iter().flat_map(|log| context.cells(log)));
-        let entries =
-            and(branches.iter().map(|log| format!("{} of {}", last_entry(log), context.names(&context.holders(log)))));
-        let other = if sentences.is_empty() { "" } else { "other " };
-        let why = explain_more_up_to_date(&branches, election.log);
-        sentences.push(match branches.len() {
-            1 => format!(
-                "Some {other}node already held {entries}, or that entry would not exist now. It was more up to date \
-                 ({why}), and refused."
-            ),
-            count => format!(
-                "Some {other}nodes already held {entries}, or these entries would not exist now. No log can hold two \
-                 of them, so {} nodes were more up to date ({why}), and refused.",
-                number(count)
-            ),
-        });
+        let follows_other_reasons = !sentences.is_empty();
+        sentences.push(explain_branches(context, election, &branches, follows_other_reasons));
     }
     let votes_left = match cluster.size() - election.non_voters.len() {
         0 => "no vote".into(),
@@ -70,6 +57,30 @@ pub fn lost_election(context: Context<'_>, election: &Election<'_>) -> Finding {
     };
     finding.text = format!("{} {} That leaves {votes_left}.", finding.text, sentences.join(" "));
     finding
+}
+
+/// Explains that each of `branches`, which are divergent logs, was on some node that rejected the candidate.
+fn explain_branches(
+    context: Context<'_>,
+    election: &Election<'_>,
+    branches: &[&[Term]],
+    follows_other_reasons: bool,
+) -> String {
+    let entries =
+        and(branches.iter().map(|log| format!("{} of {}", last_entry(log), context.names(&context.holders(log)))));
+    let other = if follows_other_reasons { "other " } else { "" };
+    let why = explain_more_up_to_date(branches, election.log);
+    match branches.len() {
+        1 => format!(
+            "Some {other}node already held {entries}, or that entry would not exist now. It was more up to date \
+                 ({why}), and refused."
+        ),
+        count => format!(
+            "Some {other}nodes already held {entries}, or these entries would not exist now. No log can hold two \
+                 of them, so {} nodes were more up to date ({why}), and refused.",
+            number(count)
+        ),
+    }
 }
 
 /// Explains why `nodes`, which already had the more up-to-date `logs`, rejected the candidate.
@@ -107,15 +118,10 @@ pub fn no_order_of_leaders(context: Context<'_>, term: Term) -> Finding {
     let (ahead, logs): (Vec<usize>, Vec<&[Term]>) =
         older.filter(|(_, node_log)| last_term_and_index(node_log) > last_term_and_index(log)).unzip();
     finding.cells.extend(ahead.iter().zip(&logs).map(|(&row, log)| Cell { row, column: log.len() - 1 }));
+
+    // The nodes that are not ahead fall short of a majority by this many votes.
     let late_receivers = (ahead.len() + cluster.majority()).saturating_sub(cluster.size());
-    let may_have_sent = |&later: &Term| logs.iter().any(|log| !leader_lacks(cluster, later, log));
-    let senders: Vec<String> =
-        (term + 1..=cluster.latest_shown()).filter(may_have_sent).map(|later| later.to_string()).collect();
-    let senders = if cluster.latest() == ANY_TERM || senders.is_empty() {
-        "a later leader".into()
-    } else {
-        format!("a leader of term {}", or(senders))
-    };
+    let senders = describe_possible_senders(context, term, &logs);
     finding.text += &match late_receivers {
         0 => " Whichever node it was, and whichever nodes voted for it, the later leaders cannot have turned their \
               logs into these."
@@ -132,10 +138,23 @@ pub fn no_order_of_leaders(context: Context<'_>, term: Term) -> Finding {
     finding
 }
 
+/// Describes the leaders after `term` that may have sent the last entry of one of `logs`.
+fn describe_possible_senders(context: Context<'_>, term: Term, logs: &[&[Term]]) -> String {
+    let cluster = context.cluster;
+    let may_have_sent = |&later: &Term| logs.iter().any(|log| !leader_lacks(cluster, later, log));
+    let senders: Vec<String> =
+        (term + 1..=cluster.latest_shown()).filter(may_have_sent).map(|later| later.to_string()).collect();
+    if cluster.latest() == ANY_TERM || senders.is_empty() {
+        "a later leader".into()
+    } else {
+        format!("a leader of term {}", or(senders))
+    }
+}
+
 /// Explains that the history needs leaders after all terms that the position shows.
 pub fn later_leaders(context: Context<'_>, history: &[Leadership]) -> Finding {
-    let shown = context.cluster.latest_shown();
-    let later = history.iter().filter(|term| term.term > shown);
+    let latest_shown = context.cluster.latest_shown();
+    let later = history.iter().filter(|term| term.term > latest_shown);
     let leaders = later.map(|term| format!("{} leads term {}", context.name(term.leader), term.term));
     Finding::new(format!(
         "A later leader must have passed on older entries without leaving one of its own. In the run shown, {}.",
@@ -149,8 +168,9 @@ fn describe_candidate(context: Context<'_>, term: Term, log: &[Term]) -> Finding
     let votes = context.describe_majority();
     let written = cluster.written_in(term);
     // Only a later leader can have overwritten this one's entries.
-    let could_lead = |&node: &usize| {
-        cluster.logs[node].as_ref().is_none_or(|node_log| written.is_none_or(|written| node_log.starts_with(written)))
+    let could_lead = |&node: &usize| match (&cluster.logs[node], written) {
+        (Some(node_log), Some(written)) => node_log.starts_with(written),
+        _ => true,
     };
     let leaders: Vec<usize> =
         (0..cluster.size()).filter(|node| cluster.max_terms[*node] > term || could_lead(node)).collect();
@@ -174,7 +194,7 @@ pub fn explain_more_up_to_date(logs: &[&[Term]], candidate: &[Term]) -> String {
         return "any entry beats an empty log".into();
     }
     let (candidate_term, _) = last_term_and_index(candidate);
-    let last_terms = logs.iter().map(|log| last_term_and_index(log).0);
+    let last_terms = logs.iter().map(|log| last_term(log));
     if last_terms.clone().all(|term| term == candidate_term) {
         return "the same last term, and longer".into();
     }

@@ -68,7 +68,7 @@ impl<'a> Context<'a> {
 
     /// Returns the nodes that are known to have the last entry of `log`.
     fn holders(self, log: &[Term]) -> Vec<usize> {
-        self.cluster.known().filter(|(_, own)| own.starts_with(log)).map(|(node, _)| node).collect()
+        self.cluster.known().filter(|(_, node_log)| node_log.starts_with(log)).map(|(node, _)| node).collect()
     }
 
     /// Returns the cells with the last entry of `log`.

@@ -31,14 +31,18 @@ pub fn broken_rules(context: Context<'_>) -> Vec<Finding> {
         // A duplicate of an earlier row would only repeat that row's violations.
         let is_repeated = valid_rows.iter().any(|&other| input_log(context, other) == input_log(context, row));
         if !is_repeated {
-            let rules = [check_matching_prefix, check_matching_commands, check_term_start, check_leader_append_only];
-            findings
-                .extend(rules.iter().find_map(|rule| valid_rows.iter().find_map(|&other| rule(context, other, row))));
+            findings.extend(check_against_rows(context, row, &valid_rows));
         }
         valid_rows.push(row);
     }
     findings.truncate(MAX_FINDINGS);
     findings
+}
+
+/// Returns the first rule for pairs of logs that `row` breaks together with one of `others`.
+fn check_against_rows(context: Context<'_>, row: usize, others: &[usize]) -> Option<Finding> {
+    let rules = [check_matching_prefix, check_matching_commands, check_term_start, check_leader_append_only];
+    rules.iter().find_map(|rule| others.iter().find_map(|&other| rule(context, other, row)))
 }
 
 fn finding(text: String, cells: &[(usize, usize)]) -> Finding {

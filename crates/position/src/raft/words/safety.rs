@@ -10,7 +10,7 @@ use crate::position::Term;
 use crate::raft::cluster::ANY_TERM;
 use crate::raft::future::Future;
 use crate::raft::history::{Leadership, common_prefix_len, last_term_and_index};
-use crate::raft::safety::{Leaders, safe_despite_unknown_logs};
+use crate::raft::safety::{Candidate, Leaders, safe_despite_unknown_logs};
 use consensus_engine::internal::english::{and, capitalized, form};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -37,24 +37,15 @@ pub fn describe_safety(context: Context<'_>, leaders: &Leaders, answer: &mut Ans
     } else if !first_unsafe.is_empty() {
         answer.findings.push(Finding::new("No entry is safe."));
     }
-    // Group the entries by the leader that can overwrite them, and by whether they are doomed.
-    let mut groups: BTreeMap<(usize, bool), Vec<&[Term]>> = BTreeMap::new();
-    for &first in &first_unsafe {
-        let leader_index = leaders.first_without(first, context.current_leader().map(|(node, _)| node));
-        let leader_index = leader_index.expect("some leader lacks an entry that is not safe");
-        groups.entry((leader_index, leaders.max_prefix_len(first) < first.len())).or_default().push(first);
+    for (loss, entries) in group_by_loss(context, leaders, &first_unsafe) {
+        answer.findings.push(explain_loss(context, &entries, loss.is_doomed, &leaders.candidates[loss.candidate]));
     }
-    let mut groups: Vec<_> = groups.into_iter().collect();
-    groups.sort_by_key(|(_, entries)| Reverse(entries.iter().map(|first| context.holders(first).len()).max()));
-    for ((leader_index, is_doomed), entries) in groups {
-        let (leader, before) = &leaders.0[leader_index];
-        answer.findings.push(explain_loss(context, &entries, is_doomed, *leader, before));
-    }
+
     let logs = context.cluster.known().map(|(_, log)| log);
     let doomed: BTreeSet<&[Term]> = logs.filter_map(|log| log.get(..=leaders.max_prefix_len(log))).collect();
     let unreported: Vec<&[Term]> = doomed.difference(&first_unsafe).copied().collect();
     if !unreported.is_empty() {
-        let (subject, cells, pronoun) = describe_suffixes(context, &unreported);
+        let EntriesPhrase { subject, cells, pronoun } = describe_suffixes(context, &unreported);
         answer.findings.push(Finding { cells, ..Finding::new(never_committed(&subject, pronoun)) });
     }
     if answer.at_risk.iter().any(|cell| cell.column < leaders.max_prefix_len(context.log(cell.row))) {
@@ -62,6 +53,33 @@ pub fn describe_safety(context: Context<'_>, leaders: &Leaders, answer: &mut Ans
         let text = format!("{which} that can be lost can also be committed, because a node with it can become leader.");
         answer.findings.push(Finding::new(text));
     }
+}
+
+/// How an entry can be lost.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Loss {
+    /// The leader that overwrites it, as an index into [`Leaders::candidates`].
+    candidate: usize,
+    is_doomed: bool,
+}
+
+/// Groups the entries that can be lost in the same way. The group with the most widely replicated entry comes first.
+fn group_by_loss<'a>(
+    context: Context<'_>,
+    leaders: &Leaders,
+    entries: &BTreeSet<&'a [Term]>,
+) -> Vec<(Loss, Vec<&'a [Term]>)> {
+    let current_leader = context.current_leader().map(|(node, _)| node);
+    let mut groups: BTreeMap<Loss, Vec<&[Term]>> = BTreeMap::new();
+    for &entry in entries {
+        let candidate =
+            leaders.first_without(entry, current_leader).expect("some leader lacks an entry that is not safe");
+        let is_doomed = leaders.max_prefix_len(entry) < entry.len();
+        groups.entry(Loss { candidate, is_doomed }).or_default().push(entry);
+    }
+    let mut groups: Vec<_> = groups.into_iter().collect();
+    groups.sort_by_key(|(_, entries)| Reverse(entries.iter().map(|first| context.holders(first).len()).max()));
+    groups
 }
 
 /// Describes a log prefix that can be lost only if a crashed node restarts.
@@ -80,8 +98,16 @@ fn never_committed(subject: &str, pronoun: &str) -> String {
     format!("{subject} can never be committed, because no node can be elected while it has {pronoun}.")
 }
 
-/// Returns a noun phrase for `entries` and all entries after them, their table cells, and the matching pronoun.
-fn describe_suffixes(context: Context<'_>, entries: &[&[Term]]) -> (String, Vec<Cell>, &'static str) {
+/// A reference to some entries in a sentence.
+struct EntriesPhrase {
+    subject: String,
+    cells: Vec<Cell>,
+    /// "it" or "them".
+    pronoun: &'static str,
+}
+
+/// Describes `entries` and all entries after them.
+fn describe_suffixes(context: Context<'_>, entries: &[&[Term]]) -> EntriesPhrase {
     let mut parts = Vec::new();
     let mut cells = Vec::new();
     let mut is_singular = entries.len() == 1;
@@ -99,7 +125,7 @@ fn describe_suffixes(context: Context<'_>, entries: &[&[Term]]) -> (String, Vec<
             format!("the entries of {names} from index {} on", first.len())
         });
     }
-    (capitalized(&and(parts)), cells, if is_singular { "it" } else { "them" })
+    EntriesPhrase { subject: capitalized(&and(parts)), cells, pronoun: if is_singular { "it" } else { "them" } }
 }
 
 /// Explains what is safe although some logs are unknown, and returns the number of those entries if no other entry can
@@ -183,8 +209,12 @@ fn why_safe(context: Context<'_>, safe: &[Term]) -> String {
     )
 }
 
-/// Explains how `leader` can overwrite `entries` and all entries after them, once the terms in `before` have happened.
-fn explain_loss(context: Context<'_>, entries: &[&[Term]], is_doomed: bool, leader: usize, before: &Future) -> Finding {
+/// Explains how `candidate` can overwrite `entries` and all entries after them.
+fn explain_loss(context: Context<'_>, entries: &[&[Term]], is_doomed: bool, candidate: &Candidate) -> Finding {
+    let leader = candidate.node;
+    let before = &candidate.before;
+
+    // The leader appends one entry, and copies its log to the running nodes and to every node with one of `entries`.
     let is_lost = |log: &[Term]| entries.iter().any(|first| log.starts_with(first));
     let mut future = before.clone();
     let length = future.logs[leader].len() + 1;
@@ -197,38 +227,49 @@ fn explain_loss(context: Context<'_>, entries: &[&[Term]], is_doomed: bool, lead
         None => future.elect(leader, 1, copies),
     }
 
-    let (subject, cells, pronoun) = describe_suffixes(context, entries);
-    let is_on_majority = entries.iter().any(|first| context.holders(first).len() >= context.cluster.majority());
-    let majority_note = if is_on_majority {
-        " A majority does not protect an entry from a log that ends in a later term.".to_owned()
-    } else {
-        format!(" No majority has {pronoun}, so {} not chosen.", if pronoun == "it" { "it is" } else { "they are" })
-    };
-
-    let (last, earlier) = future.terms.split_last().expect("the leader has been elected");
-    let first: String =
-        earlier.iter().map(|term| format!("{}. Then ", describe_preparatory_term(context, term))).collect();
-    let takes_part = |node: &usize| future.terms.iter().any(|term| term.leader == *node || term.voters.contains(node));
-    let restarted: Vec<usize> =
-        (0..future.logs.len()).filter(|&node| context.input.nodes[node].down).filter(takes_part).collect();
-    let restart = match restarted.len() {
-        0 => String::new(),
-        count => format!(" if {} {}", context.names(&restarted), form(count, "restarts", "restart")),
-    };
+    let EntriesPhrase { subject, cells, pronoun } = describe_suffixes(context, entries);
+    let restart = describe_needed_restarts(context, &future);
     let name = context.name(leader);
     let how = match current_leader {
         Some(_) => format!("the leader {name} can overwrite {pronoun}"),
-        None => format!("{first}{name} can be elected by {}, and overwrite {pronoun}", context.names(&last.voters)),
+        None => format!("{}, and overwrite {pronoun}", describe_election(context, &future)),
     };
-    let (text, words) = if is_doomed {
-        (
-            format!("{} For instance{restart}, {how}.", never_committed(&subject, pronoun)),
-            format!("overwrite {pronoun}"),
-        )
+    let text = if is_doomed {
+        format!("{} For instance{restart}, {how}.", never_committed(&subject, pronoun))
     } else {
-        (format!("{subject} can still be lost{restart}: {how}.{majority_note}"), "can still be lost".to_owned())
+        format!("{subject} can still be lost{restart}: {how}.{}", majority_note(context, entries, pronoun))
     };
-    Finding { text, cells, proof: context.proof(&words, &format!("{name} overwrites entries"), &future) }
+    let link_text = if is_doomed { format!("overwrite {pronoun}") } else { "can still be lost".to_owned() };
+    Finding { text, cells, proof: context.proof(&link_text, &format!("{name} overwrites entries"), &future) }
+}
+
+/// Explains why the number of their copies does not protect `entries`.
+fn majority_note(context: Context<'_>, entries: &[&[Term]], pronoun: &str) -> String {
+    let is_on_majority = entries.iter().any(|first| context.holders(first).len() >= context.cluster.majority());
+    if is_on_majority {
+        " A majority does not protect an entry from a log that ends in a later term.".to_owned()
+    } else {
+        format!(" No majority has {pronoun}, so {} not chosen.", if pronoun == "it" { "it is" } else { "they are" })
+    }
+}
+
+/// Returns a condition such as " if S1 restarts", or an empty string if no crashed node leads or votes in `future`.
+fn describe_needed_restarts(context: Context<'_>, future: &Future) -> String {
+    let takes_part = |node: &usize| future.terms.iter().any(|term| term.leader == *node || term.voters.contains(node));
+    let restarted: Vec<usize> =
+        (0..future.logs.len()).filter(|&node| context.input.nodes[node].down).filter(takes_part).collect();
+    match restarted.len() {
+        0 => String::new(),
+        count => format!(" if {} {}", context.names(&restarted), form(count, "restarts", "restart")),
+    }
+}
+
+/// Describes the last election of `future`, and the terms that lead up to it.
+fn describe_election(context: Context<'_>, future: &Future) -> String {
+    let (last, earlier) = future.terms.split_last().expect("the leader has been elected");
+    let preparation: String =
+        earlier.iter().map(|term| format!("{}. Then ", describe_preparatory_term(context, term))).collect();
+    format!("{preparation}{} can be elected by {}", context.name(last.leader), context.names(&last.voters))
 }
 
 /// Describes a term that makes a later election possible.

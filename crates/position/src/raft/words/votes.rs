@@ -42,7 +42,7 @@ pub fn describe_votes(context: Context<'_>, now: &Future, answer: &mut Answer) -
             format!("{} can win the next election. {election_rule}{}", context.names(&electable), ranking(context));
         answer.findings.push(Finding::new(text));
     } else if is_settled {
-        let are = form(up.max(1), "is", "are");
+        let are = if up <= 1 { "is" } else { "are" };
         answer.findings.push(Finding::new(format!(
             "A candidate needs {}, and {} {are} up.",
             context.describe_majority(),
@@ -58,13 +58,13 @@ fn ranking(context: Context<'_>) -> String {
     logs.sort_by_key(|(_, log)| Reverse(last_term_and_index(log)));
     let join_tied =
         |same: &[(usize, &Log)]| Vec::from_iter(same.iter().map(|(node, _)| context.name(*node))).join(" = ");
-    let ranks: Vec<String> = logs.chunk_by(|one, other| one.1 == other.1).map(join_tied).collect();
+    let ranks: Vec<String> = logs.chunk_by(|(_, one), (_, other)| one == other).map(join_tied).collect();
     if ranks.len() > 1 { format!(" From the most up to date down: {}.", ranks.join(" > ")) } else { String::new() }
 }
 
 /// Returns "no node", "one node" or "two nodes".
 fn format_node_count(count: usize) -> String {
-    format!("{} {}", number(count), form(count.max(1), "node", "nodes"))
+    format!("{} {}", number(count), if count <= 1 { "node" } else { "nodes" })
 }
 
 fn tally(context: Context<'_>, candidate: usize) -> Tally {
@@ -90,10 +90,28 @@ fn tally(context: Context<'_>, candidate: usize) -> Tally {
     Tally { voters, undecided, wins }
 }
 
+fn describe_support(context: Context<'_>, voters: &[usize]) -> String {
+    let vote_count = voters.len();
+    if vote_count == context.cluster.size() && vote_count > 2 {
+        format!("all {} vote for it", number(vote_count))
+    } else {
+        format!("{} vote for it", context.names(voters))
+    }
+}
+
+/// Says how many of the `undecided` nodes, whose logs are unknown, must vote for a candidate.
+fn describe_missing_votes(context: Context<'_>, missing: usize, undecided: &[usize]) -> String {
+    let others = context.names(undecided);
+    if missing == undecided.len() {
+        format!("open: it needs the {} of {others}", form(missing, "vote", "votes"))
+    } else {
+        format!("open: it needs {} from among {others}", count(missing, "more vote", "more votes"))
+    }
+}
+
 /// Writes the remark beside a node's log, with a run that elects the node if it can win.
 fn remark(context: Context<'_>, now: &Future, node: usize, Tally { voters, undecided, wins }: &Tally) -> Finding {
     let cluster = context.cluster;
-    let vote_count = voters.len();
     let Some(log) = &cluster.logs[node] else {
         return Finding::new(if context.input.nodes[node].down { IS_DOWN } else { "open: it depends on this log" });
     };
@@ -101,14 +119,10 @@ fn remark(context: Context<'_>, now: &Future, node: usize, Tally { voters, undec
     let (ahead, logs): (Vec<usize>, Vec<&Log>) =
         running.filter(|(_, voter_log)| last_term_and_index(voter_log) > last_term_and_index(log)).unzip();
     let logs: Vec<&[_]> = logs.into_iter().map(Log::as_slice).collect();
-    let support = if vote_count == cluster.size() && vote_count > 2 {
-        format!("all {} vote for it", number(vote_count))
-    } else {
-        format!("{} vote for it", context.names(voters))
-    };
+
     let text = match wins {
         _ if context.input.nodes[node].down => IS_DOWN.into(),
-        Some(true) => format!("can be elected: {support}"),
+        Some(true) => format!("can be elected: {}", describe_support(context, voters)),
         Some(false) if ahead.is_empty() => "cannot be elected: too few nodes are up".into(),
         Some(false) => {
             format!(
@@ -118,15 +132,7 @@ fn remark(context: Context<'_>, now: &Future, node: usize, Tally { voters, undec
                 explain_more_up_to_date(&logs, log)
             )
         }
-        None => {
-            let missing = cluster.majority() - vote_count;
-            let others = context.names(undecided);
-            if missing == undecided.len() {
-                format!("open: it needs the {} of {others}", form(missing, "vote", "votes"))
-            } else {
-                format!("open: it needs {} from among {others}", count(missing, "more vote", "more votes"))
-            }
-        }
+        None => describe_missing_votes(context, cluster.majority() - voters.len(), undecided),
     };
     let proof = if *wins == Some(true) {
         let mut future = now.clone();
