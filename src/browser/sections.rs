@@ -110,4 +110,3 @@ pub fn feature_of(state: &State) -> Option<Feature> {
         _ => None,
     }
 }
-

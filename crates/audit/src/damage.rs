@@ -93,4 +93,3 @@ impl Damage {
         (self.total.restarts > reported.restarts, lost_events.try_into().unwrap_or(u8::MAX))
     }
 }
-

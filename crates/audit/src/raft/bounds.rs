@@ -48,4 +48,3 @@ impl LogBound {
         log.message(self.request.unwrap_or(self.event))?.term_at(index)
     }
 }
-

@@ -236,12 +236,10 @@ impl Clients {
         let asks_all = self.workload.is_some_and(|workload| workload.asks_all);
         let client = self.client_mut(id);
         let NodeId(current) = client.target;
-        let node_at = |offset: u8| NodeId((current + offset) % nodes);
-
-        client.target = node_at(1);
+        client.target = NodeId((current + 1) % nodes);
         if asks_all {
-            let untried = (1..=nodes).map(node_at).find(|node| !client.tried.contains(*node));
-            match untried {
+            let mut following = (1..=nodes).map(|offset| NodeId((current + offset) % nodes));
+            match following.find(|node| !client.tried.contains(*node)) {
                 Some(node) => client.target = node,
                 // Every node has been tried, so start another pass.
                 None => client.tried = NodeSet::default(),

@@ -82,4 +82,3 @@ fn with_sequence_numbers(clients: impl Iterator<Item = u64>) -> Vec<(u64, usize)
     };
     clients.map(number).collect()
 }
-

@@ -50,4 +50,3 @@ pub fn percent_setter(set: impl Fn(&mut Scenario, u32) + 'static) -> FieldSetter
         Ok(())
     })
 }
-

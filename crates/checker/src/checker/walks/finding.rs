@@ -11,6 +11,7 @@ use crate::checker::answer_report::describe_step;
 use crate::checker::cluster::Counterexample;
 use crate::checker::cluster::manual_run::{self, CounterexampleRun, ReplayError, WRITE_US, timed, untimed};
 use crate::checker::cluster::trace_step::TraceStep;
+use consensus_protocols::protocol::NodeId;
 use consensus_simulation::properties::{Property, Status};
 use consensus_simulation::scenario::{Count, Pattern, Scenario, Stop, Verb};
 use consensus_simulation::simulation::World;

@@ -8,7 +8,7 @@ use crate::beats::item::{Note, Thread, ThreadKind};
 use crate::beats::phrases;
 use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::pseudocode::Operand;
-use consensus_engine::protocol::{Command, NodeId, Problem, Purpose};
+use consensus_engine::protocol::{NodeId, Problem, Purpose};
 use consensus_engine::simulation::EventKind;
 use indexmap::IndexMap;
 use std::ops::Range;
