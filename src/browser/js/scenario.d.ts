@@ -1,9 +1,9 @@
 // Written by `cargo xtask update` from www/schemas. docs/file-formats.md describes the fields.
 
 export interface Scenario {
-  /** The address of this schema, for editors. */
+  /** The URL of this schema, for editors. */
   $schema?: Field<string>;
-  /** Each client sends one operation after the other, and reaches its node without delay. After a timeout, a client of a replicated log sends the same operation to another node; the state machine applies it once. Give `count` and `operations` together. Without them there are no clients, and `state_machine` applies to `propose` steps. */
+  /** Simulated clients, each of which sends one operation at a time. There is no network delay between a client and a node. After a timeout, a client of a replicated log sends the same operation to another node; the state machine applies it once. Give `count` and `operations` together. Without them there are no clients, and `state_machine` applies to `propose` steps. */
   clients?: Fields<{
     /** Whether a client tries every node before it tries one again. Otherwise it can bounce between an old leader and a follower that are cut off together. */
     asks_all?: Field<boolean>;
@@ -11,7 +11,7 @@ export interface Scenario {
     count?: Field<number>;
     /** The number of operations of each client. */
     operations?: Field<number>;
-    /** Whether partitions and cuts apply to clients. Each client is then next to the node that it asks first. */
+    /** Whether partitions and cuts apply to clients. Each client is then located at the first node that it contacts. */
     partitioned?: Field<boolean>;
     /** The state that the operations change: a list of values, one register, or a register for each of the keys `x`, `y` and `z`. The operations are drawn from the seed. */
     state_machine?: Field<"kv" | "log" | "register">;
@@ -20,21 +20,21 @@ export interface Scenario {
     /** The time in milliseconds after which a client tries another node. */
     timeout_ms?: Field<number>;
   }>;
-  /** Only with the protocol `javascript`: the program, of at most 100,000 bytes. Every link to the run contains it. The page asks before it runs the code, the JavaScript interface needs `allowCode`, and `consensus` refuses it. An exception, an endless loop or an invalid effect ends the run and violates the property “No failure”. */
+  /** Only with the protocol `javascript`: the program, of at most 100,000 bytes. Every link to the run contains it. The page asks before it runs the code, the JavaScript interface needs `allowCode`, and the command line rejects it. An exception, an endless loop or an invalid effect ends the run and violates the property “No failure”. */
   code?: Field<string>;
-  /** The problem, promises and assumptions of a program in JavaScript. They replace those that the program declares. */
+  /** The problem that a JavaScript program solves, the properties that it promises, and its assumptions. They replace those that the program declares. */
   contract?: Fields<{
-    /** The time after the last fault, or after a later request, within which progress is due. */
+    /** The time after the last fault, or after a later request, within which progress is required. */
     deadline_ms?: Field<number>;
     /** The nodes that must be up and connected for progress: by default `majority`, and `any` in broadcast. */
     needs?: Field<"all" | "any" | "majority">;
     /** The problem. */
     problem?: Field<"broadcast" | "consensus" | "replication">;
-    /** The properties that must hold. Consensus promises Validity, Integrity, Agreement and Termination by default, and can add P2c, One value per ballot, Promises never decrease and Raft's four properties. Broadcast promises Validity, No duplication and No creation, and can add Agreement, FIFO order, Causal order and Total order. Replication promises Validity, No duplication, No creation, Agreement, Total order, State Machine Safety and Linearizability, and can add Raft's four: Election Safety, Leader Append-Only, Log Matching and Leader Completeness. Liveness is judged at the end of a run, except in the asynchronous model and under the manual scheduler. A program that hides its leaders from `show` keeps Election Safety, so demand a leader with a goal. */
+    /** The properties that must hold. Consensus promises Validity, Integrity, Agreement and Termination by default, and can add P2c, One value per ballot, Promises never decrease and Raft's four properties. Broadcast promises Validity, No duplication and No creation, and can add Agreement, FIFO order, Causal order and Total order. Replication promises Validity, No duplication, No creation, Agreement, Total order, State Machine Safety and Linearizability, and can add Raft's four: Election Safety, Leader Append-Only, Log Matching and Leader Completeness. Liveness is checked at the end of a run, except in the asynchronous model and under the manual scheduler. A program that hides its leaders from `show` trivially satisfies Election Safety, so add a goal that requires a leader. */
     promises?: Field<readonly Field<"Agreement" | "Causal order" | "Election Safety" | "FIFO order" | "Integrity" | "Leader Append-Only" | "Leader Completeness" | "Linearizability" | "Log Matching" | "No creation" | "No duplication" | "One value per ballot" | "P2c" | "Promises never decrease" | "State Machine Safety" | "Termination" | "Total order" | "Validity">[]>;
     /** Whether crashed nodes restart. By default they do, except in broadcast. */
     restarts?: Field<boolean>;
-    /** Local rules, which fail at the faulty step. Runs judge them until a node loses its disk, and random walks judge the first six; a search does not. They read `show` and `ctx.observe`, so messages can have any fields. Name a rule only if your task demands it. */
+    /** Local rules: checks that fail at the faulty step, before a property is violated. Runs check them until a node loses its disk, random walks check only the first six in this list, and searches check none. The rules use only `show` and `ctx.observe`, so messages can have any fields. List a rule only if your task requires it. */
     rules?: Field<readonly Field<"Backups keep what the primary delivers" | "Chosen values stay" | "Commits are confirmed" | "Commits are durable" | "Commits are of the leader's term" | "Commits have a majority" | "Committed entries stay" | "Decisions are chosen" | "Leaders have a majority" | "Reads are confirmed">[]>;
   }>;
   /** The duration of a disk write. All data that is waiting when a write starts is written together. If only one bound is given, the default of the other is adjusted to fit it. */
@@ -55,20 +55,20 @@ export interface Scenario {
     duplication?: Field<number>;
     /** GST, the global stabilisation time, in milliseconds. Partially synchronous model only. */
     gst_ms?: Field<number>;
-    /** With `any-order`, each message travels alone. With `in-order`, two nodes have a connection as with TCP. A lost packet, also one of `drop`, is sent again after twice the usual delay and holds up the messages behind it. A cut stops both directions. A crash, or a second without packets, breaks the connection and loses its messages; the next message opens a new one. It needs the scheduler `random` and no `duplication`. */
+    /** With `any-order`, messages are independent and can be reordered. With `in-order`, each pair of nodes has a TCP-like connection. A lost packet, including one lost by a `drop` step, is retransmitted after twice the usual delay and blocks later messages until then. A `cut` step blocks both directions. A crash, or one second in which no packet gets through, breaks the connection and loses its messages; the next message opens a new connection. `in-order` requires the `random` scheduler and no `duplication`. */
     links?: Field<"any-order" | "in-order">;
     /** The probability that a message is lost, with at most six decimal places. Not for the synchronous model. */
     loss?: Field<number>;
     /** The minimum delay of a message in milliseconds, at most `delta_ms`. In the synchronous model, the default is 1. */
     min_ms?: Field<number>;
-    /** What protocols can rely on. `synchronous`: delays are at most Δ, protocols know Δ, and clocks are perfect. `partially-synchronous`: before GST, messages can be lost or duplicated, and delays have a heavy tail; no message arrives later than GST + Δ, and afterwards delays are at most Δ. Protocols know neither Δ nor GST. `asynchronous`: delays are finite but unbounded, and a timer runs for an eighth to sixteen times its duration. */
+    /** The timing guarantees of the network, in terms of Δ (`delta_ms`) and GST (`gst_ms`). `synchronous`: delays are at most Δ, protocols know Δ, and clocks are perfect. `partially-synchronous`: before GST, messages can be lost or duplicated, and delays have a heavy tail; no message arrives later than GST + Δ, and afterwards delays are at most Δ. Protocols know neither Δ nor GST. `asynchronous`: delays are finite but unbounded, and a timer takes between an eighth and sixteen times its nominal duration. */
     model?: Field<"asynchronous" | "partially-synchronous" | "synchronous">;
-    /** What picks the next delivery. `random`: the seed. `manual`: the script or a person; no timer fires by itself. Not for the synchronous model. `adversary`: the FLP adversary, which delivers every message but keeps the run undecided for as long as it can. Asynchronous model only. */
+    /** How the next message to deliver is chosen. `random`: at random, from the seed. `manual` (not in the synchronous model): by the script or the user; timers do not fire automatically. `adversary` (asynchronous model only): by the adversary of the FLP impossibility proof, which delivers every message but prevents a decision for as long as it can. */
     scheduler?: Field<"adversary" | "manual" | "random">;
   }>;
   /** The number of nodes. They are numbered from 0. */
   nodes?: Field<number>;
-  /** The moment at which the page opens the run, in milliseconds. */
+  /** The virtual time at which the playground opens the run, in milliseconds. */
   opens_at_ms?: Field<number>;
   /** The id of the protocol, such as `raft`, or `javascript` for a program in `code`. `consensus list` prints all ids. */
   protocol?: Field<"ben-or" | "ben-or-log" | "best-effort" | "causal" | "fifo" | "floodset" | "floodset-log" | "javascript" | "lamport" | "multi-paxos" | "paxos" | "pbft" | "raft" | "reliable" | "sequencer" | "vr" | "zab">;
@@ -76,7 +76,7 @@ export interface Scenario {
   script?: List<Fields<Step>>;
   /** The source of all randomness in the run. */
   seed?: Field<number>;
-  /** The settings of the protocol. A setting is `true` or `false`, an integer, a list of integers, or a range `[low, high]` from which the run draws. */
+  /** The settings of the protocol. A setting is `true` or `false`, an integer, a list of integers, or a range `[low, high]` from which random values are drawn. */
   settings?: Fields<{
     /** Longest time that this doubling can reach. */
     backoff_max_ms?: Field<number>;
@@ -120,7 +120,7 @@ export interface Scenario {
     no_op?: Field<boolean>;
     /** Before an election, a node asks the others whether it could win. It starts the election only if a majority agrees. */
     pre_vote?: Field<boolean>;
-    /** The name of a group of settings. A setting beside it overrides it. Raft's `figure-2` turns off `pre_vote`, `check_quorum` and `no_op`. With only `pre_vote` off, a node that hears from a leader still refuses a newer term. */
+    /** The name of a group of settings. Settings that you give explicitly override the preset. Raft's `figure-2` turns off `pre_vote`, `check_quorum` and `no_op`. With only `pre_vote` off, a node that hears from a leader still rejects a newer term. */
     preset?: Field<"figure-2">;
     /** The node that owns each of these ballots, in the same order. */
     proposers?: Field<readonly Field<number>[]>;
@@ -154,7 +154,7 @@ export interface Scenario {
     at_ms?: Field<number>;
     /** The number of events after which the run ends. */
     events?: Field<number>;
-    /** Whether the run ends when the script is done and there has been no delivery and no new leader for a long time: at least 5 s, or 30 s while a client waits. */
+    /** If true, the run ends once the script has finished and the cluster is quiet. Quiet means that no node has delivered a value or become leader for at least 5 s, or for 30 s if a client is waiting. */
     quiescent?: Field<boolean | true>;
   }>;
   /** The title. */
@@ -171,19 +171,19 @@ export interface Step {
   at_ms?: Field<number>;
   by_ms?: Field<number>;
   count?: Field<"all" | number>;
-  /** What is left on the disk. */
+  /** Whether the contents of the disk survive. */
   disk?: Field<"kept" | "lost">;
   do?: Field<"crash" | "cut" | "delay" | "deliver" | "destabilize" | "drop" | "duplicate" | "expect" | "fire" | "heal" | "join" | "partition" | "pause" | "propose" | "restart" | "resume" | "settle" | "skew" | "slow" | "stabilize" | "start-adversary" | "stop-adversary">;
   /** The sender. */
   from?: Field<"follower" | "leader" | number>;
-  /** The groups. The nodes that no group names form another group. */
+  /** The groups. Any nodes that are not listed form one additional group. */
   groups?: Field<readonly Field<readonly Field<"follower" | "leader" | number>[]>[]>;
   match?: Fields<{
     /** The sender. */
     from?: Field<"follower" | "leader" | number>;
     /** The name of the message in its paper, such as `AppendEntries`. The glossary lists the names. */
     kind?: Field<string>;
-    /** Leaves out this many of the oldest messages that match. */
+    /** The number of matching messages to skip, oldest first. */
     skip?: Field<number>;
     /** The receiver. */
     to?: Field<"follower" | "leader" | number>;
@@ -222,7 +222,7 @@ export interface Condition {
     at_least?: Field<number>;
     at_most?: Field<number>;
   }>;
-  /** Crashes so far. */
+  /** The number of crashes so far. */
   crashes?: number | Fields<{
     at_least?: Field<number>;
     at_most?: Field<number>;
@@ -233,36 +233,36 @@ export interface Condition {
     at_least?: Field<number>;
     at_most?: Field<number>;
   }>;
-  /** Events so far. */
+  /** The number of events so far. */
   events?: number | Fields<{
     at_least?: Field<number>;
     at_most?: Field<number>;
   }>;
   finally?: Fields<Condition>;
-  /** Asks for one unbroken stretch of this length, anywhere in the window. */
+  /** Requires only one continuous interval of this length, anywhere in the window. */
   for_ms?: Field<number>;
   /** The start of the window; by default the start of the run. */
   from_ms?: Field<number>;
-  /** Interventions of a person so far. */
+  /** The number of interventions (actions of the user) so far. */
   interventions?: number | Fields<{
     at_least?: Field<number>;
     at_most?: Field<number>;
   }>;
   is?: Field<"crashed" | "holds" | "inconclusive" | "not promised" | "paused" | "pending" | "stalled" | "up" | "violated">;
   leader?: Field<"any" | "every" | "follower" | "leader" | number>;
-  /** Nodes that believe that they lead. */
+  /** The number of nodes that believe that they lead. */
   leaders?: number | Fields<{
     at_least?: Field<number>;
     at_most?: Field<number>;
   }>;
   lists?: Field<"differ" | "equal">;
   logged?: Field<string>;
-  /** Messages between nodes that are in flight. */
+  /** The number of messages in flight between nodes. */
   messages_in_flight?: number | Fields<{
     at_least?: Field<number>;
     at_most?: Field<number>;
   }>;
-  /** Messages that were lost. */
+  /** The number of lost messages. */
   messages_lost?: number | Fields<{
     at_least?: Field<number>;
     at_most?: Field<number>;
@@ -270,27 +270,27 @@ export interface Condition {
   network?: Field<"divided" | "whole">;
   never?: Fields<Condition>;
   node?: Field<"any" | "every" | "follower" | "leader" | number>;
-  /** Nodes that are up. */
+  /** The number of nodes that are up. */
   nodes_up?: number | Fields<{
     at_least?: Field<number>;
     at_most?: Field<number>;
   }>;
   not?: Fields<Condition>;
   once?: Fields<Condition>;
-  /** Operations that clients have begun. */
+  /** The number of operations that clients have begun. */
   operations?: number | Fields<{
     at_least?: Field<number>;
     at_most?: Field<number>;
   }>;
-  /** At this position, from 1. */
+  /** The log index, counted from 1. */
   position?: Field<number>;
-  /** This value is decided, or some majority would still decide it if it ran by itself from here on. In a replicated log, this refers to the next free position. */
+  /** This value is decided, or some majority of the nodes would decide it if they continued without the other nodes. In a replicated log, this refers to the next free index. */
   possible?: Field<string>;
   property?: Field<"Acknowledged write not lost" | "Agreement" | "At most one proposed value per round" | "Causal order" | "Committed logs agree" | "Election Safety" | "FIFO order" | "Global primary order" | "Integrity" | "Leader Append-Only" | "Leader Completeness" | "Leadership" | "Linearizability" | "Local primary order" | "Log Matching" | "No creation" | "No duplication" | "One primary per view" | "One value per ballot" | "P2c" | "Prefix consistency" | "Primary integrity" | "Promises never decrease" | "State Machine Safety" | "Termination" | "Total order" | "Validity">;
   stalled?: Field<string>;
-  /** The end of the window; by default the present. */
+  /** The end of the window; by default the current time. */
   to_ms?: Field<number>;
-  /** Operations without an answer. */
+  /** The number of operations without a response. */
   unanswered?: number | Fields<{
     at_least?: Field<number>;
     at_most?: Field<number>;
