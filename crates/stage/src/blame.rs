@@ -4,6 +4,9 @@
 //! A correct protocol violates nothing while its assumptions hold. If there are several possible causes, the run is
 //! replayed without some of them, to find a minimal set whose removal prevents the violation. A missing rule stays in
 //! that set only if the correct protocol does better on the same scenario.
+//!
+//! For example, a broken Raft variant loses a committed entry in a run in which a node also loses its disk. If correct
+//! Raft loses the entry too, the disk is blamed, and the missing rule is not.
 
 mod replay;
 
@@ -122,7 +125,7 @@ impl Investigation<'_> {
     fn drop_irrelevant_rule(&self, blamed: &mut Vec<Culprit>) {
         let Some(index) = blamed.iter().position(|culprit| matches!(culprit, Culprit::MissingRule(_))) else { return };
         let Some(mut correct) = replay::start_without(self.recording(), &blamed[index..=index]) else { return };
-        if self.outlasts_a_violation(&mut correct) {
+        if self.avoids_any_violation(&mut correct) {
             return;
         }
 
@@ -135,7 +138,7 @@ impl Investigation<'_> {
 
     /// Plays the `correct` protocol's run. Returns whether any property still holds at the time at which the original
     /// run violated it.
-    fn outlasts_a_violation(&self, correct: &mut World) -> bool {
+    fn avoids_any_violation(&self, correct: &mut World) -> bool {
         let mut violations: Vec<_> =
             self.violated.iter().map(|property| (self.violation_time(property), property.name)).collect();
         violations.sort_unstable();
@@ -173,6 +176,7 @@ fn suspects(world: &World, properties: &[&str]) -> Vec<Culprit> {
 
     // The broad assumptions come last, because they subsume others: any timing fault breaks synchrony and can make a
     // message late, and losing a disk involves a restart.
+    // In order, they say that the network is synchronous, that no node restarts, and that no message misses its round.
     let broad = [DeltaIsTold, CrashStop, WithinItsRound];
     let specific = Assumption::names().map(|(assumption, _)| assumption).filter(|other| !broad.contains(other));
     for assumption in specific.chain(broad) {

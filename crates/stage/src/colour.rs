@@ -43,7 +43,7 @@ pub fn colour(command: Command, values: &Values) -> Option<u8> {
     if command.is_noop() || command.value.membership().is_some() {
         return None;
     }
-    if command.client.0 < FIRST_ONE_SHOT {
+    if is_from_workload(command) {
         return Some((command.client.0 % COLOURS) as u8);
     }
     let name = name(command, values);
@@ -51,6 +51,11 @@ pub fn colour(command: Command, values: &Values) -> Option<u8> {
         return Some(ASSIGNMENT_COLOURS[command.client.0 as usize % ASSIGNMENT_COLOURS.len()]);
     }
     Some(of_text(&name))
+}
+
+/// Returns whether a command comes from one of the simulated clients that send numbered commands: "a1", "a2" and so on.
+fn is_from_workload(command: Command) -> bool {
+    command.client.0 < FIRST_ONE_SHOT
 }
 
 /// Returns the colour of a value by its name.
@@ -99,7 +104,7 @@ pub fn name(command: Command, values: &Values) -> String {
         Some(Op::Write(Some(key), value)) => format!("{} = {}", values.show(*key), operand(*value, values)),
         _ => values.show(command.value),
     };
-    let is_numbered = command.client.0 < FIRST_ONE_SHOT && !text.contains(' ');
+    let is_numbered = is_from_workload(command) && !text.contains(' ');
     if is_numbered { text.to_ascii_uppercase() } else { text }
 }
 

@@ -2,6 +2,9 @@
 //!
 //! Playback starts ("opens") shortly before that moment. Until it has passed, the headline above the nodes shows the
 //! author's hint on what to watch.
+//!
+//! The hint is the scenario's `watch` text. A headline has a `title`, and below it a `lead`: an emphasised sentence
+//! followed by ordinary text.
 
 use crate::claims::{Claim, LogClaim};
 use crate::headline::Headline;

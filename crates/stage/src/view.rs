@@ -127,6 +127,7 @@ impl View {
         let mut headline =
             Headline::of(session, &perspective, &cluster, &logs, &picture, diagnosis, violation.as_ref());
         if is_global {
+            // A titled scenario supplies the headline, with its author's hint around the moment that it demonstrates.
             let show_hint = emphasis.show_hint && moment::lasts(session, displayed_time);
             moment::introduce_with(&mut headline, session, show_hint);
         }

@@ -164,6 +164,7 @@ impl Algorithm {
         let code = scenario.protocol.pseudocode()?;
         let mut explanation = event.and_then(|event| session.explain(event));
         let mut setup = scenario.setup();
+        // Both a struck-out line and the reasons for a step would reveal the missing rule.
         if access == Access::Concealed {
             setup.variant = CORRECT;
             explanation.iter_mut().for_each(|explanation| explanation.reasons.clear());
@@ -172,6 +173,7 @@ impl Algorithm {
             explanation.iter().flat_map(|explanation| &explanation.reasons).any(|reason| line.has(reason.rule))
         };
 
+        // The lines are numbered in display order. Lines that do not apply to this run's settings get no number.
         let mut ordered = code.all_blocks();
         ordered.sort_by_key(|block| display_rank(&block.part));
 

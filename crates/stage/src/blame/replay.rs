@@ -1,4 +1,8 @@
 //! Replays a run with some suspected causes of its violation removed, to test whether they are responsible.
+//!
+//! A broken assumption is removed by undoing everything that can break it. For reliable links, for example, the loss
+//! rate becomes 0, and all partitions, cuts and dropped messages are deleted. The `forbids_*` predicates say which
+//! kinds of fault an assumption rules out.
 
 use super::Culprit;
 use consensus_engine::properties::Assumption::{self, *};
@@ -32,12 +36,13 @@ pub(super) fn without(original: &Recording, culprits: &[Culprit]) -> Option<Worl
 /// Returns the initial state of the run that [`without`] replays.
 pub(super) fn start_without(original: &Recording, culprits: &[Culprit]) -> Option<World> {
     let mut recording = original.clone();
+    // The script's assertions describe the original run, and a failed one would end the replay early.
     retain_actions(&mut recording, |action| !matches!(action, Action::Step(Verb::Expect { .. })));
     for culprit in culprits {
         match culprit {
             Culprit::MissingRule(_) => recording.scenario.variant = "correct",
             Culprit::Liars(_) => limit_byzantine_nodes(&mut recording.scenario),
-            Culprit::Broken(assumption, _) => restore(&mut recording, *assumption),
+            Culprit::Broken(assumption, _) => restore_assumption(&mut recording, *assumption),
             // This cause is determined after the replays, so it never needs to be removed.
             Culprit::Timing(_) => {}
         }
@@ -55,13 +60,15 @@ fn limit_byzantine_nodes(scenario: &mut Scenario) {
 }
 
 /// Removes the settings and faults that break `assumption` from a recording.
-fn restore(recording: &mut Recording, assumption: Assumption) {
+fn restore_assumption(recording: &mut Recording, assumption: Assumption) {
     let Scenario { protocol, nodes, settings, .. } = &recording.scenario;
     let tolerated_crashes = protocol.faults(usize::from(*nodes), settings).unwrap_or(0);
     restore_settings(&mut recording.scenario, assumption);
     remove_faults(recording, assumption, tolerated_crashes);
 }
 
+/// Returns whether the assumption needs the whole synchronous model: that the protocol knows the delay bound Δ
+/// (`DeltaIsTold`), or that each message arrives within its round.
 fn requires_synchrony(assumption: Assumption) -> bool {
     matches!(assumption, DeltaIsTold | WithinItsRound)
 }

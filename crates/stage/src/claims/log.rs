@@ -81,7 +81,8 @@ pub enum LogClaim {
 impl LogClaim {
     pub(super) fn sentence(&self, protocol: &ProtocolInfo) -> String {
         let (leader_word, epoch_word) = (protocol.leader_word(), protocol.epoch_word());
-        let all_vote = registry::model(protocol).all_to_all;
+        // As in PBFT, where the replicas exchange votes instead of acknowledging to the leader.
+        let replicas_vote_all_to_all = registry::model(protocol).all_to_all;
         let has_views = epoch_word == "view";
         match *self {
             LogClaim::Opening(1) => "One node, one log.".to_owned(),
@@ -120,7 +121,7 @@ impl LogClaim {
             LogClaim::CommitRule(QuorumSize { members: 1, .. }) => {
                 "It is a quorum by itself, so it commits each command alone.".to_owned()
             }
-            LogClaim::CommitRule(quorum) if all_vote => {
+            LogClaim::CommitRule(quorum) if replicas_vote_all_to_all => {
                 format!("It numbers each command. The replicas vote twice, and each vote needs {}.", quorum.words())
             }
             LogClaim::CommitRule(quorum) => {
@@ -138,7 +139,7 @@ impl LogClaim {
             LogClaim::Elections(times) => {
                 format!("{} followed.", upper(&count(times, "re-election has", "re-elections have")))
             }
-            LogClaim::TimeoutRule if all_vote => {
+            LogClaim::TimeoutRule if replicas_vote_all_to_all => {
                 "A backup that waits too long for a command suspects the primary, and calls for the next view."
                     .to_owned()
             }

@@ -104,6 +104,7 @@ impl JudgedHistory {
         JudgedHistory { why, ..judged }
     }
 
+    /// Builds the view from the search's `witness`, the evidence for its verdict.
     fn from_witness(judge: &Judge<History>, witness: Witness) -> JudgedHistory {
         let history = judge.history();
         let conflict = explain_conflict(judge, witness);
@@ -185,6 +186,7 @@ fn to_operation(record: Record<'_>) -> Operation {
         Kind::Ok if matches!(record.effect, Effect::Cas { mismatch: true, .. }) => Outcome::Failed,
         Kind::Ok => Outcome::Confirmed,
         Kind::Fail => Outcome::Failed,
+        // In Jepsen, `info` means that the outcome is unknown. A bare `invoke` has no response at all.
         Kind::Info | Kind::Invoke => Outcome::Unknown,
     };
     let request = match &record.effect {

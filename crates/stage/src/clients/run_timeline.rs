@@ -37,10 +37,12 @@ impl Clients {
         let look_up = |indexes: &[usize]| Vec::from_iter(indexes.iter().filter_map(|index| history.get(*index)));
         let is_log = run::is_log(world);
         let conflict = if is_log { cache.get(session) } else { None };
+        // Both index into `history`: the operations that contradict each other, and the best attempt to order them.
         let ConflictIndexes { conflicting, order } = conflict.cloned().unwrap_or_default();
         let naming = Naming::of(world, &look_up(&conflicting));
         let selected = select_operations(world, &conflicting);
 
+        // The axis shortens idle periods, so simulated times must be converted to axis times.
         let axis = TimeAxis::new(&selected, now);
         let axis_now = axis.convert(now);
         let oldest = oldest_to_show(world, &selected, &conflicting, capacity);
@@ -53,6 +55,7 @@ impl Clients {
         };
         let mut operations = convert_all(&selected);
         operations.retain(|operation| operation.to.is_none_or(|to| to > from));
+        // `Possible` means linearizable, and `Impossible` means not linearizable. Only replicated logs are checked.
         let answers = if !is_log {
             Answers::NoData
         } else if conflict.is_some() {

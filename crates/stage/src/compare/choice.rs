@@ -102,6 +102,7 @@ impl FaultChoice {
             ..setup::scenario_in_model(original.protocol, model, original.nodes, original.seed)
         };
         setup::liars::remove(&mut scenario);
+        // The default script holds the network model's late messages, which only `Unstable` needs.
         if self != Self::Unstable {
             scenario.script.clear();
         }
@@ -114,6 +115,7 @@ impl FaultChoice {
             }
             Self::Adversary => setup::insert_step(&mut scenario, FAULT_START_US, Verb::StartAdversary),
             Self::Liar => {
+                // Simulate the start of the run, to find out which node leads.
                 let mut session = Session::try_new(scenario)?;
                 session.advance(OPENING_US);
                 return Ok(setup::liars::try_with_lying_leader(&session)?);

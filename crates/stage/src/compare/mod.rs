@@ -218,10 +218,13 @@ impl Comparing {
         for _ in 0..events {
             let has_ended = !run.world.step() || run.world.now() >= span;
             let now = if has_ended { span } else { run.world.now() };
-            if run.observer.is_some() && run.world.monitor().violated().is_some() {
+            let is_drawn = run.observer.is_some();
+            if is_drawn && run.world.monitor().violated().is_some() {
                 self.violations[run.bar].get_or_insert(now);
             }
-            if run.world.frontier() > run.committed || has_ended {
+            // Each commit ends an interval without progress. A long interval is recorded as a stall.
+            let has_new_commit = run.world.frontier() > run.committed;
+            if has_new_commit || has_ended {
                 let stall = run.close_interval(now);
                 self.stalls[run.bar].extend(stall);
             } else if let Some(observer) = &mut run.observer {
@@ -242,7 +245,7 @@ impl Comparing {
             scenario = byzantine::moved_to_leader(scenario, leader);
         }
         // Only a bar's first run is drawn, so only that run needs a trace and property checks.
-        let is_drawn = self.comparison.bars[bar].still.is_empty();
+        let is_drawn = self.comparison.bars[bar].awaits_first_run();
         if is_drawn {
             self.comparison.bars[bar].scenario = Rc::new(scenario.clone());
         }
@@ -259,7 +262,7 @@ impl Comparing {
         let Some(run) = self.active.take() else { return };
         let span = self.comparison.span;
         let bar = &mut self.comparison.bars[run.bar];
-        let is_drawn = bar.still.is_empty();
+        let is_drawn = bar.awaits_first_run();
         bar.still.push(run.gaps.iter().map(|(from, to)| to - from).sum());
         if !is_drawn {
             return;
@@ -274,6 +277,11 @@ impl Comparing {
 }
 
 impl Bar {
+    /// Returns whether none of its runs has finished yet.
+    fn awaits_first_run(&self) -> bool {
+        self.still.is_empty()
+    }
+
     /// Returns the periods before `span` µs in which this bar's network is unstable or an adversary is active.
     pub fn network_faults(&self, span: u64) -> Vec<Fault> {
         faults::of_network(&self.scenario, span)

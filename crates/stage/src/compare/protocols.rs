@@ -68,6 +68,8 @@ fn adapt(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario
 ///
 /// The substitute is the highest-numbered node that is still up and that no step mentions, or else the last node.
 /// Node 0 is reserved, because the role "follower" resolves to it when no node leads.
+///
+/// With five nodes, "crash the leader, crash the leader, restart the leader" becomes "crash n4, crash n3, restart n3".
 fn substitute_leader(scenario: &mut Scenario) {
     let is_mentioned = |node: NodeId| scenario.script.iter().any(|step| mentions(&step.verb, node));
     let substitutes: Vec<NodeId> = (1..scenario.nodes).rev().map(NodeId).filter(|node| !is_mentioned(*node)).collect();

@@ -1,5 +1,8 @@
 //! Explains the stalls in a comparison of runs. While a run commits nothing, an observer polls it for the reason, and
 //! divides the stall into *spells*: intervals with a single reason. Times are in µs.
+//!
+//! For example, a stall after the leader crashes may have a `NoLeader` spell during the election, and then an
+//! `Uncommitted` spell while the new leader replicates its entries.
 
 use crate::state::run;
 use consensus_engine::diagnosis::diagnose;
@@ -65,7 +68,8 @@ impl Reason {
         if let Some(diagnosis) = diagnose(world).filter(|cause| cause.stuck) {
             return Reason::Stuck(diagnosis.why);
         }
-        if world.is_held_up() {
+        let is_adversary_active = world.is_held_up();
+        if is_adversary_active {
             return Reason::Adversary;
         }
         let summary = |node| Some((node, world.cluster().summary(node)?));

@@ -103,6 +103,7 @@ impl Messages {
 /// Describes one message. `slot` is the index at which the simulation stores its contents.
 fn describe_message(world: &World, now_us: u64, slot: u32, flight: &InFlight) -> MessageLine {
     let protocol = world.scenario().protocol;
+    // `Sent` gathers the message's contents and context. If the protocol has no wording for it, a generic one is used.
     let sent = Sent::of(world, slot, flight);
     let description = (protocols::view(protocol).message)(&sent).unwrap_or_else(|| neutral::message(&sent));
     let fields = world.cluster().message_fields(slot, &|value| name_value(value, world));
@@ -128,6 +129,7 @@ fn describe_field(sent: &Sent<'_>, slot: u32, name: &str, text: String) -> Field
     let world = sent.world;
     let (label, kind) = (protocols::view(world.scenario().protocol).field)(name).unwrap_or(("", FieldKind::Plain));
     let carried = &sent.contents.commands;
+    // A `Place` is a log index with its command. Indexes start at 1, so 0 means that there is none.
     let describe_index = |index: Place| if index.position == 0 { words::NONE.to_owned() } else { index.words(world) };
     let mut field = Field { label, value: String::new(), commands: Vec::new(), paper: format!("{name} = {text}") };
     field.value = match kind {

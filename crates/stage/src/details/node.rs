@@ -130,6 +130,7 @@ fn variables(world: &World, previous_world: Option<&World>, id: NodeId) -> (Vec<
         let changed = old_field.is_some_and(|old| old.value != field.value);
 
         let datum = data.iter().find(|(name, _)| *name == field.name).map(|(_, datum)| datum.clone());
+        // Prefer the protocol's sentence about this particular value to its general definition of the variable.
         let custom_sentence =
             datum.as_ref().and_then(|datum| (protocol_view.variable)(field.name, datum, &Subject { world, id }));
         let sentence = custom_sentence.or_else(|| {
@@ -160,6 +161,7 @@ fn timer_name(world: &World, timer: u8) -> &'static str {
 }
 
 fn pending_timer(world: &World, id: NodeId, timer: u8, fires_at: u64) -> PendingTimer {
+    // A countdown would mislead if the user controls the order of events, or if the node is paused.
     let fires_on_time = !world.network().manual() && !world.paused(id);
     let mut pending = PendingTimer {
         name: timer_name(world, timer),

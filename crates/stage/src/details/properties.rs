@@ -72,6 +72,10 @@ impl Properties {
 }
 
 /// Returns the broken assumptions, ordered by the event that broke them.
+///
+/// The simulation reports them in five ways, which are merged here: its ledger of broken assumptions, a fault that
+/// suspends the timing bounds, timing settings that do not guarantee progress, too many Byzantine nodes ("liars"), and
+/// the lack of an honest quorum.
 fn broken_assumptions(world: &World) -> Vec<BrokenAssumption> {
     let recorded = world.ledger().broken().iter();
     let mut broken: Vec<_> = recorded

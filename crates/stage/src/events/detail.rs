@@ -44,6 +44,9 @@ impl EventDetail {
 
 /// Computes [`EventDetail::quorum`] for event `number`. Returns `None` if the event commits nothing, or if the protocol
 /// uses no majorities or is written in JavaScript.
+///
+/// The quorum is reconstructed from the trace. If n0 commits entry 5, then n1 belongs to it if n1's log held that entry
+/// when n1 sent the newest message that n0 has received from it.
 fn quorum(session: &Session, number: u32) -> Option<(NodeSet, Vec<u32>)> {
     let protocol = session.scenario().protocol;
     if !protocol.liveness_condition.majority() || crate::state::origin::is_script(protocol) {

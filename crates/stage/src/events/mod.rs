@@ -95,6 +95,7 @@ fn describe_event(world: &World, number: u32) -> Option<String> {
         // The list is narrow, so an arrival shows only the sender, the receiver and the message type.
         EventKind::Arrive => {
             let protocol = world.scenario().protocol;
+            // In an arrival, `aux` is the index of the message type, and `data` is the ID of the message.
             let kind = &protocol.message_kinds()[usize::from(event.aux)];
             let positive = trace.messages.get(event.data as usize).is_none_or(|message| message.positive);
             let is_vote = protocols::is_vote(protocol, kind).unwrap_or_else(|| neutral::is_named_as_vote(kind));
@@ -102,13 +103,16 @@ fn describe_event(world: &World, number: u32) -> Option<String> {
         }
         _ => describe(world, event),
     };
-    if event.kind == EventKind::Ask {
+    let is_client_request = event.kind == EventKind::Ask;
+    if is_client_request {
         let history = world.clients().history();
+        // `invoked` holds the time and the event number of the request.
         let index = history.partition_point(|operation| operation.invoked.1 < number);
         if let Some(operation) = history.get(index).filter(|operation| operation.invoked.1 == number) {
             text += &details::words::with_command(&colour::name(operation.command, world.values()));
         }
     }
+    // The outcome comes first, as in "B4 is committed: ".
     let prefix: String = Outcome::of(world, number).into_iter().map(|outcome| outcome.words(world)).collect();
     Some(prefix + &text)
 }

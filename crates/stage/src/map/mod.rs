@@ -13,6 +13,9 @@
 //! - **The adversary** starts at 2.2 s, or at once for a single decision.
 //! - **A Byzantine leader** (a *liar* in the API) equivocates from 2.16 s on. Its column has no crash, and its curves
 //!   and verdicts count only honest nodes.
+//!
+//! A [`Cell`] names a protocol and a network model. A [`Trial`] adds the adversary or the Byzantine leader, and a
+//! [`Run`] is the result of a trial for one seed.
 
 mod example;
 mod released_words;

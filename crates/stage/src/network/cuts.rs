@@ -1,4 +1,8 @@
 //! Builds the script steps that isolate a single node or reconnect it, while preserving all other partitions and cuts.
+//!
+//! The network blocks messages in two independent ways. A *partition* divides the nodes into groups (`is_parted`), and
+//! replaces the previous partition. A *cut* blocks one link (`is_cut`) until a `Join` step repairs it. `Heal` ends
+//! both.
 
 use crate::state::run;
 use consensus_engine::protocol::{NodeId, NodeSet};

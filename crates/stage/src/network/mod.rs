@@ -1,5 +1,8 @@
 //! Computes what the page shows about the network: recent message delays, the nodes' clocks, and the animation of late
 //! messages. Δ is the network model's bound on delays, and a parameter `shown` is the displayed simulation time in µs.
+//!
+//! A message is *late* if it will take longer than the network's `late_after` threshold, which is Δ if the model has
+//! one. It becomes *overdue* once it has been in flight for that long.
 
 pub mod cuts;
 pub(crate) mod models;
@@ -162,7 +165,8 @@ pub fn least_pace(world: &World) -> f64 {
     if has_late_delays && world.is_unstable() {
         return ALL_LATE_SPEEDUP;
     }
-    if world.is_held_up() {
+    let is_adversary_active = world.is_held_up();
+    if is_adversary_active {
         if world.scenario().protocol.is_leaderless_log() {
             return LEADERLESS_SPEEDUP;
         }

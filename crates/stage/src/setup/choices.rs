@@ -2,6 +2,10 @@
 //! the three preserves the other two and, where possible, the scripted faults.
 //!
 //! A scenario's *opening time* (`opens_at_us`) is the simulated time at which playback starts.
+//!
+//! Each choice starts from the default scenario for the new combination, and copies what still applies from the old
+//! scenario. Most then add *late messages*: a period of delays beyond the timeouts, which shows how the network model
+//! differs from a synchronous one.
 
 use super::networks::{LateMessages, faults, opens_at, provoke_disagreement, round_down_to_ms, set_late_messages};
 use super::{OPENING_US, Promise, Safety, paced_for_viewing};

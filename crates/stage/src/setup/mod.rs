@@ -60,6 +60,7 @@ pub fn paced_for_viewing(mut scenario: Scenario) -> Scenario {
     if let Some(clients) = &mut scenario.clients {
         clients.think_us = THINK_US;
         clients.timeout_us = TIMEOUT_US;
+        // Unless it is redirected, a client tries every node before it tries one again.
         clients.asks_all = true;
     }
     // Rename the proposed values, because a value that is named after a colour is drawn in that colour.

@@ -74,6 +74,7 @@ impl Evidence {
         let epoch = |node: &Node| (node.up() && !epoch_word.is_empty()).then_some(Fact::Epoch(node.epoch));
         let facts = cluster.nodes.iter().map(|node| Vec::from_iter(epoch(node))).collect();
         let mut evidence = Evidence { facts, epoch_word, ..Evidence::default() };
+        // Only the global view shows more than epochs, since a node cannot see its peers' disks, timers or links.
         if cluster.perspective.is_none() {
             if has_elections {
                 evidence.add_disks_and_votes(world, cluster);
@@ -187,14 +188,15 @@ impl Evidence {
             Status::Asks => cluster.side(*node).enough,
             status => status == Status::Follows,
         });
-        let is_for_election = |purpose| matches!(purpose, Purpose::AskToLead | Purpose::Support);
-        if timeouts.is_empty() || flights(world).any(|message| is_for_election(message.contents.purpose)) {
+        let is_vote_request_or_vote = |purpose| matches!(purpose, Purpose::AskToLead | Purpose::Support);
+        if timeouts.is_empty() || flights(world).any(|message| is_vote_request_or_vote(message.contents.purpose)) {
             return;
         }
         for &(node, left) in &timeouts {
             let side = cluster.side(node);
             let mut rivals = timeouts.iter().filter(|(other, _)| *other != node && side.nodes.contains(*other));
-            let is_first = side.enough && rivals.all(|(_, other_left)| *other_left > left);
+            let has_quorum = side.enough;
+            let is_first = has_quorum && rivals.all(|(_, other_left)| *other_left > left);
             self.add(node, Some(Fact::Timeout { left, is_first }));
         }
     }
@@ -247,7 +249,8 @@ fn entry_epochs_differ(world: &World, cluster: &Cluster) -> bool {
     let leader_epoch = cluster.leaders().first().map_or(0, |leader| leader.epoch);
     logs().any(|(node, log)| {
         let oldest_recent = log.last.saturating_sub(RECENT_ENTRIES).max(log.first);
-        let first_uncommitted = world.frontier() + 1;
+        let last_committed = world.frontier();
+        let first_uncommitted = last_committed + 1;
         epoch(node, oldest_recent).is_some_and(|entry_epoch| entry_epoch < newest)
             || epoch(node, first_uncommitted).is_some_and(|entry_epoch| entry_epoch < leader_epoch)
     })

@@ -44,6 +44,16 @@ pub struct Inboxes {
 }
 
 impl Inboxes {
+    /// Returns whether a beat (one narrated step of the run) is being shown.
+    pub(crate) fn is_narrating(&self) -> bool {
+        self.told
+    }
+
+    /// Returns whether a lesson asks what the moving messages will do.
+    pub(crate) fn has_lesson_question(&self) -> bool {
+        self.asked
+    }
+
     /// Returns whether the inboxes are moved away from their nodes, so that the paths of the messages under discussion
     /// can reach the nodes.
     pub(crate) fn are_detached(&self) -> bool {

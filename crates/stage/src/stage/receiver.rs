@@ -3,6 +3,9 @@
 //! received.
 //!
 //! The choice differs between normal playback and a *beat*, which is one narrated step of a run.
+//!
+//! For example, if each of five nodes sends a vote to the other four, only the four votes to n0 are drawn, instead of
+//! all twenty.
 
 use super::scene::Scene;
 use crate::beats::{Beat, BeatMessage, Fate};
@@ -106,6 +109,7 @@ fn many_to_many_kinds(world: &World, moving: &[(Flight<'_>, f64)]) -> Vec<u8> {
         senders.len().min(receivers.len()) > MAX_BROADCASTS
     };
     let is_filtered = |kind: &u8| {
+        // A `Call` starts an election, and the other nodes join it by broadcasting the same kind of message.
         let is_election_call = narration.part(run::message_kind(world, *kind).name) == Some(Part::Call);
         is_all_to_all(world, *kind)
             || (is_election_call && nodes * (nodes - 1) > MAX_DRAWN_MESSAGES)

@@ -189,6 +189,9 @@ impl Traffic {
     }
 
     /// Puts the waiting messages into the inboxes. Returns the other messages, each with its progress from 0 to 1.
+    ///
+    /// A message waits if it is *held* until the user, a script or an adversary delivers it, if it is overdue, or if it
+    /// has reached a paused node.
     fn fill_inboxes<'a>(
         &mut self,
         scene: &Scene<'a>,
@@ -199,7 +202,9 @@ impl Traffic {
         let network = world.network();
         let scripted = world.scripted() && world.interventions().is_empty();
         let by_hand = network.manual() && !network.adversarial() && !scripted;
-        let expected = network.manual() || network.lateness().is_some() || world.is_held_up();
+        let has_late_messages = network.lateness().is_some();
+        let is_adversary_active = world.is_held_up();
+        let expected = network.manual() || has_late_messages || is_adversary_active;
         self.inboxes = Inboxes { by_hand, expected, told: telling.beat.is_some(), ..Inboxes::default() };
         let is_in_beat =
             |id: u32| telling.beat.is_some_and(|beat| beat.messages.iter().any(|message| message.id == id));
@@ -247,6 +252,7 @@ impl Traffic {
         let progress = telling.progress;
         self.highlighted = beat.nodes;
         self.still = true;
+        // Once the replies have arrived, show how many nodes support the requester.
         let support = if progress >= 1.0 { beat.support } else { None };
         self.inboxes.tally = support.map(|support| (support.node, support.from.len(), support.need));
         let mut messages: Vec<_> = beat.messages.iter().filter(|message| message.from != message.to).collect();
@@ -298,6 +304,9 @@ impl Traffic {
     }
 
     /// Adds the moving messages during normal playback.
+    ///
+    /// The more messages move, the less detail each gets: first the paths lose their emphasis, then repeated messages
+    /// become plain arrowheads, and finally all do. A message without an effect is always an arrowhead.
     fn add_in_flight(
         &mut self,
         scene: &Scene<'_>,
@@ -427,6 +436,8 @@ pub(super) fn recently_blocked<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (u
 fn flight_progress(scene: &Scene<'_>, flight: &InFlight) -> f64 {
     let world = scene.session.world();
     let age = scene.shown.saturating_sub(flight.sent_at) as f64;
+    // Under an adversarial scheduler, `on_way` gives the progress of all messages sent from the event `since` on, and
+    // older messages are already at their receivers.
     match scene.on_way {
         Some((since, progress)) if flight.sent >= since => progress.clamp(0.0, 1.0),
         _ if world.network().adversarial() => 1.0,

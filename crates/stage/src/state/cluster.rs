@@ -153,6 +153,7 @@ impl Cluster {
     /// Returns whether all nodes have the same role, so that none of them will ever lead.
     #[doc(hidden)]
     pub fn has_no_roles(&self) -> bool {
+        // Leaderless protocols call every node "node", and a node that is down has no role.
         self.nodes.iter().all(|node| ["", "node"].contains(&node.role))
     }
 
@@ -217,6 +218,7 @@ fn node_snapshot(perspective: &Perspective<'_>, id: NodeId, shown: u64) -> Node 
         },
         epoch: summary.as_ref().map_or(0, |summary| summary.epoch),
         slow_ms: slow_us / MICROS_PER_MS,
+        // A restart resets the commit index: the node has entries and no commits, although the cluster has commits.
         restarted: summary.as_ref().is_some_and(|summary| summary.last > 0 && summary.committed == 0)
             && world.frontier() > 1
             && run::faults(world).any(|(_, fault)| fault.node == id && fault.kind == EventKind::Crash),

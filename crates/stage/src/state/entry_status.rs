@@ -108,6 +108,9 @@ impl<'a> ClusterLogs<'a> {
 
     /// Returns whether a log differs from the chosen entries before `index`, in a protocol whose entries depend on
     /// earlier ones.
+    ///
+    /// In Raft, for example, if a follower's entry 5 conflicts with the chosen entry 5, its entry 6 will be overwritten
+    /// too, even though nothing is chosen at index 6 yet.
     fn has_diverged_before(&self, log: &NodeLog<'_>, index: u64) -> bool {
         let depends_on_prefix =
             self.identity == Identity::EpochAndCommand && !is_script(self.world.scenario().protocol);

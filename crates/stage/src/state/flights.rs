@@ -1,5 +1,8 @@
 //! Classifies the in-flight messages by whether they carry new information. Playback uses this to fast-forward through
 //! heartbeats and retransmissions, and to step to the next interesting message.
+//!
+//! A message is compared with what its receiver has, and with the older messages on its link. If n0 sends entry 5 to n1
+//! twice, only the first copy is new, although the second may still bring a higher commit index.
 
 use crate::state::run;
 use consensus_engine::protocol::{Command, Contents, NodeId, NodeRole, Problem, Purpose};
@@ -49,6 +52,7 @@ pub fn flights<'a>(world: &'a World) -> impl Iterator<Item = Flight<'a>> {
         // Commands are sent again until they are acknowledged.
         let is_repeat = last_index > 0 && (last_index <= link.last_sent || receiver_has(world, flight, last_index));
         let advances_commit = contents.confirmed > commit_indexes[flight.to.index()].max(link.commit_index);
+        // `Alive` is a heartbeat, `Store` carries entries, and `Confirm` only announces a commit.
         let news = match contents.purpose {
             Purpose::Alive if !advances_commit => News::No,
             Purpose::Store if is_repeat && !advances_commit => News::No,
@@ -97,7 +101,8 @@ pub fn matters(world: &World, Flight { flight, contents, .. }: &Flight<'_>) -> b
         // Outside an election, a rejection only makes the leader retransmit.
         return false;
     }
-    contents.epoch == 0 || contents.epoch >= receiver.epoch
+    let has_no_epoch = contents.epoch == 0;
+    has_no_epoch || contents.epoch >= receiver.epoch
 }
 
 /// Returns whether a message of a broadcast is a copy of one that its receiver has delivered.

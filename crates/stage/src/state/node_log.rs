@@ -11,8 +11,8 @@ use consensus_engine::simulation::World;
 use indexmap::IndexSet;
 use std::collections::BTreeMap;
 
-/// The number of executed entries that are read from the disk of a crashed node, for their epochs.
-const EXECUTED_ON_DISK: u64 = 100;
+/// The number of delivered entries that are read from the disk of a crashed node, for their epochs.
+const MAX_DELIVERED_FROM_DISK: u64 = 100;
 
 /// Read-only access to the log of one node, for any protocol.
 pub struct NodeLog<'a> {
@@ -25,7 +25,7 @@ pub struct NodeLog<'a> {
     pub committed: u64,
     /// The commands up to this index are taken from the node's deliveries. It is 0 for a user-written protocol that
     /// exposes a log, so that only that log is shown.
-    executed: u64,
+    reconstructed_up_to: u64,
     /// The entries outside the in-memory log, by index: those that the protocol retains separately, or those on disk
     /// while the node is down.
     extra_entries: BTreeMap<u64, LogEntry>,
@@ -36,19 +36,21 @@ impl<'a> NodeLog<'a> {
     pub fn of(world: &'a World, id: NodeId) -> Option<NodeLog<'a>> {
         let summary = world.cluster().summary(id);
         let is_down = summary.is_none() && world.started(id);
+        // Such a protocol, like Viewstamped Replication, recovers its log from the other nodes after a crash.
         let is_diskless = world.scenario().protocol.liveness_condition == LivenessCondition::RecoveredMajority;
         if is_down && is_diskless {
             return None;
         }
-        let executed = if consensus_workbench::shows_log(world, id) { 0 } else { world.application(id).position };
+        let reconstructed_up_to =
+            if consensus_workbench::shows_log(world, id) { 0 } else { world.application(id).position };
         let extra_entries = if is_down {
-            world.cluster().log_on_disk(id, executed.saturating_sub(EXECUTED_ON_DISK))
+            world.cluster().log_on_disk(id, reconstructed_up_to.saturating_sub(MAX_DELIVERED_FROM_DISK))
         } else {
             world.cluster().retained_entries(id).into_iter().collect()
         };
         let last_extra = extra_entries.last_key_value().map_or(0, |(index, _)| *index);
-        let last = summary.as_ref().map_or(0, |summary| summary.last).max(last_extra).max(executed);
-        let mut log = NodeLog { id, world, last, committed: executed, executed, extra_entries };
+        let last = summary.as_ref().map_or(0, |summary| summary.last).max(last_extra).max(reconstructed_up_to);
+        let mut log = NodeLog { id, world, last, committed: reconstructed_up_to, reconstructed_up_to, extra_entries };
         let commit_index = summary.map_or(0, |summary| log.commit_index(&summary));
         log.committed = log.last_delivered().max(commit_index);
         Some(log)
@@ -56,8 +58,11 @@ impl<'a> NodeLog<'a> {
 
     /// Returns the last index up to which the log holds what the node has delivered.
     fn last_delivered(&self) -> u64 {
-        let later = self.executed + 1..=self.world.application(self.id).position;
-        later.take_while(|index| self.delivered(*index) == self.command(*index)).last().unwrap_or(self.executed)
+        let later = self.reconstructed_up_to + 1..=self.world.application(self.id).position;
+        later
+            .take_while(|index| self.delivered(*index) == self.command(*index))
+            .last()
+            .unwrap_or(self.reconstructed_up_to)
     }
 
     /// Returns the commit index that the node reports, capped where the report cannot be trusted.
@@ -70,7 +75,8 @@ impl<'a> NodeLog<'a> {
         }
         // A node counts its own copy before the disk write finishes, so a crash could still lose the entry.
         let is_single_member = is_log(world) && world.members().len() == 1;
-        if world.writing(self.id) && (is_single_member || has_chosen_step(world.scenario().protocol)) {
+        let tracks_chosen_entries = has_chosen_step(world.scenario().protocol);
+        if world.writing(self.id) && (is_single_member || tracks_chosen_entries) {
             return claimed.min(world.last_chosen());
         }
         claimed
@@ -88,8 +94,8 @@ impl<'a> NodeLog<'a> {
     /// Returns the entry at an index. Its epoch is 0 if that is no longer known.
     pub fn entry(&self, index: u64) -> Option<LogEntry> {
         let stored = self.world.cluster().log_entry(self.id, index).or_else(|| self.extra_entries.get(&index).copied());
-        let executed = if index <= self.executed { self.delivered(index) } else { None };
-        let Some(command) = executed else { return stored };
+        let delivered = if index <= self.reconstructed_up_to { self.delivered(index) } else { None };
+        let Some(command) = delivered else { return stored };
         // The stored entry may have been compacted into a snapshot, or overwritten by a deliberately broken protocol.
         let has_command = |entry: &LogEntry| entry.command == command;
         let original = stored.filter(has_command).or_else(|| self.world.chosen_entry(index).filter(has_command));
@@ -99,7 +105,8 @@ impl<'a> NodeLog<'a> {
     /// Returns the number of clients' commands in the log. A retried command counts once.
     pub fn command_count(&self) -> u64 {
         let mut application = self.world.application(self.id).clone();
-        if self.executed < application.position {
+        // A user-written protocol's own log may differ from its deliveries, so count the log itself.
+        if self.reconstructed_up_to < application.position {
             let commands = (1..=self.last).filter_map(|index| self.command(index));
             return commands.filter(|command| !command.is_noop()).collect::<IndexSet<_>>().len() as u64;
         }

@@ -84,6 +84,9 @@ fn summarize(branch: &Branch, branches: &[Branch]) -> BranchLine {
 }
 
 /// Returns the index of the branch that `branch` forked from, and the time of the fork in µs.
+///
+/// If branch 1 forks from branch 0 at event 80, and the user rewinds it to event 50 and forks again, the new branch is
+/// shown as a fork of branch 0.
 fn fork_point(branch: &Branch, branches: &[Branch]) -> Option<(usize, u64)> {
     let (mut ancestor, fork_event) = branch.parent?;
     let parent_events = &branches.get(ancestor)?.head().trace().events;

@@ -1,5 +1,8 @@
 //! Computes the timeline's progress chart ([`Story`]): the number of committed commands over time, with markers for
 //! elections and faults, and the intervals in which the network was unstable. All times are in µs.
+//!
+//! The chart is built from the trace's *milestones*: its elections, commits, faults and violations. It extends to the
+//! *head*, the newest simulated state, which is later than the displayed state if the user has stepped back.
 
 use crate::network::subjects::is_about_delays;
 use crate::state::deliveries::delivery;

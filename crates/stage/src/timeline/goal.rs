@@ -38,6 +38,9 @@ const LIVENESS_INTERVAL: u32 = 256;
 impl Goal {
     /// Returns whether the last event has reached the goal. `frontier` is the highest log index that any node had
     /// delivered when playback towards the goal began.
+    ///
+    /// Call it after every event. It runs the expensive check, [`Goal::holds`], only at intervals, so it can report a
+    /// stall or a liveness violation some events late.
     pub fn reached(self, session: &Session, frontier: u64) -> bool {
         let world = session.world();
         match self {

@@ -3,8 +3,11 @@
 //! The rows are grouped by *side*, a set of nodes that a partition leaves connected. Above each group is a horizontal
 //! *band*. It holds the wall that separates the group from the previous one, a note on whether the side has a quorum,
 //! the label of its commit line and the column headings. A band keeps its height while the commit line moves.
+//!
+//! Space is given to labels in the order in which they are added. A label that would overlap an earlier one is
+//! shortened or omitted, except that a warning about a stall replaces the "Committed" label.
 
-use super::content::{Content, NAMED};
+use super::content::Content;
 use super::row::Row;
 use super::sizes::{Room, Sizes, WorkLocation};
 use super::twins;
@@ -128,7 +131,7 @@ impl<'a> Bands<'a> {
 
     fn has_commit_lines(&self) -> bool {
         let content = self.content;
-        let shows_logs = content.problem == Problem::Replication && *content.picture == Picture::Lists;
+        let shows_logs = content.problem == Problem::Replication && content.shows_logs();
         // A leaderless log holds only committed commands. The edge of its pending work serves as the commit line.
         let is_leaderless = content.work.is_some() && content.cluster.has_no_roles();
         shows_logs && !is_leaderless && content.disagreement().is_none()
@@ -141,7 +144,7 @@ impl<'a> Bands<'a> {
         let side = &cluster.sides[side_index];
         // If individual links are cut, each node gets a note on what it can reach instead.
         let has_cut_links = side.nodes.iter().any(|node| cluster.nodes[node.index()].reaches.is_some());
-        if has_cut_links || content.unrolled || content.disagreement().is_some() {
+        if has_cut_links || content.shows_spacetime_diagram() || content.disagreement().is_some() {
             return None;
         }
         let note = SideNote::of(cluster, side, content.problem)?;
@@ -168,17 +171,17 @@ impl<'a> Bands<'a> {
 
     fn part_heights(&self, side: usize) -> BandHeights {
         let content = self.content;
-        let has_label = self.has_commit_lines() && !content.unrolled;
+        let has_label = self.has_commit_lines() && !content.shows_spacetime_diagram();
         // The side's note shares a line with the commit label if it ends before the label's leftmost possible start.
         let min_label_x = Sizes::of(content, self.room, 0.0).list() - text::bold(self.room.font).width(COMMITTED_LABEL);
         let note_needs_line = self
             .side_note(side, 0.0)
             .is_some_and(|note| !has_label || note.area.right() + 3.0 * LABEL_GAP > min_label_x);
         // In a large cluster, the commands are named above their columns instead of in their cells.
-        let has_names =
-            content.cluster.nodes.len() > NAMED && matches!(content.picture, Picture::Lists | Picture::Orders(_));
-        let has_headings =
-            side == 0 && !content.unrolled && (has_names || content.shows_indexes() || self.work_title().is_some());
+        let has_names = content.is_large_cluster() && matches!(content.picture, Picture::Lists | Picture::Orders(_));
+        let has_headings = side == 0
+            && !content.shows_spacetime_diagram()
+            && (has_names || content.shows_indexes() || self.work_title().is_some());
         let line_if = |is_shown: bool| if is_shown { self.line_height() } else { 0.0 };
         BandHeights {
             wall: line_if(side > 0),
@@ -237,7 +240,8 @@ impl<'a> Bands<'a> {
         if side == 0 && self.content.shows_indexes() {
             self.number_columns(headings_y, sizes);
         }
-        if !self.content.unrolled {
+        if !self.content.shows_spacetime_diagram() {
+            // A Byzantine node has two rows (faces 0 and 1), and only the first gets the note.
             for row in rows.iter_mut().filter(|row| row.face == 0) {
                 self.place_reach_note(row, sizes);
             }
@@ -261,6 +265,7 @@ impl<'a> Bands<'a> {
             let labelled = is_first.then_some(side);
             self.commit_lines.push(CommitLine { area, stands_still: line.stands_still, after, labelled });
             if has_label && is_first {
+                // `Holders` counts the replicas of the entry that a leader needs for its next commit.
                 let is_led_from_side = |holders: &&Holders| rows.iter().any(|row| row.node == holders.leader);
                 let holders = content.logs.holders.iter().find(is_led_from_side);
                 self.label_line(&Line { after, ..line.clone() }, holders, Point { x, y: label_y }, sizes);
@@ -363,6 +368,7 @@ impl<'a> Bands<'a> {
         let Room { width, font, .. } = self.room;
         let sign_size = (MAX_SIGN_SIZE * font).min(MAX_SIGN_SHARE * sizes.row);
         let x = sizes.list() + sizes.column + LABEL_GAP;
+        // The sign goes below the Byzantine node that caused the conflict, or else between the first two rows.
         let above = rows.iter().find(|row| Some(row.node) == self.content.forking_node()).unwrap_or(&rows[0]);
         let between = Point { x: x + sign_size / 2.0, y: above.area.bottom() };
         let sign_area = Rect::around(between, sign_size, sign_size);

@@ -89,7 +89,7 @@ impl Board {
         let row_height = ((room.height - fixed_height) / row_count).clamp(min_row, max_row).floor();
         let sizes = Sizes::of(content, room, row_height);
 
-        let RowStack { rows, work, tray, bottom } = stack_rows(content, room, &sizes, &mut bands, top_margin);
+        let RowStack { rows, work, tray, bottom } = stack_rows(content, &groups, room, &sizes, &mut bands, top_margin);
         let (unequal, aside) = bands.place_violation(&rows, &sizes, tray.is_none());
         let audiences = twins::frames(content, &rows, &sizes, room);
         let (rows, second_faces): (Vec<Row>, Vec<Row>) = rows.into_iter().partition(|row| row.face == 0);
@@ -138,14 +138,21 @@ struct RowStack {
     bottom: f64,
 }
 
-/// Stacks the sides from top to bottom: first a side's band, then its rows.
-fn stack_rows(content: &Content<'_>, room: Room, sizes: &Sizes, bands: &mut Bands<'_>, top_margin: f64) -> RowStack {
+/// Stacks the sides from top to bottom: first a side's band, then its rows. `groups` holds the nodes of each side.
+fn stack_rows(
+    content: &Content<'_>,
+    groups: &[Vec<NodeId>],
+    room: Room,
+    sizes: &Sizes,
+    bands: &mut Bands<'_>,
+    top_margin: f64,
+) -> RowStack {
     let opened = opened_inbox(content);
     let mut rows = Vec::new();
     let mut work = Vec::new();
     let mut tray = None;
     let mut y = top_margin;
-    for (side, group) in content.groups().iter().enumerate() {
+    for (side, group) in groups.iter().enumerate() {
         let band_top = y;
         let first_row = rows.len();
         y += bands.height(side);
@@ -190,8 +197,8 @@ fn gutter_beside(
         gutter.add_twins(twin_rows.iter().map(|row| (row.node, row.disc)), faces.audiences);
     }
     // If messages often wait in this run, reserve space even for empty inboxes, except during narration or a question.
-    let is_free_play = !content.inboxes.told && !content.inboxes.asked;
-    if content.inboxes.expected && is_free_play && !sizes.compact && !sizes.many {
+    let is_free_play = !content.inboxes.is_narrating() && !content.inboxes.has_lesson_question();
+    if content.inboxes.expected && is_free_play && !sizes.compact && !content.is_large_cluster() {
         let reserved = (INBOX_RESERVE * room.scale()).min(MAX_INBOX_RESERVE_SHARE * sizes.gutter);
         gutter.turn_limit = gutter.turn_limit.min(sizes.gutter - reserved);
     }

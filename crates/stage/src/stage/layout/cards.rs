@@ -127,6 +127,7 @@ impl Inbox {
         }
         let row_gap = if room.height > DENSE_ROW_HEIGHT { GAP } else { 1.0 };
         let height = (room.height - row_gap).min(MAX_CARD_HEIGHT * font).floor();
+        // With manual delivery, a click on a card delivers its message, so the cards should be large enough to tap.
         let are_buttons = inboxes.by_hand && height >= MIN_TOUCH_TARGET;
         let arrow_width = if are_buttons { OPEN_BUTTON_WIDTH } else { ARROW_WIDTH }.max(font);
         let arrow = Rect::new(room.right() - arrow_width, room.middle().y - height / 2.0, arrow_width, height);
@@ -141,7 +142,9 @@ impl Inbox {
         };
 
         // One card is enough during narration, and for late messages unless a lesson may be asking about them.
-        let is_terse = collapse || inboxes.told || (!inboxes.asked && waiting.iter().any(|message| message.late));
+        let is_terse = collapse
+            || inboxes.is_narrating()
+            || (!inboxes.has_lesson_question() && waiting.iter().any(|message| message.late));
         let max_cards = if are_buttons && !collapse {
             usize::MAX
         } else if height < MIN_CARD_SIZE {
@@ -151,7 +154,9 @@ impl Inbox {
         } else {
             MAX_CARDS
         };
-        let fit = |builder: &CardBuilder| builder.fit(&waiting, max_cards, max_width, are_buttons || inboxes.asked);
+        let fit = |builder: &CardBuilder| {
+            builder.fit(&waiting, max_cards, max_width, are_buttons || inboxes.has_lesson_question())
+        };
         let mut cards = fit(&builder);
         // If at most one message got its own button, check whether narrower buttons would show them all.
         if are_buttons && cards.len() < waiting.len() && cards.len() <= 2 {
@@ -209,6 +214,10 @@ impl CardBuilder {
     }
 
     /// Returns the card for a single message.
+    ///
+    /// The title first identifies the message: by its kind or as late at full detail, and otherwise only if its icon is
+    /// a generic arrowhead (`Plain`). It then adds what the message carries: "+2" for two further commands, or the
+    /// subject of a vote request (`Ask`) or a vote (`Yes`).
     fn message_card(&self, message: &Waiting, detail: Detail) -> Card {
         let max_name_width = MAX_NAME_WIDTH * self.font;
         let truncate = |name: &str| text::regular(self.font).truncated(name, max_name_width);

@@ -68,8 +68,7 @@ impl ClientBox {
         room: Room,
     ) -> Option<ClientBox> {
         let is_large_cluster = sizes.many;
-        let shows_spacetime_diagram = content.unrolled;
-        if is_large_cluster || shows_spacetime_diagram {
+        if is_large_cluster || content.shows_spacetime_diagram() {
             return None;
         }
 
@@ -186,7 +185,8 @@ impl StateBox {
         };
         let lines = lines.iter().map(|line| style.truncated(line, max_width)).collect();
 
-        let is_cramped = sizes.many || sizes.compact;
+        let is_large_cluster = sizes.many;
+        let is_cramped = is_large_cluster || sizes.compact;
         let is_large = !is_cramped && text::bold(LARGE_FONT * room.font).width(&full_text) <= max_width;
         StateBox { node, area, lines, is_large }
     }

@@ -85,16 +85,31 @@ impl<'a> Content<'a> {
         }
     }
 
+    /// Returns whether the rows show logs, rather than a protocol's own picture such as the ballots of Paxos.
+    pub(super) fn shows_logs(&self) -> bool {
+        *self.picture == Picture::Lists
+    }
+
+    /// Returns whether the space–time diagram replaces the moving messages.
+    pub(super) fn shows_spacetime_diagram(&self) -> bool {
+        self.unrolled
+    }
+
+    /// Returns whether there are so many nodes that the rows are too short for text in their cells.
+    pub(super) fn is_large_cluster(&self) -> bool {
+        self.cluster.nodes.len() > NAMED
+    }
+
     /// Returns the visible log cells of all nodes, including those of second twins.
     pub(super) fn cells(&self) -> impl Iterator<Item = &'a Cell> + use<'a> {
-        let lists = if *self.picture == Picture::Lists { &self.logs.lists[..] } else { &[] };
+        let lists = if self.shows_logs() { &self.logs.lists[..] } else { &[] };
         let second = self.twins_with_rows().into_iter().flat_map(|faces| &faces.second).map(|face| &face.list);
         lists.iter().chain(second).flat_map(|list| list.cells.iter().flatten())
     }
 
     /// Returns the twins if they get separate rows. They do not in the space–time diagram, which has one line per node.
     pub(super) fn twins_with_rows(&self) -> Option<&'a Faces> {
-        if self.unrolled { None } else { self.faces }
+        if self.shows_spacetime_diagram() { None } else { self.faces }
     }
 
     /// Returns the twins if each is drawn in a frame with the nodes that hear it. This needs a single Byzantine node,
@@ -121,12 +136,12 @@ impl<'a> Content<'a> {
 
     /// Returns the conflict between two nodes' committed entries, if there is one and the stage shows logs.
     pub(super) fn disagreement(&self) -> Option<&'a Disagreement> {
-        if *self.picture == Picture::Lists { self.broken?.disagreement.as_ref() } else { None }
+        if self.shows_logs() { self.broken?.disagreement.as_ref() } else { None }
     }
 
     /// Returns the nodes' pending work, unless the space–time diagram or a disagreement needs the space.
     pub fn open_work(&self) -> Option<&'a OpenWork> {
-        if self.unrolled || self.disagreement().is_some() { None } else { self.work }
+        if self.shows_spacetime_diagram() || self.disagreement().is_some() { None } else { self.work }
     }
 
     /// Returns whether each entry shows the term in which it was written.
@@ -147,21 +162,21 @@ impl<'a> Content<'a> {
     }
 
     fn has_room_for_terms(&self) -> bool {
-        let has_terms = *self.picture == Picture::Lists && !self.cluster.epoch_word.is_empty();
-        has_terms && self.cluster.nodes.len() <= NAMED && self.disagreement().is_none() && !self.unrolled
+        let has_terms = self.shows_logs() && !self.cluster.epoch_word.is_empty();
+        has_terms && !self.is_large_cluster() && self.disagreement().is_none() && !self.shows_spacetime_diagram()
     }
 
     /// Returns the facts about a node that must appear as text. The rows of a large cluster have no space for any.
     pub fn facts(&self, node: NodeId) -> Vec<Fact> {
         let Some(evidence) = self.evidence else { return Vec::new() };
-        if self.cluster.nodes.len() > NAMED || self.unrolled {
+        if self.is_large_cluster() || self.shows_spacetime_diagram() {
             return Vec::new();
         }
         let is_shown = |fact: &Fact| match fact {
             Fact::Epoch(_) => evidence.shows_node_epochs || self.cluster.shows_epoch(&self.cluster.nodes[node.index()]),
             Fact::Vote(_) => evidence.shows_node_epochs,
             // During narration, the message paths use the space of the timers.
-            Fact::Timeout { .. } => !self.inboxes.told || self.inboxes.glyphs.is_empty(),
+            Fact::Timeout { .. } => !self.inboxes.is_narrating() || self.inboxes.glyphs.is_empty(),
             // A partition is already drawn as a wall.
             Fact::CutOff(_) => false,
             _ => true,

@@ -48,7 +48,8 @@ impl Entry {
             }
         };
 
-        // The styles of log entries.
+        // The styles of log entries: known to be committed, chosen without this node knowing, only stored, and about to
+        // be overwritten. `Again` marks a retried command that is also committed at an earlier index.
         let key = EntryKey::of(cluster);
         let has_style =
             |look: Look| content.problem == Problem::Replication && content.cells().any(|cell| cell.look == look);
@@ -116,7 +117,7 @@ fn has_retried_command(log: &List) -> bool {
 impl Legend {
     /// Lays out the legend. It is empty while the space–time diagram is shown.
     pub(super) fn of(content: &Content<'_>, rows: &[Row], room: Room) -> Legend {
-        if content.unrolled {
+        if content.shows_spacetime_diagram() {
             return Legend::default();
         }
         let needed = Entry::all(content, rows);

@@ -42,6 +42,9 @@ pub struct RoleLine {
 
 /// Returns the lines of text that fit into `area`, the most important one first. Removes the facts that they include
 /// from `unplaced`.
+///
+/// Each label takes the space that the earlier ones have left, so their order below is their priority. `twin` is 1 in
+/// the second row of a Byzantine node, and otherwise 0.
 pub(super) fn lines(
     content: &Content<'_>,
     (id, twin): (NodeId, usize),
@@ -82,11 +85,12 @@ pub(super) fn lines(
     }
 
     // Pictures other than logs already show the epochs.
-    let shows_logs = matches!(content.picture, Picture::Lists);
+    let shows_logs = content.shows_logs();
     let adds_epoch = shows_logs && !is_large_cluster && is_epoch_missing(content, node, twin, unplaced);
     if adds_epoch {
         text_box.add(&words::epoch(cluster.epoch_word, node.epoch), RoleKind::Fact);
     }
+    // In Paxos, name the value that a proposer wants, unless the detailed picture of the ballots is shown.
     if let Picture::Attempts(attempts) = content.picture
         && !attempts.detailed
         && let Some(value) = &attempts.wants[id.index()]
@@ -123,6 +127,7 @@ fn is_epoch_missing(content: &Content<'_>, node: &Node, twin: usize, facts: &[Fa
 /// Returns whether a crashed node, whose row shows what is on its disk, has an empty log while other nodes have
 /// entries.
 fn is_crashed_without_log(content: &Content<'_>, node: &Node) -> bool {
+    // `earlier` and `before` describe entries to the left of the visible columns.
     let is_empty = |log: &List| !log.earlier && log.before.is_none() && log.cells.iter().all(Option::is_none);
     node.status == Status::Crashed
         && content.problem == Problem::Replication

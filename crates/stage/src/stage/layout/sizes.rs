@@ -3,8 +3,12 @@
 //! From left to right, a row has the *gutter* (the area for messages), the node, its role, its *list* (the log, with
 //! one cell per entry), and in some protocols its pending *work*. No width depends on the height, so the columns do not
 //! move when the text above the stage gains a line.
+//!
+//! The sizes depend on what the rows show, the [`Picture`]: logs (`Lists`), the delivery order of a broadcast
+//! (`Orders`), the ballots of Paxos (`Attempts`), or the rounds of FloodSet (`Knowledge`) or Ben-Or (`Votes`). There
+//! are three layouts: ordinary, *compact* for narrow screens, and *dense* for large clusters.
 
-use super::content::{Content, NAMED};
+use super::content::Content;
 use crate::protocols::picture::Picture;
 use crate::text;
 
@@ -191,8 +195,7 @@ pub struct Sizes {
 
 /// Returns the minimum, preferred and maximum height of a row.
 pub(super) fn row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
-    let nodes = content.cluster.nodes.len();
-    if nodes > NAMED {
+    if content.is_large_cluster() {
         return [DENSE_MIN_ROW_HEIGHT, DENSE_PREFERRED_ROW_HEIGHT, DENSE_MAX_ROW_EM * room.font];
     }
     let min_height = if role_header_height(content, room) > 0.0 {
@@ -216,7 +219,7 @@ pub(super) fn row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
 /// beside the log.
 fn work_height(content: &Content<'_>, room: Room) -> f64 {
     let Some(work) = content.open_work() else { return 0.0 };
-    if content.cluster.nodes.len() > NAMED {
+    if content.is_large_cluster() {
         0.0
     } else if work.has_chips {
         room.tally_height() + room.chip_height()
@@ -237,7 +240,7 @@ fn role_header_height(content: &Content<'_>, room: Room) -> f64 {
         Picture::Orders(orders) => orders.sequencer.is_some(),
         _ => false,
     };
-    let shown = has_roles && room.is_compact() && !content.unrolled && content.cluster.nodes.len() <= NAMED;
+    let shown = has_roles && room.is_compact() && !content.shows_spacetime_diagram() && !content.is_large_cluster();
     if shown { (ROLE_HEADER_EM * room.font).ceil() } else { 0.0 }
 }
 
@@ -246,11 +249,13 @@ fn are_ballots_cramped(content: &Content<'_>, room: Room) -> bool {
     matches!(content.picture, Picture::Attempts(_)) && room.width < BALLOTS_BREAKPOINT * room.scale()
 }
 
+/// Returns the width of the area for messages. It grows when the user must read or click the messages, as far as the
+/// picture beside it can spare the space.
 fn gutter_width(content: &Content<'_>, room: Room) -> f64 {
     let width = room.width;
     let scale = room.scale();
     let inboxes = content.inboxes;
-    if content.unrolled {
+    if content.shows_spacetime_diagram() {
         // The space–time diagram fills the gutter, and leaves only enough width for the nodes and a few entries.
         let reserved_width = if room.is_compact() {
             50.0
@@ -277,10 +282,10 @@ fn gutter_width(content: &Content<'_>, room: Room) -> f64 {
         Picture::Votes(_) => [0.21, 0.21, 0.29],
         Picture::Knowledge(_) => [0.17, 0.17, 0.24],
     };
-    if inboxes.by_hand || (inboxes.asked && room.is_compact()) {
+    if inboxes.by_hand || (inboxes.has_lesson_question() && room.is_compact()) {
         (for_inboxes * width).max(MIN_INBOX_GUTTER * scale)
     } else {
-        let needs_more_space = inboxes.told || (room.is_compact() && content.has_late_messages());
+        let needs_more_space = inboxes.is_narrating() || (room.is_compact() && content.has_late_messages());
         let share = if needs_more_space { in_beat } else { in_free_play };
         (width * share).max(MIN_GUTTER * scale)
     }
@@ -288,7 +293,7 @@ fn gutter_width(content: &Content<'_>, room: Room) -> f64 {
 
 /// Returns the size of a cell when the row's height does not limit it.
 fn full_cell_size(content: &Content<'_>, room: Room) -> f64 {
-    let has_few_rows = content.cluster.nodes.len() <= 4 && !content.unrolled;
+    let has_few_rows = content.cluster.nodes.len() <= 4 && !content.shows_spacetime_diagram();
     match room.scale() {
         scale if room.is_compact() => 36.0 * scale,
         scale if room.width < NARROW_BREAKPOINT * scale => 40.0 * scale,
@@ -323,7 +328,7 @@ impl Sizes {
     pub(super) fn of(content: &Content<'_>, room: Room, row: f64) -> Sizes {
         let scale = room.scale();
         let compact = room.is_compact();
-        let is_large_cluster = content.cluster.nodes.len() > NAMED;
+        let is_large_cluster = content.is_large_cluster();
         let full_size = full_cell_size(content, room);
         let gutter = gutter_width(content, room).floor();
         let node_to_cell_ratio = if compact { 1.12 } else { 1.17 };

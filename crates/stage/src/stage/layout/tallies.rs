@@ -89,7 +89,8 @@ impl TallyLayout<'_> {
         let [name, initial] = tally.names;
         let subject = self.work.subject.as_deref();
         let with_subject = subject.map_or(name.to_owned(), |subject| format!("{name} ({subject})"));
-        let status = if !tally.waits {
+        let waits_for_quorum = tally.waits;
+        let status = if !waits_for_quorum {
             String::new()
         } else if tally.have >= tally.need {
             ": quorum".to_owned()
@@ -99,7 +100,7 @@ impl TallyLayout<'_> {
             format!(": needs {}", tally.need)
         };
         // A round that ends on a timer instead of a quorum is identified by its subject, the round number.
-        let brief = if tally.waits { name } else { subject.unwrap_or(name) };
+        let brief = if waits_for_quorum { name } else { subject.unwrap_or(name) };
         [format!("{with_subject}{status}"), with_subject, brief.to_owned(), initial.to_owned()]
     }
 

@@ -1,5 +1,8 @@
 //! Groups the visible messages into *waves*, so that each wave can be summarised in one line of text. A wave is a set
 //! of messages of the same kind about the same subject, such as one broadcast or the replies to it.
+//!
+//! For example, four AppendEntries that carry entry 5 form one wave, their acknowledgements form a second, and an
+//! AppendEntries that carries entry 6 starts a third.
 
 use super::{Priority, Wave};
 use crate::beats::BeatMessage;
@@ -97,7 +100,8 @@ impl Message<'_> {
         let subject = self.contents().map(|contents| {
             let Contents { purpose, epoch, stored, confirmed, .. } = *contents;
             // Each promise reports its sender's own log, but all of them support one epoch.
-            if purpose == Purpose::Support && kind.reply {
+            let is_vote_or_promise = purpose == Purpose::Support && kind.reply;
+            if is_vote_or_promise {
                 return Subject::Contents { purpose, epoch, commands: Vec::new(), position: 0 };
             }
             // Ignore a commit index that is piggybacked on entries: the message is about the entries.
@@ -122,7 +126,8 @@ impl Message<'_> {
         let Some(contents) = self.contents() else { return vec![words::BLOCKED.to_owned()] };
         let mut fields = payload::key_fields(world, kind, self.from, contents, &self.fields(world));
         // Followers learn of commits through heartbeats, and nothing else in the picture shows that.
-        if contents.purpose == Purpose::Alive && !kind.reply && contents.confirmed > 0 {
+        let is_heartbeat = contents.purpose == Purpose::Alive && !kind.reply;
+        if is_heartbeat && contents.confirmed > 0 {
             fields.push(words::committed_up_to(contents.confirmed));
         }
         fields
@@ -167,12 +172,12 @@ fn group_by_key<'a>(scene: &Scene<'_>, messages: Vec<Message<'a>>) -> Vec<(Key, 
     let protocol = scene.session.scenario().protocol;
     let narration = &protocols::view(protocol).narration;
     let kinds = protocol.message_kinds().iter();
-    let is_round: Vec<bool> = kinds.map(|kind| narration.part(kind.name) == Some(Part::Round)).collect();
+    let is_all_to_all_round: Vec<bool> = kinds.map(|kind| narration.part(kind.name) == Some(Part::Round)).collect();
     let mut groups: Vec<(Key, Vec<Message<'_>>)> = Vec::new();
     // A node sends the same message of a round to all others, so its fields are read once for each broadcast.
     let mut round_keys: BTreeMap<(u32, u8, Option<u64>), Key> = BTreeMap::new();
     for message in messages {
-        let key = if is_round.get(usize::from(message.kind)) == Some(&true) {
+        let key = if is_all_to_all_round.get(usize::from(message.kind)) == Some(&true) {
             let sent = world.trace().messages.get(message.id as usize).map_or(0, |record| record.sent);
             let broadcast = (sent, message.kind, message.contents().map(|contents| contents.epoch));
             round_keys.entry(broadcast).or_insert_with(|| message.round_key(world)).clone()

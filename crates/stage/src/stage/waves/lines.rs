@@ -3,6 +3,9 @@
 //!
 //! Waves pass faster than anyone can read, so a line keeps its wave for a minimum time. Other kinds of message that
 //! move in the meantime are listed by name only. All times in this file are real time, not simulated time.
+//!
+//! A wave is *past* shortly after its last message has arrived, and its line then says so. It *expires* later, which
+//! clears the line.
 
 use super::labels::{KindLabel, WaveLabels, WaveLine};
 use super::{Priority, Wave};
@@ -75,6 +78,7 @@ impl Slot {
 
     /// Returns whether `successor` may take over this slot.
     fn can_be_replaced_by(&self, successor: &Wave, now: f64) -> bool {
+        // A smaller priority is more important: new information, then routine messages, then those in an inbox.
         let matters_more = self.wave().priority < successor.priority && !self.is_past(now);
         !matters_more && now - self.since >= READING_MS
     }
@@ -113,6 +117,7 @@ impl WaveLines {
         let scenario = scene.session.scenario();
         let events = scene.session.world().events();
         let run = (scenario.protocol.id, scenario.nodes, scene.session.branch());
+        // Earlier waves are only kept while the global view of one run plays forwards.
         if traffic.still || scene.perspective.is_some() || run != self.run || events < self.events {
             *self = WaveLines::default();
         }

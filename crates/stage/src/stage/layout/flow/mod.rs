@@ -3,6 +3,9 @@
 //! A message has a path ([`Way`]), an icon on that path (a [`Mark`], which draws a [`Sign`]), and possibly a [`Label`].
 //! A location on a path is a fraction of its length, from 0 at the sender to 1 at the receiver. A *beat* is one
 //! narrated step of a run, during which only that step's messages move.
+//!
+//! During playback, an icon shows how far its message has travelled (the message's `part`), and icons may overlap. In a
+//! *still* picture, which is paused or shows a beat, icons slide along their paths or shrink to avoid each other.
 
 mod labels;
 mod mark;
@@ -91,7 +94,7 @@ impl Flow {
         }
         flow.highlighted = traffic.highlighted.iter().flat_map(|node| gutter.discs_of(node)).copied().collect();
         // During a beat, the paths leave a wider margin on the left for the labels.
-        let margin_share = if traffic.inboxes.told { BEAT_MARGIN } else { DEFAULT_MARGIN };
+        let margin_share = if traffic.inboxes.is_narrating() { BEAT_MARGIN } else { DEFAULT_MARGIN };
         let margin = margin_share * (gutter.turn_limit - gutter.area.x);
         let margin = margin.max(gutter.detached_right + sign_size(gutter) / 2.0);
         for Link { from, to, is_cut } in &traffic.links {
@@ -138,12 +141,13 @@ impl Flow {
         // Many messages share a few arcs, so compute each arc only once.
         let mut cache = BTreeMap::new();
         let arc_of = |&Moving { from, to, answer, .. }: &Moving| {
-            let is_flat = answer && !traffic.inboxes.told;
+            // A reply takes a flatter arc, so that it does not collide with requests between the same nodes.
+            let is_flat = answer && !traffic.inboxes.is_narrating();
             *cache.entry((from, to, answer)).or_insert_with(|| Arc::between(gutter, from, to, is_flat, margin))
         };
         let arcs: Vec<Arc> = traffic.moving.iter().map(arc_of).collect();
-        let untraced = traffic.moving.iter().filter(|message| !message.traced);
-        let links: BTreeSet<_> = untraced.map(|message| (message.from, message.to, message.answer)).collect();
+        let unemphasised = traffic.moving.iter().filter(|message| !message.traced);
+        let links: BTreeSet<_> = unemphasised.map(|message| (message.from, message.to, message.answer)).collect();
         self.paths = links.iter().map(|link| cache[link]).collect();
         arcs
     }
@@ -151,7 +155,7 @@ impl Flow {
     /// Adds a mark for each moving message, in the order of `traffic.moving`. In a still picture, the marks avoid the
     /// areas in `occupied` and add their own.
     fn place_messages(&mut self, gutter: &Gutter, traffic: &Traffic, margin: f64, occupied: &mut Vec<Rect>) {
-        let in_beat = traffic.inboxes.told;
+        let in_beat = traffic.inboxes.is_narrating();
         let is_selected = |message: &Moving| message.is_selectable && Some(message.id) == traffic.selected;
         let has_selected = traffic.moving.iter().any(is_selected);
         let arcs = self.route_messages(gutter, traffic, margin);
@@ -184,7 +188,7 @@ impl Flow {
             let avoids_overlap = traffic.still && (message.sign.glyph != Glyph::Plain || marks.len() <= DETAILED);
             if avoids_overlap {
                 let (min, max) = if in_beat { (0.0, 1.0) } else { order_preserving_range(message, &placed) };
-                (mark, fraction) = fit_mark(gutter, message, arc, preferred, min..=max, occupied);
+                (mark, fraction) = fit_mark(gutter, &message.sign, arc, stop, preferred, min..=max, occupied);
                 placed.push((message, fraction));
                 occupied.push(mark.area_at(gutter, arc, fraction));
             }
@@ -269,19 +273,21 @@ fn signs_by_size(sign: &Sign) -> [Sign; 3] {
     [sign.clone(), without_vote, arrowhead]
 }
 
-/// Returns the largest mark for `message` that avoids `occupied`, and its location as a fraction of `arc` within
+/// Returns the largest mark for `full_sign` that avoids `occupied`, and its location as a fraction of `arc` within
 /// `allowed`. If none fits, returns the smallest mark, as close to `preferred` as allowed.
+///
+/// `stop` is the fraction at which the message is lost, if it is.
 fn fit_mark(
     gutter: &Gutter,
-    message: &Moving,
+    full_sign: &Sign,
     arc: &Arc,
+    stop: Option<f64>,
     preferred: f64,
     allowed: RangeInclusive<f64>,
     occupied: &[Rect],
 ) -> (Mark, f64) {
-    let stop = loss_fraction(gutter, arc, message);
-    let mut mark = Mark::new(gutter, &message.sign);
-    for sign in signs_by_size(&message.sign) {
+    let mut mark = Mark::new(gutter, full_sign);
+    for sign in signs_by_size(full_sign) {
         mark = Mark::new(gutter, &sign);
         if let Some(free) = mark.nearest_free(gutter, arc, stop, preferred, occupied)
             && allowed.contains(&free)
