@@ -1,4 +1,7 @@
 //! State-space reductions for the model checker; see [`Reductions`].
+//!
+//! The checker explores every order of messages and timeouts. It can therefore omit a *shortcut*: a message that only
+//! makes its receiver do sooner what the receiver can also do without it.
 
 use super::BenOr;
 use super::config::Config;
@@ -9,8 +12,8 @@ use crate::protocol::{
 };
 
 impl Reductions for BenOr {
-    /// Clears `known`, which only avoids redundant messages. Also clears the reports once the node has proposed,
-    /// because it ignores them for the rest of the round.
+    /// Clears `known`, the set of nodes that know the decision, which only avoids redundant messages. Also clears the
+    /// reports once the node has proposed, because it ignores them for the rest of the round.
     fn canonicalize(&mut self, _: &Config) {
         if self.disk.proposal.is_some() {
             self.reports = Default::default();
@@ -18,8 +21,11 @@ impl Reductions for BenOr {
         self.known = NodeSet::default();
     }
 
-    /// Treats `Decided` as a shortcut: its receiver only decides the same value and stops, which the other nodes cannot
-    /// distinguish from a slow node.
+    /// Classifies `Decided` as a shortcut.
+    ///
+    /// Suppose that n0 decides 1 and sends `Decided` to n1. Then n1 decides 1 too, which adds no conflicting decision,
+    /// and takes part in no more rounds. To the other nodes, this looks like a run in which n1 is slow, and the checker
+    /// explores that run anyway.
     fn delivery_effect(_: &Config, message: &BenOrMessage) -> DeliveryEffect {
         match message {
             BenOrMessage::Decided { .. } => DeliveryEffect::Shortcut,

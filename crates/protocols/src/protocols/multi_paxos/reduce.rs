@@ -1,4 +1,9 @@
 //! State-space reductions for the model checker; see [`Reductions`].
+//!
+//! The checker explores every order of messages and timeouts. It can therefore omit a *shortcut*: a message that only
+//! makes its receiver do sooner what the receiver can also do without it. `AnsweredByShortcut` marks a request whose
+//! reply can be a shortcut. The request itself is always sent. A search that does send shortcuts keeps even an outdated
+//! request, because it still triggers a `Nack`.
 
 use super::message::MultiPaxosMessage;
 use super::{Broken, Config, MultiPaxos, Phase};
@@ -19,13 +24,17 @@ impl Reductions for MultiPaxos {
         }
     }
 
-    /// Classifies two messages as shortcuts, which the checker need not send:
+    /// Classifies `Nack`, and `Alive` from an up-to-date follower, as shortcuts.
     ///
-    /// - `Alive` from an up-to-date follower only lets the leader pass its quorum check. The leader also keeps leading
-    ///   if that check has not happened yet.
-    /// - `Nack` makes the leader abandon its ballot and later try one above the competing ballot. The Prepare of the
-    ///   competing ballot was also sent to the leader, and has the same effect. It additionally makes the node promise
-    ///   that ballot, but the promise for the node's own next ballot supersedes this one.
+    /// Suppose that n0 tries ballot 3, and an acceptor has already promised n1's ballot 4:
+    ///
+    /// - With the `Nack`, n0 learns of ballot 4, abandons ballot 3, and later tries a higher one, say 6.
+    /// - Without it, n0 does the same when it receives n1's `Prepare` for ballot 4, which was sent to every node.
+    ///
+    /// In the second run n0 also promises ballot 4, but that difference disappears when n0 promises its own ballot 6.
+    ///
+    /// `Alive` answers a heartbeat. Unless the follower `lacks` chosen entries, it only keeps the leader from stepping
+    /// down at its next quorum check. The checker gets the same result by postponing that check.
     fn delivery_effect(config: &Config, message: &MultiPaxosMessage) -> DeliveryEffect {
         use MultiPaxosMessage::{Accept, Alive, Heartbeat, Nack, Prepare};
         match message {
@@ -50,6 +59,7 @@ impl Reductions for MultiPaxos {
             }
             MultiPaxosMessage::Accepted { ballot, slot } => match &self.phase {
                 Phase::Leading(leadership) if leadership.ballot == ballot => {
+                    // `acceptors` starts at the first slot after the chosen ones.
                     let Some(offset) = slot.checked_sub(self.chosen + 1) else { return true };
                     leadership.acceptors.get(offset as usize).is_some_and(|acceptors| acceptors.contains(from))
                 }

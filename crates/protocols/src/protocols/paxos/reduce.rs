@@ -1,4 +1,9 @@
 //! State-space reductions for the model checker; see [`Reductions`].
+//!
+//! The checker explores every order of messages and timeouts. It can therefore omit a *shortcut*: a message that only
+//! makes its receiver do sooner what the receiver can also do without it. `AnsweredByShortcut` marks a request whose
+//! reply can be a shortcut. The request itself is always sent. A search that does send shortcuts keeps even an outdated
+//! request, because it still triggers a `Nack`.
 
 use super::config::Config;
 use super::message::PaxosMessage;
@@ -13,16 +18,20 @@ impl Reductions for Paxos {
         !matches!(config.broken, Some(Broken::CountPerValue | Broken::CountMessages | Broken::DecideOnOne))
     }
 
+    /// Removes the messages that only learners read. The checker detects a chosen value from the acceptances instead.
     fn without_learning(message: PaxosMessage) -> Option<PaxosMessage> {
         let learning = matches!(message, PaxosMessage::Accepted { .. } | PaxosMessage::Decided { .. });
         (!learning).then_some(message)
     }
 
-    /// Classifies Nack as a shortcut, which the checker need not send.
+    /// Classifies `Nack` as a shortcut.
     ///
-    /// A Nack makes the proposer abandon its ballot and later try one above the competing ballot. The Prepare of the
-    /// competing ballot was also sent to the proposer, and has the same effect. It additionally makes the node promise
-    /// that ballot, but the promise for the node's own next ballot supersedes this one.
+    /// Suppose that n0 tries ballot 3, and an acceptor has already promised n1's ballot 4:
+    ///
+    /// - With the `Nack`, n0 learns of ballot 4, abandons ballot 3, and later tries a higher one, say 6.
+    /// - Without it, n0 does the same when it receives n1's `Prepare` for ballot 4, which was sent to every node.
+    ///
+    /// In the second run n0 also promises ballot 4, but that difference disappears when n0 promises its own ballot 6.
     fn delivery_effect(config: &Config, message: &PaxosMessage) -> DeliveryEffect {
         match message {
             PaxosMessage::Prepare { .. } | PaxosMessage::Accept { .. } => DeliveryEffect::AnsweredByShortcut,

@@ -1,4 +1,9 @@
 //! Raft's state-space reductions for the model checker; see [`Reductions`].
+//!
+//! The checker explores every order of messages and timeouts. It can therefore omit a *shortcut*: a message that only
+//! makes its receiver do sooner what the receiver can also do without it. `AnsweredByShortcut` marks a request whose
+//! reply can be a shortcut. The request itself is always sent. A search that does send shortcuts keeps even an outdated
+//! request, because it still triggers a rejection.
 
 use super::{Broken, Config, Raft, RaftMessage, RaftStable, Role};
 use crate::protocol::{
@@ -43,9 +48,15 @@ impl Reductions for Raft {
         }
     }
 
-    /// Treats rejected votes and rejections of a stale leader as shortcuts, because they only inform the receiver of a
-    /// later term. Without them, the receiver takes the same steps as soon as another message of that term arrives, and
-    /// it can reach even later terms by campaigning repeatedly without a response.
+    /// Classifies rejected votes and rejections of a stale leader as shortcuts.
+    ///
+    /// At most, such a rejection informs its receiver of a later term. Suppose that n0 is in term 2, and n1 rejects its
+    /// request with term 3:
+    ///
+    /// - With the rejection, n0 becomes a follower in term 3. It can then handle requests of term 3, or campaign in
+    ///   term 4.
+    /// - Without it, n0 can still do both. A request of term 3 moves n0 to that term before it is handled, and n0
+    ///   reaches term 4 by campaigning twice.
     fn delivery_effect(config: &Config, message: &RaftMessage) -> DeliveryEffect {
         let is_rejection = match *message {
             RaftMessage::RequestVote { .. } | RaftMessage::AppendEntries { .. } => {
@@ -90,6 +101,8 @@ impl Reductions for Raft {
         }
     }
 
+    /// Treats the nodes that receive no client requests as interchangeable. This requires that all nodes start as
+    /// members, and that there are no snapshots, which record the id of the node that took them.
     fn symmetry(config: &Config) -> Option<Symmetry<Raft>> {
         let all_are_members = config.initial == NodeSet::all(config.nodes.into());
         (config.snapshot_every == 0 && all_are_members).then(|| Symmetry::new(Interchangeable::Unasked))

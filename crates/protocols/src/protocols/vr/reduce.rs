@@ -1,4 +1,7 @@
 //! State-space reductions for the model checker; see [`Reductions`].
+//!
+//! As in the paper, `v` is a view-number, v′ the last view in which a replica's status was normal, n its op-number, and
+//! `x` the nonce of a recovery.
 
 use super::{Broken, Change, Config, Status, Vr, VrMessage};
 use crate::protocol::{NodeId, NodeSet, Reductions};

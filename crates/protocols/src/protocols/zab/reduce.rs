@@ -1,4 +1,7 @@
 //! State-space reductions for the model checker; see [`Reductions`].
+//!
+//! A *session* is one attempt of a node to lead or to follow. A *channel* models the TCP connection between a leader
+//! and a follower, and its `link` holds the session ids of both ends. CEPOCH is the follower's first message on it.
 
 use super::{Body, Broken, Config, Phase, State, Zab, ZabMessage};
 use crate::protocol::{NodeId, NodeSet, Reductions};
@@ -12,6 +15,7 @@ impl Reductions for Zab {
     /// - The counts of repeated votes measure time, which the checker does not model.
     fn canonicalize(&mut self, config: &Config) {
         self.self_vote_repeats = 0;
+        // A new epoch depends only on the maximum of these two.
         if self.seen_epoch <= self.accepted_epoch {
             self.seen_epoch = 0;
         }
@@ -25,6 +29,7 @@ impl Reductions for Zab {
                 }
             }
             State::Following(following) => {
+                // A follower's phase is only displayed, so any fixed value will do.
                 following.phase = Phase::Discovery;
                 if config.broken != Some(Broken::HoleInDiff) {
                     following.synced_to = None;
@@ -67,6 +72,7 @@ impl Reductions for Zab {
                 _ => link.follower <= self.last_session,
             };
         }
+        // CEPOCH asks for a new channel, so it does not need an open one.
         if let Body::Cepoch { .. } = body {
             return false;
         }
