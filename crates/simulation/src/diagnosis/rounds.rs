@@ -3,7 +3,7 @@
 
 use super::{Cause, Diagnosis, has_decided, has_or_have, is_or_are, names, waits};
 use crate::scenario::{Count, Pattern, Verb};
-use crate::simulation::World;
+use crate::simulation::{InFlight, World};
 use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet, TimingModel, Value, Wait, joined};
 
 /// Split votes are reported from this round on. A few undecided rounds are normal.
@@ -61,15 +61,13 @@ impl MissingSenders {
     fn find(world: &World, receiver: NodeId, awaited: NodeSet) -> Self {
         let mut missing = Self::default();
         for sender in awaited.iter() {
-            let messages = world.in_flight().map(|(_, message)| message);
-            let on_link: Vec<_> = messages.filter(|message| message.from == sender && message.to == receiver).collect();
             let is_blocked = world.network().blocked(sender, receiver);
-            let will_arrive = !is_blocked && on_link.iter().any(|message| !message.held);
+            let will_arrive = !is_blocked && messages_on_link(world, sender, receiver).any(|message| !message.held);
             if will_arrive {
                 continue;
             }
 
-            if on_link.iter().any(|message| message.held) {
+            if messages_on_link(world, sender, receiver).any(|message| message.held) {
                 let pattern = Pattern { from: Some(sender), to: Some(receiver), ..Pattern::default() };
                 missing.remedy.push(Verb::Deliver { pattern, count: Count::All });
                 missing.held.insert(sender);
@@ -107,11 +105,18 @@ impl MissingSenders {
     }
 }
 
+/// Returns the messages in flight from `sender` to `receiver`.
+fn messages_on_link(world: &World, sender: NodeId, receiver: NodeId) -> impl Iterator<Item = &InFlight> {
+    let messages = world.in_flight().map(|(_, message)| message);
+    messages.filter(move |message| message.from == sender && message.to == receiver)
+}
+
 /// Diagnoses binary consensus whose votes have been split for many rounds. The next round may still decide.
 pub fn split_votes(world: &World) -> Option<Diagnosis> {
     let running = world.running();
     let round = running.iter().filter_map(|node| world.cluster().summary(node)).map(|summary| summary.epoch).max()?;
     let decided = |node| has_decided(world, node);
+    // Only binary consensus restricts the values that can be proposed.
     let is_binary = !world.scenario().protocol.values.is_empty();
     if !is_binary || round < MIN_REPORTED_ROUND || running.iter().any(decided) {
         return None;
