@@ -48,12 +48,16 @@ enum Scope {
 }
 
 /// Returns the work that has been pending for too long, if any. A fault restarts the wait, unless faults keep coming.
+///
+/// Normally the wait must last for [`threshold_us`] after the last fault. Frequent faults would then hide a stall
+/// forever, so in that case a wait of [`FAULT_WINDOW_FACTOR`] thresholds counts despite them.
 fn overdue(world: &World, scope: Scope) -> Option<Obligation> {
     let now = world.now();
     let threshold = threshold_us(world);
     let [third_last_fault_at, _, last_fault_at] = world.last_faults();
     let repeat_window = FAULT_WINDOW_FACTOR * threshold;
-    let faults_keep_coming = third_last_fault_at > 0 && now - third_last_fault_at <= repeat_window;
+    let has_three_faults = third_last_fault_at > 0;
+    let faults_keep_coming = has_three_faults && now - third_last_fault_at <= repeat_window;
     let min_wait = if now - last_fault_at >= threshold {
         threshold
     } else if faults_keep_coming {
@@ -72,6 +76,7 @@ fn overdue(world: &World, scope: Scope) -> Option<Obligation> {
 /// Finds a cause in the scenario's setup: a client that is cut off, slow disks or short timeouts. Such a cause takes
 /// precedence over what individual nodes are waiting for.
 pub fn cause_in_scenario(world: &World) -> Option<Diagnosis> {
+    // Before GST or under an adversary, late messages explain the wait whatever the setup is.
     if world.is_unstable() || world.is_held_up() {
         return None;
     }

@@ -113,6 +113,9 @@ fn self_sufficient_subset(world: &World, nodes: NodeSet, quorum: usize) -> NodeS
 
 /// Returns whether a recovering node can still finish: with the help of replies that were sent before their senders
 /// became unavailable, or because it reaches the primary that it is waiting for.
+///
+/// For example, n0 needs two replies and reaches only n1, but n2 replied just before it crashed. A node that reaches
+/// enough healthy nodes without such replies is not counted here.
 fn may_recover(world: &World, node: NodeId) -> bool {
     let healthy = world.running().intersection(world.recovered());
     let arrives = |flight: &&InFlight| flight.to == node && !world.network().blocked(flight.from, node);

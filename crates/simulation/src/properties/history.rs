@@ -34,10 +34,19 @@ pub struct BroadcastMessage {
     pub id: u32,
     /// The node that broadcast it.
     pub sender: NodeId,
-    /// Its sequence number among the sender's messages, starting at 1.
+    /// Its sequence number among the sender's messages, starting at 1, or 0 if it is presumed lost in the sender's
+    /// crash.
     pub number: u32,
     /// The nodes that have delivered it since they last started.
     pub delivered: NodeSet,
+}
+
+impl BroadcastMessage {
+    /// Returns whether the sender restarted before any node had delivered this message or a later one of that sender.
+    #[inline]
+    pub(crate) fn is_presumed_lost(&self) -> bool {
+        self.number == 0
+    }
 }
 
 /// The delivery of a message at another node.

@@ -160,7 +160,7 @@ impl Condition {
         match self {
             Condition::All(conditions) | Condition::Any(conditions) => conditions.iter().any(Condition::looks_back),
             Condition::Not(condition) => condition.looks_back(),
-            Condition::Over { .. } => self.moment().is_none(),
+            Condition::Over { .. } => !self.is_at_ms(),
             Condition::Lasting { .. } => true,
             _ => false,
         }
@@ -170,6 +170,11 @@ impl Condition {
     /// "once, from `at` on" around an empty conjunction, which is always true.
     pub fn at(at: u64) -> Condition {
         Condition::Over { time: Time::Once, condition: Box::new(Condition::All(Vec::new())), from_us: at, to_us: None }
+    }
+
+    /// Returns whether this is an `at_ms` condition, which depends only on the current time.
+    fn is_at_ms(&self) -> bool {
+        self.moment().is_some()
     }
 
     /// Returns the time in µs if this condition has the form that [`Condition::at`] creates.

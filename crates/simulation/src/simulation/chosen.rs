@@ -44,6 +44,9 @@ impl ChosenEntries {
 
     /// Records the entries that `node` has accepted, and marks those with a quorum as chosen. `delivered` is the
     /// highest index that any node has delivered.
+    ///
+    /// A node accepts either a whole prefix of the log, as in Raft, or each slot separately, as in Multi-Paxos. If
+    /// three nodes have accepted prefixes of lengths 5, 4 and 2 in one epoch, the first four entries are chosen.
     pub fn count_acceptances(&mut self, cluster: &dyn Cluster, node: NodeId, delivered: u64) {
         let Some(acceptances) = cluster.acceptances(node) else { return };
         let entry_at = |index| cluster.accepted_entry(node, index);

@@ -41,7 +41,7 @@ pub(super) struct Client {
     pub(super) tried: NodeSet,
     /// How many times it has sent this operation.
     pub(super) tries: u32,
-    /// The sequence number of the client's pending wake-up in the event queue.
+    /// The sequence number of the client's pending wake-up in the event queue. Setting it to 0 cancels the wake-up.
     pub(super) seq: u64,
 }
 

@@ -76,6 +76,7 @@ impl Traffic {
     pub fn hold(&mut self, slot: u32) {
         let flight = &mut self.slots[slot as usize];
         flight.held = true;
+        // No queue entry has the sequence number 0, so this cancels the scheduled arrival.
         flight.seq = 0;
         self.held.insert(MessageHandle { id: flight.id, slot }, ());
     }
@@ -118,6 +119,8 @@ impl Traffic {
     }
 
     /// Returns the slot of the oldest message that waits for a manual delivery.
+    ///
+    /// Also removes the stale handles before that message from `held`.
     pub fn oldest_held(&mut self) -> Option<u32> {
         loop {
             let (&oldest, _) = self.held.iter().next()?;

@@ -106,11 +106,14 @@ pub struct World {
     script: Script,
     interventions: Interventions,
     byzantine: ByzantineNodes,
+    /// The adversary that picks each next event under the `adversary` scheduler.
     scheduler: AdversaryScheduler,
+    /// The adversary of a `start-adversary` step, which only delays messages.
     withholding: Withholding,
 
     // Recording and property checking.
     trace: Trace,
+    /// The details of the current event, which the tracer reads.
     pub(crate) notes: StepNotes,
     /// Recorded only together with the trace.
     chosen: ChosenEntries,
@@ -122,6 +125,7 @@ pub struct World {
     /// The periods in which a fault violated the model's timing bounds.
     lapses: Lapses,
     progress: ProgressTracker,
+    /// The times of faults and other events that restart the deadline for progress.
     disturbances: Disturbances,
     quiescence_check: QuiescenceCheck,
     /// Evaluates `expect` steps.
@@ -224,6 +228,7 @@ impl World {
         }
         self.now = self.now.max(at);
 
+        // In a tie, the script goes first unless its step is scheduled at a fraction of a millisecond.
         let queue_goes_first = || self.step_follows_others() && queue_at.is_some_and(|queue_at| queue_at <= at);
         if script_at == Some(at) && !queue_goes_first() {
             self.script_step();

@@ -1,5 +1,9 @@
 //! Steps through a run and builds a [`TraceEvent`] for each event, with its messages, its effects, and the node's state
 //! before and after.
+//!
+//! A message can leave later than the handler that sent it. For example, a follower handles AppendEntries in event 10,
+//! and its reply waits for a disk write that completes in event 12. The reply is *sent* in event 12, and its `handler`
+//! is event 10.
 
 use super::{NodeState, TraceEvent, TraceMessage};
 use crate::simulation::{Delivery, Event, EventKind, InFlight, MessageRecord, MessageStatus, SendDetails, World};
@@ -111,6 +115,7 @@ impl Tracer {
         // A Byzantine node splits into two copies of the protocol (twins) only after its start handler has run.
         let has_twins =
             byzantine.nodes.contains(record.from) && event.at >= byzantine.from_us && event.kind != EventKind::Start;
+        // For an arrival, these are the id of the received message and the event in which it was sent.
         let cause = (event.kind == EventKind::Arrive).then_some((event.data, event.cause));
         TraceMessage {
             id,
@@ -149,8 +154,8 @@ impl Tracer {
             let original = originals.next_if(|((sent_id, _), _)| *sent_id == id);
             let message = if let Some(((_, contents), details)) = original {
                 // The sending handler ran in an earlier event if the message had to wait for a disk write.
-                let handler = self.handler(event.event.node, details.handler).map_or(&*event, Rc::as_ref);
-                self.annotate_message(id, contents.clone(), details, handler.received())
+                let handler_event = self.handler(event.event.node, details.handler).map_or(&*event, Rc::as_ref);
+                self.annotate_message(id, contents.clone(), details, handler_event.received())
             } else if let Some(copied) = event.sent.last().or(event.message.as_ref()) {
                 // No handler sent this id, so it is a duplicate: of the message just sent, or else of the message
                 // that a `duplicate` fault targets.

@@ -32,6 +32,9 @@ fn available_without_leader(world: &World) -> Option<NodeSet> {
 }
 
 /// Finds the views that must time out, because their primaries are not available.
+///
+/// Primaries take turns in the order of their ids. If n0 led view 0, and n0 and n1 are down, then view 1 must time out
+/// before n2 takes over in view 2.
 pub fn unavailable_primaries(world: &World) -> Option<RootCause> {
     if world.scenario().protocol.model().leadership != LeaderModel::Rotating {
         return None;
@@ -61,6 +64,9 @@ fn view_of_quorum(world: &World) -> Option<u64> {
 }
 
 /// Finds a leader without a quorum whose heartbeats keep the other nodes from replacing it.
+///
+/// For example, the leader n0 can send but not receive. It commits nothing, but its followers never time out, and the
+/// remaining nodes are too few to elect another leader.
 pub fn old_leader(world: &World) -> Option<RootCause> {
     // In an all-to-all protocol, backups time out on pending commands, so heartbeats do not prevent a view change.
     if world.network().is_fully_connected() || world.scenario().protocol.model().all_to_all {

@@ -3,6 +3,9 @@
 //! A [`Diagnosis`] describes what the nodes are waiting for at one moment, which changes with every election. A
 //! [`Stall`] is derived from the faults, the network and the settings, so it stays the same until one of them changes
 //! or the run makes progress.
+//!
+//! The run is *blocked* if it cannot progress without a change, as when a majority is down; this is reported at once.
+//! Most other causes are reported only when a client is *overdue*: it has waited longer than a change of leader takes.
 
 mod explanation;
 mod leaders;

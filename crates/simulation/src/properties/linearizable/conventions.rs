@@ -1,6 +1,10 @@
 //! Reports the conventions that a linearizability verdict depends on, such as "registers start empty".
 //!
 //! A history file does not state its conventions, and the system under test may follow different ones.
+//!
+//! A *witness* is the evidence for a verdict: a linearization, or a *conflict*, which is a set of operations that no
+//! order explains. A conflict's *prefix* is the history up to the line at which it stops being linearizable. A
+//! [`Source`] pairs an operation with the write whose value it observed.
 
 use super::history::{Action, Datum, End, History, NULL, Operation, ValueId};
 use super::register::{Completion, END_OF_HISTORY, ExplanationBudget, RegisterHistory};

@@ -91,6 +91,8 @@ fn pending_writes_clause(register: &RegisterHistory<'_>, sources: &[Source]) -> 
 }
 
 /// A new/old inversion: an operation observes `old_write`, although `earlier_read` has already observed `new_write`.
+///
+/// For example, a write of 1 completes before a write of 2 begins. One read returns 2, and a later read returns 1.
 struct Inversion {
     old_write: u32,
     new_write: u32,

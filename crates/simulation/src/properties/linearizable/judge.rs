@@ -2,6 +2,9 @@
 //!
 //! The search for the verdict is incremental, so that a caller can show progress. Explaining a negative verdict takes
 //! further searches, which have their own budget.
+//!
+//! A *position* is the number of an invocation or completion in real-time order. A *conflict* is a set of operations
+//! that no order explains, and its *prefix* is the history up to the point at which it stops being linearizable.
 
 use super::history::History;
 use super::register::{Completion, END_OF_HISTORY, ExplanationBudget, INITIAL_WRITE, RegisterHistory};

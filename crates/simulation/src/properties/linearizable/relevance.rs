@@ -5,6 +5,9 @@
 //! double the number of configurations for the rest of the history.
 //!
 //! The *horizon* is the position in the history of the earliest return that has not been linearized yet.
+//!
+//! For example, a write of 5 times out, and the last read of 5 returns at position 40. Beyond horizon 40, the value 5
+//! no longer matters. The write can then only explain why a later `cas` did not find the value that it expected.
 
 use super::states::{INITIAL, StateId, Transition, UNSEEN};
 use indexmap::IndexMap;

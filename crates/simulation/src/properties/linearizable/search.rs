@@ -63,6 +63,8 @@ struct OpenCall {
 }
 
 /// Open calls with the same action, in the order of their invocations.
+///
+/// A call is *spent* once it is in the linearization. Calls are spent in order (rule 2), so a count identifies them.
 struct Class {
     action: Transition,
     calls: Vec<OpenCall>,

@@ -5,6 +5,9 @@
 //! - no such write was invoked before it returned, or
 //! - another operation left a different value in the register, and ran entirely after all those writes and before the
 //!   observing operation was invoked.
+//!
+//! For example, `write 1`, `write 2` and a read of 1 run one after the other. The read is stale, because 2 replaced the
+//! only write of 1. This check is incomplete: a history that passes it still needs the search.
 
 use super::history::{Action, Datum, NULL, ValueId};
 use super::search::Call;

@@ -5,6 +5,9 @@
 //! operation has the same result on each of them. With appends, the prefixes of seen strings matter too. Each such
 //! prefix is a state, represented by the range of sorted seen strings that start with it. No other string can grow into
 //! a seen one, so all other strings are one state.
+//!
+//! For example, if reads return only "ab" and "ac", then "a" is a state of its own, because an append can still turn it
+//! into either. "b" and "ax" share one state, because no read can match them whatever is appended.
 
 use super::history::{Action, Datum, NULL, ValueId};
 use indexmap::IndexMap;

@@ -2,6 +2,10 @@
 //!
 //! These are Paxos's *One value per ballot*, *Promises never decrease* and *P2c*, and Ben-Or's *At most one proposed
 //! value per round*. A *position* is a slot of the log.
+//!
+//! P2c (*Paxos Made Simple*, §2.2) requires a majority for each proposal that has either accepted nothing in a lower
+//! ballot, or whose highest such acceptance has the proposed value. A late acceptance in a lower ballot can break this
+//! after the proposal was made, so both proposals and acceptances are checked.
 
 use super::findings::Findings;
 use crate::properties::name::{Name, NameSet};

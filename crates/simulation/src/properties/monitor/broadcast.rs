@@ -50,9 +50,8 @@ impl BroadcastMonitor {
             let why = say!("{} delivered {} of {} a second time", node, command, message.sender);
             return findings.report(Name::NoDuplication, why);
         }
-        // Sequence number 0 marks a message that was presumed lost in its sender's crash. FIFO and causal order do not
-        // apply to it.
-        let ordered = message.number > 0;
+        // FIFO and causal order do not apply to a message that was presumed lost in its sender's crash.
+        let ordered = !message.is_presumed_lost();
         if ordered && findings.is_checking(Name::FifoOrder) {
             self.check_fifo_order(findings, node, command, &message);
         }

@@ -61,7 +61,7 @@ impl EventualDelivery {
 
     /// Records that some node has delivered `message`.
     pub fn on_delivery(&mut self, message: &BroadcastMessage) {
-        if !self.is_required(message.number, message.sender) {
+        if !self.validity_requires(message.sender, message.is_presumed_lost()) {
             self.orphans.insert(message.id, ());
         }
     }
@@ -88,10 +88,9 @@ impl EventualDelivery {
         }
     }
 
-    /// Returns whether Validity requires a message to be delivered: its sender is correct, and it was not presumed lost
-    /// in a crash (sequence number 0).
-    fn is_required(&self, number: u32, sender: NodeId) -> bool {
-        number > 0 && !self.faulty.contains(sender)
+    /// Returns whether Validity requires a message of `sender` to be delivered.
+    fn validity_requires(&self, sender: NodeId, is_presumed_lost: bool) -> bool {
+        !is_presumed_lost && !self.faulty.contains(sender)
     }
 
     /// Returns the correct nodes that have delivered a message.
@@ -156,7 +155,7 @@ impl EventualDelivery {
         let faulty = self.faulty;
         let is_pending = |id: &u32| {
             let message = history.record(*id);
-            !message.delivered.contains(node) && message.number > 0 && !faulty.contains(message.sender)
+            !message.delivered.contains(node) && !message.is_presumed_lost() && !faulty.contains(message.sender)
         };
         let cursor = &mut self.validity_cursors[node.index()];
         *cursor = (*cursor..history.len()).find(is_pending).unwrap_or(history.len());
@@ -175,7 +174,7 @@ impl EventualDelivery {
         // Advance the cursor past the messages that the node has delivered or that no correct node needs.
         let may_be_pending = |id: &u32| {
             let message = history.record(*id);
-            let is_required = self.is_required(message.number, message.sender);
+            let is_required = self.validity_requires(message.sender, message.is_presumed_lost());
             !message.delivered.contains(node) && (is_required || !self.correct_deliverers(message).is_empty())
         };
         let cursor =

@@ -3,6 +3,9 @@
 //! These are the properties in Raft's Figure 3, their equivalents in Viewstamped Replication, and Zab's primary order.
 //! An *epoch* is a term or view, and a *position* is a log index. Two entries are *rivals* if they have the same
 //! position and epoch, but differ in their command or in an earlier entry.
+//!
+//! Each rule's module only detects a violation. This file keeps the history up to date, calls the rules, and builds the
+//! messages with `say!`, a `format!` whose arguments ([`Part`]s) are rendered later.
 
 use super::findings::Findings;
 use crate::properties::history::{Entry, Log, LogHistory, PrimaryHistory};

@@ -92,7 +92,7 @@ impl ReplicationMonitor {
         self.active_since[node.index()] = findings.now.at;
 
         if self.history.delivered_at(position) != Some(command) {
-            self.new_command(findings, node, position, command);
+            self.record_new_command(findings, node, position, command);
         }
         if state_machine_safety::violation(&self.history, position, command).is_some() {
             self.diverged.insert(node);
@@ -108,7 +108,7 @@ impl ReplicationMonitor {
 
     /// Handles a command that the global order does not have at `position`: checks that a client requested it, and
     /// extends the order if this is the next free position.
-    fn new_command(&mut self, findings: &mut Findings, node: NodeId, position: u64, command: Command) {
+    fn record_new_command(&mut self, findings: &mut Findings, node: NodeId, position: u64, command: Command) {
         let id = if command.is_noop() { None } else { self.operations.requested(command) };
         if no_creation::is_violated(command, id.as_ref()) {
             let why = say!("{} delivered {}, which no client had requested", node, command);
@@ -123,6 +123,7 @@ impl ReplicationMonitor {
         let mut first_position = position;
         if let Some(id) = id {
             let record = self.operations.get_mut(id);
+            // A retry can put a command into the log twice. Its position is 0 until the first copy is delivered.
             let is_first_copy = record.position == 0;
             if is_first_copy {
                 record.position = position;

@@ -25,6 +25,14 @@ pub struct BroadcastRecord {
     pub delivered: NodeSet,
 }
 
+impl BroadcastRecord {
+    /// Returns whether the sender restarted before any node had delivered this message or a later one of that sender.
+    #[inline]
+    pub(crate) fn is_presumed_lost(&self) -> bool {
+        self.number == 0
+    }
+}
+
 /// All messages of the run, numbered in the order of their broadcasts.
 #[derive(Clone, Debug)]
 pub struct Broadcasts {
@@ -84,7 +92,7 @@ impl Broadcasts {
     /// Records that `sender` broadcasts `command` at `at` µs. Returns the message, or `None` if the command was
     /// broadcast before.
     pub fn broadcast(&mut self, at: u64, sender: NodeId, command: Command) -> Option<BroadcastMessage> {
-        if self.index.get(&command).is_some_and(|known| self.record(*known).number > 0) {
+        if self.index.get(&command).is_some_and(|known| !self.record(*known).is_presumed_lost()) {
             return None;
         }
         let id = self.len();
@@ -101,7 +109,7 @@ impl Broadcasts {
     pub fn deliver(&mut self, node: NodeId, message: &BroadcastMessage) {
         self.records[message.id as usize].delivered.insert(node);
         let sender = message.sender.index();
-        if message.number > 0 {
+        if !message.is_presumed_lost() {
             self.last_delivered[sender] = self.last_delivered[sender].max(message.number);
             self.delivered[node.index() * self.nodes + sender] += 1;
         }

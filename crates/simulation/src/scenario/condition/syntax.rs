@@ -114,6 +114,9 @@ impl Reader {
     }
 
     /// Reads a `never`, `always`, `once` or `finally` condition. `inner` is its operand, which is located at `path`.
+    ///
+    /// With `for_ms`, the operand need only stay true (`always`) or false (`never`) for that long, somewhere within the
+    /// window.
     fn temporal_condition(
         &mut self,
         operator: &str,
@@ -240,7 +243,7 @@ pub(super) fn write(condition: &Condition) -> Value {
         Condition::All(conditions) => put("all", conditions.iter().map(write).collect()),
         Condition::Any(conditions) => put("any", conditions.iter().map(write).collect()),
         Condition::Not(condition) => put("not", write(condition)),
-        Condition::Over { from_us, .. } if condition.moment().is_some() => put("at_ms", json!(from_us / 1000)),
+        Condition::Over { from_us, .. } if condition.is_at_ms() => put("at_ms", json!(from_us / 1000)),
         Condition::Lasting { condition, held, for_us, from_us, to_us } => {
             put(keyword_for(TIMES, if *held { Time::Always } else { Time::Never }), write(condition));
             put("for_ms", json!(for_us / 1000));

@@ -30,16 +30,19 @@ impl World {
             Effect::SetTimer { timer, min, max } => self.set_timer(node, timer, min, max, event),
             Effect::CancelTimer(timer) => self.nodes[node].timers[usize::from(timer)].is_armed = false,
             Effect::Persist => self.persist(node, event),
+            // The properties apply only to honest nodes, so a Byzantine node's deliveries are ignored.
             Effect::Deliver { .. } | Effect::DeliverUnchecked { .. } if self.byzantine.contains(node) => {}
             Effect::Deliver { position, command } => self.deliver(node, position, command, Duplicates::Skip),
             Effect::DeliverUnchecked { position, command } => self.deliver(node, position, command, Duplicates::Apply),
             Effect::Observe(fact) => self.record_fact(node, fact),
             Effect::Redirect { command, to } => self.redirect(node, command, to),
+            // Repeats the reply to a command that was already delivered.
             Effect::Reply(command) => {
                 if let Some(reply) = self.applications[node].replied(command) {
                     self.answer(node, command, reply);
                 }
             }
+            // Answers a read from the node's current state, without a log entry.
             Effect::Answer(command) => {
                 let reply = self.applications[node].read(command, &self.values);
                 self.answer(node, command, reply);
@@ -60,11 +63,11 @@ impl World {
         self.start_write(node);
     }
 
-    /// Completes the oldest pending write of `node`, which was requested in the event `handler`.
-    fn make_durable(&mut self, node: NodeId, handler: u32) {
+    /// Completes the oldest pending write of `node`, which was requested in `handler_event`.
+    fn make_durable(&mut self, node: NodeId, handler_event: u32) {
         self.cluster.written(node);
         self.count_acceptances(node);
-        self.notes.note_durable(handler);
+        self.notes.note_durable(handler_event);
     }
 
     /// Returns the fields of the message in `slot`. Falls back to text if the protocol provides no structured values.
@@ -119,12 +122,15 @@ impl World {
         self.nodes[node].disk.outbox = outbox;
     }
 
-    fn send(&mut self, from: NodeId, to: NodeId, slot: u32, kind: u8, handler: u32) {
+    fn send(&mut self, from: NodeId, to: NodeId, slot: u32, kind: u8, handler_event: u32) {
         self.traffic.counts_mut(kind).sent += 1;
         if self.notes.is_active() {
             self.notes.sent_contents.push((self.traffic.next_id(), self.cluster.message_contents(from, slot)));
-            let details =
-                SendDetails { handler, fields: self.message_data(slot), twin: self.cluster.message_face(slot) };
+            let details = SendDetails {
+                handler: handler_event,
+                fields: self.message_data(slot),
+                twin: self.cluster.message_face(slot),
+            };
             self.notes.sent.push(details);
         }
         match self.network.transmit(self.now, from, to) {

@@ -17,6 +17,7 @@ impl World {
         if !self.nodes[node].up {
             return;
         }
+        // Record late messages first, because messages to and from a crashed node have no deadline.
         self.note_overdue();
         self.record_fault(EventKind::Crash, node, node, 0);
         self.cluster.crash(node);
@@ -69,7 +70,7 @@ impl World {
     /// Restarts a crashed node. Losing the disk is an event of its own, so in that case the node starts in the next
     /// event.
     pub(super) fn restart(&mut self, node: NodeId, disk_lost: bool) {
-        if self.nodes[node].up || node.index() >= self.script.started {
+        if self.nodes[node].up || !self.started(node) {
             return;
         }
         self.disturbances.note_fault(self.now);

@@ -96,7 +96,7 @@ impl World {
         self.scenario().protocol.needed_node(&self.scenario().settings)
     }
 
-    /// Returns the members that are up, not paused, and not recovering.
+    /// Returns the members that are up, not paused, not recovering and not Byzantine.
     fn correct(&self) -> NodeSet {
         self.running_members().intersection(self.recovered())
     }
@@ -112,6 +112,9 @@ impl World {
     }
 
     /// Returns the largest group of nodes in `up` with a node that reaches all of them.
+    ///
+    /// If n1 reaches n0 and n2, but those two do not reach each other, this group has all three nodes, whereas
+    /// [`World::largest_group`] has only two.
     pub fn largest_neighborhood(&self, up: NodeSet) -> NodeSet {
         // Unlike `max_by_key`, this breaks ties in favour of the first group.
         let groups = up.iter().map(|node| self.network().neighbors(node, up));

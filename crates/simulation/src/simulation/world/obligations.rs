@@ -38,7 +38,7 @@ impl World {
         let last_coin_toss = self.last_toss().unwrap_or(0);
         let stable_since = self.disturbances.settled_at().max(gst).max(last_coin_toss);
 
-        let model_allows_progress = bound_us.is_some() || self.needs_no_bound();
+        let model_allows_progress = bound_us.is_some() || self.is_live_without_delay_bound();
         let promised = model_allows_progress && can_progress && self.meets_liveness_assumptions();
         Conditions {
             bound_us,
@@ -53,7 +53,7 @@ impl World {
     }
 
     fn meets_liveness_assumptions(&self) -> bool {
-        self.timing_breaches().is_empty() && !self.liveness_lost() && self.failure().is_none()
+        self.timing_breaches().is_empty() && !self.has_broken_liveness_assumption() && self.failure().is_none()
     }
 
     /// Returns whether no script step, message, client retry, disk write or timer is left that could lead to progress.
@@ -180,13 +180,13 @@ impl World {
 
     /// Returns whether the protocol guarantees progress without a bound on delays. None does under a manual scheduler,
     /// which can hold a message forever.
-    fn needs_no_bound(&self) -> bool {
+    fn is_live_without_delay_bound(&self) -> bool {
         self.scenario.protocol.timing == TimingModel::Asynchronous && !self.network.manual()
     }
 
     /// Returns whether the run broke an assumption that progress depends on. Lost messages do not count if the protocol
     /// retransmits them.
-    fn liveness_lost(&self) -> bool {
+    fn has_broken_liveness_assumption(&self) -> bool {
         let protocol = self.scenario.protocol;
         if self.ledger.is_broken(Assumption::StableStorage) || self.ledger.is_broken(Assumption::CrashStop) {
             return true;

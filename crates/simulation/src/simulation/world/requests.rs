@@ -136,6 +136,7 @@ impl World {
 
         let command = self.clients.history[index as usize].command;
         let (_, cause) = self.clients.history[index as usize].invoked;
+        // A client retries soon if the node is down or paused, but notices a cut link only by its timeout.
         let retry_after_us = if is_running { timeout } else { NEXT_NODE_US.min(timeout) };
         self.schedule_client(id, retry_after_us);
 

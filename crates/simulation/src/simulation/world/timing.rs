@@ -59,6 +59,8 @@ pub struct TimingBreach {
 }
 
 /// A configured timeout, and the worst-case duration of the operation that must fit into it.
+///
+/// For example, with Δ = 50 ms a round trip needs 100 ms. A timeout of 150 to 300 ms allows 150 ms, which is enough.
 struct TimeBudget {
     min_timeout_ms: u64,
     max_timeout_ms: u64,

@@ -310,6 +310,7 @@ impl World {
     pub(super) fn end_settling(&mut self) {
         if self.script.settling && self.traffic.oldest_held().is_none() && !self.is_writing() {
             let due = self.next_due();
+            // An event that is due right now may still send messages, so keep settling in that case.
             self.script.settling = due == Some(self.now);
         }
     }
