@@ -1,4 +1,7 @@
 //! Describes what a JavaScript program's handler did in the last event, for the web page and for failure reports.
+//!
+//! A program sees each client command as an opaque *encoded* string. Descriptions are built with these strings, and
+//! `command::with_values` then replaces each with the value that the client sent, such as `x`.
 
 use crate::cluster::{LastCall, Nodes};
 use crate::command;

@@ -160,6 +160,7 @@ impl Attempt {
     /// Creates a finding of kind [`FailureKind::Other`] at the current event.
     pub fn new_finding(&self, property: &'static str, sentence: String) -> Finding {
         let events = self.world.events();
+        // The cursor is the event at which a replay opens. A run that has simply reached its end needs none.
         let needs_cursor = self.world.ended().is_none() || self.world.failure().is_some();
         let cursor = needs_cursor.then_some(events.into());
         Finding {

@@ -125,7 +125,7 @@ impl Call<'_> {
         let key = fingerprint::of(&(code.id, self, choices));
         let cached = CACHE.with_borrow(|cache| Some(cache.replies[cache.index.get(key)? as usize].clone()));
         let reply = cached.unwrap_or_else(|| {
-            let reply = Arc::new(self.ask(code, choices, SourceLines::Omit));
+            let reply = Arc::new(self.call_interpreter(code, choices, SourceLines::Omit));
             CACHE.with_borrow_mut(|cache| cache.add(key, reply.clone()));
             reply
         });
@@ -139,7 +139,7 @@ impl Call<'_> {
     }
 
     /// Calls the interpreter, bypassing the cache.
-    fn ask(self, code: &Code, choices: &[u32], lines: SourceLines) -> Reply {
+    fn call_interpreter(self, code: &Code, choices: &[u32], lines: SourceLines) -> Reply {
         let mut reply = Reply {
             handler: self.input.handler(),
             outcome: Outcome::Done(Arc::new(State::empty()), Vec::new()),
@@ -155,10 +155,12 @@ impl Call<'_> {
         };
         let before = self.input.state().map(|state| &state.view);
         reply.outcome = Reader { description: &code.description, nodes: self.nodes, before }.read(&answer);
-        if matches!(reply.outcome, Outcome::Failed(_)) && answer.get("error").is_none() && lines == SourceLines::Omit {
-            // The handler returned something invalid. Repeat the call to find the source line.
-            return self.ask(code, choices, SourceLines::Report);
+        let returned_invalid_result = matches!(reply.outcome, Outcome::Failed(_)) && answer.get("error").is_none();
+        if returned_invalid_result && lines == SourceLines::Omit {
+            // Repeat the call to find the source line.
+            return self.call_interpreter(code, choices, SourceLines::Report);
         }
+        // The interpreter passes a read to `onRequest` if the program has no `onRead`.
         if answer["handler"] == "onRequest" {
             reply.handler = "onRequest";
         }

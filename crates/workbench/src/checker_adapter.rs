@@ -59,6 +59,7 @@ impl ErasedProtocol for Handlers {
     ) -> u32 {
         let before = self.states.get(state);
         let disk = self.disks.get(disk);
+        // The budget limits self-addressed messages and random choices. A message carries the budget for its handler.
         let (input, budget) = match input {
             handlers::Input::Start => (Input::Start(disk), Budget::FULL),
             _ if state == FAILED => return FAILED,
@@ -114,6 +115,7 @@ impl ErasedProtocol for Handlers {
         None
     }
 
+    /// Returns the message's hash with and without its learner-only fields. A program declares no such fields.
     fn digests(&self, message: u32) -> (u64, u64) {
         let digest = self.messages.get(message).message.json.fingerprint;
         (digest, digest)
@@ -164,6 +166,7 @@ impl ErasedProtocol for Handlers {
         [self.states.count(), self.disks.count(), self.messages.count()]
     }
 
+    /// Interns the nodes of a simulated run and its messages in `slots`, so that a search can start from that run.
     fn adopt(&mut self, cluster: &dyn Cluster, slots: &[u32], _canonicalize: bool) -> Option<Adopted> {
         let nodes = cluster.any().downcast_ref::<Nodes>()?;
         let mut adopted = Adopted::default();

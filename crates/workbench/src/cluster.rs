@@ -191,6 +191,7 @@ impl Nodes {
             ResolvedEffect::Other(Effect::Deliver { command, .. })
                 if self.code.description.info.problem == Problem::Broadcast =>
             {
+                // A broadcast has no log indices, so number each node's deliveries consecutively.
                 member.delivered += 1;
                 Effect::Deliver { position: member.delivered, command }
             }
@@ -218,6 +219,7 @@ impl Cluster for Nodes {
         let previous_state = member.last_state().cloned();
         let mut stamp = Stamp::default();
         let sent;
+        // The budget limits self-addressed messages and random choices. A message carries the budget for its handler.
         let (input, budget) = match input {
             cluster::Input::Start => (Input::Start(&member.disk), Budget::FULL),
             cluster::Input::Message { from, slot } => {
@@ -323,6 +325,8 @@ impl Cluster for Nodes {
         self.state(node)?.view.entry(position)
     }
 
+    /// Returns the durable entries after `position`. Only the program knows its disk format, so this runs its `start`
+    /// handler on the disk and reads the resulting log.
     fn on_disk(&self, node: NodeId, position: u64) -> Vec<LogEntry> {
         let Some(state) = self.started_from(node, &self.members[node.index()].disk) else { return Vec::new() };
         (position + 1..).map_while(|position| state.view.entry(position)).collect()
@@ -338,6 +342,7 @@ impl Cluster for Nodes {
         in_memory.chain(on_disk).collect()
     }
 
+    // A program does not report what it waits for, which nodes store an entry, or whether it is recovering.
     fn waits(&self, _node: NodeId) -> Vec<Wait> {
         Vec::new()
     }

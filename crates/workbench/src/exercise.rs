@@ -76,6 +76,7 @@ impl Exercise {
             stub: program::stub(declared, object.try_required("contract", "an object with a problem", Some)?)?,
             json: json.clone(),
         };
+        // Reject an exercise whose runs are passed even by the stub, which does nothing.
         if stages::passes_runs(Plan::read(&json, exercise.stub)?) {
             return Err(ExerciseError::RequiresNothing);
         }

@@ -85,7 +85,8 @@ impl Exploration {
 
     /// Returns whether every first step exceeds the bound on epochs. This can happen because a program may skip epochs.
     fn is_blocked_at_start(&self) -> bool {
-        self.states() == 1 && self.search.model().cache().bounded
+        let hit_epoch_bound = self.search.model().cache().bounded;
+        self.states() == 1 && hit_epoch_bound
     }
 
     /// Describes the coverage of a search that found no counterexample.
@@ -118,10 +119,13 @@ impl Exploration {
         if self.uses_learner_reduction() {
             sentence += " A value counted as decided once a majority had reported that it accepts it.";
         }
-        if requests > 0 && answer.seen.first().is_some_and(|(_, states)| *states == 0) {
+        // `seen` counts the states that meet each coverage condition. The first condition is a delivery or decision.
+        let nothing_delivered = answer.seen.first().is_some_and(|(_, states)| *states == 0);
+        if requests > 0 && nothing_delivered {
             sentence += " No node delivered anything in these states.";
         }
-        if answer.judged == [NO_FAILURE] {
+        let checked_only_handler_failures = answer.judged == [NO_FAILURE];
+        if checked_only_handler_failures {
             sentence += " A search can check none of the promises, so it only looked for failing handlers.";
         }
         sentence

@@ -67,6 +67,8 @@ pub fn of(world: &World) -> Option<Schedule> {
     let mut writes = vec![0; usize::from(world.scenario().nodes)];
     for event in world.trace().events.iter() {
         let node = event.node;
+        // `replay` is the state just before `event`. The event's `aux` is the message kind or the timer, and its `data`
+        // is the id of the message or, for a request (`Ask`), of the client.
         let next_move = match event.kind {
             EventKind::Arrive if node != event.peer => {
                 let messages = on_link(&replay, event.peer, node, event.aux);

@@ -74,6 +74,8 @@ impl Shrinking {
         if Nodes::of(world).is_some_and(|nodes| nodes.fuel > MAX_FUEL / 8) {
             return shrinking;
         }
+        // Prefer removing moves, which works if the failure recurs without timing. Otherwise remove the faults of a
+        // random run. For a violated goal, that is valid only if the goal applies to any script (`has_general_goals`).
         let kind = shrinking.finding.kind;
         if kind == FailureKind::Safety
             && let Some(all_moves) = schedule::of(world)
@@ -116,11 +118,11 @@ impl Shrinking {
     fn try_moves(&mut self, moves: &Schedule, len_to_beat: usize) -> Option<Schedule> {
         let player = Player::play(&self.finding.recording.scenario, moves, is_unsafe)?;
         let Violation { property, line, .. } = violation(player.world())?;
-        if player.played.len() >= len_to_beat || !self.is_equivalent(property, line) {
+        if player.played.len() >= len_to_beat || !self.may_replace_finding(property, line) {
             return None;
         }
         let finding = Attempt::finish(Recording::new(player.scenario()), self.max_events)?;
-        if !self.is_equivalent(finding.property, finding.line) {
+        if !self.may_replace_finding(finding.property, finding.line) {
             return None;
         }
         self.finding = finding;
@@ -129,11 +131,12 @@ impl Shrinking {
 
     /// Returns whether a failure may replace the current one. A broken rule may replace a violated property, because
     /// rules detect a bug earlier.
-    fn is_equivalent(&self, property: &str, line: Option<u32>) -> bool {
+    fn may_replace_finding(&self, property: &str, line: Option<u32>) -> bool {
         let is_rule = |property: &str| AnyRule::all().any(|rule| rule.name() == property);
         let current = &self.finding;
+        let fails_at_source_line = current.line.is_some();
         let is_identical = property == current.property && line == current.line;
-        is_identical || (is_rule(property) && !is_rule(current.property) && current.line.is_none())
+        is_identical || (is_rule(property) && !is_rule(current.property) && !fails_at_source_line)
     }
 
     fn begin_round(&self) -> Method {
@@ -165,9 +168,10 @@ impl Shrinking {
             return Method::Faults { minimizer, initial_len, attempt: Some(attempt) };
         }
         // Removing steps can postpone a fault that waits for a message, which would leave too little time for the goal.
-        let is_fair = self.finding.property != GOAL || attempt.world.stable_since() <= self.stable_since;
+        let has_time_for_goal = self.finding.property != GOAL || attempt.world.stable_since() <= self.stable_since;
         let current = (self.finding.property, self.finding.line);
-        let reproduced = attempt.finding().filter(|finding| is_fair && (finding.property, finding.line) == current);
+        let reproduced =
+            attempt.finding().filter(|finding| has_time_for_goal && (finding.property, finding.line) == current);
         minimizer.record(reproduced.as_ref().map(|finding| finding.recording.scenario.clone()));
         if let Some(finding) = reproduced {
             self.finding = finding;

@@ -299,6 +299,8 @@ impl TrialRunner {
         }
     }
 
+    /// Evaluates a finished run. A new failure is shrunk, whereas a repeat of the previous trial's failure
+    /// (`Stage::First`) becomes the verdict at once. In the search stage, a passing run is where the search starts.
     fn end_run(&mut self, attempt: Attempt, verdict: &mut Verdict) -> Result<bool, TaskError> {
         let mut finding = attempt.finding();
         if finding.is_none() && self.fuel_used >= self.plan.work {
@@ -341,6 +343,8 @@ impl TrialRunner {
         self.enter(Stage::Minimize);
     }
 
+    /// Evaluates the walks. A failure is shrunk if the simulator reproduces it. Otherwise a violated property is
+    /// reported as a list of steps, and a broken single-step rule (`local`) does not fail the trial.
     fn end_walks(&mut self, walks: &Walks, verdict: &mut Verdict) -> bool {
         let outcome = walks.outcome();
         let found = outcome.finding.as_ref();
@@ -357,6 +361,8 @@ impl TrialRunner {
         true
     }
 
+    /// Evaluates a finished search. A counterexample is shrunk, unless it is already a shortest one or the simulator
+    /// cannot reproduce it.
     fn end_search(&mut self, search: &Exploration, verdict: &mut Verdict) -> bool {
         verdict.states += search.states();
         let answer = search.answer();

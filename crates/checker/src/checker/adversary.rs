@@ -52,6 +52,8 @@ impl FlpAdversary {
         FlpAdversary { scenario: scenario.clone(), cache: RefCell::default() }
     }
 
+    /// Creates a cache without limits on timeouts, and without the reductions that would make its nodes or messages
+    /// differ from those of the real run. Returns `None` if the protocol cannot be model checked.
     fn fresh_cache(&self) -> Option<TransitionCache> {
         let reductions = EnabledReductions {
             set: false,
@@ -85,7 +87,8 @@ impl Adversary for FlpAdversary {
         }
 
         let is_overdue = age > OVERDUE_EVENTS;
-        let simulator = Simulator::new(cache, world.frontier());
+        let last_decided_index = world.frontier();
+        let simulator = Simulator::new(cache, last_decided_index);
         planner::plan_stage(simulator, &config, is_overdue).unwrap_or_else(|| default_plan(world))
     }
 }

@@ -106,7 +106,8 @@ fn run_to_end<M>(search: &mut Search<M>, origin: Origin<'_>, threads: usize, wat
 where
     M: Model<State: Send, Action: Send> + Send + Sync,
 {
-    if origin.scenario().protocol.source().is_some() {
+    let is_user_program = origin.scenario().protocol.source().is_some();
+    if is_user_program {
         // A user's protocol runs in an interpreter that is local to this thread.
         return watch(search.run(u64::MAX));
     }
@@ -130,7 +131,9 @@ fn search_through_goals(
 ) -> Result<Answer, AskError> {
     let property_count = model.cache().checked.judged.len();
     let stages = model.stages(&question.bounds.goals, property_count, bounds);
-    if stages.broken.is_none() && stages.reached.is_empty() {
+    // `stages` searches for each goal in turn, and stops early if it finds a violation (`broken`).
+    let missed_a_goal = stages.broken.is_none() && stages.reached.is_empty();
+    if missed_a_goal {
         let goal = stages.missed;
         return Err(match stages.ended {
             Some(reason) => AskError::Inconclusive { goal, reason },

@@ -39,7 +39,8 @@ pub fn describe_step(scenario: &Scenario, restarts_at_once: bool, proposals: &[S
         TraceAction::Restart => format!("{node} restarts"),
         TraceAction::Wipe => format!("{node} crashes, and restarts without its disk"),
     };
-    if step.cut.is_some() {
+    let crashes_mid_step = step.cut.is_some();
+    if crashes_mid_step {
         description += &format!(", and {node} {crash} before all writes are done");
     }
     if !step.answers.is_empty() {

@@ -1,5 +1,9 @@
 //! The frontier of a breadth-first state-space search. It expands states level by level, in batches, so the first path
 //! that it finds to a state is a shortest one.
+//!
+//! A state's or step's *marks* are a bit mask of the properties that it violates (or satisfies, for reachability
+//! properties). A step's *ordinal* is its index among the steps of its state, and a *trail* is a path written as
+//! ordinals. A batch's *candidates* are the steps that may lead to new states.
 
 use super::batch::{Batch, Candidate};
 use super::lineage::Lineage;

@@ -3,6 +3,9 @@
 //! The *valence* says which decisions are still reachable (M. Fischer, N. Lynch, M. Paterson 1985). Decisions are found
 //! in two ways: cheaply, by letting each majority run in isolation, and by a bounded search. If the adversarial
 //! scheduler, which tries to prevent a decision, controls the run, the report also lists the steps that it avoids.
+//!
+//! A state is *univalent* if exactly one decision is reachable. A result is `settled` if the valence is known: two
+//! decisions were found, or the search saw every state within its bounds.
 
 mod report;
 
@@ -251,11 +254,12 @@ fn matching_message_ids(world: &World, step: &TraceStep) -> Vec<u32> {
 
 impl AdversaryStatus {
     fn of(world: &World) -> AdversaryStatus {
+        let last_decided_index = world.frontier();
         let events = world.trace().events.iter();
         let deliveries = events.filter(|event| event.kind == simulation::EventKind::Arrive && event.node != event.peer);
         AdversaryStatus {
             deliveries: deliveries.count() as u32,
-            undecided: world.frontier() == 0,
+            undecided: last_decided_index == 0,
             next: adversary_next_step(world),
         }
     }

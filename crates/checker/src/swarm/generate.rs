@@ -3,6 +3,9 @@
 //!
 //! Times are in µs unless a name says otherwise. Reports identify a scenario by its seed, so the order of the random
 //! draws must not change.
+//!
+//! A *liar* is a Byzantine node, `delta_us` is the bound Δ on message delays, and `gst_us` is the global stabilisation
+//! time, from which that bound holds.
 
 mod script;
 

@@ -2,6 +2,10 @@
 //!
 //! Each scenario has a period of faults, after which the cluster must make progress, although some links may stay cut.
 //! A scenario runs either the correct protocol or a *broken variant*, which deliberately omits one of its rules.
+//!
+//! A safety violation always fails a run. An unmet liveness property fails it only if the run gave the protocol a fair
+//! chance (`is_progress_due`), and the property applies to that run (`must_be_met`). For example, a run that ends with
+//! a majority down is not expected to commit anything.
 
 mod byzantine;
 #[doc(hidden)]
@@ -134,7 +138,8 @@ fn is_progress_due(scenario: &Scenario, world: &World) -> bool {
 /// Returns whether, in single-value consensus, the nodes that must decide have all decided or received no proposal.
 fn has_nothing_to_decide(scenario: &Scenario, world: &World) -> bool {
     let must_decide = world.must_deliver();
-    let all_decided = must_decide.iter().all(|node| world.application(node).position != 0);
+    let has_decided = |node: NodeId| world.application(node).position != 0;
+    let all_decided = must_decide.iter().all(has_decided);
     let no_proposal = world.clients().asked().is_disjoint(must_decide);
     scenario.protocol.problem == Problem::Consensus && (all_decided || no_proposal)
 }

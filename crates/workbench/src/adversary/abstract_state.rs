@@ -78,6 +78,7 @@ impl AbstractState {
         let mut node_states: Vec<AbstractNode> = views().map(abstract_node).collect();
         node_states.sort_unstable();
         node_states.dedup();
+        let last_delivered_index = world.frontier();
         let operations = world.clients().history();
         AbstractState {
             nodes: members.len(),
@@ -85,7 +86,7 @@ impl AbstractState {
             values: accepted_values(&run.accepted),
             has_ballot_regression: run.accepted.iter().any(|history| !history.is_sorted_by_key(|(ballot, _)| *ballot)),
             has_had_leader: !world.leaderships().is_empty(),
-            has_delivered: world.frontier() > 0,
+            has_delivered: last_delivered_index > 0,
             has_long_log: max_committed > LONG_LOG,
             has_read: operations.iter().any(|operation| matches!(operation.answered, Some((_, _, Reply::Read(_))))),
         }

@@ -255,6 +255,8 @@ impl FaultBudget {
     /// Returns how many nodes the adversary may leave crashed in a cluster of size `nodes`, in addition to those that
     /// the script leaves crashed.
     pub fn max_down(&self, nodes: u8) -> u64 {
+        // If the run must make progress or meet a goal, keep as many nodes up as the protocol needs. Otherwise all but
+        // one may stay down. The exercise's own limit, `down`, applies in either case.
         let has_goals = self.has_specific_goal || self.stays.is_some();
         let tolerated = match self.scenario.protocol.liveness_condition {
             LivenessCondition::Majority if self.restarts() || has_goals => (nodes - 1) / 2,

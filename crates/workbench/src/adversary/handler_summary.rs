@@ -90,9 +90,11 @@ fn hash_state_change(call: &LastCall, after: &State, path: &mut Digest) {
     }
     let before = &before.view;
     let after = &after.view;
+    // Distinguish only whether the log changed by zero, one or several entries. A view's `kind` is the node's role.
     let growth = (after.log.len() as i64 - before.log.len() as i64).clamp(-2, 2);
     (before.kind, after.kind, after.epoch.cmp(&before.epoch), growth).hash(path);
     if let Some(message) = &call.message {
+        // `positive` is false for a rejection, and `stamp.epoch` is the sender's epoch.
         (message.positive, call.stamp.epoch.cmp(&before.epoch)).hash(path);
     }
 }

@@ -1,5 +1,9 @@
 //! A simulation that is driven by the adversary, the fuzzer for students' programs. Each of its actions is appended to
 //! the scenario's script, merged with the exercise's own steps, so that a failing run can be replayed.
+//!
+//! A `Verb` is what a script step does, such as "crash n1". An `Action` is a verb or an operation on one message, which
+//! becomes a verb when it is performed. In an *untimed* run, the adversary fires every timer and delivers every message
+//! itself.
 
 use super::budget::{Fault, FaultBudget};
 use super::draw::Chance;
@@ -51,7 +55,7 @@ pub struct Run {
     pub last_handler: Option<HandlerSummary>,
     /// For each node, the ballots and commands that it has reported as accepted.
     pub accepted: Vec<Vec<(u64, Command)>>,
-    /// The id of the first message that [`Run::new_messages`] has not returned.
+    /// The id of the first message that [`Run::take_new_messages`] has not returned.
     first_unseen_id: u32,
     /// The number of commands that the adversary has generated.
     pub commands: u64,
@@ -86,6 +90,10 @@ impl Run {
         self.world.now().max(self.waited_us)
     }
 
+    fn is_untimed(&self) -> bool {
+        self.world.network().manual()
+    }
+
     /// Returns the number of nodes.
     pub fn size(&self) -> u8 {
         self.world.scenario().nodes
@@ -116,7 +124,7 @@ impl Run {
     }
 
     /// Returns the messages in flight that were sent since the last call.
-    pub fn new_messages(&mut self) -> Vec<Message> {
+    pub fn take_new_messages(&mut self) -> Vec<Message> {
         let sent = self.world.trace().messages.len() as u32;
         let first = std::mem::replace(&mut self.first_unseen_id, sent);
         if sent > first { self.in_flight(|flight| flight.id >= first) } else { Vec::new() }
@@ -240,13 +248,12 @@ impl Run {
         let commands = self.world.clients().history().len() as u64;
         let is_typical = self.now() <= TYPICAL_MS * MS && commands <= TYPICAL_COMMANDS;
         let is_near_limit = nodes.fuel > limits::RUN_FUEL / 2 || nodes.has_large_data;
-        let is_untimed = self.world.network().manual();
-        (!is_typical && is_near_limit) || (is_untimed && nodes.has_long_timeout)
+        (!is_typical && is_near_limit) || (self.is_untimed() && nodes.has_long_timeout)
     }
 
     /// Returns a scenario that replays the run up to its current event, for the caller to check.
     pub fn to_suspect(&self, budget: &FaultBudget) -> Suspect {
-        let stop = if self.world.network().manual() {
+        let stop = if self.is_untimed() {
             Stop { at_us: None, events: Some(bounds::EVENTS), quiescent: false }
         } else {
             Stop { at_us: Some((self.now() / MS + 1) * MS), events: None, quiescent: false }

@@ -205,6 +205,8 @@ impl RunObserver {
 
     /// Checks that the backups durably store every command that the primary has delivered.
     fn check_backups(&mut self, node: NodeId, actions: &[Action], nodes: &mut Nodes) -> Option<String> {
+        // A backup's step can break the rule by losing an old command, and the primary's by delivering a new one too
+        // early.
         if node != PRIMARY {
             let (command, phrase) = first_missing(node, &self.delivered, nodes)?;
             return Some(format!("{PRIMARY} has delivered {command}, but now {node} {phrase}"));

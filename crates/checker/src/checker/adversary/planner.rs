@@ -1,6 +1,9 @@
 //! Plans one *stage* of the adversarial scheduler: some steps of its choice, then the delivery of the oldest message.
 //!
 //! The configuration after the stage should be *bivalent*, meaning that two different decisions remain possible.
+//!
+//! For example, if the oldest message is the last Accept that Paxos needs to choose x, a stage may first let its
+//! receiver promise a higher ballot. The message is then delivered, but decides nothing.
 
 use super::Decision;
 use super::configuration::{Configuration, InFlightMessage};
@@ -58,7 +61,7 @@ impl Planner<'_> {
     /// Tries three strategies, from the simplest to the most general.
     fn find_bivalent_stage(&mut self, start: &Configuration) -> Option<Picks> {
         let empty_prefix = StagePrefix { config: start.clone(), picks: Vec::new() };
-        if let Some(picks) = self.end_stage(&empty_prefix) {
+        if let Some(picks) = self.try_end_stage(&empty_prefix) {
             return Some(picks);
         }
         for majority in majorities(start.members.len()) {
@@ -96,7 +99,7 @@ impl Planner<'_> {
 
             prefix.picks.push(prefix.config.pick_for(node, event));
             prefix.config = outcome.after;
-            if let Some(picks) = self.end_stage(&prefix) {
+            if let Some(picks) = self.try_end_stage(&prefix) {
                 return Some(picks);
             }
         }
@@ -115,7 +118,7 @@ impl Planner<'_> {
             for (node, event) in self.candidate_steps(&prefix.config) {
                 explored += 1;
                 let Some(extended) = self.extend_prefix(&prefix, node, event) else { continue };
-                if let Some(picks) = self.end_stage(&extended) {
+                if let Some(picks) = self.try_end_stage(&extended) {
                     return Some(picks);
                 }
                 if seen.insert(extended.config.fingerprint(self.simulator.cache)) {
@@ -159,8 +162,8 @@ impl Planner<'_> {
 
     /// Completes `prefix` with the delivery of the oldest message, and returns the steps if the result is bivalent. If
     /// it is merely undecided, the steps may become the fallback.
-    fn end_stage(&mut self, prefix: &StagePrefix) -> Option<Picks> {
-        let Some(message) = self.oldest else { return self.end_stage_without_delivery(prefix) };
+    fn try_end_stage(&mut self, prefix: &StagePrefix) -> Option<Picks> {
+        let Some(message) = self.oldest else { return self.try_end_stage_without_delivery(prefix) };
         let needs_replanning = prefix.picks.iter().any(Option::is_none);
         if self.is_overdue && needs_replanning {
             return None;
@@ -174,7 +177,7 @@ impl Planner<'_> {
 
         let mut picks = prefix.picks.clone();
         picks.push(message.id.map(Pick::Deliver));
-        if !outcome.is_random && self.is_bivalent(&outcome.after) {
+        if !outcome.is_random && self.try_prove_bivalent(&outcome.after) {
             return Some(picks);
         }
         self.fallback.get_or_insert(picks);
@@ -182,11 +185,11 @@ impl Planner<'_> {
     }
 
     /// Ends a stage that began with nothing in flight. Such a stage only has to take at least one step.
-    fn end_stage_without_delivery(&mut self, prefix: &StagePrefix) -> Option<Picks> {
+    fn try_end_stage_without_delivery(&mut self, prefix: &StagePrefix) -> Option<Picks> {
         if prefix.picks.is_empty() {
             return None;
         }
-        if self.is_bivalent(&prefix.config) {
+        if self.try_prove_bivalent(&prefix.config) {
             return Some(prefix.picks.clone());
         }
         self.fallback.get_or_insert_with(|| prefix.picks.clone());
@@ -195,7 +198,7 @@ impl Planner<'_> {
 
     /// Returns whether two runs from `config` decide differently. The two majorities that did so last time are tried
     /// first.
-    fn is_bivalent(&mut self, config: &Configuration) -> bool {
+    fn try_prove_bivalent(&mut self, config: &Configuration) -> bool {
         let mut first: Option<(Majority, Decision)> = None;
         let node_count = config.members.len();
         let witnesses = self.witnesses.clone();

@@ -1,5 +1,8 @@
 //! Simulates steps for the adversarial scheduler without changing the real run: a single step, or all steps of a
 //! majority that is isolated from the other nodes.
+//!
+//! A `Configuration` holds the id of each node's state (`members`) and of each message in flight (`envelope`). The
+//! `TransitionCache` maps a node's state and an event to the possible results, called transitions.
 
 use super::Decision;
 use super::configuration::{Configuration, InFlightMessage};

@@ -3,6 +3,9 @@
 //! States refer to *members* (a node's state, disk and timers) and *envelopes* (addressed messages) by their ids in a
 //! shared `TransitionCache`. *Marks* are a bit mask of the properties that a state or a step violates, followed by the
 //! coverage conditions that it meets.
+//!
+//! A *coverage condition*, such as "A value is decided", shows that a search is not vacuous. A *print* is a state's
+//! fingerprint, and its *history* holds the past events that the safety properties read.
 
 use super::enabled_step::EnabledStep;
 use super::possible_events::{self, PossibleEvent};

@@ -2,6 +2,9 @@
 //!
 //! The original run is repeated up to that point. Each step of the counterexample is then applied as an *intervention*:
 //! a recorded manual action, such as delivering one message or crashing a node.
+//!
+//! The model checker treats a handler, its disk writes and the node's messages to itself as one step, whereas the
+//! simulator runs them as separate events. After each step, the replay therefore *settles*: it runs those events.
 
 use super::error::ReplayError;
 use super::manual_run::{self, CounterexampleRun, FoundMessage};
@@ -136,6 +139,7 @@ impl Replayer<'_> {
                 }
             }
         }
+        // `cut` means that a crash interrupts the step after this many disk writes.
         if let Some(writes) = trace_step.cut {
             self.run_until_write(node, writes);
             self.perform_verb(Verb::Crash { node })?;

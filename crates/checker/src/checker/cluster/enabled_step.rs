@@ -2,6 +2,10 @@
 //! the successor's fingerprint (`print`) is computed incrementally, and the state is built only if it is new.
 //!
 //! Members (a node's state, disk and timers), envelopes and histories are ids in the [`TransitionCache`].
+//!
+//! A fingerprint is the sum of the hashes of a state's parts, so a step subtracts the parts that it removes and adds
+//! the new ones. There is one sum per permutation of the interchangeable nodes. Taking the smallest gives symmetric
+//! states the same fingerprint.
 
 use super::bounds::Channels;
 use super::state::{self, InFlight, State, add, subtract};
@@ -50,6 +54,8 @@ impl<'a> EnabledStep<'a> {
         match event {
             NodeEvent::Ask(command) => used.ask(command),
             NodeEvent::Wipe => used.lose_disk(),
+            // In a `Set` network, a delivered message stays in flight so that it can arrive again. The exception
+            // (`is_own`) is a self-addressed message that has priority over all other events.
             NodeEvent::Deliver(envelope) if cache.channels != Channels::Set || cache.is_own(envelope) => {
                 consumed = before.in_flight.iter().position(|other| *other == envelope);
             }
@@ -145,6 +151,7 @@ impl<'a> EnabledStep<'a> {
             cache.combine_used_prints(sums, before.used, u64::wrapping_sub);
             cache.combine_used_prints(sums, used, u64::wrapping_add);
         }
+        // The hash of a FIFO queue depends on the order of its messages, so it is computed from scratch.
         if cache.channels == Channels::Queues {
             state::add_queues(cache, sums, &self.in_flight());
         } else {

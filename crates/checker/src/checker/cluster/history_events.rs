@@ -3,6 +3,9 @@
 //!
 //! Each recording method returns *marks*: a bit mask of the properties that the event violates. A `position` is a log
 //! index.
+//!
+//! `checked.judges(name)` says whether the search checks a property. `checked.marks_if(violated, names)` returns the
+//! bits of the checked properties among `names` if `violated` is true, and otherwise 0.
 
 use super::checked_properties::{CheckedProperties, PRIMARY_ORDER};
 use super::history_variables::{Acceptance, BroadcastVariables, HistoryVariables, Leader};
@@ -115,6 +118,8 @@ impl HistoryVariables {
         checked.marks_if(violated, &[Name::Agreement])
     }
 
+    /// Records that `node` applies a log entry. The first delivery at each index defines `order`, with which all later
+    /// deliveries must agree.
     fn deliver(
         &mut self,
         checked: &CheckedProperties,
@@ -152,6 +157,7 @@ impl HistoryVariables {
             | checked.marks_if(incomplete, leader_completeness::NAMES)
     }
 
+    /// Checks the prefix `log` that `node` commits, and extends the cluster's committed log if the prefix is longer.
     fn commit(&mut self, checked: &CheckedProperties, node: NodeId, epoch: u64, log: &[Entry]) -> u64 {
         let differs = prefix_consistency::violation(&self.view(checked), log).is_some();
         let mut marks = checked.marks_if(differs, &[Name::PrefixConsistency]);
@@ -268,6 +274,8 @@ impl HistoryVariables {
         let violates_p2c =
             checked.judges(Name::P2c) && p2c::violation_by_acceptance(&self.view(checked), position, ballot).is_some();
         let acceptors = self.accepted.iter().filter(|other| other.proposal() == proposal);
+        // With `checked.chosen`, the search omits messages to learners, so a majority's acceptance counts as a
+        // decision.
         let is_chosen = checked.chosen && acceptors.count() >= majority(checked.nodes);
         let agreement_marks = if is_chosen { self.choose(checked, command) } else { 0 };
         marks | checked.marks_if(violates_p2c, &[Name::P2c]) | agreement_marks

@@ -1,5 +1,9 @@
 //! Implements the history traits of [`consensus_simulation::properties`] for the model checker's record of the past,
 //! [`HistoryVariables`]. This lets a search check safety properties with the same rules as a simulated run.
+//!
+//! The traits cover single-value consensus (`DecisionHistory`), broadcast (`BroadcastHistory`), applied log entries
+//! (`DeliveryHistory`), leaders' logs (`LogHistory`), Zab's primary order (`PrimaryHistory`) and Paxos ballots
+//! (`BallotHistory`). A `position` is a one-based log index.
 
 use super::checked_properties::CheckedProperties;
 use super::history_variables::HistoryVariables;
@@ -82,6 +86,7 @@ impl DeliveryHistory for HistoryView<'_> {
         self.history.order.get((position as usize).checked_sub(1)?).copied()
     }
 
+    /// Returns the first index that holds the same command as `position`. No-ops never count as repeats.
     fn first_position(&self, position: u64) -> u64 {
         let command = self.delivered_at(position).filter(|command| !command.is_noop());
         let first = command.and_then(|command| self.history.order.iter().position(|other| *other == command));
@@ -108,6 +113,7 @@ impl LogHistory for HistoryView<'_> {
         &self.history.committed[..self.history.committed.len().min(position as usize)]
     }
 
+    /// Returns the entries that were *committed* before `epoch`.
     fn committed_before(&self, epoch: u64) -> &[Entry] {
         &self.history.committed[..self.history.committed_in.partition_point(|committed_in| *committed_in < epoch)]
     }
@@ -131,6 +137,7 @@ impl PrimaryHistory for HistoryView<'_> {
         counts_by_epoch.iter().find(|(other_epoch, _)| *other_epoch == epoch).map_or(0, |(_, count)| *count)
     }
 
+    /// Returns the committed entries that were *created* before `epoch`, whenever they were committed.
     fn committed_of_epochs_before(&self, epoch: u64) -> &[Entry] {
         // Epochs ascend along a log.
         &self.history.committed[..self.history.committed.partition_point(|(other_epoch, _)| *other_epoch < epoch)]

@@ -1,5 +1,9 @@
 //! Replays a counterexample of the model checker in the simulator. It converts the trace into a scenario's script for
 //! the manual scheduler, under which messages arrive and timers fire only when the script says so.
+//!
+//! For example, the trace step "n1 receives Vote from n0" becomes a script action (a `Verb`) that delivers that
+//! message. If a later step receives it again, the script first duplicates it. A step's `cut` is the number of disk
+//! writes after which a crash interrupts it.
 
 pub use super::error::ReplayError;
 
@@ -67,6 +71,7 @@ pub(super) fn build_with_seed(
     for (index, trace_step) in trace.iter().enumerate() {
         let node = trace_step.node;
         match &trace_step.what {
+            // The simulator delivers a node's messages to itself automatically.
             _ if trace_step.is_own_message() => {}
             TraceAction::Deliver { from, kind, digest, fields, .. } => {
                 let delivered_again = trace[index + 1..].iter().any(|later| later.delivers_same_message(trace_step));

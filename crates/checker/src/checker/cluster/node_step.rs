@@ -3,6 +3,9 @@
 //! A step runs the handler for an input, and optionally those for the messages that the node sends to itself. There is
 //! a result for each combination of random choices and each crash point. A *crash point* lies before any disk write
 //! that follows a send or another write. States, disks and messages are ids that the [`ErasedProtocol`] assigns.
+//!
+//! For example, a handler that writes its term, writes its vote and then replies has one crash point, between the two
+//! writes. A crash before the first write needs no point of its own, because the step has had no effect yet.
 
 mod execution;
 

@@ -78,6 +78,7 @@ fn list_deliveries(cache: &TransitionCache, state: &State, round: &RoundProgress
 fn may_request(cache: &TransitionCache, state: &State, command: u8, node: NodeId) -> bool {
     let index = usize::from(command);
     if !state.used.has_asked(command) {
+        // The first attempt goes to the command's fixed target node, if it has one.
         return cache.checked.at[index].is_none_or(|target| target == node);
     }
     // A retry may go to any node, until the command has been delivered.
@@ -137,6 +138,7 @@ impl RoundProgress {
 
     #[inline]
     fn allows_delivery(&self, to: NodeId) -> bool {
+        // Each timeout begins a round, so equal counts mean that all nodes are in the same round.
         !self.lockstep || (self.min_fired == self.max_fired && self.receiver == Some(to))
     }
 

@@ -4,6 +4,8 @@
 //! Each *stage* is a breadth-first search for one goal. The next stage starts only from the states that meet this goal
 //! at the smallest depth. This makes deep states reachable: two stages of ten steps cost about twice as much as a
 //! search of ten steps, and far less than one of twenty.
+//!
+//! *Marks* are a bit mask of the properties that a state or step violates, and `print` is a state's fingerprint.
 
 use super::cluster_model::{ClusterModel, ClusterStep};
 use super::goal::Goal;

@@ -108,6 +108,8 @@ impl ClusterModel {
         let mut cache = prepare(scenario, question, Some(world))?;
         // In a simulated run, clients retry on their own timeouts, so the search adds no retries.
         cache.bounds.retries = 0;
+        // A search normally omits "shortcuts": replies that only repeat what other messages in flight say. Once the run
+        // has sent messages, those others may be gone, so the shortcuts are needed.
         cache.sends_shortcuts |= !world.trace().messages.is_empty();
 
         let (envelopes, timers) = pending(world);
@@ -155,6 +157,7 @@ fn intern_members(
         let sorted_timers = (0..=u8::MAX).filter(|timer| armed_timers[node.index()].contains(timer));
         let timers = sorted_timers.map(|timer| ArmedTimer { timer, range: (0, max_duration) }).collect();
         let mut member = Member { node, state, disk, timers, fired: timeout_counts[node.index()] };
+        // Remove the timers that the bounds do not allow to fire.
         cache.disarm(&mut member);
         members.push(cache.put_member(member));
     }
@@ -207,6 +210,7 @@ pub(crate) fn prepare(
     world: Option<&World>,
 ) -> Result<TransitionCache, ModelError> {
     let info = scenario.protocol;
+    // The model's Byzantine nodes are fixed, so all that are configured (`liars`) must already be active (`lying`).
     if world.is_some_and(|world| world.lying() != world.liars().nodes) {
         return Err(ModelError::ByzantineFaultsPending);
     }
@@ -281,6 +285,7 @@ pub(crate) fn properties_to_check(
     handlers: &dyn ErasedProtocol,
 ) -> Result<Vec<Name>, ModelError> {
     let info = scenario.protocol;
+    // The properties that the simulator monitors for this protocol.
     let watched =
         if scenario.setup().has_liars() { NameSet::watched_with_byzantine_nodes(info) } else { NameSet::watched(info) };
     if let Some(name) = only.iter().find(|name| judges(info, **name) && !watched.has(**name)) {

@@ -1,5 +1,7 @@
 //! Symmetry reduction: finds the permutations of node ids that leave a model's behaviour unchanged. A search treats
 //! states that differ only by such a permutation as one.
+//!
+//! For example, if n1 and n2 are only acceptors, "n1 has promised and n2 has not" and its mirror image are one state.
 
 use super::bounds::ClusterBounds;
 use super::checked_properties::CheckedProperties;
@@ -45,6 +47,8 @@ impl SymmetryClasses<'_> {
     }
 
     /// Returns whether `node` meets the protocol's condition for being swapped with another node.
+    /// `Silent` nodes get neither requests nor timeouts, and `Unasked` nodes get no requests. With `SameValues`, any
+    /// node qualifies, and `are_interchangeable` compares the requests.
     fn is_permutable(&self, node: NodeId) -> bool {
         // A retry may go to any node.
         let gets_no_requests = || self.requests_at(node).next().is_none() && self.bounds.retries == 0;

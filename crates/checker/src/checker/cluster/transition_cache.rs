@@ -167,8 +167,10 @@ impl TransitionCache {
         match self.member(member).state {
             // A node that loses its disk may react to old messages again.
             Some(_) if self.bounds.lost_disks > 0 && self.bounds.crashes_at(to) => false,
+            // Even a stale message may still provoke a shortcut, such as a rejection.
             Some(_) if self.sends_shortcuts && self.answered_by_shortcut(message) => false,
             Some(state) => self.reductions.normal && self.handlers.is_obsolete(state, from, message),
+            // The receiver is down. It misses a synchronous round's messages, and otherwise needs a restart to get any.
             None => self.lockstep || !self.restarts(),
         }
     }

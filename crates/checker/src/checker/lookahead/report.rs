@@ -1,5 +1,8 @@
 //! Describes the results of a [`Lookahead`] in English: the *valence* of the current state (which decisions are still
 //! reachable), and how each possible next step changes it.
+//!
+//! A state is *bivalent* if at least two decisions are reachable, *univalent* if one is, and *undecided* if none is. It
+//! is *not settled* if the search stopped before it could tell. The *adversary* is a scheduler that avoids decisions.
 
 use super::{AdversaryStatus, Lookahead, NextStep};
 use crate::checker::answer_report::describe_step;
@@ -179,6 +182,7 @@ impl Lookahead {
             let verb = if self.scenario.protocol.problem == Problem::Replication { "commits" } else { "decides" };
             return Some(ValenceEffect { kind: "decides", description: format!("{verb} {value}") });
         }
+        // In this mode no search is made, so report the only decision that isolated majorities have reached.
         if self.majorities_only() && decisions.reached.len() == 1 {
             let description = format!("leaves only {} within the bounds", self.list_values(&decisions.reached));
             return Some(ValenceEffect { kind: "univalent", description });

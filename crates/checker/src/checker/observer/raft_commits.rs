@@ -4,6 +4,9 @@
 //! The protocol may be written by a user, so the fields of its messages cannot be interpreted. Instead, any message to
 //! a leader counts as an acknowledgement of everything that its sender has stored, and a follower may commit anything
 //! that a leader could have committed. Both approximations are lenient: they can only miss violations.
+//!
+//! For example, among five nodes, a leader may commit an entry of its own term once it has heard from two followers
+//! that store the entry. Until then, any node that commits the entry is reported.
 
 use super::{States, Step};
 use consensus_protocols::protocol::{LogEntry, NodeId, NodeSummary};

@@ -38,6 +38,7 @@ pub struct Finding {
 
 impl Finding {
     pub(super) fn new(config: &WalkConfig, walk: u64, shrinking: &Shrinking) -> Finding {
+        // Replay the shortened walk, and turn each step into both a trace step and the script actions that cause it.
         let Shrinking { path, property, .. } = shrinking;
         let scenario = Scenario { nodes: path.nodes, seed: path.seed, script: Vec::new(), ..config.scenario.clone() };
         let mut walker = Walker::start(config, path);

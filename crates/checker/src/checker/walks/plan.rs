@@ -69,6 +69,8 @@ impl Plan {
     pub fn add_local_rules(&mut self, scenario: &Scenario) {
         let rules = self.local_rules(scenario);
         let mut observer = Observer::default();
+        // This rule applies only with fixed membership and durable logs, which also lets the observer count the nodes
+        // that store an entry.
         observer.knows_holders = rules.contains(&Rule::CommitsAreDurable);
         let uses_raft_commit_rule = observer.knows_holders && scenario.protocol.model().commits_own_epoch;
         let raft_rules: &[Rule] = if uses_raft_commit_rule { &Rule::RAFT_COMMITS } else { &[] };

@@ -2,6 +2,10 @@
 //!
 //! After each step, it checks the safety properties and the *local rules* (checks on a single step). A step's `cut` is
 //! a crash that interrupts the step before one of its disk writes.
+//!
+//! A message is identified by a `MessageName`: the `label` (number) of the step that sent it, its sender, its kind, and
+//! its `rank` among that step's messages of the same kind and receiver. Unlike an index, the name stays valid when
+//! shrinking removes other steps.
 
 use super::observed::{Event, LocalRule, NO_REDUCTIONS, Node, Observed};
 use super::plan::WalkConfig;

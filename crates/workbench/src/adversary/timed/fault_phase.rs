@@ -1,5 +1,8 @@
 //! The first phase of a timed random run, in which the adversary (the fuzzer) injects faults. It alternates between
 //! waiting and making a *move*: a fault, a repair or a burst of client requests.
+//!
+//! For example: wait until a node becomes leader, crash it, wait 100 ms, restart it. The `FaultBudget` holds the
+//! exercise's limits, and the `Profile` holds the probabilities and counts that were drawn for this run.
 
 use super::message_faults::MessageFaults;
 use super::profile::{LONG_OUTAGE_MS, Move, Profile};
@@ -129,6 +132,7 @@ impl FaultPhase {
             self.make_move(next, budget);
             self.draw_wait(budget);
         } else if self.run.commands < self.profile.commands.div_ceil(2) {
+            // The moves are used up. Send at least half of the planned commands, so that there is progress to check.
             self.make_move(Move::Request, budget);
         } else {
             return false;

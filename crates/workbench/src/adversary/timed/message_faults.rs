@@ -27,7 +27,7 @@ impl MessageFaults {
         latest_us: u64,
         random: &mut Random,
     ) -> Option<Action> {
-        self.pending.extend(run.new_messages());
+        self.pending.extend(run.take_new_messages());
         let delay = |id, random: &mut Random| {
             let remaining_ms = latest_us.saturating_sub(run.now()) / MS;
             let max_ms = random.one_of(&DELAY_BOUNDS_MS).min(remaining_ms);

@@ -48,10 +48,13 @@ impl RecoveryPhase {
         let FaultPhase { mut run, mut random, profile, .. } = faults;
         repairs.extend(final_proposal(&mut run, stay_down, budget, &mut random));
 
+        // An exercise's own goal assumes its own timing, so wait for the end of its fault period. Otherwise repair at
+        // the next whole millisecond.
         let earliest_repair_us = if budget.has_specific_goal { budget.until_ms * MS } else { 0 };
         let repair_us = (run.now() + 1).next_multiple_of(MS).max(earliest_repair_us);
         let last_step_us = run.last_exercise_step_us().unwrap_or(0).next_multiple_of(MS);
         let mut kept_steps = repairs.len();
+        // Keep the script in time order: the exercise's earlier steps, then the repairs, then its remaining steps.
         run.add_exercise_steps(repair_us - 1);
         if let Some(node) = victim {
             run.add_at(repair_us, Verb::Crash { node });
@@ -61,6 +64,8 @@ impl RecoveryPhase {
         }
         kept_steps += run.add_exercise_steps(u64::MAX);
 
+        // The deadline counts from the last disturbance: a repair, a scripted step or the network's stabilisation
+        // (GST).
         let mut stable_us = repair_us.max(last_step_us).max(run.world.scenario().network.gst_us);
         let mut allowed_ms = budget.deadline_ms();
         if budget.goal.is_none() {
@@ -120,6 +125,7 @@ impl RecoveryPhase {
         // The simulated clock stops at the last event. If that is before the deadline, a missed deadline
         // goes unnoticed.
         let stopped_early = world.now() < self.deadline_us;
+        // Only the replay evaluates `goal`, so a run with a goal is always suspect.
         self.has_failed || budget.goal.is_some() || missing_progress(world).is_some() || stopped_early
     }
 

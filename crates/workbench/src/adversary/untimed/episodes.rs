@@ -4,6 +4,9 @@
 //! Messages are delivered within a group around the actor; the others are withheld, and may arrive much later. The
 //! actor *advances* when a message makes it lead, commit, accept, deliver or broadcast, and the episode may be
 //! interrupted at that point. In the lists passed to `one_of`, a value is repeated to make it more likely.
+//!
+//! For example, with Raft on three nodes: n0 times out, wins n1's vote and is interrupted before it replicates
+//! anything. In the next episode, n2 campaigns with n1, while n0's withheld messages may still arrive.
 
 use super::message_pool::MessagePool;
 use super::participants::{Participants, quorum_size};
@@ -44,7 +47,7 @@ pub struct UntimedRun {
     /// How many more times an actor without a quorum receives withheld replies.
     stale_rounds_left: u64,
     /// Whether withheld messages may arrive when no others are left.
-    may_release: bool,
+    may_deliver_withheld: bool,
     /// Whether the current episode ends before its remaining messages are delivered.
     is_interrupted: bool,
 }
@@ -69,7 +72,7 @@ impl UntimedRun {
             deliveries_left: 0,
             timeouts_left: 0,
             stale_rounds_left: 0,
-            may_release: false,
+            may_deliver_withheld: false,
             is_interrupted: false,
         })
     }
@@ -111,6 +114,8 @@ impl UntimedRun {
             return self.begin_episode(budget);
         }
         let Some(&episode) = self.history.last() else { return self.begin_episode(budget) };
+        // Let the last prompt play out before giving another: first repeated timeouts, then fresh messages and disk
+        // writes, then withheld messages. The episode ends when no prompt is left.
         if self.timeouts_left > 0 {
             self.timeouts_left -= 1;
             self.messages.withhold_all(&mut self.run);
@@ -124,9 +129,9 @@ impl UntimedRun {
         } else if self.stale_rounds_left > 0 && !self.has_quorum(episode) {
             self.stale_rounds_left -= 1;
             self.messages.deliver_stale_replies(&mut self.run, episode.actor, &self.profile, &mut self.random);
-        } else if self.may_release {
-            self.may_release = false;
-            self.release(episode);
+        } else if self.may_deliver_withheld {
+            self.may_deliver_withheld = false;
+            self.deliver_some_withheld(episode);
         } else if self.attempts_left > 0 {
             self.attempts_left -= 1;
             self.prompt(episode, budget);
@@ -157,7 +162,7 @@ impl UntimedRun {
         self.history.push(episode);
         self.episodes_left = left;
         self.deliveries_left = MAX_DELIVERIES;
-        self.may_release = true;
+        self.may_deliver_withheld = true;
         self.timeouts_left = 0;
         self.stale_rounds_left = self.random.below(2);
         self.extra_prompts_left = self.random.one_of(&[0, 1, 1, 2]);
@@ -204,10 +209,10 @@ impl UntimedRun {
             self.prompt_node(rival, budget);
         }
         if Chance::HALF.occurs(&mut self.random) {
-            self.release(episode);
+            self.deliver_some_withheld(episode);
         }
         self.deliveries_left = MAX_DELIVERIES;
-        self.may_release = true;
+        self.may_deliver_withheld = true;
     }
 
     /// Either sends requests to `node` and returns `false`, or fires one of its timers and returns `true`.
@@ -249,7 +254,7 @@ impl UntimedRun {
     }
 
     /// Randomly delivers some withheld messages within the group. Only the actor receives replies.
-    fn release(&mut self, Participants { actor, group }: Participants) {
+    fn deliver_some_withheld(&mut self, Participants { actor, group }: Participants) {
         let actor = NodeSet::of(actor);
         let actor_kinds = KindSet::ALL.without(self.profile.hidden_kinds);
         let other_kinds = actor_kinds.without(self.profile.replies);
@@ -290,8 +295,8 @@ impl UntimedRun {
             self.maybe_crash_in_write(handler.node, budget);
         }
         let is_actor = self.history.last().is_some_and(|episode| episode.actor == handler.node);
-        let has_advanced =
-            handler.peer != handler.node && (handler.impact == Impact::Milestone || handler.is_broadcast);
+        let handled_peer_message = handler.peer != handler.node;
+        let has_advanced = handled_peer_message && (handler.impact == Impact::Milestone || handler.is_broadcast);
         if is_actor && has_advanced {
             self.attempts_left = 0;
             self.is_interrupted |= self.episodes_left > 0 && self.profile.interruption.occurs(&mut self.random);

@@ -2,6 +2,9 @@
 //!
 //! At any time one node, the *actor*, drives the protocol, and only a *group* of nodes around it can communicate. A
 //! withheld message stays in flight, so that it can be delivered later, when it is stale.
+//!
+//! The run's `Profile` may also *hide* the kinds of messages that announce a decision. They are withheld even within
+//! the group, so that nodes keep proposing after a value is chosen. With `actors_learn`, the actor still receives them.
 
 use super::participants::Participants;
 use super::profile::Profile;
@@ -29,7 +32,7 @@ impl MessagePool {
     /// Queues the delivery of withheld replies to `actor`, one per kind and sender. This exposes a program that counts
     /// stale or duplicate replies towards a quorum.
     pub fn deliver_stale_replies(&mut self, run: &mut Run, actor: NodeId, profile: &Profile, random: &mut Random) {
-        self.collect(run);
+        self.track_new_messages(run);
         let takes_newest = Chance::in_16(10).occurs(random);
         for kind in profile.replies.iter() {
             for from in run.nodes() {
@@ -46,8 +49,8 @@ impl MessagePool {
     }
 
     /// Adds the messages that were sent since the last call.
-    fn collect(&mut self, run: &mut Run) {
-        let mut new = run.new_messages().into_iter();
+    fn track_new_messages(&mut self, run: &mut Run) {
+        let mut new = run.take_new_messages().into_iter();
         if std::mem::take(&mut self.awaits_copy) {
             self.withheld.extend(new.next());
         }
@@ -63,7 +66,7 @@ impl MessagePool {
         profile: &Profile,
         random: &mut Random,
     ) -> bool {
-        self.collect(run);
+        self.track_new_messages(run);
         loop {
             let index = if profile.shuffles { random.below(self.pending.len().max(1) as u64) as usize } else { 0 };
             let Some(message @ Message { id, from, to, kind }) = self.pending.remove(index) else { return false };
@@ -88,7 +91,7 @@ impl MessagePool {
     /// Makes the latest withheld messages between the actor and its group deliverable again, so that the actor
     /// continues where it was interrupted.
     pub fn resume(&mut self, run: &mut Run, Participants { actor, group }: Participants) {
-        self.collect(run);
+        self.track_new_messages(run);
         let is_wanted = |message: &&Message| {
             let is_within = group.contains(message.from) && group.contains(message.to);
             is_within && [message.from, message.to].contains(&actor) && self.resumable.contains(&message.id)
@@ -101,13 +104,13 @@ impl MessagePool {
 
     /// Withholds every message in flight.
     pub fn withhold_all(&mut self, run: &mut Run) {
-        self.collect(run);
+        self.track_new_messages(run);
         self.withheld.extend(self.pending.drain(..));
     }
 
     /// Queues the delivery of a few withheld messages to `receivers`, all of one kind drawn from `wanted`.
     pub fn release(&mut self, run: &mut Run, receivers: NodeSet, wanted: KindSet, random: &mut Random) {
-        self.collect(run);
+        self.track_new_messages(run);
         let waiting =
             self.withheld.iter().filter(|message| receivers.contains(message.to) && wanted.contains(message.kind));
         // Each kind has the same chance, so that heartbeats do not crowd out a vote.

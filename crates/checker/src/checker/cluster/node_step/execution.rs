@@ -78,7 +78,8 @@ impl<'a> StepExecution<'a> {
         {
             self.history_events.push(HistoryEvent::Requested { command });
         }
-        if self.request.lost {
+        let is_disk_lost = self.request.lost;
+        if is_disk_lost {
             self.history_events.push(HistoryEvent::DiskLost);
         }
         self.handle(handlers, chooser, self.request.input);
@@ -222,6 +223,7 @@ impl<'a> StepExecution<'a> {
         let recorded = self.request.recorded;
         let log_up_to = |last| self.log_prefix(handlers, state, last);
         let event = match fact {
+            // A Byzantine node (one that `lies`) may claim any epoch, so only honest leaders are recorded.
             Fact::Leads { epoch } if !handlers.lies(self.member.node) => {
                 let last = handlers.summary(state).last;
                 let log = if recorded.leader_logs { log_up_to(last) } else { Vec::new() };

@@ -1,5 +1,8 @@
 //! Reconstructs the *history variables* (the facts about the past that safety properties read) from a simulated run, so
 //! that a search can continue the run. Effects that still wait for a disk write count as done.
+//!
+//! For example, if n0 has already led term 2, the search must know that in order to report a second leader of term 2.
+//! The past comes from a snapshot of the run's property monitor, and the waiting effects from each node's `outbox`.
 
 use crate::checker::cluster::checked_properties::{CheckedProperties, PRIMARY_ORDER};
 use crate::checker::cluster::history_events::HistoryEvent;

@@ -1,5 +1,8 @@
 //! Handles a miss in the transition cache: runs the handler for an event at a *member* (a node's state, disk and
 //! timers), and interns each possible result as a [`Transition`].
+//!
+//! Results that cannot lead to new behaviour are dropped, such as a timeout whose handler only sets the timer again. A
+//! result's `cut` is set if a crash interrupted the handler, and its `answers` are the handler's random choices.
 
 use super::{Envelope, NodeEvent, Transition, TransitionCache};
 use crate::checker::cluster::bounds::Channels;
@@ -35,6 +38,7 @@ impl TransitionCache {
                 }
                 Input::Start
             }
+            // The node crashes, loses its disk and restarts.
             NodeEvent::Wipe => {
                 member.timers.clear();
                 member.disk = self.handlers.replacement_disk(member.disk);
