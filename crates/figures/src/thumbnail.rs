@@ -76,6 +76,7 @@ impl Thumbnail {
 }
 
 fn log_cell(cell: &consensus_stage::protocols::logs::Cell) -> Cell {
+    // From `Unheard` upwards, an entry meets the commit condition, whether or not this node knows that.
     Cell { colour: cell.colour, confirmed: cell.look >= Look::Unheard }
 }
 

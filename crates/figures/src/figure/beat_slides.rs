@@ -40,6 +40,7 @@ impl Slides {
     /// By default, the slides cover the run from its start to the cursor, or to the end of what the scenario
     /// demonstrates if that is later. Fails if an option does not apply to slides, or if the range has no beats.
     pub fn try_of(session: &Session, now_us: u64, request: &Request, options: &Options) -> Result<Slides, FigureError> {
+        // Slides always show rows, so reject every option that selects another kind of figure.
         if request.kind == Some(Kind::Spacetime)
             || request.steps.is_some()
             || options.ask_for_spacetime()
@@ -119,6 +120,7 @@ fn draw_slides(figure: &Figure<'_>, series: &series::Series, beats: &[Beat], row
         let sentence = beat.sentence_for_diagrams();
         let mut slide = Slide::of(sheet, &still.world, title.trim_end_matches('.'), figure.names_rule);
         let details = sentence.strip_prefix(&title).unwrap_or(&sentence);
+        // The paragraph below the title holds the rest of the narration, and says which messages are not drawn.
         slide.lead = vec![format!("{details} {}", still.remark).trim().to_owned()];
         slide.caption = words::caption_with_title(figure.title(), &slide.caption);
         slide.page = words::page(slides.len() + 1, beats.len());

@@ -2,6 +2,9 @@
 //!
 //! The excerpt gains the earlier messages that caused what it shows, such as the request for each reply. It may also
 //! gain later events, so that its last rounds of messages are complete.
+//!
+//! For example, if an excerpt begins with the vote that makes n1 leader, it gains n1's requests for votes and the other
+//! votes of the quorum. It never extends forward past a fault or violation.
 
 use super::excerpt::{Excerpt, Filter, describe_initial_state, describe_omitted};
 use super::words;
@@ -33,6 +36,7 @@ impl Excerpt {
         let events = self.content.events.clone();
         let lookahead =
             if may_extend_end && session.world().monitor().violated().is_none() { MAX_LOOKAHEAD_EVENTS } else { 0 };
+        // Replay a wider range. `source` holds everything that happens in it, and `exchange` the part to draw.
         let mut transcript = Transcript::new(session, events.start.saturating_sub(MAX_LOOKBACK_EVENTS));
         transcript.read(events.end + lookahead);
         let world = transcript.world();
@@ -50,6 +54,7 @@ impl Excerpt {
         let mut exchange = Exchange::of(&source, &seed_ids, events, |message| filter.wants_kind(message));
 
         let events = exchange.events.clone();
+        // The range has changed, so rewrite the notes on its initial state and on what is omitted.
         let protocol = world.scenario().protocol;
         let (drawn, others): (Vec<_>, Vec<_>) =
             source.messages.into_iter().partition(|message| exchange.messages.contains(&message.id));
@@ -65,6 +70,7 @@ impl Excerpt {
         if self.content.marks.iter().any(|mark| mark.kind == MarkKind::Folded) {
             story::fold_spans(&mut self.content, beats);
         }
+        // An exam figure must not give away the answer.
         if filter.options.bare {
             self.conceal_outcome();
             exchange.conceal_outcome();

@@ -3,6 +3,13 @@
 //! An *episode* is a self-contained part of a run, such as one election or the replication of one command. It consists
 //! of *attempts*, such as candidacies or ballots. If it does not fit on a slide, its least important attempts and
 //! protocol phases are omitted, and a placeholder box marks each omission.
+//!
+//! For example, if terms 2 and 3 end in split votes and n1 wins term 4, all those candidacies form one episode. Its
+//! *result* is n1's victory, its *main* attempt is the winning candidacy, and its *announcement* is n1's first
+//! broadcast as leader.
+//!
+//! A [`Source`] holds everything that happens in a range of events, and an [`Exchange`] the arrows and boxes that are
+//! drawn from it. The [`Excerpt`] adds the text. A [`Mark`] is a notable event, such as a crash or a commit.
 
 use super::causal_closure::next_fault_or_violation;
 use super::excerpt::{Excerpt, Filter, Remark, describe_initial_state, describe_omitted};
@@ -103,6 +110,7 @@ impl Episodes {
         let mut all = episodes::list(&source, search_start..cursor, present);
 
         let stall = session.diagnosis().filter(|diagnosis| diagnosis.stuck).map(|diagnosis| diagnosis.why);
+        // Faults from event `since` onwards influence which episode is the default.
         let recent = present.trace().events.partition_point(|event| event.at + RECENT_FAULT_US < present.now()) as u32;
         let since = if has_explicit_end { recent.max(start) } else { start };
         let default = episodes::choose(default_candidates(&source, &all), world, since, present, stall.is_some());
@@ -209,8 +217,8 @@ impl Episodes {
             let strips = self.count_strips(source, episode, &selection);
 
             // A new leader's first entry is not worth another strip, and matters less than the competing candidates.
-            let is_entry = |id: &u32| source.message(*id).is_some_and(|message| message.part == Part::Command);
-            if let Some(ids) = announcement.filter(|ids| is_entry(&ids[0])) {
+            let carries_log_entry = |id: &u32| source.message(*id).is_some_and(|message| message.part == Part::Command);
+            if let Some(ids) = announcement.filter(|ids| carries_log_entry(&ids[0])) {
                 let mut without_announcement = selection.clone();
                 without_announcement.drawn.retain(|id| !ids.contains(id) || main_messages.contains(id));
                 let strips_without = self.count_strips(source, episode, &without_announcement);

@@ -83,6 +83,7 @@ pub struct Excerpt {
     pub advice: Vec<String>,
     /// Whether it has too many messages to draw any.
     pub is_crowded: bool,
+    /// The safety violation within the range, if any.
     pub broken: Option<BrokenGuarantee>,
 }
 
@@ -112,6 +113,7 @@ impl Excerpt {
             excerpt.content.marks.extend(transcript.marks(events.clone()));
         }
 
+        // By default, only narrated messages are drawn. Asking for heartbeats or choosing a start lifts that limit.
         let wants_all = filter.options.heartbeats == Some(true)
             || excerpt.content.messages.iter().any(|message| message.heartbeat && filter.wants(message));
         excerpt.choose_messages(world, beats, filter, wants_all || extent.has_explicit_start);
@@ -162,6 +164,7 @@ impl Excerpt {
 
         // Tell the reader and the author what is left out.
         self.notes.extend(filter.kinds.map(|kinds| words::only_kinds(protocol, kinds)));
+        // In Ben-Or's protocol, a node counts only the first messages of a round, and ignores the others.
         let omits_ignored = crate::spacetime::tosses_coins(world) && drawn < remaining;
         let ids: IndexSet<u32> = self.content.messages.iter().map(|message| message.id).collect();
         let is_omitted =

@@ -32,6 +32,7 @@ pub fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Resul
             &note_over_all,
             &format!("{}, {}.", words::run(scenario), words::range(excerpt.times, &content.events)),
         );
+        // A deliberately broken variant of a protocol names the rule that it skips.
         if let Some(rule) = missing_rule(scenario) {
             add_line(&format!("{note_over_all}wrap:"), &format!("{}{rule}", labels::LEFT_OUT));
         }
@@ -71,6 +72,7 @@ pub fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Resul
             add_line(&format!("{note_over_all}wrap:"), &remark.sentence);
         }
     }
+    // A crowded excerpt had so many messages that all were removed, which leaves no sequence to show.
     if excerpt.is_crowded || diagram.len() > MAX_BYTES {
         return Err(FigureError::TooLongForMermaid);
     }

@@ -238,6 +238,7 @@ impl<'a> Figure<'a> {
             drawn: OnceCell::new(),
         };
 
+        // The caller's session must not change, so another moment or a full trace requires a replay.
         if to.is_some() || lacks_trace {
             let (replayed, now_us) = replay(session, to.unwrap_or(Moment::Event(world.events())))?;
             figure.replayed = Some(replayed);
@@ -356,6 +357,8 @@ impl<'a> Figure<'a> {
     }
 
     /// Returns the space–time diagram for a `width` in mm, and the advice.
+    ///
+    /// The layouts are tried in this order: one episode, one column per round, and finally a time or step axis.
     fn spacetime(&self, width: u64) -> (Sheet, Vec<String>) {
         let steps = self.request.steps;
         if let Some(index) = self.episode() {
@@ -450,6 +453,8 @@ impl<'a> Figure<'a> {
             return None;
         }
         let point = beats::point(session);
+        // A cursor beyond `until` means that the user has played on, and wants to see that moment instead. That does
+        // not apply once the run or its script has ended.
         let until = if self.options.whole_point { point.end } else { point.start };
         let is_default_moment = world.events() <= until || world.ended().is_some() || self.ends_with_script;
         (!point.is_empty() && is_default_moment).then_some(point)

@@ -102,6 +102,8 @@ fn draw_on_one_page(session: &Session, extent: &Extent) -> Option<Sheet> {
 }
 
 /// Returns the first event that can matter for the point.
+///
+/// In general that is the start of the run. Earlier events are skipped only where they are known to be routine.
 fn earliest_relevant_event(session: &Session, opening: u32) -> u32 {
     let scenario = session.scenario();
     let trace = session.world().trace();
@@ -121,5 +123,6 @@ fn earliest_relevant_event(session: &Session, opening: u32) -> u32 {
         .filter(|milestone| milestone.kind == MilestoneKind::Fault)
         .map(|milestone| milestone.event);
     let mut earlier = faults.filter(|fault| *fault < opening);
+    // Any earlier fault may have contributed to a violation. Otherwise only a recent fault matters.
     earlier.find(|fault| has_violation || time(opening) - time(*fault) <= RECENT_FAULT_US).unwrap_or(opening)
 }

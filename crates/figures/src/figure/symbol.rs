@@ -60,6 +60,7 @@ impl Cell {
 
     fn draw(&self, drawing: &mut Drawing, (x, y): At, width: i32, half_height: i32) {
         let ink = Ink::of_command(self.colour);
+        // Filled: known to be committed. Outlined: chosen, but this node does not know. Dashed: only stored.
         let style = match self.look {
             Look::Confirmed => Style::tinted(ink, Stroke::solid(ink, 2.2)),
             Look::Unheard => Style::hollow(ink, 1.2),
@@ -89,6 +90,8 @@ impl Cell {
 
 /// Draws a message icon centred on `(x, y)`: first its background, then its symbol. A command is drawn as a cell
 /// instead.
+///
+/// `Ask` requests votes, `Yes` is a vote or promise, `No` a rejection, and `Stored` an acknowledgement.
 pub fn draw_glyph(drawing: &mut Drawing, glyph: Glyph, (x, y): At) {
     let stroke = |ink| Stroke::solid(ink, 1.8);
     match glyph {

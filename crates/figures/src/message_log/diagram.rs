@@ -69,6 +69,7 @@ impl Diagram {
             let here = point_of(row);
             let peer_x = lane_x(event.peer?);
             let stub_end = |dy: f64| point(peer_x + STUB_GAP.copysign(here.x - peer_x), here.y + dy);
+            // The partner of a receipt is its send, and that of a send is its first receipt.
             let is_partner_visible = events.iter().any(|other| log.event(*other).partner == Some(events[row]));
             let (from, to, is_whole) = match (event.kind, event.partner.and_then(row_of)) {
                 (Kind::Receive, Some(send_row)) => (point_of(send_row), here, true),

@@ -133,6 +133,7 @@ impl Causality {
         let mut past_ends = vec![None; nodes];
         past_ends[node.index()] = Some(event);
         let future_begins = past_ends.clone();
+        // Walk backwards. Each arrival in the causal past extends that past on its sender (`peer`) up to the send.
         for number in (0..=event).rev() {
             let earlier = &trace.events[number as usize];
             if counts(earlier) && Some(number) <= past_ends[earlier.node.index()] {
@@ -204,6 +205,7 @@ impl Broadcasts {
         for event in trace.events.from(self.events_read.min(trace.events.len())).filter(|event| counts(event)) {
             let node = &mut self.nodes[event.node.index()];
             node.event_count += 1;
+            // Each client request starts a broadcast.
             if event.kind == EventKind::Ask {
                 node.broadcast_at.push(node.event_count);
             }

@@ -28,6 +28,7 @@ pub(crate) enum Weight {
 #[derive(Clone, Debug)]
 pub(crate) struct Message {
     pub id: u32,
+    /// The sender, the receiver, and the events in which the message left (`sent`) and arrived or was lost (`ended`).
     pub record: MessageRecord,
     pub kind: &'static MessageKind,
     /// The event whose handler sent the message. It precedes `record.sent` if the message waited for a disk write.
@@ -49,6 +50,7 @@ pub(crate) struct Message {
     pub repeats: bool,
     /// If the sender is Byzantine, which of its two twins sent the message.
     pub twin: Option<Face>,
+    /// The full contents and the cause of the message, recovered by replaying the run.
     pub traced: Rc<TraceMessage>,
     /// The message's role in the protocol.
     pub part: Part,

@@ -3,6 +3,9 @@
 //!
 //! A *beat* is one narrated step of the run, and appears as a heading. The *cone* of an event is its causal past and
 //! future.
+//!
+//! After the user steps back, `session.world()` is the moment being shown (the *present*), while `session.head()` is
+//! the furthest moment simulated. The diagram extends to the head, and fades messages that are sent after the present.
 
 mod emphasis;
 mod hover;
@@ -363,6 +366,7 @@ impl SpacetimeDiagram {
     /// event.
     fn update_cone(&mut self, session: &Session, window: &Window) {
         let viewers_latest = window.perspective.and_then(|viewer| *session.known(viewer).get(viewer.index())?);
+        // While clocks are shown, `ClockView` shades the selected event's past and future instead.
         let wanted = if window.clocks.is_none() { viewers_latest.or(window.selected) } else { viewers_latest };
         match self.cone.as_mut().filter(|cone| Some(cone.event()) == wanted) {
             Some(cone) => session.grow(cone),

@@ -83,6 +83,7 @@ impl Milestones {
             let words = vec![words::down_for(to.map_or(now, time).saturating_sub(time(from)))];
             spans.push(Span { state: State::Down(node), from, to, words });
         }
+        // All Byzantine nodes begin to misbehave at the same time, and never stop.
         let from = trace.events.partition_point(|event| event.at < world.liars().from_us) as u32;
         let byzantine_span = |node| Span { state: State::Byzantine(node), from, to: None, words: Vec::new() };
         spans.extend(world.lying().iter().map(byzantine_span));
@@ -109,6 +110,8 @@ impl Milestones {
     }
 
     /// Returns the periods of leadership that overlap the time from `start_us` to `end_us`.
+    ///
+    /// The simulation records leaderships by time, but a span needs events, of which several can share one time.
     fn leadership_spans(&self, world: &World, start_us: u64, end_us: u64, now: u64) -> Vec<Span> {
         let trace = world.trace();
         let mut spans = Vec::new();

@@ -93,6 +93,7 @@ impl Confirmation {
         let event = detail.number;
         let at = trace.events.get(event as usize)?.at;
         let rounds = rounds_around(session, at);
+        // Find the first broadcast of the command that this event commits. `news` excludes retransmissions.
         let round = rounds.all().iter().find(|round| round.news() && round.confirmed == Some(event))?;
         if protocol.problem == Problem::Replication && !is_committed_directly(session, round, event) {
             return None;

@@ -33,7 +33,7 @@ pub fn messages(content: &Content, world: &World, beats: &[Beat]) -> IndexSet<u3
     let Content { messages, marks, events, .. } = content;
     let folded = |event: u32| is_folded(beats, event);
     // The message on whose arrival a node acts in an event.
-    let cause = |event: u32| {
+    let triggering_message = |event: u32| {
         let event = trace.events.get(trace.trigger(event) as usize)?;
         (event.kind == EventKind::Arrive).then_some(event.data)
     };
@@ -42,10 +42,10 @@ pub fn messages(content: &Content, world: &World, beats: &[Beat]) -> IndexSet<u3
         |id: &u32| trace.messages.get(*id as usize).is_some_and(|message| events.contains(&message.sent));
 
     // Add the messages that trigger the end of a beat, a won election or a decision.
-    narrated.extend(last_events(beats).filter_map(cause).filter(is_sent_in_range));
+    narrated.extend(last_events(beats).filter_map(triggering_message).filter(is_sent_in_range));
     let results =
         marks.iter().filter(|mark| mark.kind == MarkKind::Elected || (mark.kind == MarkKind::Delivery && !is_log));
-    narrated.extend(results.filter(|mark| !folded(mark.event)).filter_map(|mark| cause(mark.event)));
+    narrated.extend(results.filter(|mark| !folded(mark.event)).filter_map(|mark| triggering_message(mark.event)));
 
     // Add the request of each reply.
     let replies = messages.iter().filter(|message| narrated.contains(&message.id) && !folded(message.record.sent));
@@ -70,9 +70,9 @@ fn with_related_messages(content: &Content, world: &World, beats: &[Beat], narra
         let continues_narrated =
             is_small && !is_lost && message.continues.is_some_and(|first| narrated.contains(&first));
         // In Ben-Or's protocol, every message that a node counts affects its next step.
-        let is_counted = tosses_coins && !message.uncounted && !is_folded(beats, record.sent);
-        let is_related = broadcasts.contains(&broadcast_key(message)) || continues_narrated || is_counted;
-        if narrated.contains(&message.id) || (is_related && events.contains(&record.sent)) {
+        let is_counted = || tosses_coins && !message.uncounted && !is_folded(beats, record.sent);
+        let is_related = || broadcasts.contains(&broadcast_key(message)) || continues_narrated || is_counted();
+        if narrated.contains(&message.id) || (events.contains(&record.sent) && is_related()) {
             kept.insert(message.id);
         }
     }
@@ -102,6 +102,8 @@ pub fn reduce(content: &mut Content, world: &World, beats: &[Beat]) {
         is_first_of_broadcast || faulty.contains(&message.id)
     });
 
+    // Keep the marks of drawn events, and all faults and violations. Elsewhere, drop timeouts, log commits whose cause
+    // is not drawn, and results within folded beats. `trigger` maps a disk write to the event that requested it.
     let ends =
         messages.iter().flat_map(|Message { record, .. }| [trace.trigger(record.sent), record.sent, record.ended]);
     let drawn: IndexSet<u32> = ends.chain(last_events(beats)).collect();

@@ -61,6 +61,7 @@ struct RequestKey {
 pub(crate) struct Transcript {
     first: u32,
     tracer: Tracer,
+    /// Describes the protocol's messages and rules. It has `coin_rounds` only for a randomised protocol like Ben-Or's.
     narration: &'static Narration,
     /// The messages by id. Each record is a snapshot from the moment at which it was read.
     messages: IndexMap<u32, Message>,
@@ -196,6 +197,7 @@ impl Transcript {
         // their labels are equal.
         let is_request = matches!(purpose, Purpose::AskToLead | Purpose::Support | Purpose::Store) && !kind.reply;
         let answers_repetition = kind.reply && cause.is_some_and(|request| request.repeats);
+        // One handler's broadcast may leave in several events. Find its first message, so that it gets only one label.
         let from_sender = self.messages.values().rev().filter(|earlier| earlier.record.from == record.from);
         let broadcast_start = from_sender
             .take_while(|earlier| (earlier.handler, earlier.record.kind) == (sent.handler, record.kind))
@@ -214,6 +216,7 @@ impl Transcript {
                 .filter(|first| first.record.sent < record.sent && !is_copy)
                 .map(|first| first.id),
             heartbeat,
+            // `read_coins` clears this flag when the receiver counts the message.
             uncounted: self.narration.coin_rounds.is_some(),
             repeats: answers_repetition,
             twin: Face::of(sent),
@@ -284,6 +287,8 @@ impl Transcript {
         // waits can look equal, so they are not compared.
         let has_moved_on = self.narration.has(Part::Round)
             || event.before.as_ref().map(|node| &node.waits) != event.after.as_ref().map(|node| &node.waits);
+        // A Byzantine node or a deliberately broken protocol may act without a real quorum, so its counts are not
+        // shown.
         let is_trusted = !is_broken_variant(world.scenario()) && !world.lying().contains(node);
         if is_trusted
             && has_moved_on

@@ -60,9 +60,13 @@ pub fn list(sheet: &mut Sheet, groups: &[Group]) {
 }
 
 /// Draws the messages that move and those that wait, and the timers.
+///
+/// `traffic` lists the messages. `board` has the coordinates of the rows and inboxes, and `flow` those of everything
+/// that moves. `work`, the nodes' pending items, only affects the wording of the legend.
 pub fn draw(sheet: &mut Sheet, world: &World, work: Option<&OpenWork>, traffic: &Traffic, board: &Board, flow: &Flow) {
     let inboxes = Vec::from_iter(board.rows.iter().map(|row| &row.inbox));
     let font = board.gutter.font;
+    // Ordinary messages get thin lines (`paths`, up to a limit), and emphasised ones get arrows (`ways`).
     for arc in flow.paths.iter().take(DETAILED) {
         draw_arc(&mut sheet.drawing, arc, 1.0, Stroke::solid(Ink::Soft, 0.5));
     }
@@ -186,6 +190,7 @@ fn no_op_sample() -> Symbol {
 }
 
 fn draw_card(drawing: &mut Drawing, card: &Card, font: f64) {
+    // Highlight a message that has exceeded the network's delay bound.
     let border = if card.late { Stroke::dashed(Ink::Alarm, 1.4) } else { Stroke::solid(Ink::Text, 1.4) };
     draw_box(drawing, card.area, Style::outlined(border));
     let [sign_area, title, kinds, sender] = card.parts;

@@ -6,6 +6,9 @@
 //!
 //! The *gutter* is the space for messages to the left of the nodes. A Byzantine node runs as two twins (*faces*), each
 //! of which has a row.
+//!
+//! A [`Picture`] selects the table's content: logs (`Lists`), Paxos ballots (`Attempts`), FloodSet's sets
+//! (`Knowledge`), Ben-Or's rounds (`Votes`) or broadcast deliveries (`Orders`). A [`Board`] has the rows' coordinates.
 
 mod bands;
 mod fit;
@@ -89,6 +92,7 @@ struct Run<'a> {
     now_us: u64,
     perspective: Perspective<'a>,
     cluster: Cluster,
+    /// The earlier ballots and votes, which the nodes' current state no longer shows.
     past: Past,
 }
 
@@ -106,11 +110,14 @@ impl Run<'_> {
     fn has_enough_columns(&self, columns: u64) -> bool {
         let all = self.logs(fit::COLUMNS[0], None);
         let kept = self.logs(columns, None).columns;
+        // An entry may be hidden if it lies before a commit line, meets the commit condition (`Unheard` or higher), and
+        // is not disputed.
         let committed = &all.columns[..all.lines.iter().map(|line| line.after).max().unwrap_or(0)];
-        let is_settled =
+        let may_be_hidden =
             |cell: &Cell| committed.contains(&cell.position) && cell.look >= Look::Unheard && !cell.differs;
         let mut cells = all.lists.iter().flat_map(|list| list.cells.iter().flatten());
-        self.picture(columns) == Picture::Lists && cells.all(|cell| kept.contains(&cell.position) || is_settled(cell))
+        self.picture(columns) == Picture::Lists
+            && cells.all(|cell| kept.contains(&cell.position) || may_be_hidden(cell))
     }
 }
 
@@ -132,7 +139,9 @@ struct Rows {
     picture: Picture,
     faces: Option<Faces>,
     table: Table,
+    /// Each node's pending items, such as queued messages, and what it waits for.
     work: Option<OpenWork>,
+    /// The facts that are shown beside the nodes, such as terms, timers and leases.
     evidence: Evidence,
 }
 
@@ -342,6 +351,7 @@ fn draw_nodes(
         let name = name + &content.twin_label(index).map(|label| format!(", {label}")).unwrap_or_default();
         sheet.description += format!("{name}. {symbols}").trim_end_matches(['.', ' ']);
         sheet.description += ". ";
+        // If some of the node's links are cut, say which nodes it still reaches, but only once for both twins.
         if let (0, Some(reached)) = (row.face, node.reaches) {
             sheet.notes.push(format!("{} {}.", node.id, stage::reaches(reached)));
         }

@@ -2,6 +2,9 @@
 //!
 //! The [`Table`] has one row per node, and its columns form titled groups. Legend entries and notes go to the
 //! [`Sheet`].
+//!
+//! A cell's [`Look`] shows the status of its value: merely accepted (`Waiting`), chosen without this node knowing it
+//! (`Unheard`), or known to be final (`Confirmed`).
 
 use super::table::{Link, Table};
 use crate::drawing::Ink;
@@ -35,6 +38,8 @@ fn add_decisions(table: &mut Table, decisions: &[Option<Label>]) {
 }
 
 /// Adds a column group for each Paxos ballot.
+///
+/// An [`Attempt`] is one ballot. Promises get a column only if there is room for them (`attempts.detailed`).
 pub fn fill_paxos(table: &mut Table, sheet: &mut Sheet, attempts: &Attempts) {
     use paxos::words as text;
     if attempts.wants.iter().any(Option::is_some) {
@@ -109,6 +114,8 @@ fn acceptance(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Symbol {
             let cell = Cell::value(value, if decided { Look::Confirmed } else { undecided });
             Symbol::Cell(Cell { frame: acceptor.frame.map(|_| Ink::Text), ..cell })
         }
+        // The node has not accepted. Show that it learned the decision anyway, that it has promised a higher ballot, or
+        // that it missed the Accept.
         None if decided => Symbol::Words(paxos::words::TOLD.to_owned()),
         None if acceptor.too_late && (acceptor.promised || !attempts.detailed) => Symbol::No,
         None if has_missed_accept(node, attempt, attempts) => Symbol::Words(paxos::words::MISSED.to_owned()),

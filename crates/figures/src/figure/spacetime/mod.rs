@@ -179,14 +179,16 @@ impl Diagram<'_> {
             let [earlier, later] = [0, 1].map(|index| events[pair[index].event as usize].at);
             (later - earlier) as f64 * self.scale() >= MIN_NUMBER_DISTANCE
         };
-        self.is_timed()
+        self.has_meaningful_times()
             && content.headings.windows(2).all(are_far_enough)
             && time_strip.cramped.is_empty()
             && time_strip.left_out == 0
             && delays.all(|us| us as f64 * self.scale() >= MIN_ARROW_WIDTH)
     }
 
-    fn is_timed(&self) -> bool {
+    /// Returns whether times are meaningful: messages have random delays, and are not scheduled by a script or
+    /// adversary.
+    fn has_meaningful_times(&self) -> bool {
         self.world.scenario().network.scheduler == Scheduler::Random
     }
 
@@ -259,7 +261,7 @@ impl Diagram<'_> {
             let axis = Axis::Spaced {
                 origin: NAME_WIDTH - index as f64 * width,
                 offsets: &strips.positions,
-                timed: self.is_timed(),
+                timed: self.has_meaningful_times(),
             };
             let strip_width = if index + 1 == strips.count { strips.last_width } else { width };
             self.lay_out_strip(axis, NAME_WIDTH + strip_width)

@@ -2,6 +2,8 @@
 //!
 //! The columns wrap into page-wide *strips*, like the words of a text. An [`Exchange`] holds the messages to draw, and
 //! a [`Plan`] assigns them to columns. Circled numbers refer to the sentences below the diagram.
+//!
+//! An [`Extent`] is the range of events to draw, and an [`Excerpt`] holds its sentences and notes.
 
 use super::{PAGE_HEIGHT_MM, blank_sheet, footer, lane_height};
 use crate::drawing::{Align, Form, Ink, Style, Text, line_height};
@@ -72,6 +74,7 @@ pub struct Density {
 pub struct Drawn {
     pub sheet: Sheet,
     pub advice: Vec<String>,
+    /// Whether the diagram is small and simple enough to be preferred to one with a time or step axis.
     pub is_clear: bool,
 }
 
@@ -90,6 +93,7 @@ pub fn draw(
     if excerpt.is_crowded {
         return None;
     }
+    // Screen readers get the full narration. The printed sentences are then cut down to what the arrows do not show.
     let description = excerpt.sentences.iter().map(|sentence| format!("{sentence} ")).collect::<String>();
     let beats = if filter.options.bare { Vec::new() } else { explanatory_beats(&extent.beats) };
     excerpt.number_sentences(session.world(), &beats);
@@ -184,6 +188,7 @@ pub fn explanatory_beats(beats: &[Beat]) -> Vec<Beat> {
             explained_rules.extend(rejections.map(|reason| reason.rule));
             explained_rules.len() > known_rules
         }
+        // Crashes and restarts have markers that explain themselves.
         BeatClaim::Faults(faults) => {
             faults.iter().any(|fault| !matches!(fault.event.kind, EventKind::Crash | EventKind::Start))
         }

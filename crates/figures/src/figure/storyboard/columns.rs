@@ -74,6 +74,8 @@ impl Columns {
             .collect();
 
         let is_log = first.picture == Picture::Lists;
+        // A cell shows its epoch alone ("3") if that identifies every entry; 0 means that the epoch is unknown.
+        // Otherwise it shows its command, with an epoch tag ("t3") where the epoch matters.
         let shows_epochs = first.epoch_identifies_entry()
             && epochs.len() > 1
             && !epochs.contains(&0)
@@ -91,7 +93,9 @@ impl Columns {
             remark_width: remark_column_width(storyboard),
         };
         layout.columns = indices.iter().map(|index| layout.column(storyboard, *index..=*index)).collect();
-        if is_log || matches!(first.picture, Picture::Orders(_)) {
+        // Only logs and sequences of broadcast deliveries grow without bound.
+        let is_broadcast = matches!(first.picture, Picture::Orders(_));
+        if is_log || is_broadcast {
             let mentioned = mentioned_indices(storyboard);
             layout.merge(storyboard, &mentioned, width.min(MAX_UNMERGED_WIDTH));
             layout.omit(storyboard, &mentioned, width);

@@ -36,6 +36,7 @@ pub enum Mark {
 fn change_mark(before: Option<&Snapshot>, now: &Snapshot, node: NodeId, log_index: u64) -> Option<Mark> {
     match (before?.entry(node, log_index), now.entry(node, log_index)) {
         (None, None) => None,
+        // The same command counts as new if it was accepted again in another epoch, and the cell shows that epoch.
         (Some(old), Some(new)) if now.has_entry(node, log_index, old) => {
             (old.epoch != new.epoch && now.shows_epoch_of(new)).then_some(Mark::New)
         }
@@ -101,10 +102,10 @@ pub fn draw(storyboard: &Storyboard, index: usize, columns: &Columns, width: i32
 
 /// Returns `node` with the status that its icon shows. In a protocol without leaders, icons show only faults.
 fn with_displayed_status(snapshot: &Snapshot, node: &Node) -> Node {
-    let has_role = matches!(node.status, Status::Leads | Status::Asks);
-    let shows_roles = matches!(snapshot.picture, Picture::Lists | Picture::Orders(_));
+    let is_leader_or_candidate = matches!(node.status, Status::Leads | Status::Asks);
+    let is_log_or_broadcast = matches!(snapshot.picture, Picture::Lists | Picture::Orders(_));
     // Recovery is shown by the remark after the row instead.
-    let is_plain = (has_role && !shows_roles) || node.status == Status::Recovers;
+    let is_plain = (is_leader_or_candidate && !is_log_or_broadcast) || node.status == Status::Recovers;
     Node { status: if is_plain { Status::Follows } else { node.status }, ..node.clone() }
 }
 

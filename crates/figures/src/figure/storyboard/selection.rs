@@ -2,6 +2,9 @@
 //!
 //! A snapshot scores points for each fact that it shows and its two neighbours do not. The snapshot with the lowest
 //! score is removed repeatedly, until few enough remain.
+//!
+//! For example, if three consecutive snapshots have the leaders n0, n1 and n0, only the middle one shows that n1 ever
+//! led, so it scores highly. If they differ only in the length of their logs, it scores nothing.
 
 use super::snapshot::{Row, Snapshot};
 use super::turning_points;
@@ -107,16 +110,19 @@ impl Summary {
         }
         let mut commands = BTreeSet::new();
         match picture {
+            // A replicated log.
             Picture::Lists => {
                 let honest = snapshot.entries().filter(|(node, ..)| !world.lying().contains(*node));
                 commands.extend(honest.map(|(_, index, entry)| (index, entry.name.clone())));
             }
+            // A broadcast.
             Picture::Orders(_) => {
                 let holds_back = run::nodes(world).any(|node| held_back::note(world, node).is_some());
                 if holds_back {
                     facts.push(Fact::HoldsBack);
                 }
             }
+            // Single-decree Paxos.
             Picture::Attempts(_) => {
                 let ballot = snapshot.entries().map(|(.., entry)| entry.epoch).max();
                 facts.extend(ballot.map(Fact::Accepted));
@@ -125,6 +131,7 @@ impl Summary {
                     facts.push(Fact::NewestBallot { ballot: newest, has_value: ballot == Some(newest) });
                 }
             }
+            // FloodSet and Ben-Or.
             Picture::Knowledge(_) | Picture::Votes(_) if has_entries => facts.push(Fact::Values(snapshot.rows.clone())),
             Picture::Knowledge(_) | Picture::Votes(_) => {}
         }

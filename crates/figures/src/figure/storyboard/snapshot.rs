@@ -169,6 +169,7 @@ impl Snapshot {
             return Vec::new();
         }
         let history = self.world.clients().history().iter().rev();
+        // Each such command has a one-shot client, whose id lies above those of the background clients.
         let submitted =
             history.filter(|operation| operation.command.client.0 >= FIRST_ONE_SHOT).take(MAX_USER_COMMANDS);
         submitted.map(|operation| colour::name(operation.command, self.world.values()).into()).collect()
@@ -268,6 +269,7 @@ fn read_deliveries(rows: &mut [Row], orders: &Orders) {
     }
 }
 
+/// Gives each Paxos node its accepted value at index 1, followed by its decision.
 fn read_acceptors(rows: &mut [Row], attempts: &Attempts, perspective: &Perspective<'_>, past: &Past) {
     let world = perspective.world();
     // Later states overwrite earlier ones, so each row ends up with the node's last durable state.
@@ -284,6 +286,7 @@ fn read_acceptors(rows: &mut [Row], attempts: &Attempts, perspective: &Perspecti
     }
 }
 
+/// Gives each Ben-Or node its latest estimate at index 1, followed by its decision.
 fn read_estimates(rows: &mut [Row], votes: &Votes) {
     for (node, row) in rows.iter_mut().enumerate() {
         let estimate = votes.votes[node].iter().flatten().next_back();

@@ -20,9 +20,9 @@ pub fn is_shown(fault: &Event) -> bool {
 /// Returns the events in which the user or a script drops, delays or duplicates a message. Releasing a delayed message
 /// does not count as a second delay.
 pub fn message_faults(world: &World) -> Vec<(u32, Event)> {
-    let mut delayed = BTreeSet::new();
+    let mut delayed_ids = BTreeSet::new();
     let is_fault = |(_, event): &(u32, Event)| match event.kind {
-        EventKind::Delay => delayed.insert(event.data),
+        EventKind::Delay => delayed_ids.insert(event.data),
         kind => matches!(kind, EventKind::Drop | EventKind::Duplicate),
     };
     (0..).zip(world.trace().events.iter().copied()).filter(is_fault).collect()
@@ -118,6 +118,8 @@ fn byzantine_moments(session: &Session, from: u32) -> Vec<u32> {
         }
     }
     let start = world.events().saturating_sub(1);
+    // Check the last entry of each node that acts, until honest nodes disagree about one. Then watch only that index,
+    // until the disagreement ends.
     let mut found: Option<Equivocation> = None;
     while world.events() < session.world().events() && world.step() {
         let actor = world.trace().events.last().and_then(|event| world.cluster().summary(event.node));

@@ -2,6 +2,8 @@
 //!
 //! An [`Exchange`] has an *arrow* for each message, client request and client reply, and *notes*: annotations on a
 //! node's horizontal line (its *lane*), such as a quorum count, a commit or a crash. Events are identified by number.
+//!
+//! It is selected from a [`Source`], which holds all messages and node actions in a range of events.
 
 mod clients;
 mod notes;
@@ -48,6 +50,7 @@ pub struct Arrow {
     pub to: Lane,
     pub sent: u32,
     pub end: End,
+    /// The partition or cut link that stops or delays the message.
     pub barrier: Option<Barrier>,
     /// The event of the fault that stopped the message in flight.
     pub stopped_by: Option<u32>,
@@ -111,6 +114,7 @@ pub(crate) struct Exchange {
     pub messages: BTreeSet<u32>,
     pub(super) arrows: Vec<Arrow>,
     pub(super) notes: Vec<Note>,
+    /// The clients' lane, whose index equals the number of nodes.
     pub(super) clients: Lane,
     /// The partition of the network at the start of the excerpt, and after each change.
     pub partitions: Vec<Partition>,
@@ -157,6 +161,7 @@ impl Exchange {
         };
 
         let messages: Vec<&Message> = kept.into_iter().map(|(message, _)| message).collect();
+        // The order matters: the notes so far determine which quorums, rules and client replies are drawn.
         exchange.add_results(source, &messages, &events);
         exchange.add_quorums(source, &messages);
         exchange.add_rules(source);

@@ -1,5 +1,9 @@
 //! Groups messages into *rounds*, which become the columns of a space–time diagram. A round is a broadcast, the replies
 //! to a broadcast, or what all nodes send in one phase of a protocol.
+//!
+//! A message's [`Part`] is its role in the protocol. Four roles are sent by many nodes in the same phase: `Round`
+//! (every node's message in each round), `Echo` (an all-to-all vote on a leader's command), `Call` (a call for an
+//! election, which others join) and `Report` (a message to the prospective leader).
 
 use super::source::Source;
 use crate::spacetime::content::Message;
@@ -85,6 +89,7 @@ impl Grouping {
 /// Returns the key of a message that does not reply to a known request.
 fn contents_key(source: &Source<'_>, message: &Message) -> RoundKey {
     let contents = &message.traced.contents;
+    // In these phases each node sends its own values or log, so differing commands must not split the round.
     let last_entry = match message.part {
         Part::Round | Part::Call | Part::Report => None,
         _ => contents.commands.last(),

@@ -46,6 +46,7 @@ pub struct Step {
 
 #[derive(Debug, Default)]
 pub struct Column {
+    /// The round whose messages leave in this column, or `None` if the column was added for a note.
     pub round: Option<usize>,
     pub name: String,
     /// The heading's lines below the name: the fields that all the column's messages share.
@@ -166,6 +167,9 @@ impl Plan {
     }
 
     /// Returns the column for the step at `index`, whose lane has advanced to `lane_column`.
+    ///
+    /// No lane moves backwards, and no message arrives before it is sent. An outcome stays with the step that caused
+    /// it. Other notes, such as faults, go into the newest column or start one.
     fn find_or_add_column(&mut self, index: usize, lane_column: usize) -> usize {
         let step = &self.steps[index];
         match &step.kind {

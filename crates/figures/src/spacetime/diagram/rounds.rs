@@ -103,6 +103,9 @@ impl SpacetimeDiagram {
     }
 
     /// Chooses the recent messages to show, and assigns them to columns.
+    ///
+    /// From one node's perspective, everything outside its causal past is removed. For a selected event, messages
+    /// outside its causal past are only faded. `self.cone` holds that past in both cases.
     fn build_plan(&mut self, session: &Session, window: &Window, key: CacheKey) -> CachedPlan {
         let head = session.head();
         let events = key.present.saturating_sub(RECENT_EVENTS)..key.present;

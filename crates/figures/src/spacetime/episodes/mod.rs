@@ -217,6 +217,7 @@ impl EpisodeFinder<'_> {
                 if commands.is_empty() {
                     return None;
                 }
+                // The result of an epoch is the first commit of any of its commands.
                 let deadline = self.commit_deadline(&keys[0]);
                 let commits = commands.iter().flat_map(events).filter(|event| deadline.is_none_or(|end| *event < end));
                 Vec::from_iter(commits.min())
@@ -259,6 +260,7 @@ impl EpisodeFinder<'_> {
         let awaited_commands = self.add_triggers(topic, triggers, &mut attempts, main);
 
         let mut episode = Episode::new(topic, String::new(), attempts, main, results.iter().copied().max());
+        // Name the episode, and fill in the fields that depend on its topic.
         episode.name = match topic {
             Topic::Election(index) => {
                 let victory = self.threads.victory(index);
@@ -332,6 +334,7 @@ impl EpisodeFinder<'_> {
                 _ if is_known => continue,
                 _ if is_broadcast => {}
                 _ => {
+                    // A reply needs its request in the diagram too.
                     let request = self.source.request(message);
                     attempts[main].messages.extend(request.map(|request| self.source.messages[request].id));
                 }
@@ -366,13 +369,15 @@ impl EpisodeFinder<'_> {
         if world.scenario().network.scheduler != Scheduler::Manual || events.start > 0 {
             return None;
         }
-        let is_scripted = |message: &Message| match message.record.status {
+        // A heartbeat is drawn only in a very short run, and only if the script has delivered or dropped it.
+        let is_heartbeat_drawn = |message: &Message| match message.record.status {
             // Link-level acknowledgements are delivered automatically, not by the script.
             MessageStatus::Arrived if message.kind.reply && message.kind.heartbeat => false,
             status => status != MessageStatus::InFlight && messages.len() <= MAX_SCRIPT_MESSAGES / 2,
         };
-        let indices: BTreeSet<usize> =
-            (0..messages.len()).filter(|index| !messages[*index].heartbeat || is_scripted(&messages[*index])).collect();
+        let indices: BTreeSet<usize> = (0..messages.len())
+            .filter(|index| !messages[*index].heartbeat || is_heartbeat_drawn(&messages[*index]))
+            .collect();
         if !(1..=MAX_SCRIPT_MESSAGES).contains(&indices.len()) {
             return None;
         }

@@ -1,5 +1,9 @@
 //! Groups the messages of a run into *threads*: one candidacy, ballot or round, or the replication of one command in
 //! one epoch (a term, ballot or view). Threads with the same [`Topic`] form an *episode*, which makes one diagram.
+//!
+//! For example, if n0 and n1 split the vote in term 2 and n1 wins term 3, there are three threads with one
+//! `Topic::Election`. Heartbeats belong to no thread. A message's `handler` is the event in which its node decided to
+//! send it, and its [`Part`] is its role in the protocol.
 
 use crate::spacetime::columns::Source;
 use crate::spacetime::content::{MarkKind, Message};
@@ -68,6 +72,7 @@ struct Election {
 /// The threads of a run. Messages are given by their indices in the source.
 pub(super) struct Threads<'a> {
     source: &'a Source<'a>,
+    /// Describes the protocol, including how it replaces a leader (`succession`).
     narration: &'static Narration,
     /// The messages of each thread. Threads are ordered by their first messages.
     pub all: IndexMap<Key, Vec<usize>>,
@@ -104,7 +109,7 @@ impl<'a> Threads<'a> {
             elections: Vec::new(),
         };
         for (index, message) in source.messages.iter().enumerate() {
-            let keys = if message.heartbeat { Vec::new() } else { threads.keys(message) };
+            let keys = if message.heartbeat { Vec::new() } else { threads.assign_threads(message) };
             keys.iter().for_each(|key| threads.all.entry(*key).or_default().push(index));
             threads.of_message.push(keys);
         }
@@ -114,6 +119,7 @@ impl<'a> Threads<'a> {
     /// Returns the victory with which an election ends.
     pub fn victory(&self, election: usize) -> Option<Victory> {
         let prior_victories = self.elections[election].prior_victories;
+        // Of several elections between two victories, all but the last were interrupted without a winner.
         let is_last = self.elections.get(election + 1).is_none_or(|next| next.prior_victories > prior_victories);
         if is_last { self.victories.get(prior_victories).copied() } else { None }
     }
@@ -165,7 +171,7 @@ impl<'a> Threads<'a> {
     }
 
     /// Returns the threads to which a message belongs. A reply usually inherits those of its request.
-    fn keys(&mut self, message: &Message) -> Vec<Key> {
+    fn assign_threads(&mut self, message: &Message) -> Vec<Key> {
         let world = self.source.world;
         let contents = &message.traced.contents;
         let key = |topic: Topic, epoch: u64| Key { topic, epoch, candidacy: None };
@@ -180,21 +186,25 @@ impl<'a> Threads<'a> {
             Problem::Broadcast if contents.commands.is_empty() => inherited,
             Problem::Broadcast => commands.map(|command| key(Topic::Command(command), 0)).collect(),
             _ if world.scenario().protocol.is_leaderless_log() => vec![key(Topic::Epoch(contents.epoch), 0)],
-            _ => self.keys_in_log_with_leader(message, inherited),
+            _ => self.assign_threads_with_leader(message, inherited),
         }
     }
 
     /// Returns the threads of a message in a protocol such as Raft. `inherited` holds the threads of its cause.
-    fn keys_in_log_with_leader(&mut self, message: &Message, inherited: Vec<Key>) -> Vec<Key> {
+    ///
+    /// A message belongs to a catch-up, to an election, or to each uncommitted command that it carries. Sending a
+    /// committed command again is routine, and does not extend that command's thread.
+    fn assign_threads_with_leader(&mut self, message: &Message, inherited: Vec<Key>) -> Vec<Key> {
         if message.purpose == Purpose::CatchUp {
             return Vec::from_iter(self.catch_up_key(message, &inherited));
         }
 
         let contents = &message.traced.contents;
         let is_commit_notice = message.purpose == Purpose::Confirm;
+        // These are candidacies, calls for a view change, reports to the next leader, and other requests to all nodes.
         let is_about_election = matches!(message.part, Part::Election | Part::Call | Part::Report | Part::Request);
         if is_about_election && !is_commit_notice {
-            return Vec::from_iter(self.election(message, inherited.first()));
+            return Vec::from_iter(self.assign_election_thread(message, inherited.first()));
         }
         if message.kind.reply || (is_commit_notice && contents.commands.is_empty()) {
             return inherited;
@@ -232,7 +242,7 @@ impl<'a> Threads<'a> {
 
     /// Returns the thread of an election message, and records a new election if the message starts one. `cause` is the
     /// thread of the message that caused it.
-    fn election(&mut self, message: &Message, cause: Option<&Key>) -> Option<Key> {
+    fn assign_election_thread(&mut self, message: &Message, cause: Option<&Key>) -> Option<Key> {
         let epoch = message.traced.contents.epoch;
         let event = message.handler;
         let succession = self.narration.succession;

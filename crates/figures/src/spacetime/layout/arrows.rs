@@ -1,5 +1,8 @@
 //! Draws the message arrows of a space–time diagram, in which each node is a horizontal line. The arrow of an
 //! undelivered message ends at the partition that blocks it, or just short of its receiver's line.
+//!
+//! A message's [`Weight`] determines how much of it is drawn. One outside the narration (`Untold`) is only a thin line.
+//! A `Faint` one may have a head, and labels may cover it. All others reserve space that labels avoid.
 
 use super::{Frame, Label, LayoutBuilder};
 use crate::drawing::{Drawing, Form, Stroke, Style};
@@ -116,6 +119,7 @@ impl LayoutBuilder<'_> {
         // Sort by style, because the canvas paints consecutive lines of one style in a single call.
         arrows.sort_by_key(|arrow| (arrow.message.weight, arrow.message.kind.reply, arrow.marker));
         let with_heads = arrows.len() <= MAX_ARROWS_WITH_HEADS;
+        // So far, only the markers of events have reserved space.
         let marker_count = self.space.taken.len();
         let mut heads = Vec::new();
         for Arrow { message, from, to, marker } in arrows {
@@ -148,30 +152,30 @@ impl LayoutBuilder<'_> {
             if faint && (!with_heads || message.repeats) {
                 continue;
             }
-            let mut ends = Drawing::default();
+            let mut symbols = Drawing::default();
             if message.twin == Some(Face::Second) {
-                Marker::SecondFace.draw(&mut ends, start.towards(end, TWIN_MARKER_FRACTION));
+                Marker::SecondFace.draw(&mut symbols, start.towards(end, TWIN_MARKER_FRACTION));
                 self.layout.markers.insert(Marker::SecondFace);
             }
             if marker == Marker::Earlier && frame.shows(from.x) {
-                markers::tail(&mut ends, from, ink);
+                markers::tail(&mut symbols, from, ink);
                 if !faint {
                     self.arrivals.push(Label::on_arrival(message));
                 }
             }
             match marker {
                 _ if !frame.shows(tip.x) => {}
-                _ if is_stopped && faint => marker.draw(&mut ends, tip),
+                _ if is_stopped && faint => marker.draw(&mut symbols, tip),
                 _ if is_stopped => _ = self.try_draw_marker(marker, tip),
                 _ => {
-                    markers::head(&mut ends, from, tip, ink, marker == Marker::InFlight);
+                    markers::head(&mut symbols, from, tip, ink, marker == Marker::InFlight);
                     if !faint {
                         heads.push(Rect::around(before_end(tip_gap + HEAD / 2.0), HEAD_BOX_SIZE, HEAD_BOX_SIZE));
                     }
                 }
             }
-            ends.shapes.iter_mut().for_each(|shape| shape.style.faint = faint);
-            self.ends.append(ends);
+            symbols.shapes.iter_mut().for_each(|shape| shape.style.faint = faint);
+            self.ends.append(symbols);
         }
         self.space.taken.extend(heads);
     }
@@ -184,6 +188,7 @@ impl LayoutBuilder<'_> {
             return;
         }
         legend.extend([marker, line_style(message, marker)]);
+        // Only the web page's diagram folds labels away, so only there must the legend explain the colours.
         if self.frame.folds {
             legend.extend(Marker::of_ink(message.ink()));
             if message.weight == Weight::Faint && message.repeats {

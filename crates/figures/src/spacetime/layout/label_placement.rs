@@ -3,6 +3,10 @@
 //! Labels are placed greedily, each at the cheapest free candidate (a [`Spot`]). Candidates lie in *tiers*: rows of
 //! text above and below a node's horizontal line. If `Frame::folds` is set, the rules are stricter, and a message label
 //! that does not fit is *folded*, that is, summarised in a bracket at the bottom. Lengths are in pixels.
+//!
+//! Only the web page folds labels. A printed figure instead uses the list of [`CrampedLabel`]s to spread its events
+//! out. A label's *anchors* are the events to which it may be attached, and its *forms* are its text in one or two
+//! lines.
 
 use super::folds::Folded;
 use super::labels::{Label, MAX_LABELS_PER_EVENT, Rank};
@@ -115,6 +119,7 @@ fn is_unambiguous(label: &Label, at: Point, all: &[(&Label, Vec<Point>)]) -> boo
         Rank::Election => MIN_EVENT_GAP,
         Rank::Result | Rank::Routine => MIN_ROUTINE_EVENT_GAP,
     };
+    // Labels of messages (which have a `kind`) cannot be confused with the bold labels of other events.
     let rivals =
         all.iter().filter(|(other, _)| other.kind.is_some() == label.kind.is_some()).flat_map(|(_, anchors)| anchors);
     rivals

@@ -151,6 +151,8 @@ struct ReplyGroup {
 }
 
 /// Returns the labels of messages at their senders: those of requests, then those of replies.
+///
+/// For example, a RequestVote to four nodes gets one label, and four equal replies get one that begins with "4 ×".
 fn send_labels(messages: &[&Message]) -> Vec<Label> {
     let have_same_label = |a: &Message, b: &Message| a.label_key() == b.label_key();
     let mut requests = Vec::new();
@@ -165,6 +167,7 @@ fn send_labels(messages: &[&Message]) -> Vec<Label> {
         }
         for message in by_label.into_values() {
             let receivers = receivers_of(sent_together.iter().filter(|other| have_same_label(message, other)));
+            // Name the receivers only if the event sends different messages to different nodes.
             let to = match receivers.len() {
                 _ if !has_several_labels || receivers == receivers_of(sent_together.iter()) => String::new(),
                 count @ 4.. => format!(" to {count} nodes"),

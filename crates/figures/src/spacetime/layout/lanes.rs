@@ -1,6 +1,9 @@
 //! Draws the parts of a space–time diagram other than messages: each node's horizontal line (its *lane*), *spans*
 //! (periods such as a leadership or an outage), event markers, and the headings above the diagram. Lengths are in
 //! pixels.
+//!
+//! Shapes go into the layer behind the arrows (`back`) or in front of them (`front`). `space` records the occupied
+//! areas (`taken`) and the vertical lines (`guides`), which later text avoids. `layout.markers` collects the legend.
 
 use super::{LayoutBuilder, space};
 use crate::drawing::{Align, Form, Ink, Stroke, Style, Text, line_height};
@@ -120,6 +123,7 @@ impl LayoutBuilder<'_> {
     pub(super) fn draw_marks(&mut self) {
         let frame = self.frame;
         let mut marks: Vec<&Mark> = self.content.marks.iter().collect();
+        // Draw the most important kinds first, because a marker is omitted if its space is taken.
         marks.sort_by_key(|mark| mark.kind);
         for mark in marks {
             let at = frame.at(mark.event, mark.node);

@@ -3,7 +3,7 @@
 
 use super::{LayoutBuilder, space};
 use crate::drawing::{Align, Ink, Stroke, Text, line_height};
-use crate::spacetime::clocks::counts;
+use crate::spacetime::clocks::counts as has_clocks;
 use crate::spacetime::content::Stamp;
 use crate::spacetime::markers::{BAND, Marker};
 use consensus_engine::protocol::NodeId;
@@ -54,7 +54,8 @@ impl LayoutBuilder<'_> {
             let x = |event: u32| frame.at(event, node).x;
             let past = chosen.past_ends[node.index()].map(|last| {
                 let start =
-                    frame.trace.events.iter().position(|event| event.node == node && counts(event)).unwrap_or(0) as u32;
+                    frame.trace.events.iter().position(|event| event.node == node && has_clocks(event)).unwrap_or(0)
+                        as u32;
                 (Marker::Past, x(start) - overhang(start), x(last) + overhang(last))
             });
             let future = chosen.future_begins[node.index()]

@@ -2,6 +2,9 @@
 //!
 //! Columns of different tables are matched by their headings. Each shared column is as wide as its widest content on
 //! any slide.
+//!
+//! For example, if one slide shows log indices 1–2 and the next shows 2–4, both get columns for 1–4. If that is too
+//! wide, the columns *scroll*: the first one holds index 1 on the first slide, and index 2 on the next.
 
 use crate::figure::rows::table::{Column, Link, Table};
 use crate::figure::symbol::Symbol;

@@ -51,6 +51,7 @@ pub struct Still {
     pub remark: String,
     sheet: Sheet,
     rows: Rows,
+    /// The messages to draw in the gutter.
     traffic: Traffic,
     /// The shared column to which each of the table's original columns has moved.
     column_indices: Vec<Option<usize>>,
@@ -68,8 +69,12 @@ impl Still {
         let mut remark = String::new();
         if let Some(beat) = beat {
             let drawn = without_arrows_across_cuts(beat, world);
-            traffic = Traffic::of(&scene, Telling::new(Some(&drawn), 1.0, false));
+            // Freeze the beat's animation at its end.
+            let progress = 1.0;
+            let is_playing = false;
+            traffic = Traffic::of(&scene, Telling::new(Some(&drawn), progress, is_playing));
             let narrated_count = beat.messages.iter().filter(|message| message.from != message.to).count();
+            // If only some of the narrated messages are drawn, name their receivers.
             if traffic.moving.len() < narrated_count || beat.sentence != beat.sentence_for_diagrams() {
                 remark = words::drawn_receivers_note(traffic.moving.iter().map(|message| message.to).collect());
             }
@@ -267,6 +272,7 @@ fn available_width(order: &[(NodeId, usize)]) -> i32 {
     slide::WIDTH.max((order.len() as i32 * COMPACT_ROW_HEIGHT + TEXT_HEIGHT) * 16 / 9)
 }
 
+/// Draws a vertical line after the committed entries. `line.after` is the number of log columns to its left.
 fn draw_commit_lines(sheet: &mut Sheet, board: &Board, still: &Still) {
     let Rows { table, logs, .. } = &still.rows;
     if !table.has_commit_lines {

@@ -22,6 +22,9 @@ use std::rc::Rc;
 
 /// Returns a change if the newest epoch of `before` had a candidate, but a later epoch began before it had a
 /// leader.
+///
+/// A candidate has the status `Asks`. If leadership rotates and the node whose turn it was is down, the epoch is
+/// reported as skipped.
 fn failed_election(before: &Snapshot, after: &Snapshot) -> Option<Change> {
     let world = &after.world;
     let epoch = before.newest_epoch();
@@ -101,6 +104,7 @@ fn milestone_changes(before: &Snapshot, after: &Snapshot, has_leaders: bool) -> 
     for milestone in milestones {
         let event = world.trace().events[milestone.event as usize];
         match milestone.kind {
+            // The snapshot shows a partition's sides only if no link has changed since.
             MilestoneKind::Fault if event.kind == EventKind::Partition && last_link_change == Some(milestone.event) => {
                 changes.push(Change::Partitioned(after.sides()));
             }
@@ -195,6 +199,7 @@ fn reproposals(before: &Snapshot, after: &Snapshot, leader: NodeId, epoch: u64) 
     (!entries.is_empty()).then(|| Change::ProposesAgain { leader, entries: Vec::from_iter(entries) })
 }
 
+/// Returns which entries were lost, which nodes have caught up, and which indices are newly committed.
 fn log_changes(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     // The log of a Byzantine node is meaningless.
     let is_honest = |node: NodeId| !after.world.lying().contains(node);
@@ -253,6 +258,7 @@ fn ballot_changes(before: &Attempts, attempt: &Attempt) -> Vec<Change> {
         changes.push(Change::Promised { proposer, ballot, nodes: promised });
     }
     let Some(value) = attempt.proposes.as_ref().map(|label| label.text.clone()) else { return changes };
+    // Report once that a promise forced the proposer to replace its own value.
     if attempt.gave_up() && earlier.is_none_or(|earlier| earlier.proposes.is_none()) {
         let adopts = |wanted: Rc<str>| Change::Adopts { proposer, value: value.clone(), wanted };
         changes.extend(attempt.wanted.as_ref().map(|wanted| adopts(wanted.text.clone())));

@@ -108,12 +108,12 @@ pub fn along(snapshots: &[Snapshot], is_last_panel: bool, end: &World) -> Vec<Ch
     }
     if let [first, .., last] = snapshots {
         let grown = last.nodes(|node| last.rows[node.id.index()].len() > first.rows[node.id.index()].len());
-        let open = pending::at_end(first, last, is_last_panel);
+        let still_pending = pending::at_end(first, last, is_last_panel);
         // Mention routine growth only if the caption would otherwise be empty.
-        if changes.is_empty() && open.is_empty() && !grown.is_empty() {
+        if changes.is_empty() && still_pending.is_empty() && !grown.is_empty() {
             changes.push(Change::Gain { nodes: grown, values: Vec::new() });
         }
-        changes.extend(open);
+        changes.extend(still_pending);
     }
     changes
 }
@@ -158,6 +158,9 @@ fn in_order(snapshots: &[Snapshot]) -> Vec<Change> {
 }
 
 /// Merges `next` into `change` if one clause can express both. Returns whether it did.
+///
+/// For example, "n0 crashes" and "n1 crashes" become "n0 and n1 crash". Acceptances replace the promises of their
+/// ballot, and an exact repetition is dropped.
 fn try_merge(change: &mut Change, next: &Change) -> bool {
     use Change::*;
     match (&mut *change, next) {

@@ -23,6 +23,7 @@ pub fn at_end(previous: &Snapshot, current: &Snapshot, is_last_panel: bool) -> V
     let user_commands = current.user_commands();
     let is_notable = |entry: &Entry| reports_all || user_commands.contains(&entry.name);
     match current.picture {
+        // A replicated log. A new equivocation matters so much that nothing else is reported.
         Picture::Lists => {
             if let Some(index) = current.equivocation()
                 && previous.equivocation().is_none()
@@ -33,6 +34,7 @@ pub fn at_end(previous: &Snapshot, current: &Snapshot, is_last_panel: bool) -> V
             changes.extend(stale(current));
             changes
         }
+        // A broadcast. A message that some node had already delivered in `previous` is overdue at the others.
         Picture::Orders(_) => {
             let is_old = |entry: &Entry| previous.entries().any(|(.., old)| old.name == entry.name);
             let holds_back = |node| Some(Change::HoldsBack(node, held_back::note(&current.world, node)?));

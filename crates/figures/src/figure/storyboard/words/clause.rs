@@ -2,6 +2,9 @@
 //!
 //! The clauses make up the captions of a storyboard, a figure that shows a run as a series of panels. `\u{a0}` is a
 //! non-breaking space.
+//!
+//! The wording depends on the protocol family, which [`Picture`] identifies: a log (`Lists`), a broadcast (`Orders`) or
+//! Ben-Or (`Votes`). An entry is *chosen* once it meets the commit condition, and *committed* once a node knows that.
 
 use super::names::{entries, entry_range, name, nodes, quoted, values, with_verb};
 use crate::figure::storyboard::change::{Change, IndexedEntry, MAX_NAMED_VALUES};
@@ -226,6 +229,8 @@ fn uncommitted_status(is_chosen: bool, holders: NodeSet, count: usize, snapshot:
     if cluster.need.is_none_or(|need| holders.len() < need) {
         return "not chosen".to_owned();
     }
+    // A quorum holds the entries, so the reader would expect them to be chosen. Name the condition that is not met:
+    // that of PBFT, of Raft (Figure 8 of its paper), or of the other protocols.
     let epoch = cluster.epoch_word;
     let (them, their) = if count == 1 { ("it", "its") } else { ("them", "their") };
     let durably = if holders.iter().any(|node| world.writing(node)) { "durably " } else { "" };

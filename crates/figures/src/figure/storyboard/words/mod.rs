@@ -2,6 +2,9 @@
 //!
 //! This file has the column headings, the legend and the description for screen readers. The submodules have the
 //! titles, captions and notes. *Epoch* is the general name for a term, ballot or view.
+//!
+//! The wording depends on the protocol family, which [`Picture`] identifies: a log (`Lists`), Paxos (`Attempts`), a
+//! broadcast (`Orders`), FloodSet (`Knowledge`) or Ben-Or (`Votes`).
 
 mod clause;
 mod names;

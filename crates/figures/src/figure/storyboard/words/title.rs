@@ -71,14 +71,16 @@ fn title_text(storyboard: &Storyboard, index: usize) -> String {
     }
 
     // A title should not repeat the previous one, and most states of a broadcast say less than its faults do.
-    let is_uninformative = matches!(panel.snapshot.picture, Picture::Orders(_)) && panel.snapshot.stall.is_none();
+    let is_running_broadcast = matches!(panel.snapshot.picture, Picture::Orders(_)) && panel.snapshot.stall.is_none();
     if let Some(fault) = panel.changes.iter().rfind(|change| is_fault(change)) {
         let text = upper(&clause(fault, &panel.snapshot));
         let follows_directly = panel.follows.is_none_or(|before| before + 1 == index);
-        if (repeats || is_uninformative) && follows_directly && text.len() <= MAX_FAULT_TITLE_LEN {
+        if (repeats || is_running_broadcast) && follows_directly && text.len() <= MAX_FAULT_TITLE_LEN {
             return text;
         }
-    } else if is_uninformative && index == 0 && storyboard.panels.iter().any(|panel| panel.changes.iter().any(is_fault))
+    } else if is_running_broadcast
+        && index == 0
+        && storyboard.panels.iter().any(|panel| panel.changes.iter().any(is_fault))
     {
         return "Before the first fault".to_owned();
     }
@@ -90,6 +92,9 @@ fn is_fault(change: &Change) -> bool {
 }
 
 /// Sums up a moment in a few words.
+///
+/// A disagreement takes precedence, then a decision, then a stall. Otherwise it describes the progress of Paxos
+/// (`Attempts`), FloodSet (`Knowledge`), Ben-Or (`Votes`), a broadcast (`Orders`) or a log.
 fn summarise_state(snapshot: &Snapshot) -> String {
     let Snapshot { world, cluster, picture, stall, .. } = snapshot;
     let decisions: IndexSet<String> =

@@ -18,6 +18,9 @@ use std::collections::BTreeSet;
 
 impl Exchange {
     /// Adds the client requests that lead to `messages`, and the replies. Their rounds are numbered from `first_round`.
+    ///
+    /// `messages` are the drawn messages. A reply is drawn only if its request is drawn and its event has a note, such
+    /// as "commits A3". A message's `handler` is the event in which its node decided to send it.
     pub(super) fn add_clients(&mut self, source: &Source<'_>, messages: &[&Message], first_round: usize) {
         let world = source.world;
         let sending_events: BTreeSet<u32> = messages.iter().map(|message| message.handler).collect();
@@ -68,6 +71,7 @@ impl Exchange {
         let node = action.node.index();
         let is_request = matches!(action.kind, NodeActionKind::Request(_));
         let (from, to) = if is_request { (self.clients, node) } else { (node, self.clients) };
+        // A request that runs no handler has not reached its node.
         let is_lost = is_request && !world.trace().events[action.event as usize].runs_handler();
         Arrow {
             id: None,

@@ -2,6 +2,9 @@
 //!
 //! The diagram draws only some of the run's messages, and shows no result without its cause. An event's *trigger* is
 //! what the node reacts to, which lies earlier if the node has waited for its disk.
+//!
+//! `source.trigger(event)` returns the id of the triggering message, whereas `trace.trigger(event)` returns the
+//! triggering event. A message's `handler` is the event in which its node decided to send it.
 
 use super::{Arrow, Exchange, Note, NoteKind, carries};
 use crate::drawing::Ink;
@@ -20,8 +23,8 @@ impl Exchange {
     pub(super) fn add_results(&mut self, source: &Source<'_>, messages: &[&Message], events: &Range<u32>) {
         let world = source.world;
         let drawn = self.messages.clone();
-        let has_cause = |event| source.trigger(event).map_or(events.contains(&event), |id| drawn.contains(&id));
-        for mark in source.marks.iter().filter(|mark| mark.kind.is_result() && has_cause(mark.event)) {
+        let is_cause_drawn = |event| source.trigger(event).map_or(events.contains(&event), |id| drawn.contains(&id));
+        for mark in source.marks.iter().filter(|mark| mark.kind.is_result() && is_cause_drawn(mark.event)) {
             let text = match mark.kind {
                 MarkKind::Elected if !self.has_leaders => continue,
                 MarkKind::Elected => world.scenario().protocol.leader_word().to_owned(),
@@ -29,7 +32,7 @@ impl Exchange {
             };
             self.note(mark.event, mark.node, NoteKind::Result, text);
         }
-        for action in source.actions.iter().filter(|action| has_cause(action.event)) {
+        for action in source.actions.iter().filter(|action| is_cause_drawn(action.event)) {
             let NodeActionKind::Delivery { commands, is_new } = &action.kind else { continue };
             let is_notable = *is_new || is_repeated_delivery_notable(source, action.event);
             if is_notable && is_delivery_explained(source, messages, action.event, commands) {
@@ -42,6 +45,9 @@ impl Exchange {
 
     /// Adds a note for each quorum on which a node acts, and for the final count of each round that misses its quorum,
     /// provided that all counted messages are drawn. Fades the messages that arrive after their round's quorum.
+    ///
+    /// For example, a candidate among five nodes gets "3 of 5" at the second vote that it receives, and later votes are
+    /// faded. A `Tally` is a count below the quorum, and is shown only if no further message of its round arrives.
     pub(super) fn add_quorums(&mut self, source: &Source<'_>, messages: &[&Message]) {
         let trace = source.world.trace();
         // A node acts on a quorum if the same event leads to a result or to a new request.
