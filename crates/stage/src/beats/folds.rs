@@ -44,6 +44,8 @@ pub fn fold(
     let last_event = items.last()?.event;
 
     if context.problem == Problem::Consensus && !fold.failed.is_empty() {
+        // A ballot whose start was narrated can be rejected during the fold. Report that, or its outcome would be
+        // missing.
         fold.ended = narrated_attempts(context, folded, events.start)
             .into_iter()
             .filter_map(|first| rejected_ballot(context, items.iter().copied(), first.thread))
@@ -61,16 +63,18 @@ fn narrated_attempts<'a>(context: &Context<'a>, folded: &[&Item], end_event: u32
 }
 
 /// Records in `fold` whether the attempts that will fail are still running at `last_event`, where the fold ends.
+///
+/// The text then says that they "will fail", because the picture does not show the failure yet.
 fn record_open_attempts(context: &Context<'_>, items: &[&Item], last_event: u32, fold: &mut Fold) {
     let attempts = items.iter().filter(|item| item.starts_thread && fold.failed.contains(&item.event));
     let some_have_failed = !fold.ended.is_empty()
         || !fold.preempted.is_empty()
-        || attempts.clone().any(|first| fails(context, first, last_event));
+        || attempts.clone().any(|first| has_failed_by(context, first, last_event));
     fold.under_way = !some_have_failed;
 
     if some_have_failed && context.problem == Problem::Consensus {
         let mut latest = attempts.filter(|first| fold.failed.last() == Some(&first.event));
-        fold.last_is_open = latest.any(|first| !fails(context, first, last_event));
+        fold.last_is_open = latest.any(|first| !has_failed_by(context, first, last_event));
     }
 }
 
@@ -84,7 +88,7 @@ fn count_items(context: &Context<'_>, items: &[&Item]) -> Fold {
             (BeatClaim::Committed { commands, .. }, _) => fold.committed += commands.len(),
             // The engine does not report whether the second copy of a Byzantine node wins.
             (_, Some(ThreadKind::Attempt)) if opened.is_some_and(|thread| thread.face == Some(Face::Second)) => {}
-            (_, Some(ThreadKind::Attempt)) if fails(context, item, u32::MAX) => fold.failed.push(item.event),
+            (_, Some(ThreadKind::Attempt)) if has_failed_by(context, item, u32::MAX) => fold.failed.push(item.event),
             (_, Some(ThreadKind::Command)) if context.problem == Problem::Broadcast => fold.broadcast += 1,
             (_, Some(ThreadKind::Round)) => fold.rounds += 1,
             _ => {}
@@ -156,7 +160,7 @@ fn rejected_ballot<'a>(
 
 /// Returns whether the attempt that starts with `first` is known to fail. It must never win, and by `last_event` a
 /// quorum must have rejected it, its node must have retried, or another attempt must have won.
-fn fails(context: &Context<'_>, first: &Item, last_event: u32) -> bool {
+fn has_failed_by(context: &Context<'_>, first: &Item, last_event: u32) -> bool {
     let next_index = context.items.partition_point(|item| item.event <= first.event);
     let later = &context.items[next_index..];
     let so_far = later.iter().take_while(|item| item.event <= last_event);

@@ -6,6 +6,10 @@
 //!
 //! After each fault, the first thread of each category is narrated in full. So are the election after which the log
 //! grows again, and anything that a script or the user requested.
+//!
+//! For example, the leader crashes, four elections fail, the fifth succeeds, and 30 commands follow. The narration
+//! shows the crash, the first failure, "three more elections fail", the successful election and the first command. A
+//! *decisive* thread, like that fifth election, determines the outcome and is exempt from quotas.
 
 mod context;
 mod facts;
@@ -83,7 +87,7 @@ impl Selection {
     fn choose_item(&mut self, facts: &SegmentFacts<'_>, item: &Item) -> Choice {
         let is_narrated = |thread: &Thread| self.threads.get(thread).is_some_and(|choice| choice.is_narrated());
         let Some(thread) = item.threads().find(is_narrated).or(item.thread) else {
-            return self.choose_single(facts.context, item);
+            return self.choose_standalone(facts.context, item);
         };
         if item.claim == BeatClaim::Lost {
             return self.choose_loss(facts, thread, item);
@@ -126,11 +130,11 @@ impl Selection {
             // A thread may win long after it was classified as a failure.
             (Choice::Folded, _) if item.wins() && is_decisive => {
                 self.threads.insert(thread, Choice::Narrated);
-                self.choose_single(facts.context, item)
+                self.choose_standalone(facts.context, item)
             }
             // A new leader's first commit is narrated even if the rest of its thread is folded.
             (Choice::Folded, BeatClaim::Committed { .. }) | (Choice::Narrated, BeatClaim::Leads { .. }) => {
-                self.choose_single(facts.context, item)
+                self.choose_standalone(facts.context, item)
             }
             (Choice::Narrated, BeatClaim::Committed { .. }) => {
                 self.awaits_commit = false;
@@ -174,6 +178,9 @@ impl Selection {
     }
 
     /// Decides whether a thread is narrated, given the `first` of its items that the narration covers.
+    ///
+    /// The first rule that applies wins. Threads that explain the outcome or were requested are narrated. Threads that
+    /// would distract, such as overlapping commands, are not. All others are narrated until their quota is used up.
     fn choose_thread(&mut self, facts: &SegmentFacts<'_>, thread: Thread, first: &Item) -> Choice {
         let context = facts.context;
         let category = facts.category(thread);
@@ -229,7 +236,7 @@ impl Selection {
     }
 
     /// Decides whether an item is narrated, regardless of its thread.
-    fn choose_single(&mut self, context: &Context<'_>, item: &Item) -> Choice {
+    fn choose_standalone(&mut self, context: &Context<'_>, item: &Item) -> Choice {
         if item.is_turning_point() {
             self.counts.clear();
             self.groups.clear();

@@ -159,7 +159,7 @@ impl Story {
         let context = Context {
             problem: run::problem(world),
             preemption: self.reader.narration().preemption.map(|rule| rule.name),
-            manual_delivery: self.reader.is_manual(),
+            manual_delivery: self.reader.is_manually_scheduled(),
             manual_timers: world.network().config().scheduler == Scheduler::Manual,
             is_long_script: scripted_threads > MAX_NARRATED_SCRIPT_STEPS,
             items,
@@ -265,6 +265,7 @@ impl Story {
     }
 }
 
+/// Returns whether a script step starts something to narrate, by submitting a command or firing a timer.
 fn begins_thread(verb: &Verb) -> bool {
     matches!(verb, Verb::Propose { .. } | Verb::ProposeOnce { .. } | Verb::Fire { .. })
 }
@@ -273,6 +274,7 @@ fn begins_thread(verb: &Verb) -> bool {
 /// future.
 pub fn between(session: &Session, events: Range<u32>) -> Vec<Beat> {
     let mut story = Story::new(session, events);
+    // Asking for a beat beyond the end computes all of them.
     story.get(usize::MAX);
     story.beats
 }

@@ -5,6 +5,9 @@
 //! attributed to it. Heartbeats and the client's own messages never count.
 //!
 //! Message delays are counted in *rounds*: a message sent in response to one of round `n` belongs to round `n + 1`.
+//!
+//! For example, with three Raft nodes, two AppendEntries (round 1) and their two replies (round 2) cost two delays and
+//! four messages.
 
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::internal::trace::{TraceEvent, TraceMessage};
@@ -146,7 +149,7 @@ impl Meter {
         let mut sending_handlers = Vec::new();
         // Duplicates that the network creates cost the protocol nothing.
         for message in event.sent.iter().filter(|message| message.original == message.id) {
-            if self.attribute(message) {
+            if self.try_attribute(message) {
                 self.count_message(message);
                 sending_handlers.push(message.handler);
             }
@@ -180,7 +183,7 @@ impl Meter {
     }
 
     /// Returns whether a message is attributed to the command, and updates the command's epoch.
-    fn attribute(&mut self, message: &TraceMessage) -> bool {
+    fn try_attribute(&mut self, message: &TraceMessage) -> bool {
         let contents = &message.contents;
         let carries_command = contents.commands.iter().any(|(_, command)| *command == self.command);
         if carries_command && (!self.is_answered || self.epoch.is_none()) {

@@ -119,6 +119,8 @@ impl CommandTracker {
     }
 
     /// Returns whether the command is current, or is complete and no intervention has followed.
+    ///
+    /// The command's progress is displayed only while it is current, but its cost stays visible for this longer time.
     pub fn is_shown(&self, world: &World) -> bool {
         let last_intervention = world.interventions().last().map_or(0, |intervention| intervention.event);
         self.is_current(world) || self.completed_after.is_some_and(|end| last_intervention < end.into())

@@ -118,7 +118,8 @@ fn progress_claim(situation: Situation<'_>, group: NodeSet) -> Option<BroadcastC
     }
     // Without a sequencer, a new message may have to wait for an earlier one that only a node outside the group has.
     let has_waiting_node = group.iter().any(|node| !world.cluster().waits(node).is_empty());
-    let may_block = has_waiting_node && world.needed_node().is_none();
+    let has_sequencer = world.needed_node().is_some();
+    let may_block = has_waiting_node && !has_sequencer;
     let has_lost_disk = world.ledger().is_broken(Assumption::StableStorage);
     let delivers_reliably = !world.network().manual() && world.network().config().loss_ppm == 0;
     (delivers_reliably && !has_lost_disk && !may_block).then_some(BroadcastClaim::CanGoOn(group))

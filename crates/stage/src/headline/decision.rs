@@ -20,7 +20,8 @@ pub(crate) fn summary(situation: Situation<'_>) -> Summary {
 
 /// Returns the claim about a run in which no node knows a decision.
 pub(super) fn undecided(world: &World) -> DecisionClaim {
-    if world.frontier() == 0 { DecisionClaim::Undecided } else { DecisionClaim::Forgotten }
+    let was_ever_decided = world.frontier() > 0;
+    if was_ever_decided { DecisionClaim::Forgotten } else { DecisionClaim::Undecided }
 }
 
 /// Summarises which nodes have decided and whether the others can learn the value. Returns `None` if none has decided.
@@ -87,7 +88,8 @@ pub(super) fn without_proposers(situation: Situation<'_>) -> Option<Summary> {
     let world = situation.world;
     let proposers = proposers(world);
     let all_down = !proposers.is_empty() && proposers.is_subset(situation.cluster.crashed());
-    if !all_down || world.frontier() > 0 || world.scenario().clients.is_some() || world.in_flight().next().is_some() {
+    let was_ever_decided = world.frontier() > 0;
+    if !all_down || was_ever_decided || world.scenario().clients.is_some() || world.in_flight().next().is_some() {
         return None;
     }
     if !world.up().iter().all(|node| is_idle(world, node)) {

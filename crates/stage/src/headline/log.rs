@@ -153,12 +153,15 @@ fn stepped_down(situation: Situation<'_>) -> Option<LogClaim> {
         return None;
     }
     // Name the candidate, not the message's sender, which may only have passed on the newer epoch.
-    let is_newer_candidate = |node: &&Node| node.status == Status::Asks && node.epoch > last.epoch;
+    let is_newer_candidate = |node: &&Node| is_campaigning(node) && node.epoch > last.epoch;
     let candidate = situation.cluster.nodes.iter().filter(|node| node.id != last.node).find(is_newer_candidate)?;
     Some(LogClaim::SteppedDown { leader: last.node, by: candidate.id })
 }
 
 /// Summarises a moment at which the network is not partitioned and `leader` reaches a quorum.
+///
+/// The headline has room for one explanation, so the first that applies is used: repeated elections, an entry that
+/// cannot be committed yet, a remaining effect of the fault, the cause of an election, or the state of the quorum.
 fn with_leader(situation: Situation<'_>, logs: &Logs, faults: &Faults, leader: &Node) -> Summary {
     let world = situation.world;
     let Some(last_fault) = faults.last() else {
@@ -173,7 +176,8 @@ fn with_leader(situation: Situation<'_>, logs: &Logs, faults: &Faults, leader: &
     if let Some(uncommitted) = entry_of_earlier_epoch(logs, leader.id) {
         return summary.with_emphasis(discarded).with_body([uncommitted]);
     }
-    if world.frontier() > 0 && nothing_lost(situation, leader.id) {
+    let has_commits = world.frontier() > 0;
+    if has_commits && nothing_lost(situation, leader.id) {
         summary = summary.with_emphasis(Some(LogClaim::NothingLost));
     }
 
@@ -237,7 +241,7 @@ fn elections_since_cut(situation: Situation<'_>, faults: &Faults, leader: &Node)
     let cut_at = faults.last_cut()?;
     let elections = world.leaderships().iter().rev().take_while(|leadership| leadership.from > cut_at).count();
     let leader_has_cut_link = leader.reaches.is_some();
-    let more_may_follow = leader_has_cut_link || cluster.nodes.iter().any(|node| node.status == Status::Asks);
+    let more_may_follow = leader_has_cut_link || cluster.nodes.iter().any(is_campaigning);
     if elections == 0 || !more_may_follow {
         return None;
     }
@@ -301,9 +305,8 @@ fn stale_leader(situation: Situation<'_>, leader: &Node) -> Option<LogClaim> {
     Some(LogClaim::Outdated { leader: old.id, epoch: old.epoch, newer: leader.epoch })
 }
 
-/// Says why the next command is not committed, however many nodes have it: see [`Quorum::suffices`].
-///
-/// [`Quorum::suffices`]: consensus_engine::protocol::Quorum::suffices
+/// Names the next uncommitted command if it is from an earlier term. A Raft leader cannot commit such an entry by
+/// counting replicas (Figure 8 of the paper).
 fn entry_of_earlier_epoch(logs: &Logs, leader: NodeId) -> Option<LogClaim> {
     let next = logs.holders.iter().find(|holders| holders.leader == leader && !holders.suffices)?;
     let cell = logs.lists[leader.index()].cells.iter().flatten().find(|cell| cell.position == next.position)?;
@@ -335,4 +338,8 @@ fn discarded_commands(world: &World) -> Option<LogClaim> {
         return None;
     }
     Some(LogClaim::Unlogged { commands, retried: world.scenario().clients.is_some() })
+}
+
+fn is_campaigning(node: &Node) -> bool {
+    node.status == Status::Asks
 }

@@ -137,7 +137,8 @@ impl Summary {
             let goal = if is_user_program { consensus_workbench::unmet_goal(world) } else { None };
             return Summary::titled(Verdict::Unmet).with_body([Verdict::Because(goal.unwrap_or_else(|| why.clone()))]);
         }
-        if origin::is_script(world.scenario().protocol) {
+        let is_javascript = origin::is_script(world.scenario().protocol);
+        if is_javascript {
             return program::summary(situation, picture);
         }
         network::without_refuted_gst(session.head(), ongoing(situation, logs, picture, diagnosis))
@@ -195,6 +196,8 @@ fn suggestions_after_violation(world: &World, guarantee: &BrokenGuarantee) -> Ve
 }
 
 /// Describes a run that has broken no guarantee.
+///
+/// A stall takes priority, then Byzantine nodes, and then normal progress.
 fn ongoing(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnosis: Option<&Diagnosis>) -> Summary {
     let world = situation.world;
     // Late messages are not to blame for a lack of progress while no node has anything to send.

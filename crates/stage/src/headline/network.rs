@@ -7,7 +7,7 @@ use super::suggestion::Suggestion;
 use super::summary::{Situation, Summary};
 use crate::claims::{DecisionClaim, NetworkClaim, Statement};
 use crate::setup;
-use crate::state::cluster::Status;
+use crate::state::cluster::{Node, Status};
 use crate::state::run;
 use crate::state::safety::rests_on_bounds;
 use consensus_engine::protocol::NodeId;
@@ -48,6 +48,8 @@ pub(super) fn model(world: &World) -> Option<NetworkClaim> {
 }
 
 /// Removes claims about GST from the summary of a past moment if `head`, the newest state of the run, refutes them.
+///
+/// This happens when the visitor disrupts a stable network and then rewinds: the earlier time was not GST after all.
 pub(super) fn without_refuted_gst(head: &World, mut summary: Summary) -> Summary {
     let is_refuted = |claim: &Statement| match claim {
         Statement::Network(NetworkClaim::Stabilized { at, .. } | NetworkClaim::Since { at, .. }) => {
@@ -93,6 +95,9 @@ pub(super) fn commits_since(world: &World, at: u64) -> Option<NetworkClaim> {
 }
 
 /// Names the latest leader that was deposed or is challenged only because of a timeout, without any fault.
+///
+/// Cut links, pauses, losses and faults are ruled out first. Then either the leader's own timer made it step down
+/// (`GaveUp`), or its messages were so slow that a follower presumed it crashed (`TakenForDead`).
 pub(super) fn suspicion(situation: Situation<'_>, faults: &Faults) -> Option<NetworkClaim> {
     let Situation { world, cluster } = situation;
     let config = world.network().config();
@@ -108,7 +113,7 @@ pub(super) fn suspicion(situation: Situation<'_>, faults: &Faults) -> Option<Net
 
     let leader = leadership.node;
     let slowest = slowest_message(world, leadership).filter(|delay| *delay > world.network().late_after());
-    let has_rival = cluster.nodes.iter().any(|node| node.id != leader && node.status == Status::Asks);
+    let has_rival = cluster.nodes.iter().any(|node| node.id != leader && is_campaigning(node));
     let is_suspected = slowest.is_some() && has_rival;
     let own_timer_fired_at = |at: u64| last_event_at(world, leader, at) == Some(EventKind::Fire);
     if !is_suspected && leadership.to.is_some_and(own_timer_fired_at) {
@@ -126,7 +131,7 @@ fn last_contested_leadership(situation: Situation<'_>) -> Option<&LeadershipInte
     let Situation { world, cluster } = situation;
     let mut leaderships = world.leaderships().iter().rev();
     let last = leaderships.next()?;
-    let challenged = cluster.nodes.iter().any(|node| node.status == Status::Asks && node.epoch > last.epoch);
+    let challenged = cluster.nodes.iter().any(|node| is_campaigning(node) && node.epoch > last.epoch);
     if last.to.is_some() || challenged { Some(last) } else { leaderships.next() }
 }
 
@@ -195,6 +200,11 @@ pub(super) fn add_suggestion(world: &World, mut summary: Summary) -> Summary {
 
 /// Returns whether a run has nothing else to show: it has had no fault, and a log is not electing its leader.
 fn is_uneventful(world: &World, summary: &Summary) -> bool {
+    // The summary of a fault-free log suggests something only once there is a leader.
     let is_electing = run::is_log(world) && summary.suggestions.is_empty();
     !is_electing && Faults::of(world).last().is_none() && world.lapse_cause(world.now()).is_none()
+}
+
+fn is_campaigning(node: &Node) -> bool {
+    node.status == Status::Asks
 }

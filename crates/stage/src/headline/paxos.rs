@@ -24,6 +24,8 @@ pub(crate) fn summary(situation: Situation<'_>, attempts: &Attempts, faultless: 
     let Situation { world, cluster } = situation;
     let try_own_value = suggest_own_value(situation, attempts);
     if let Some(decided) = decision::decided(situation) {
+        // After a decision, suggest the next scenario: an adversary that prevents decisions or, if this run already had
+        // one, Ben-Or, whose coin tosses defeat it.
         let (label, name) = match world.scenario().network.scheduler {
             Scheduler::Adversary => (words::WITH_COINS, "ben-or-coin"),
             Scheduler::Random | Scheduler::Manual => (words::NEVER, ADVERSARY_SCENARIO),

@@ -2,6 +2,9 @@
 //!
 //! Playback normally follows the simulated clock. It can also run at full speed to a goal, follow a narration, or,
 //! when an adversary schedules the events, show one delivery after another. Real time is in ms, simulated time in µs.
+//!
+//! `Player::shown` is the displayed simulation time, which moves smoothly between events. `Player::watch` holds the
+//! conditions that a lesson or a challenge waits for, such as an election. Playback stops when they are met.
 
 use super::{DEFAULT_SPEED_INDEX, DeliveryPause, Player, SPEEDS};
 use crate::state::violation::BrokenGuarantee;

@@ -119,7 +119,7 @@ impl Announcer {
         }
 
         let is_due = announced.is_batch_due(player, task_changed);
-        let mut news = if is_due { announced.elapsed_beats(player, view, has_headline) } else { Vec::new() };
+        let mut news = if is_due { announced.take_batch(player, view, has_headline) } else { Vec::new() };
 
         let needs_headline = !announces_batches || has_jumped || headline.broken.is_some();
         if has_headline && needs_headline && announced.headline != old_headline {
@@ -147,8 +147,9 @@ impl Announced {
         !player.playing || task_changed || has_notable_event(world, self.examined) || waits_for_visitor(world)
     }
 
-    /// Returns the titles of the beats that have elapsed since the last call.
-    fn elapsed_beats(&mut self, player: &Player, view: &View, has_headline: bool) -> Vec<Announcement> {
+    /// Returns the titles of the beats since the last batch, and marks them as announced. If a manual delivery
+    /// completed no beat, the arrival itself is announced, so that the visitor still gets feedback.
+    fn take_batch(&mut self, player: &Player, view: &View, has_headline: bool) -> Vec<Announcement> {
         let world = player.session.world();
         let first_event = self.examined;
         let mut beats = self.take_pending_beats(player);

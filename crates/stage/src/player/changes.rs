@@ -91,6 +91,8 @@ impl Player {
         }
     }
 
+    /// Returns the last revision if the run has gained no intervention since, and otherwise the last click's
+    /// interventions.
     fn last_change(&self) -> Option<LastChange<'_>> {
         let interventions = self.session.interventions();
         if let Some(revision) = self.changes.revisions.last()

@@ -3,6 +3,10 @@
 //! A *beat* is one narrated step, and a *story* is the sequence of beats from a given event on. A *folded* beat sums up
 //! repetitions, such as several failed elections. The visitor usually steps through the story, but after some
 //! interventions, such as crashing the leader, it advances automatically.
+//!
+//! A beat is animated in three phases: its events are played, its messages move, and it rests to be read. A lecture
+//! slide can pick some of the beats as its *stops*, and then skips the others. The *cursor* is the number of events
+//! executed so far.
 
 use super::Player;
 use super::pace::SLOW;

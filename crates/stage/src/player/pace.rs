@@ -27,19 +27,19 @@ const EASE_MS: f64 = 140.0;
 #[derive(Clone, Copy, Debug)]
 pub struct Pace {
     factor: f64,
-    /// The number of events for which `busy` and `least` were computed.
+    /// The number of events for which `busy` and `min_factor` were computed.
     examined: u32,
     /// Whether a message with new information is in flight.
     busy: bool,
     /// The minimum factor, which keeps late messages from taking too long at the chosen speed.
-    least: f64,
+    min_factor: f64,
     /// The time at which the introduction ends, µs.
     introduced_until: f64,
 }
 
 impl Default for Pace {
     fn default() -> Pace {
-        Pace { factor: 1.0, examined: u32::MAX, busy: true, least: 0.0, introduced_until: 0.0 }
+        Pace { factor: 1.0, examined: u32::MAX, busy: true, min_factor: 0.0, introduced_until: 0.0 }
     }
 }
 
@@ -73,22 +73,23 @@ impl Pace {
         if self.examined != world.events() {
             self.examined = world.events();
             self.busy = flights::busy(world);
-            self.least = network::least_pace(world);
+            self.min_factor = network::least_pace(world);
         }
         let is_idle = !self.busy && !request_in_flight && !world.network().manual();
         let has_leader = run::recent_leaderships(world).any(|leadership| leadership.to.is_none());
+        let shows_description = || moment::lasts(session, shown as u64);
         let target = if !is_idle && self.introduces(session, shown) {
             INTRODUCTION_FACTOR
         } else if !is_idle || speed > SLOW {
             1.0
-        } else if moment::lasts(session, shown as u64) {
+        } else if shows_description() {
             READING_FACTOR
         } else if has_leader {
             IDLE_FACTOR
         } else {
             LEADERLESS_FACTOR
         };
-        let target = if speed > SLOW { target } else { target.max(self.least) };
+        let target = if speed > SLOW { target } else { target.max(self.min_factor) };
         // Approach the target exponentially, on a logarithmic scale.
         let decay = (-elapsed_ms / EASE_MS).exp();
         self.factor = (target.ln() + (self.factor.ln() - target.ln()) * decay).exp();

@@ -1,7 +1,8 @@
 //! Presents a run as a lecture slide, which the presenter steps through with a clicker (a presentation remote).
 //!
-//! Each click goes to the next *stop*. The stops are the run's beats (narrated steps), from the slide's beginning until
-//! they only repeat what has been shown. A slide can also have a narration with its own caption and stops.
+//! A *beat* is one automatically narrated step of the run, such as "n1 asks for votes". A *stop* is a beat at which a
+//! click pauses. By default every beat is a stop, until the beats only repeat what has been shown. A slide's author can
+//! instead write a [`Narration`], which has a caption and picks the beats that are stops.
 
 use super::Player;
 use crate::headline::Headline;
@@ -84,6 +85,7 @@ impl Player {
 
     /// Returns whether the headline shows the slide's caption, which it does until the first stop.
     pub fn shows_caption(&self) -> bool {
+        // While the run moves by beats, the caption also stays during the animation that leads to the first stop.
         let may_be_at_beginning = self.narrator.is_some() || self.session.world().events() == self.beginning();
         may_be_at_beginning
             && self.narrated_beats().is_empty()

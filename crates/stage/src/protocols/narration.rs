@@ -168,19 +168,19 @@ pub struct CoinRounds {
 /// The role of a message kind in the narration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// A node begins or continues an election of its own.
+    /// A node campaigns for itself, as with Raft's RequestVote.
     Election,
-    /// A node calls for an election, and the others join it with messages of the same kind.
+    /// A node calls for an election, and the others join with the same kind of message, as with VR's STARTVIEWCHANGE.
     Call,
-    /// The nodes send it to the prospective leader.
+    /// Each node reports its state to the prospective leader, as with Zab's CEPOCH.
     Report,
     /// Any other request that one node sends to the rest.
     Request,
-    /// It spreads the commands of clients.
+    /// A node replicates or broadcasts commands, as with AppendEntries.
     Command,
-    /// Every node sends it in each round.
+    /// Every node sends to all in each round, as in FloodSet and Ben-Or.
     Round,
-    /// Every node sends it to all, about a command that a leader has sent.
+    /// The nodes vote all-to-all on a leader's proposal, as with PBFT's Prepare and Commit.
     Echo,
     /// A reply to another message.
     Answer,

@@ -3,6 +3,10 @@
 //! Only items of the same *group*, such as the replies to one request, are joined. A beat is shown at its last event,
 //! so each join *postpones* the beat past everything in between. Most of this module checks that the new order does
 //! not mislead. A *thread* is a chain of causally related items. The parent module has a worked example.
+//!
+//! For example, the votes of n1 in event 11 and of n2 in event 14 become one beat at event 14, unless a node crashes in
+//! between. An item is *late* if it is a slow node's message for a phase that another node has already left. A late
+//! item is dropped if it cannot join a beat.
 
 use crate::beats::claim::BeatClaim;
 use crate::beats::item::{Item, Note, ThreadKind};
@@ -104,6 +108,9 @@ fn can_postpone(joined: &[Joined], upcoming: &[(&Item, Choice)]) -> bool {
 
 /// Returns whether the nodes of `choice` will still choose their value before they send it, if `choice` is postponed
 /// until `item`. That requires every beat in `between` in which they send the value to be postponed too.
+///
+/// In Ben-Or, n0 may toss its coin and send the result before n1 tosses. Merging only the two tosses would show n0
+/// sending a value that it has not chosen yet.
 fn sends_stay_after_choice(choice: &Joined, between: &[Joined], item: &Item, upcoming: &[(&Item, Choice)]) -> bool {
     let sends = between.iter().filter(|other| {
         other.item.has_thread_kind(ThreadKind::Round)

@@ -2,6 +2,9 @@
 //!
 //! A *delivery* hands a committed command to the state machine, and its `position` is the log index. A *round* is one
 //! request sent to several nodes, and a *thread* is a chain of causally related rounds.
+//!
+//! For example, a Raft leader that gets a quorum for entry 5 also commits entry 4. The item has both commands, and its
+//! notes say that entry 5 was the *counted* one, and which nodes formed the quorum.
 
 use super::Reader;
 use crate::beats::beat::BeatMessage;
@@ -23,9 +26,9 @@ impl Reader {
     pub(super) fn read_commit(&mut self, traced: &Rc<TraceEvent>, new_commits: &[&Delivery]) {
         let Some(last) = new_commits.last() else { return };
         let node = traced.event.node;
-        let handler = &*self.delivering_handler(traced, last.position);
+        let handler_call = &*self.delivering_handler(traced, last.position);
         let commands: Vec<Command> = new_commits.iter().map(|delivery| delivery.command).collect();
-        let is_leaderless = self.protocol().is_leaderless_log() && self.has_phrases();
+        let is_leaderless = self.protocol().is_leaderless_log() && self.is_built_in();
 
         let mut thread = commands.iter().find_map(|command| self.index.by_command.get(command).copied());
         if thread.is_none() && is_leaderless {
@@ -34,15 +37,16 @@ impl Reader {
         }
 
         let mut notes = self.completed_threads(node, &commands);
+        // The text may claim that a quorum stores the entry only where a commit guarantees that.
         let quorum_has_stored = self.is_correct_protocol() && !is_leaderless && self.world().lying().is_empty();
         // With Byzantine nodes, a quorum is meaningful only in a protocol that tolerates them, such as PBFT.
-        if quorum_has_stored || (self.is_correct_protocol() && self.has_echoes()) {
-            notes.extend(self.commit_notes(handler, new_commits).into_iter().flatten());
+        if quorum_has_stored || (self.is_correct_protocol() && self.votes_all_to_all()) {
+            notes.extend(self.commit_notes(handler_call, new_commits).into_iter().flatten());
         }
         // A follower commits on its leader's word. If that leader is Byzantine, show the message.
         let is_from_byzantine_leader =
-            |message: &BeatMessage| message.face.is_some() && !handler.has_led() && !self.has_echoes();
-        let messages = Vec::from_iter(BeatMessage::about(handler).filter(is_from_byzantine_leader));
+            |message: &BeatMessage| message.face.is_some() && !handler_call.has_led() && !self.votes_all_to_all();
+        let messages = Vec::from_iter(BeatMessage::about(handler_call).filter(is_from_byzantine_leader));
         let item = Item::new(traced.number, node, BeatClaim::Committed { node, commands, stored: quorum_has_stored });
         self.items.push(Item { thread, position: Some(last.position), messages, notes, ..item });
     }
@@ -63,20 +67,20 @@ impl Reader {
     /// Returns the handler call that requested the delivery at `position`. A completed disk write can release the
     /// deliveries of several earlier calls.
     fn delivering_handler(&self, traced: &Rc<TraceEvent>, position: u64) -> Rc<TraceEvent> {
-        let oldest = self.acting_handler(traced);
+        let oldest = self.acting_call(traced);
         let mut waiting =
             (oldest.number..traced.number).filter_map(|number| self.tracer.handler(traced.event.node, number));
-        let found = waiting.find(|handler| deliveries(handler).any(|(index, _)| index == position));
+        let found = waiting.find(|handler_call| deliveries(handler_call).any(|(index, _)| index == position));
         found.cloned().unwrap_or(oldest)
     }
 
     /// Returns notes on the cause of a commit and on its quorum, or `None` if the handler did not count a quorum.
-    fn commit_notes(&self, handler: &TraceEvent, new_commits: &[&Delivery]) -> Option<Vec<Note>> {
+    fn commit_notes(&self, handler_call: &TraceEvent, new_commits: &[&Delivery]) -> Option<Vec<Note>> {
         let world = self.world();
-        let node = handler.event.node;
-        let delivered: Vec<(u64, Command)> = deliveries(handler).collect();
+        let node = handler_call.event.node;
+        let delivered: Vec<(u64, Command)> = deliveries(handler_call).collect();
         let (lowest_index, _) = *delivered.first()?;
-        let (rule, applied) = self.commit_rule(handler, lowest_index)?;
+        let (rule, applied) = self.commit_rule(handler_call, lowest_index)?;
         let (position, command) = if rule.counted == Counted::FirstEntry { delivered[0] } else { *delivered.last()? };
 
         // `earlier` entries were committed by previous handlers, and `further` ones along with the counted entry.
@@ -85,29 +89,33 @@ impl Reader {
         let (earlier, mut further): (Vec<Entry>, Vec<Entry>) = entries.partition(|entry| entry.position < lowest_index);
         further.retain(|entry| entry.position != position || rule.counted == Counted::WholeLog);
         let counted = Entry::delivered(world, node, position, command);
-        let cause = CommitCause { rule, counted, epoch: handler.after.as_ref()?.summary.epoch, further, earlier };
+        let cause = CommitCause { rule, counted, epoch: handler_call.after.as_ref()?.summary.epoch, further, earlier };
 
         let mut notes = vec![Note::Commit(cause)];
-        notes.extend(self.commit_quorum(handler, applied));
+        notes.extend(self.commit_quorum(handler_call, applied));
         Some(notes)
     }
 
     /// Returns a note on the nodes that the commit rule lists, or else on the quorum that the handler was waiting for.
-    fn commit_quorum(&self, handler: &TraceEvent, applied: &AppliedRule) -> Option<Note> {
+    fn commit_quorum(&self, handler_call: &TraceEvent, applied: &AppliedRule) -> Option<Note> {
         for operand in &applied.operands {
             if let Operand::Nodes(from) = *operand {
-                return Some(Note::Support(Support { node: handler.event.node, from, need: self.world().quorum() }));
+                return Some(Note::Support(Support {
+                    node: handler_call.event.node,
+                    from,
+                    need: self.world().quorum(),
+                }));
             }
         }
         // After a membership change, a handler can count again, with a different quorum from the one it waited for.
-        let counts_once = handler.rules.iter().filter(|other| other.rule.name == applied.rule.name).count() == 1;
-        if counts_once { self.completed_quorum(handler) } else { None }
+        let counts_once = handler_call.rules.iter().filter(|other| other.rule.name == applied.rule.name).count() == 1;
+        if counts_once { self.completed_quorum(handler_call) } else { None }
     }
 
-    /// Returns the pseudocode rule by which `handler` committed the entries from `lowest_index` on.
+    /// Returns the pseudocode rule by which `handler_call` committed the entries from `lowest_index` on.
     fn commit_rule<'a>(
         &self,
-        handler: &'a TraceEvent,
+        handler_call: &'a TraceEvent,
         lowest_index: u64,
     ) -> Option<(&'static CommitRule, &'a AppliedRule)> {
         self.narration().commit_rules.iter().find_map(|rule| {
@@ -116,14 +124,14 @@ impl Reader {
                 applied.rule.name == rule.rule.name
                     && (rule.counted != Counted::FirstEntry || applied.operands[1] == Operand::Number(lowest_index))
             };
-            Some((rule, handler.rules.iter().find(is_cause)?))
+            Some((rule, handler_call.rules.iter().find(is_cause)?))
         })
     }
 }
 
 /// Returns the positions and commands that a handler has asked to deliver.
-fn deliveries(handler: &TraceEvent) -> impl Iterator<Item = (u64, Command)> {
-    handler.effects.iter().filter_map(|effect| match *effect {
+fn deliveries(handler_call: &TraceEvent) -> impl Iterator<Item = (u64, Command)> {
+    handler_call.effects.iter().filter_map(|effect| match *effect {
         Effect::Deliver { position, command } | Effect::DeliverUnchecked { position, command } => {
             Some((position, command))
         }

@@ -1,9 +1,12 @@
 //! Creates the narration items for *deliveries*: a node hands a committed command, a decided value or a broadcast
 //! message to its application.
 //!
-//! `traced` is the event in which the delivery happens. `handler` is the event that requested it, which is earlier if
-//! the delivery waited for a disk write. A *round* is one request sent to several nodes, and a *thread* is a chain of
-//! causally related rounds.
+//! `traced` is the event in which the delivery happens. `handler_call` is the event that requested it, which is earlier
+//! if the delivery waited for a disk write. A *round* is one request sent to several nodes, and a *thread* is a chain
+//! of causally related rounds.
+//!
+//! In a replicated log, only the first node to commit a command is narrated. In consensus and broadcast, every node's
+//! delivery is, and those of one value are grouped: "n1 and n2 deliver A1".
 
 use super::{GroupKey, Reader};
 use crate::beats::beat::BeatMessage;
@@ -22,41 +25,41 @@ impl Reader {
     /// Adds items for the commands that the node commits, decides or delivers in this event.
     pub(super) fn read_deliveries(&mut self, traced: &Rc<TraceEvent>) {
         // Ignore a restarting node that only replays what is on its disk.
-        let restarts = traced.event.kind == EventKind::Start
+        let replays_disk = traced.event.kind == EventKind::Start
             && self.world().frontier() > 0
             && traced.milestones.iter().all(|kind| !matches!(kind, MilestoneKind::Delivered { .. }));
         let deliveries = &traced.delivered;
-        if deliveries.is_empty() || restarts {
+        if deliveries.is_empty() || replays_disk {
             return;
         }
-        if self.is_log() {
+        if self.replicates_log() {
             let first = deliveries.iter().filter(|delivery| is_first(traced, delivery) && delivery.applied);
             return self.read_commit(traced, &first.collect::<Vec<_>>());
         }
-        let handler = &*self.acting_handler(traced);
-        let causes: Vec<Reason> = reasons::applied(self.world(), handler, |used| used == Use::Delivery).collect();
+        let handler_call = &*self.acting_call(traced);
+        let causes: Vec<Reason> = reasons::applied(self.world(), handler_call, |used| used == Use::Delivery).collect();
         if self.protocol().problem == Problem::Consensus {
-            self.read_decisions(traced, handler, causes.first());
+            self.read_decisions(traced, handler_call, causes.first());
         } else {
-            self.read_broadcast_deliveries(traced, handler, &causes);
+            self.read_broadcast_deliveries(traced, handler_call, &causes);
         }
     }
 
     /// Adds an item for each value that the node decides in single-value consensus.
-    fn read_decisions(&mut self, traced: &TraceEvent, handler: &TraceEvent, reason: Option<&Reason>) {
+    fn read_decisions(&mut self, traced: &TraceEvent, handler_call: &TraceEvent, reason: Option<&Reason>) {
         let node = traced.event.node;
-        let round = self.causing_round(handler);
+        let round = self.causing_round(handler_call);
         let thread = round.or(self.last_round(node)).map(|round| self.rounds[round].thread);
         for delivery in &traced.delivered {
             let command = delivery.command;
-            let others_were_first = !is_first(traced, delivery) && self.is_decided(node, command);
+            let others_were_first = !is_first(traced, delivery) && self.other_node_has_decided(node, command);
             // A node that decides outside any round has learned the value from a single message, which is shown.
-            let trigger = if round.is_none() { BeatMessage::about(handler) } else { None };
+            let trigger = if round.is_none() { BeatMessage::about(handler_call) } else { None };
             let messages =
                 Vec::from_iter(trigger.filter(|message| message.commands().any(|carried| carried == command)));
 
             // Explain the decision by the counted messages, or else recall (once) the crashes that shaped it.
-            let notes = match reason.and_then(|reason| self.counted(handler, reason)) {
+            let notes = match reason.and_then(|reason| self.counted_messages(handler_call, reason)) {
                 Some(counted) => vec![counted],
                 None => std::mem::take(&mut self.results.earlier_partial_broadcasts),
             };
@@ -74,7 +77,7 @@ impl Reader {
 
     /// Adds an item for each broadcast message that the node delivers. `causes` are the delivery rules that it
     /// executed.
-    fn read_broadcast_deliveries(&mut self, traced: &TraceEvent, handler: &TraceEvent, causes: &[Reason]) {
+    fn read_broadcast_deliveries(&mut self, traced: &TraceEvent, handler_call: &TraceEvent, causes: &[Reason]) {
         let node = traced.event.node;
         let has_cause_per_delivery = causes.len() == traced.delivered.len();
         for (index, delivery) in traced.delivered.iter().enumerate() {
@@ -82,7 +85,8 @@ impl Reader {
             let others_were_first = self.groups.by_key.contains_key(&GroupKey::Delivered(command));
             let thread = self.index.by_command.get(&command).copied();
 
-            // In FIFO and causal broadcast, only held-back messages have a rule, and the first was not held back.
+            // Match rules to deliveries. If there are fewer rules, the first message was delivered on arrival, which
+            // needs no explanation, and has released the others, which FIFO or causal order had held back.
             let reason = if has_cause_per_delivery {
                 causes.get(index)
             } else if index > 0 {
@@ -93,9 +97,9 @@ impl Reader {
             let carries_command = |message: &BeatMessage| message.commands().any(|carried| carried == command);
             // The message that satisfies a delivery rule need not carry the delivered command.
             let trigger =
-                BeatMessage::about(handler).filter(|message| has_cause_per_delivery || carries_command(message));
+                BeatMessage::about(handler_call).filter(|message| has_cause_per_delivery || carries_command(message));
 
-            let mut notes = Vec::from_iter(causes.first().and_then(|cause| self.counted(handler, cause)));
+            let mut notes = Vec::from_iter(causes.first().and_then(|cause| self.counted_messages(handler_call, cause)));
             if index > 0 && !causes.is_empty() {
                 notes.push(Note::DeliveredAfter(traced.delivered[index - 1].command));
             }
@@ -123,7 +127,7 @@ impl Reader {
     }
 
     /// Returns whether another node has decided the same value.
-    fn is_decided(&self, node: NodeId, command: Command) -> bool {
+    fn other_node_has_decided(&self, node: NodeId, command: Command) -> bool {
         let others = run::nodes(self.world()).filter(|other| *other != node);
         let mut decisions = others.flat_map(|other| self.world().application(other).delivered.iter());
         decisions.any(|decision| decision.command.value == command.value)

@@ -1,4 +1,7 @@
 //! Counts *echoes* for the narration: the all-to-all votes on a leader's proposal, such as PBFT's Prepare and Commit.
+//!
+//! The count yields a remark such as "That makes three; a quorum is three." It covers the votes sent by all nodes, not
+//! those that one node has received.
 
 use super::Reader;
 use crate::beats::beat::BeatMessage;
@@ -40,7 +43,7 @@ impl Reader {
 
     /// Begins to count the votes on the command of a leader's message.
     pub(super) fn open_poll(&mut self, message: &BeatMessage, thread: Thread) {
-        if self.has_echoes()
+        if self.votes_all_to_all()
             && let Some(proposal) = proposal(message)
         {
             self.polls.by_proposal.entry(proposal).or_insert(Poll { thread, senders: IndexMap::new() });

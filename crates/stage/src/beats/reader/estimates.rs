@@ -12,12 +12,13 @@ use consensus_engine::protocol::{Effect, NodeSet};
 use consensus_engine::simulation::EventKind;
 
 impl Reader {
-    /// Queues an item if `handler` chose an estimate, and releases the queued items whose disk writes have completed.
-    pub(super) fn read_estimates(&mut self, handler: &TraceEvent) {
-        let number = handler.number;
-        let node = handler.event.node;
+    /// Queues an item if `handler_call` chose an estimate, and releases the queued items whose disk writes have
+    /// completed.
+    pub(super) fn read_estimates(&mut self, handler_call: &TraceEvent) {
+        let number = handler_call.number;
+        let node = handler_call.event.node;
         let unwritten = &mut self.results.unwritten;
-        match handler.event.kind {
+        match handler_call.event.kind {
             EventKind::Crash => unwritten.retain(|(_, item)| item.node != node),
             EventKind::Write => {
                 for (pending_writes, item) in unwritten.iter_mut() {
@@ -28,9 +29,9 @@ impl Reader {
             }
             _ => {}
         }
-        let reason = reasons::applied(self.world(), handler, |used| matches!(used, Use::Estimate(_))).next();
+        let reason = reasons::applied(self.world(), handler_call, |used| matches!(used, Use::Estimate(_))).next();
         if let Some(reason) = reason {
-            let thread = self.causing_round(handler).map(|round| self.rounds[round].thread);
+            let thread = self.causing_round(handler_call).map(|round| self.rounds[round].thread);
             let group = Some(self.groups.of(GroupKey::applied(&reason, thread)));
             let claim = BeatClaim::Applied { nodes: NodeSet::of(node), reason };
             let pending_writes = self.world().outbox(node).filter(|effect| matches!(effect, Effect::Persist)).count();

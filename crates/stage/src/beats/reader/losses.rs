@@ -2,6 +2,9 @@
 //! whose sender crashes before sending them.
 //!
 //! A *round* is one request sent to several nodes. A *grant* is a positive reply: a vote, promise or acknowledgement.
+//!
+//! A loss is narrated only if it helps to explain a lack of progress. If a candidate among five nodes loses one
+//! RequestVote, nothing is said. Once it has lost three, it cannot win, and all three are reported together.
 
 use super::Reader;
 use super::rounds::Round;
@@ -28,7 +31,8 @@ impl Reader {
         let round = &self.rounds[round_index];
         let is_grant = round.grants.contains(&message.id) && !round.received.contains(message.from);
         let is_request = message.kind == round.kind && !round.responders().contains(message.to);
-        let is_needed = (is_grant || is_request) && self.is_open(round) && self.world().up().contains(message.to);
+        let is_needed =
+            (is_grant || is_request) && self.still_needs_messages(round) && self.world().up().contains(message.to);
 
         let round = &mut self.rounds[round_index];
         if is_grant {
@@ -56,7 +60,7 @@ impl Reader {
     fn can_reach_quorum(&self, round: &Round) -> bool {
         let quorum = match round.tally {
             Some(tally) => tally.need,
-            None if self.is_log() && round.part != Part::Round => self.world().quorum(),
+            None if self.replicates_log() && round.part != Part::Round => self.world().quorum(),
             None => return false,
         };
         let missed: NodeSet = round.lost.iter().map(|lost| lost.to).filter(|node| *node != round.from).collect();
@@ -65,7 +69,7 @@ impl Reader {
     }
 
     /// Returns whether a round still needs its messages.
-    fn is_open(&self, round: &Round) -> bool {
+    fn still_needs_messages(&self, round: &Round) -> bool {
         let is_already_committed = self.is_last_committed(&round.commands);
         let has_quorum = round.tally.is_some_and(|tally| round.received.len() >= tally.need);
         !(round.settled || is_already_committed || has_quorum || run::has_decided(self.world()))
@@ -85,7 +89,8 @@ impl Reader {
         let from: NodeSet = records.filter(is_blocked).map(|record| record.from).collect();
         let from = from.difference(round.received);
         let tally = round.tally?;
-        let matters = !from.is_empty() && tally.have.difference(from).len() < tally.need && self.is_open(round);
+        let matters =
+            !from.is_empty() && tally.have.difference(from).len() < tally.need && self.still_needs_messages(round);
         matters.then_some(Note::BlockedReplies { from, asker: round.from })
     }
 

@@ -90,11 +90,13 @@ pub struct Reader {
     /// The items that have not been taken yet.
     pub items: Vec<Item>,
     pub epochs: EpochHistory,
+    /// Each node's current vote, in an election in which votes can change.
     votes: IndexMap<NodeId, VoteRecord>,
     groups: Groups,
     rounds: Vec<rounds::Round>,
     index: rounds::Index,
     arrivals: notes::Arrivals,
+    /// PBFT's Prepare and Commit votes on each proposal.
     polls: echoes::Polls,
     equivocations: byzantine::Equivocations,
     results: results::Results,
@@ -133,6 +135,9 @@ impl Reader {
     }
 
     /// Reads one event. Returns `false` if the run has no further event.
+    ///
+    /// Items are narrated in the order in which they are added, so causes are read before their effects: first what
+    /// reaches the node, then how the node changes, then what it sends and delivers, and last any violation.
     pub fn read(&mut self) -> bool {
         if !self.tracer.goes_on() {
             return false;
@@ -148,7 +153,7 @@ impl Reader {
             self.read_changes(&traced);
         }
         self.read_estimates(&traced);
-        if self.is_log() {
+        if self.replicates_log() {
             self.read_election(&traced);
         }
         // Without a leader, a node commits one epoch before it sends the messages of the next one.
@@ -166,20 +171,23 @@ impl Reader {
     }
 
     /// Returns whether messages are scheduled deliberately, as by a script or the user, so that their order matters.
-    pub fn is_manual(&self) -> bool {
+    pub fn is_manually_scheduled(&self) -> bool {
         self.world().network().manual() || self.world().scenario().network.scheduler != Scheduler::Random
     }
 
-    /// Returns the event `number` if its effects waited for the disk until the event `traced`. Otherwise returns
-    /// `traced`.
-    fn handler(&self, traced: &Rc<TraceEvent>, number: u32) -> Rc<TraceEvent> {
+    /// Returns the handler call in event `number`, if its effects were delayed until `traced`, and otherwise `traced`
+    /// itself. For example, a node grants a vote in event 7, but the reply leaves in event 9, when the vote is on disk.
+    fn originating_call(&self, traced: &Rc<TraceEvent>, number: u32) -> Rc<TraceEvent> {
         self.tracer.handler(traced.event.node, number).unwrap_or(traced).clone()
     }
 
     /// Returns the event whose effects are carried out in `traced`. That is an earlier event if `traced` ends a disk
     /// write.
-    fn acting_handler(&self, traced: &Rc<TraceEvent>) -> Rc<TraceEvent> {
-        self.handler(traced, if traced.event.kind == EventKind::Write { traced.event.cause } else { traced.number })
+    fn acting_call(&self, traced: &Rc<TraceEvent>) -> Rc<TraceEvent> {
+        self.originating_call(
+            traced,
+            if traced.event.kind == EventKind::Write { traced.event.cause } else { traced.number },
+        )
     }
 
     fn protocol(&self) -> &'static AnyProtocol {
@@ -190,19 +198,20 @@ impl Reader {
         phrases::narration(self.protocol())
     }
 
-    /// Returns whether the protocol defines its own text templates, as the built-in protocols do.
-    fn has_phrases(&self) -> bool {
+    /// Returns whether the protocol is built in rather than user-written, so that the reader can rely on how it
+    /// behaves. Only built-in protocols define text templates.
+    fn is_built_in(&self) -> bool {
         phrases::are_defined(self.protocol())
     }
 
     /// Returns whether the nodes vote all-to-all on each command ([`Part::Echo`]), as in PBFT. A command that a new
     /// leader proposes again then gets a new round.
-    fn has_echoes(&self) -> bool {
+    fn votes_all_to_all(&self) -> bool {
         self.narration().has(Part::Echo)
     }
 
     /// Returns whether the protocol replicates a log.
-    fn is_log(&self) -> bool {
+    fn replicates_log(&self) -> bool {
         run::is_log(self.world())
     }
 }

@@ -34,13 +34,13 @@ fn preceding_indices(index: u64) -> Range<u64> {
 
 impl Reader {
     /// Records the message that arrives in this event, if any.
-    pub(super) fn read_arrival(&mut self, handler: &TraceEvent) {
-        if handler.event.kind != EventKind::Arrive {
+    pub(super) fn read_arrival(&mut self, handler_call: &TraceEvent) {
+        if handler_call.event.kind != EventKind::Arrive {
             return;
         }
-        self.arrivals.last_heard_us.insert((handler.event.node, handler.event.peer), handler.event.at);
+        self.arrivals.last_heard_us.insert((handler_call.event.node, handler_call.event.peer), handler_call.event.at);
         if self.protocol().problem == Problem::Consensus
-            && let Some(message) = BeatMessage::about(handler)
+            && let Some(message) = BeatMessage::about(handler_call)
         {
             let senders = self.arrivals.votes.entry((message.to, message.kind, message.contents.epoch)).or_default();
             senders.entry(message.from).or_insert(message);
@@ -51,7 +51,7 @@ impl Reader {
     /// another node called.
     pub(super) fn request_notes(
         &self,
-        handler: &TraceEvent,
+        handler_call: &TraceEvent,
         thread: ThreadKind,
         joins: bool,
         first: &BeatMessage,
@@ -59,12 +59,12 @@ impl Reader {
         let node = first.from;
         let world = self.world();
         if joins {
-            let by = (handler.event.kind == EventKind::Arrive).then_some(handler.event.peer);
+            let by = (handler_call.event.kind == EventKind::Arrive).then_some(handler_call.event.peer);
             return vec![Note::Prompted { node, by }];
         }
         // In Ben-Or, a proposal follows from the reports of 0 and 1 that the node has received.
         if let Some((rule, proposal)) = self.narration().coin_rounds.as_ref().map(|rounds| rounds.reports)
-            && let Some(applied) = handler.rules.iter().find(|applied| applied.rule.name == rule.name)
+            && let Some(applied) = handler_call.rules.iter().find(|applied| applied.rule.name == rule.name)
             && let [_, Operand::Nodes(zeros), Operand::Nodes(ones), ..] = &applied.operands[..]
         {
             if phrases::kind_name(world.scenario().protocol, first.kind) != proposal {
@@ -73,8 +73,9 @@ impl Reader {
             return vec![Note::ReportsReceived { node, zeros: zeros.len(), ones: ones.len() }];
         }
         let mut notes = Vec::new();
+        // The narration skips some commands. Note the preceding entries, so that it can name those that it skipped.
         if thread == ThreadKind::Command
-            && self.is_log()
+            && self.replicates_log()
             && let Some(&(last_index, _)) = first.contents.commands.last()
         {
             for index in preceding_indices(last_index) {
@@ -89,7 +90,7 @@ impl Reader {
 
     /// Returns a note for each command of a message that is also in an earlier entry of its sender's log.
     fn retries(&self, message: &BeatMessage) -> Vec<Note> {
-        let appends = self.is_log() && self.has_phrases() && message.contents.purpose == Purpose::Store;
+        let appends = self.replicates_log() && self.is_built_in() && message.contents.purpose == Purpose::Store;
         if !appends || message.contents.commands.len() > MAX_RETRIED_COMMANDS {
             return Vec::new();
         }
@@ -105,27 +106,29 @@ impl Reader {
         notes
     }
 
-    /// Returns a note that the node was in `epoch`, the term or ballot of its messages, when `handler` ran. All-to-all
-    /// rounds and recoveries get no note, because they are not tied to an epoch.
-    pub(super) fn acted_in(&self, handler: &TraceEvent, thread: Thread, epoch: u64) -> Option<Note> {
-        let node = handler.event.node;
-        let has_binding_epoch = self.has_phrases()
+    /// Returns a note that the node was in `epoch`, the term or ballot of its messages, when `handler_call` ran.
+    /// All-to-all rounds and recoveries get no note, because they are not tied to an epoch.
+    pub(super) fn acted_in(&self, handler_call: &TraceEvent, thread: Thread, epoch: u64) -> Option<Note> {
+        let node = handler_call.event.node;
+        let has_binding_epoch = self.is_built_in()
             && self.protocol().epoch_word.is_some()
             && !matches!(thread.kind, ThreadKind::Round | ThreadKind::Other);
-        let is_in_epoch = handler.after.as_ref()?.summary.epoch == epoch && !self.world().lying().contains(node);
+        let is_in_epoch = handler_call.after.as_ref()?.summary.epoch == epoch && !self.world().lying().contains(node);
         (has_binding_epoch && is_in_epoch).then_some(Note::ActedIn { node, epoch })
     }
 
     /// Returns the messages by which a handler has decided, if the `reason` of its decision names their senders.
-    pub(super) fn counted(&self, handler: &TraceEvent, reason: &Reason) -> Option<Note> {
-        let node = handler.event.node;
+    pub(super) fn counted_messages(&self, handler_call: &TraceEvent, reason: &Reason) -> Option<Note> {
+        let node = handler_call.event.node;
+        // A decision rule lists the counted senders as its second operand. Without a third operand for the ballot,
+        // their messages belong to the node's current round.
         let (senders, epoch) = match &reason.values[..] {
             [_, Operand::Nodes(senders), Operand::Number(ballot)] => (senders, *ballot),
             [_, Operand::Nodes(senders)] => (senders, self.world().cluster().summary(node)?.epoch),
             _ => return None,
         };
         // For an arrival, `aux` is the kind of the message.
-        let arrived = self.arrivals.votes.get(&(node, handler.event.aux, epoch))?.values();
+        let arrived = self.arrivals.votes.get(&(node, handler_call.event.aux, epoch))?.values();
         let mut messages: Vec<BeatMessage> = arrived.filter(|vote| senders.contains(vote.from)).cloned().collect();
         messages.sort_by_key(|message| message.id);
         Some(Note::Counted(messages))

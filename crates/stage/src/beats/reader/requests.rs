@@ -3,6 +3,14 @@
 //!
 //! Each request is assigned to a *round* (one request sent to several nodes) within a *thread* (a chain of causally
 //! related rounds, such as an election). [`Part`] is the role of a kind of message in its protocol.
+//!
+//! The parts that need special handling are:
+//!
+//! - `Command`: replicates commands, like AppendEntries.
+//! - `Call`: calls for an election that the others join with the same message, like VR's STARTVIEWCHANGE.
+//! - `Report`: goes from each node to the prospective leader, like VR's DOVIEWCHANGE.
+//! - `Round`: goes from all nodes to all in each phase, as in Ben-Or.
+//! - `Echo`: is an all-to-all vote on a leader's proposal, like PBFT's Prepare.
 
 use super::Reader;
 use super::retransmissions::RETRANSMISSION_LOOKBACK;
@@ -19,9 +27,9 @@ use consensus_engine::protocol::{NodeId, NodeRole, NodeSet, Problem, Wait};
 
 /// A request that has been assigned to its round.
 struct Request<'a> {
-    /// The event in which the messages left. It is later than `handler` if they waited for a disk write.
+    /// The event in which the messages left. It is later than `handler_call` if they waited for a disk write.
     event: u32,
-    handler: &'a TraceEvent,
+    handler_call: &'a TraceEvent,
     part: Part,
     /// The first message, which represents all of them.
     first: BeatMessage,
@@ -37,27 +45,27 @@ struct Request<'a> {
 }
 
 impl Reader {
-    /// Reads the messages of one kind that `handler` sent. If they announce a new leader, they get no item, because the
-    /// election's item already includes them.
+    /// Reads the messages of one kind that `handler_call` sent. If they announce a new leader, they get no item,
+    /// because the election's item already includes them.
     pub(super) fn read_request(
         &mut self,
         event: u32,
-        handler: &TraceEvent,
+        handler_call: &TraceEvent,
         part: Part,
         sent: Vec<BeatMessage>,
         announces_leader: bool,
         vote: Option<Vote>,
     ) {
         // Rejections of a new leader's first messages show where the logs differ, so even heartbeats are tracked.
-        let probes_logs = announces_leader && self.is_manual();
+        let probes_logs = announces_leader && self.is_manually_scheduled();
         let (mut sent, repeated): (Vec<_>, Vec<_>) =
-            sent.into_iter().partition(|message| probes_logs || self.is_new_request(handler, part, message));
+            sent.into_iter().partition(|message| probes_logs || self.is_new_request(handler_call, part, message));
         if part == Part::Command {
             for message in &repeated {
                 self.read_retransmission(event, message);
             }
         }
-        let Some(request) = self.assign_round(event, handler, part, &sent, vote) else { return };
+        let Some(request) = self.assign_round(event, handler_call, part, &sent, vote) else { return };
         let mut other_twin = None;
         if part == Part::Command {
             self.open_poll(&request.first, request.thread);
@@ -71,7 +79,9 @@ impl Reader {
         let is_late = self.rounds[request.round_index].settled || is_redundant;
         // Messages after the first decision only spread that decision, so they are not narrated.
         let is_decided = run::has_decided(self.world());
-        if (is_late && part != Part::Round) || announces_leader || sent.is_empty() || is_decided {
+        // A slow node's message in an all-to-all phase is kept, since it can be shown with those of the others.
+        let is_obsolete = is_late && part != Part::Round;
+        if is_obsolete || announces_leader || sent.is_empty() || is_decided {
             return;
         }
         self.add_request_items(&request, sent, is_late, other_twin);
@@ -81,14 +91,14 @@ impl Reader {
     fn assign_round<'a>(
         &mut self,
         event: u32,
-        handler: &'a TraceEvent,
+        handler_call: &'a TraceEvent,
         part: Part,
         sent: &[BeatMessage],
         vote: Option<Vote>,
     ) -> Option<Request<'a>> {
         let first = sent.first()?.clone();
-        let (thread, parent) = self.find_thread(event, handler, part, &first)?;
-        let depth = self.depth(thread, part, sent, parent);
+        let (thread, parent) = self.find_thread(event, handler_call, part, &first)?;
+        let depth = self.assign_depth(thread, part, sent, parent);
         let key = self.round_key(thread, part, &first, depth);
         let known_rounds = self.rounds.len();
         let round_index = *self.index.by_key.entry(key).or_insert(known_rounds);
@@ -113,7 +123,18 @@ impl Reader {
         };
         let parent_group = parent.filter(|parent| *parent != round_index).map(|parent| self.rounds[parent].reply_group);
         let joins = part == Part::Call && !is_new_round && self.narration().voting.is_none();
-        Some(Request { event, handler, part, first, vote, thread, starts_thread, round_index, parent_group, joins })
+        Some(Request {
+            event,
+            handler_call,
+            part,
+            first,
+            vote,
+            thread,
+            starts_thread,
+            round_index,
+            parent_group,
+            joins,
+        })
     }
 
     fn round_key(&self, thread: Thread, part: Part, message: &BeatMessage, depth: u32) -> RoundKey {
@@ -145,7 +166,9 @@ impl Reader {
     /// Messages for several commands can leave after one disk write. They share a round only if the later commands
     /// imply the earlier ones, which requires an honest leader.
     fn has_round_per_command(&self, sender: NodeId) -> bool {
-        self.has_echoes() || self.world().lying().contains(sender) || self.protocol().problem == Problem::Broadcast
+        self.votes_all_to_all()
+            || self.world().lying().contains(sender)
+            || self.protocol().problem == Problem::Broadcast
     }
 
     /// Reduces `sent` to the messages that the narration shows, and records those in their round.
@@ -188,17 +211,17 @@ impl Reader {
         is_late: bool,
         other_twin: Option<Note>,
     ) {
-        let Request { event, handler, ref first, thread, starts_thread, joins, .. } = *request;
+        let Request { event, handler_call, ref first, thread, starts_thread, joins, .. } = *request;
         let node = first.from;
-        let times_out = starts_thread && thread.kind == ThreadKind::Attempt && handler.times_out();
+        let times_out = starts_thread && thread.kind == ThreadKind::Attempt && handler_call.times_out();
         if times_out {
             let silence =
-                if first.face == Some(Face::Second) { Silence::SecondFace } else { self.timeout_cause(handler) };
-            let claim = BeatClaim::TimedOut { node, event: handler.number, silence };
+                if first.face == Some(Face::Second) { Silence::SecondFace } else { self.timeout_cause(handler_call) };
+            let claim = BeatClaim::TimedOut { node, event: handler_call.number, silence };
             self.items.push(Item { thread: Some(thread), starts_thread, ..Item::new(event, node, claim) });
         }
         let to: NodeSet = messages.iter().map(|message| message.to).collect();
-        let reason = reasons::first(self.world(), handler, Use::Remark);
+        let reason = reasons::first(self.world(), handler_call, Use::Remark);
         let claim = match request.vote {
             Some(vote) => BeatClaim::Voted { votes: vec![vote] },
             None => BeatClaim::Sent {
@@ -227,20 +250,20 @@ impl Reader {
     /// Collects the background that explains a request. `other_twin` says what the other copy of a Byzantine sender has
     /// sent.
     fn collect_notes(&self, request: &Request<'_>, receivers: NodeSet, other_twin: Option<Note>) -> Vec<Note> {
-        let Request { handler, part, ref first, thread, joins, .. } = *request;
+        let Request { handler_call, part, ref first, thread, joins, .. } = *request;
         let node = first.from;
         let mut notes = match part {
             Part::Echo => Vec::from_iter(self.echoes(first)),
-            _ => self.request_notes(handler, thread.kind, joins, first),
+            _ => self.request_notes(handler_call, thread.kind, joins, first),
         };
         notes.extend(other_twin);
         let is_next_phase = matches!(part, Part::Election | Part::Request) && request.parent_group.is_some();
-        if is_next_phase && (!self.is_log() || self.is_unelected(node)) {
-            notes.extend(self.completed_quorum(handler));
+        if is_next_phase && (!self.replicates_log() || self.is_unelected(node)) {
+            notes.extend(self.completed_quorum(handler_call));
         }
         notes.extend(self.cut_off(node, receivers));
-        notes.extend(self.acted_in(handler, thread, first.contents.epoch));
-        if request.event != handler.number {
+        notes.extend(self.acted_in(handler_call, thread, first.contents.epoch));
+        if request.event != handler_call.number {
             notes.push(Note::WaitedForDisk);
         }
         if request.vote.is_some() {
@@ -252,9 +275,10 @@ impl Reader {
         notes
     }
 
-    /// Returns a number that distinguishes successive rounds of one kind in a thread. For log repair, this also counts
-    /// the messages in `sent`.
-    fn depth(&mut self, thread: Thread, part: Part, sent: &[BeatMessage], parent: Option<usize>) -> u32 {
+    /// Returns a number that distinguishes successive rounds of one kind in a thread. For example, a leader's first
+    /// attempt to repair a follower's log has depth 1, and its next attempt has depth 2. Each call counts as an
+    /// attempt.
+    fn assign_depth(&mut self, thread: Thread, part: Part, sent: &[BeatMessage], parent: Option<usize>) -> u32 {
         if part == Part::Round {
             return sent[0].round() as u32;
         }
@@ -272,12 +296,13 @@ impl Reader {
     }
 
     /// Returns what the node was waiting for when its timer fired.
-    fn timeout_cause(&self, handler: &TraceEvent) -> Silence {
-        let node = handler.event.node;
+    fn timeout_cause(&self, handler_call: &TraceEvent) -> Silence {
+        let node = handler_call.event.node;
         let narration = self.narration();
-        let Some(before) = &handler.before else { return Silence::Unknown };
-        let synchronizes =
+        let Some(before) = &handler_call.before else { return Silence::Unknown };
+        let awaits_synchronization =
             |wait: &Wait| matches!(wait, Wait::Node { what, .. } if narration.synchronization.contains(what));
+        let times_out_on_commands = narration.timeout.is_some();
         if before.summary.leads {
             return Silence::OwnQuorum;
         }
@@ -286,11 +311,12 @@ impl Reader {
         }
 
         match before.summary.leader.filter(|leader| *leader != node) {
-            Some(leader) if before.waits.iter().any(synchronizes) => Silence::Unsynchronized { leader },
-            Some(leader) if narration.timeout.is_some() => Silence::Unexecuted { leader },
-            Some(leader) if self.is_log() => {
-                let heard = if self.is_manual() { None } else { self.arrivals.last_heard_us.get(&(node, leader)) };
-                let for_us = heard.and_then(|at| handler.event.at.checked_sub(*at)).filter(|us| *us > 0);
+            Some(leader) if before.waits.iter().any(awaits_synchronization) => Silence::Unsynchronized { leader },
+            Some(leader) if times_out_on_commands => Silence::Unexecuted { leader },
+            Some(leader) if self.replicates_log() => {
+                let heard =
+                    if self.is_manually_scheduled() { None } else { self.arrivals.last_heard_us.get(&(node, leader)) };
+                let for_us = heard.and_then(|at| handler_call.event.at.checked_sub(*at)).filter(|us| *us > 0);
                 Silence::Leader { leader, for_us, up: self.world().up().contains(leader) }
             }
             _ => Silence::Unknown,

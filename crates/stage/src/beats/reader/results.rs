@@ -45,7 +45,7 @@ pub struct Results {
     /// The nodes that a fault may have left behind.
     pub lagging: NodeSet,
     /// The lagging nodes whose logs are long enough by now, but have gaps or entries that are not the committed ones.
-    pub incomplete: NodeSet,
+    pub lagging_with_gaps: NodeSet,
     pub last_violation: Option<Violation>,
 }
 
@@ -98,7 +98,7 @@ impl Reader {
         // Any fault that affects more than one message can leave nodes behind.
         if messages.is_empty() {
             self.results.lagging = lagging(world);
-            self.results.incomplete = self.results.incomplete.intersection(self.results.lagging);
+            self.results.lagging_with_gaps = self.results.lagging_with_gaps.intersection(self.results.lagging);
         }
         if matches!(event.kind, EventKind::Start | EventKind::Heal | EventKind::Join | EventKind::Partition) {
             self.forget_requests();
@@ -123,23 +123,25 @@ impl Reader {
         let elected =
             |kind: &MilestoneKind| if let MilestoneKind::Elected { epoch } = kind { Some(*epoch) } else { None };
         let Some(epoch) = traced.milestones.iter().find_map(elected) else { return };
-        let handler = &*self.acting_handler(traced);
+        let handler_call = &*self.acting_call(traced);
         let world = self.world();
-        let node = handler.event.node;
+        let node = handler_call.event.node;
         let has_stepped_down =
-            self.has_phrases() && world.cluster().summary(node).is_some_and(|summary| !summary.leads);
+            self.is_built_in() && world.cluster().summary(node).is_some_and(|summary| !summary.leads);
         let claim = BeatClaim::Leads {
             node,
             epoch,
-            elected: handler.event.kind == EventKind::Arrive && self.is_correct_protocol(),
+            // A node that wins when a message arrives has just completed a quorum.
+            elected: handler_call.event.kind == EventKind::Arrive && self.is_correct_protocol(),
+            // An election takes effect after its disk write, by which time the node may have been deposed.
             ended: traced.event.kind == EventKind::Write && (has_stepped_down || world.leadership(node).is_none()),
-            reason: reasons::first(world, handler, Use::Remark),
+            reason: reasons::first(world, handler_call, Use::Remark),
         };
-        let notes = Vec::from_iter(self.election_quorum(handler));
+        let notes = Vec::from_iter(self.election_quorum(handler_call));
         self.results.removed.clear();
 
         // The election is over, so its remaining messages no longer matter.
-        let round = self.causing_round(handler).or(self.last_round(node));
+        let round = self.causing_round(handler_call).or(self.last_round(node));
         let thread = round.map(|round| self.rounds[round].thread).filter(|thread| thread.kind == ThreadKind::Attempt);
         for round in self.rounds.iter_mut().rev().take(RECENT_ROUNDS) {
             if Some(round.thread) == thread {
@@ -148,23 +150,23 @@ impl Reader {
         }
 
         let group = self.groups.create();
-        self.results.last_election = Some(Election { winning_event: handler.number, group });
+        self.results.last_election = Some(Election { winning_event: handler_call.number, group });
         self.items.push(Item { notes, ..Item::new(traced.number, node, claim).within(thread, Some(group)) });
     }
 
     /// Returns a note on the quorum that elected the handler's node, if it is known.
-    fn election_quorum(&self, handler: &TraceEvent) -> Option<Note> {
-        if !self.has_echoes() {
-            return self.completed_quorum(handler);
+    fn election_quorum(&self, handler_call: &TraceEvent) -> Option<Note> {
+        if !self.votes_all_to_all() {
+            return self.completed_quorum(handler_call);
         }
         if !self.is_correct_protocol() {
             return None;
         }
         // In PBFT, the rule that starts a view has the quorum as its second operand.
         let world = self.world();
-        reasons::applied(world, handler, |used| used == Use::Remark).find_map(|reason| match reason.values[..] {
+        reasons::applied(world, handler_call, |used| used == Use::Remark).find_map(|reason| match reason.values[..] {
             [_, Operand::Nodes(from)] => {
-                Some(Note::Support(Support { node: handler.event.node, from, need: world.quorum() }))
+                Some(Note::Support(Support { node: handler_call.event.node, from, need: world.quorum() }))
             }
             _ => None,
         })
@@ -172,10 +174,13 @@ impl Reader {
 
     /// Returns whether the protocol is built in and not a broken variant. Only then does a result imply a quorum.
     pub(super) fn is_correct_protocol(&self) -> bool {
-        self.has_phrases() && !is_broken_variant(self.world().scenario())
+        self.is_built_in() && !is_broken_variant(self.world().scenario())
     }
 
     /// Adds an item if the event violates a property, or makes nodes disagree as a result of an earlier violation.
+    ///
+    /// One bug can thus get two items: first a leader lacks a committed entry, and later two nodes apply different
+    /// commands at that index.
     pub(super) fn read_violation(&mut self, traced: &TraceEvent) {
         let number = traced.number;
         let node = traced.event.node;

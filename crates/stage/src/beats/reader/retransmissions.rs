@@ -1,7 +1,11 @@
-//! Tells new requests from heartbeats and retransmissions, which the narration mostly omits.
+//! Distinguishes new requests from heartbeats and retransmissions, for the step-by-step narration of a run.
 //!
-//! A *round* is one request sent to several nodes, and the requests in one *group* share a narrated step. [`Part`] is
-//! the role of a kind of message. Only the built-in protocols have *phrases* (text templates).
+//! The rule is that a command is narrated once per receiver. Suppose that n0 sends entry 5 to n1, and later to both n1
+//! and n2. The second message to n1 is omitted, although its reply counts towards the quorum for entry 5. The message
+//! to n2 is narrated, since n2 would otherwise seem to acknowledge an entry that it was never sent.
+//!
+//! A *round* is one request sent to several nodes, with its replies. An [`Item`] is one fact to narrate, and the items
+//! of one *group* are shown as a single step.
 
 use super::Reader;
 use super::rounds::Round;
@@ -17,20 +21,20 @@ use consensus_engine::simulation::{EventKind, MessageStatus};
 pub(super) const RETRANSMISSION_LOOKBACK: usize = 16;
 
 impl Reader {
-    /// Assigns a retransmission of commands to the round that first carried one of them, so that its answer counts
-    /// there. The message is narrated only if that round omitted its receiver and it can arrive. It is grouped with the
-    /// round's other requests only while none has arrived, because a group is shown at the time of its last event.
+    /// Assigns a retransmission to its original round, so that the reply counts towards that round's quorum. Also
+    /// narrates the message if it brings an uncommitted command to a new, reachable receiver.
     pub(super) fn read_retransmission(&mut self, event: u32, message: &BeatMessage) {
         let Some(round_index) = self.original_round(message) else { return };
         self.index.by_message.insert(message.id, round_index);
 
-        let is_open = self.rounds[round_index].commands.last().is_some_and(|last| !self.is_already_committed(last));
+        let is_uncommitted =
+            self.rounds[round_index].commands.last().is_some_and(|last| !self.is_already_committed(last));
         let can_arrive =
             self.world().up().contains(message.to) && !self.world().network().blocked(message.from, message.to);
         let has_arrived = |id: &u32| self.world().trace().messages[*id as usize].status == MessageStatus::Arrived;
-        let is_late = self.rounds[round_index].request_ids.iter().any(has_arrived);
+        let earlier_request_arrived = self.rounds[round_index].request_ids.iter().any(has_arrived);
         let round = &mut self.rounds[round_index];
-        if !is_open || !can_arrive || round.thread.kind != ThreadKind::Command {
+        if !is_uncommitted || !can_arrive || round.thread.kind != ThreadKind::Command {
             return;
         }
 
@@ -46,7 +50,9 @@ impl Reader {
                 joins: false,
                 reason: None,
             };
-            if is_late {
+            // A group is shown at its last event. Start a new one, or the earlier requests would be shown as sent only
+            // after they have arrived.
+            if earlier_request_arrived {
                 round.request_group = self.groups.create();
                 round.request_ids.clear();
             }
@@ -68,41 +74,46 @@ impl Reader {
         self.rounds[first_recent..].iter().position(is_original).map(|offset| first_recent + offset)
     }
 
-    /// Returns `false` for a heartbeat or a retransmission.
-    pub(super) fn is_new_request(&self, handler: &TraceEvent, part: Part, message: &BeatMessage) -> bool {
+    /// Returns `false` for a heartbeat or a retransmission. Messages are not marked as retransmissions, so this is
+    /// inferred from `part`, the role of the message, and from what triggered the `handler_call` that sent it.
+    pub(super) fn is_new_request(&self, handler_call: &TraceEvent, part: Part, message: &BeatMessage) -> bool {
         // In leaderless protocols and in PBFT, a reply to the `Status` heartbeat is always a retransmission.
-        let answers_heartbeat =
-            BeatMessage::about(handler).is_some_and(|trigger| trigger.contents.purpose == Purpose::Alive);
-        if answers_heartbeat && self.has_phrases() && self.protocol().model().leadership == LeaderModel::None {
+        let answers_heartbeat = BeatMessage::about(handler_call).is_some_and(|trigger| is_heartbeat(&trigger));
+        if answers_heartbeat && self.is_built_in() && self.protocol().model().leadership == LeaderModel::None {
             return false;
         }
-        if self.has_echoes() {
+        if self.votes_all_to_all() {
             return !answers_heartbeat;
         }
 
         match part {
-            Part::Call => message.contents.purpose != Purpose::Alive,
-            Part::Command => self.sends_new_command(handler, message),
+            // A call for an election, such as Zab's Notification, can also serve as a heartbeat.
+            Part::Call => !is_heartbeat(message),
+            Part::Command => self.sends_new_command(handler_call, message),
             _ => true,
         }
     }
 
     /// Returns whether a replication message, such as AppendEntries, is more than a heartbeat or a retransmission.
-    fn sends_new_command(&self, handler: &TraceEvent, message: &BeatMessage) -> bool {
+    fn sends_new_command(&self, handler_call: &TraceEvent, message: &BeatMessage) -> bool {
         let Some(&(position, command)) = message.contents.commands.last() else {
             // A user-written protocol need not report the commands in its messages.
-            return message.contents.purpose == Purpose::Store && !self.has_phrases();
+            return message.contents.purpose == Purpose::Store && !self.is_built_in();
         };
-        if !command.is_noop() && !self.index.by_command.contains_key(&command) {
+        let is_first_transmission = !command.is_noop() && !self.index.by_command.contains_key(&command);
+        if is_first_transmission {
             return true;
         }
 
-        let is_built_in_log = self.protocol().problem == Problem::Replication && self.has_phrases();
+        // What remains is a no-op or a command that some node has sent before. It can still be new, as when a node
+        // relays a broadcast or a client retries with another leader.
+        let is_built_in_log = self.protocol().problem == Problem::Replication && self.is_built_in();
         if !is_built_in_log {
             // Assume that only timers cause retransmissions.
-            return handler.event.kind != EventKind::Fire;
+            let timer_fired = handler_call.event.kind == EventKind::Fire;
+            return !timer_fired;
         }
-        if self.is_manual() {
+        if self.is_manually_scheduled() {
             // Log repair is narrated too, so any entry that the receiver lacks is new.
             let receiver_entry = self.world().cluster().log_entry(message.to, position);
             return receiver_entry.is_none_or(|entry| entry.command != command);
@@ -113,6 +124,11 @@ impl Reader {
         let mut recent_entries = recent_indices.filter_map(|index| self.entry_of_sender(message, index));
         let sender_has_command = self.world().application(message.from).knows(command)
             || recent_entries.any(|entry| entry.command == command);
-        handler.event.kind == EventKind::Ask && !sender_has_command
+        let is_client_request = handler_call.event.kind == EventKind::Ask;
+        is_client_request && !sender_has_command
     }
+}
+
+fn is_heartbeat(message: &BeatMessage) -> bool {
+    message.contents.purpose == Purpose::Alive
 }

@@ -3,6 +3,9 @@
 //!
 //! A *thread* is a chain of causally related rounds, such as an election. Each narrated message becomes an *item*, and
 //! items in the same *group* merge into one step. A *grant* is a positive reply.
+//!
+//! For example, a Raft election with pre-vote is one thread of two rounds. Each round yields a step for its requests
+//! and a step for its replies.
 
 use super::Reader;
 use super::results::Election;
@@ -41,7 +44,7 @@ pub struct Index {
     pub by_key: IndexMap<RoundKey, usize>,
     /// The rounds of the messages in flight.
     pub by_message: IndexMap<u32, usize>,
-    /// For each node, the last round of an election in which it took part.
+    /// For each node, the last round in which it took part, not counting rounds that replicate commands.
     pub by_node: IndexMap<NodeId, usize>,
     /// The thread in which each command was first sent.
     pub by_command: IndexMap<Command, Thread>,
@@ -54,6 +57,7 @@ pub struct Index {
 /// A round of messages.
 pub struct Round {
     pub thread: Thread,
+    /// The role of the request in its protocol, such as campaigning or replicating commands.
     pub part: Part,
     pub kind: u8,
     /// The first sender, which collects the replies.
@@ -79,6 +83,7 @@ pub struct Round {
     pub lost: Vec<BeatMessage>,
     /// How many messages in `lost` already have an item.
     pub reported_losses: usize,
+    /// The nodes that have sent a grant, whether or not it has arrived.
     pub granted_by: NodeSet,
     pub rejected_by: NodeSet,
     /// The progress towards a quorum, if the quorum size is known.
@@ -106,13 +111,13 @@ impl Reader {
             self.index.by_node.insert(traced.event.node, round);
         }
         let lying = self.world().lying();
-        let has_echoes = self.has_echoes();
+        let votes_all_to_all = self.votes_all_to_all();
         // The two copies of a Byzantine node share a timer, but can be in different epochs. With all-to-all voting
         // (echoes), each command has its own round.
         let is_same_batch = |a: &&TraceMessage, b: &&TraceMessage| {
             (a.record.kind, a.handler) == (b.record.kind, b.handler)
                 && (a.contents.epoch == b.contents.epoch || !lying.contains(a.record.from))
-                && (a.contents.commands == b.contents.commands || !has_echoes)
+                && (a.contents.commands == b.contents.commands || !votes_all_to_all)
         };
 
         // Leave out the duplicates that the network makes.
@@ -126,30 +131,30 @@ impl Reader {
     /// Reads messages of one kind that one handler sent. `sent` is not empty.
     fn read_batch(&mut self, traced: &Rc<TraceEvent>, sent: &[&TraceMessage]) {
         let event = traced.number;
-        let handler = &*self.handler(traced, sent[0].handler);
+        let handler_call = &*self.originating_call(traced, sent[0].handler);
         let messages: Vec<BeatMessage> = sent.iter().copied().map(BeatMessage::of).collect();
-        let vote = self.vote(handler, sent[sent.len() - 1]);
+        let vote = self.vote(handler_call, sent[sent.len() - 1]);
         if let Some(vote) = vote {
-            self.record_vote(handler, vote);
+            self.record_vote(handler_call, vote);
         }
 
         let part = phrases::of(self.protocol(), messages[0].kind, messages[0].contents.purpose).part;
-        let announces_leader = part != Part::Answer && self.attach_to_election(event, handler, &messages);
+        let announces_leader = part != Part::Answer && self.attach_to_election(event, handler_call, &messages);
         if part == Part::Echo {
             messages.iter().for_each(|message| self.count_echo(message));
         }
         match part {
             Part::Routine => {}
-            Part::Answer => self.read_answers(event, handler, messages),
-            _ => self.read_request(event, handler, part, messages, announces_leader, vote),
+            Part::Answer => self.read_answers(event, handler_call, messages),
+            _ => self.read_request(event, handler_call, part, messages, announces_leader, vote),
         }
     }
 
     /// Adds the messages to the item of an election, if they come from the handler that won it. Returns whether they
     /// do.
-    fn attach_to_election(&mut self, event: u32, handler: &TraceEvent, messages: &[BeatMessage]) -> bool {
+    fn attach_to_election(&mut self, event: u32, handler_call: &TraceEvent, messages: &[BeatMessage]) -> bool {
         let Some(Election { winning_event, group }) = self.results.last_election else { return false };
-        if winning_event != handler.number {
+        if winning_event != handler_call.number {
             return false;
         }
 
@@ -167,6 +172,7 @@ impl Reader {
     /// Forgets the requests so far, so that retransmissions are narrated. After a restart or a link change, they may
     /// reach other nodes.
     pub(super) fn forget_requests(&mut self) {
+        // Rounds in which every node sends have no single requester, and are kept.
         let is_request = |round: &Round| !matches!(round.part, Part::Call | Part::Round | Part::Echo);
         let rounds = &mut self.rounds;
         self.index.by_key.retain(|_, round_index| {
@@ -181,11 +187,11 @@ impl Reader {
     }
 
     /// Returns the round of the message that a handler has received.
-    pub(super) fn causing_round(&self, handler: &TraceEvent) -> Option<usize> {
-        self.index.by_message.get(&handler.received()?.original).copied()
+    pub(super) fn causing_round(&self, handler_call: &TraceEvent) -> Option<usize> {
+        self.index.by_message.get(&handler_call.received()?.original).copied()
     }
 
-    /// Returns the last round of an election in which a node took part.
+    /// Returns the last round in which a node took part, not counting rounds that replicate commands.
     pub(super) fn last_round(&self, node: NodeId) -> Option<usize> {
         self.index.by_node.get(&node).copied()
     }
@@ -217,7 +223,9 @@ impl Reader {
             }
         }
         for command in sent[0].commands().filter(|command| part == Part::Command && !command.is_noop()) {
-            if self.has_echoes() || !self.index.by_command.contains_key(&command) {
+            // A command stays in the thread that first sent it, except in PBFT, where each new proposal is voted on
+            // anew.
+            if self.votes_all_to_all() || !self.index.by_command.contains_key(&command) {
                 self.index.by_command.insert(command, thread);
             }
         }

@@ -16,23 +16,23 @@ impl Reader {
         }
     }
 
-    /// Returns a note on the quorum that the message received by `handler` completes, if any.
-    pub(super) fn completed_quorum(&self, handler: &TraceEvent) -> Option<Note> {
+    /// Returns a note on the quorum that the message received by `handler_call` completes, if any.
+    pub(super) fn completed_quorum(&self, handler_call: &TraceEvent) -> Option<Note> {
         // A deliberately broken protocol may count invalid replies. For a Byzantine node, the engine exposes only one
         // of the two copies that it runs.
-        if !self.is_correct_protocol() || self.world().lying().contains(handler.event.node) {
+        if !self.is_correct_protocol() || self.world().lying().contains(handler_call.event.node) {
             return None;
         }
-        Support::completed(handler).map(Note::Support)
+        Support::completed(handler_call).map(Note::Support)
     }
 }
 
 impl Support {
     /// Returns the quorum that the received message completes, or `None` if it completes none.
     #[doc(hidden)]
-    pub fn completed(handler: &TraceEvent) -> Option<Support> {
-        let node = handler.event.node;
-        let message = handler.received()?;
+    pub fn completed(handler_call: &TraceEvent) -> Option<Support> {
+        let node = handler_call.event.node;
+        let message = handler_call.received()?;
         if message.contents.purpose == Purpose::Refuse {
             return None;
         }
@@ -41,6 +41,6 @@ impl Support {
             let from = have.union(NodeSet::of(message.record.from));
             (have.len() < need && from.len() == need).then_some(Support { node, from, need })
         };
-        handler.before.as_ref()?.waits.iter().find_map(completed)
+        handler_call.before.as_ref()?.waits.iter().find_map(completed)
     }
 }

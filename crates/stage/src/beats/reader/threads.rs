@@ -3,6 +3,10 @@
 //!
 //! A thread consists of *rounds*, each of which is one request sent to several nodes. [`Part`] is the role of a kind of
 //! message in its protocol, and an *epoch* is a term, view or ballot.
+//!
+//! In general, a timeout or a client's command starts a thread, and a request that is triggered by a message continues
+//! that message's thread. In Paxos, Prepare starts a thread, and the Accept that the last Promise triggers continues
+//! it.
 
 use super::Reader;
 use super::rounds::Round;
@@ -35,21 +39,22 @@ impl Reader {
     pub(super) fn find_thread(
         &self,
         event: u32,
-        handler: &TraceEvent,
+        handler_call: &TraceEvent,
         part: Part,
         first: &BeatMessage,
     ) -> Option<(Thread, Option<usize>)> {
-        Some(match self.origin(handler, part, first)? {
+        Some(match self.origin(handler_call, part, first)? {
             Origin::Starts(kind) => (Thread { kind, number: event, node: first.from, face: first.face }, None),
             Origin::Follows(round) => (self.rounds[round].thread, Some(round)),
             Origin::Joins { thread, parent } => (thread, parent),
         })
     }
 
-    fn origin(&self, handler: &TraceEvent, part: Part, first: &BeatMessage) -> Option<Origin> {
+    fn origin(&self, handler_call: &TraceEvent, part: Part, first: &BeatMessage) -> Option<Origin> {
         let node = first.from;
-        let cause = self.causing_round(handler);
-        let is_retransmission = handler.event.kind == EventKind::Fire && !handler.times_out();
+        let cause = self.causing_round(handler_call);
+        // A timer that fires without being a timeout only sends messages again.
+        let is_retransmission = handler_call.event.kind == EventKind::Fire && !handler_call.times_out();
         match part {
             Part::Round => {
                 // All nodes share this thread, so its `node` is only a placeholder.
@@ -58,20 +63,22 @@ impl Reader {
                 Some(Origin::Joins { thread, parent: self.last_round(node) })
             }
             Part::Echo => Some(Origin::Joins { thread: self.proposal_thread(first)?, parent: cause }),
-            Part::Command => Some(self.command_origin(handler, first)),
-            Part::Call => match self.election_to_join(handler, first, is_retransmission) {
+            Part::Command => Some(self.command_origin(handler_call, first)),
+            // All nodes that call for the same election, as with VR's STARTVIEWCHANGE, share a thread.
+            Part::Call => match self.election_to_join(handler_call, first, is_retransmission) {
                 None if is_retransmission => None,
                 election => Some(Origin::follow_or_start(election, ThreadKind::Attempt)),
             },
             Part::Election | Part::Request if is_retransmission => self.last_round_like(first).map(Origin::Follows),
             Part::Election => {
+                // RequestVote after a successful pre-vote continues that attempt. Any other campaign is a new attempt.
                 let won_round = cause.filter(|round| self.has_won_round(*round, node));
                 Some(Origin::follow_or_start(won_round, ThreadKind::Attempt))
             }
             // A request at startup begins a recovery.
-            _ if handler.event.kind == EventKind::Start => Some(Origin::Starts(ThreadKind::Other)),
+            _ if handler_call.event.kind == EventKind::Start => Some(Origin::Starts(ThreadKind::Other)),
             // In a user-written protocol, only the triggering message is known.
-            _ if !self.has_phrases() => Some(Origin::follow_or_start(cause, ThreadKind::Other)),
+            _ if !self.is_built_in() => Some(Origin::follow_or_start(cause, ThreadKind::Other)),
             _ => {
                 // The request is a later phase of an election. Use the most specific link: the request that it repeats,
                 // then the message that triggered it, then the sender's latest election.
@@ -94,19 +101,19 @@ impl Reader {
     }
 
     /// Returns the origin of a message that replicates commands.
-    fn command_origin(&self, handler: &TraceEvent, message: &BeatMessage) -> Origin {
+    fn command_origin(&self, handler_call: &TraceEvent, message: &BeatMessage) -> Origin {
         // Both copies of a Byzantine node can propose the same command for a log index.
         if let Some(poll) = self.poll(message) {
             return Origin::Joins { thread: poll.thread, parent: None };
         }
-        if self.has_echoes() {
+        if self.votes_all_to_all() {
             return Origin::Starts(ThreadKind::Command);
         }
 
         // Under manual scheduling, log repair is narrated too: entries sent without a new client request.
-        let cause = self.causing_round(handler);
-        let is_client_request = handler.event.kind == EventKind::Ask;
-        if self.is_log() && self.has_phrases() && self.is_manual() && !is_client_request {
+        let cause = self.causing_round(handler_call);
+        let is_client_request = handler_call.event.kind == EventKind::Ask;
+        if self.replicates_log() && self.is_built_in() && self.is_manually_scheduled() && !is_client_request {
             let number = message.contents.epoch as u32;
             let thread = Thread { kind: ThreadKind::Repair, number, node: message.from, face: message.face };
             return Origin::Joins { thread, parent: cause };
@@ -120,32 +127,38 @@ impl Reader {
     fn command_continues(&self, round: usize, message: &BeatMessage) -> bool {
         if self.is_election(round) {
             // In single-value consensus, the proposal is the second phase of its ballot.
-            return !self.is_log();
+            return !self.replicates_log();
         }
         // A command that is sent for the first time starts its own thread.
         message.commands().next_back().is_none_or(|command| self.index.by_command.contains_key(&command))
     }
 
     /// Returns the round of the existing election that `call` belongs to, if any.
-    fn election_to_join(&self, handler: &TraceEvent, call: &BeatMessage, is_retransmission: bool) -> Option<usize> {
+    fn election_to_join(
+        &self,
+        handler_call: &TraceEvent,
+        call: &BeatMessage,
+        is_retransmission: bool,
+    ) -> Option<usize> {
         let is_same_call =
             |round: &Round| round.part == Part::Call && round.kind == call.kind && round.epoch == call.contents.epoch;
         let index = self.rounds.iter().rposition(is_same_call)?;
         let round = &self.rounds[index];
-        if round.epoch > 0 {
+        let has_epoch = round.epoch > 0;
+        if has_epoch {
             return Some(index);
         }
         // Without an epoch, only the trigger distinguishes a late message from a new election.
-        let starts_over = handler.times_out() && round.senders.contains(call.from);
-        let belongs_to_round = !round.settled || self.causing_round(handler) == Some(index) || is_retransmission;
+        let starts_over = handler_call.times_out() && round.senders.contains(call.from);
+        let belongs_to_round = !round.settled || self.causing_round(handler_call) == Some(index) || is_retransmission;
         (!starts_over && belongs_to_round).then_some(index)
     }
 
     /// Returns the last round in which the sender of `message` made the same request in the same epoch. A leader
     /// repeats a request when a follower starts over.
     pub(super) fn earlier_request(&self, part: Part, message: &BeatMessage) -> Option<usize> {
-        let is_step = part == Part::Request && message.contents.epoch > 0 && self.has_phrases();
-        if is_step { self.last_round_like(message) } else { None }
+        let is_repeatable = part == Part::Request && message.contents.epoch > 0 && self.is_built_in();
+        if is_repeatable { self.last_round_like(message) } else { None }
     }
 
     /// Returns the last round with the sender, the kind and the epoch of a message.
@@ -156,7 +169,7 @@ impl Reader {
 
     /// Returns whether `node` has yet to become the leader of a log.
     pub(super) fn is_unelected(&self, node: NodeId) -> bool {
-        self.is_log() && self.world().leadership(node).is_none()
+        self.replicates_log() && self.world().leadership(node).is_none()
     }
 
     /// Returns whether `node` has begun an open round and has won it, so that its next request continues the election.

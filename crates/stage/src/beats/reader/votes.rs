@@ -11,13 +11,13 @@ use indexmap::IndexMap;
 use std::cmp::Ordering;
 
 impl Reader {
-    /// Returns the vote that `handler` cast with its `last` message, or `None` if it cast no new vote.
-    pub(super) fn vote(&self, handler: &TraceEvent, last: &TraceMessage) -> Option<Vote> {
+    /// Returns the vote that `handler_call` cast with its `last` message, or `None` if it cast no new vote.
+    pub(super) fn vote(&self, handler_call: &TraceEvent, last: &TraceMessage) -> Option<Vote> {
         let voting = self.narration().voting.as_ref()?;
-        if !handler.rules.iter().any(|applied| voting.rules.contains(&applied.rule)) {
+        if !handler_call.rules.iter().any(|applied| voting.rules.contains(&applied.rule)) {
             return None;
         }
-        let from = handler.event.node;
+        let from = handler_call.event.node;
         let (candidate, candidate_history) = (voting.candidate)(last)?;
         // A Byzantine node runs as two copies, so it has no single history to compare.
         let is_honest = [from, candidate].iter().all(|node| !self.world().lying().contains(*node));
@@ -34,13 +34,13 @@ impl Reader {
     }
 
     /// Records the vote that a handler has cast, and why it has withdrawn the previous one.
-    pub(super) fn record_vote(&mut self, handler: &TraceEvent, vote: Vote) {
+    pub(super) fn record_vote(&mut self, handler_call: &TraceEvent, vote: Vote) {
         // The two copies of a Byzantine node vote independently, so their votes are not tracked.
         if self.world().lying().contains(vote.from) {
             self.votes.swap_remove(&vote.from);
             return;
         }
-        let reason = reasons::first(self.world(), handler, Use::VoteChange);
+        let reason = reasons::first(self.world(), handler_call, Use::VoteChange);
         let record = self.votes.entry(vote.from).or_insert_with(|| VoteRecord { vote, withdrawn: IndexMap::new() });
         let former = std::mem::replace(&mut record.vote, vote).candidate;
         if former != vote.candidate {

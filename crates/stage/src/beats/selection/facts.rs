@@ -100,9 +100,11 @@ fn steady_state_start(context: &Context<'_>) -> Option<u32> {
     (commands >= MIN_STEADY_STATE_COMMANDS).then_some(start)
 }
 
+/// Returns whether the segment is only a short lead-in to a fault, which the narration can skip.
 fn is_prelude(context: &Context<'_>) -> bool {
     let segment = context.segment();
     let Some(interruption) = segment.iter().find(|item| !is_routine(context, item)) else { return false };
+    // A fault has messages only if it drops, delays or duplicates single ones.
     let is_major_fault = matches!(interruption.claim, BeatClaim::Faults(_)) && interruption.messages.is_empty();
     let commands = segment.iter().filter(|item| item.starts_thread).count();
     is_major_fault && commands <= MAX_PRELUDE_COMMANDS

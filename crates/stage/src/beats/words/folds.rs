@@ -1,4 +1,7 @@
 //! Writes the narration for a [`Fold`], a summary of repetitive events such as "three more elections fail".
+//!
+//! The most important kind of repetition becomes the title, and the others follow: "Three more elections fail.
+//! Meanwhile, two more commands are committed."
 
 use super::Narrator;
 use crate::beats::claim::Fold;
@@ -15,6 +18,7 @@ impl Narrator<'_> {
     pub(super) fn fold(&self, fold: &Fold) -> (String, String) {
         let clauses = self.fold_clauses(fold);
         let mut text = format!("{}.", clauses[0]);
+        // `ended` holds the ballots that began before the fold and fail within it. They are part of the count.
         let ended: Vec<String> = fold.ended.iter().filter_map(|ballot| self.epoch(*ballot)).collect();
         if !ended.is_empty() {
             text += &format!(" That counts {}.", joined(&ended));

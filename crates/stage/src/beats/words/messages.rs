@@ -20,7 +20,8 @@ pub(super) enum Verdict {
 }
 
 impl Narrator<'_> {
-    /// Returns the title and the text for a [`BeatClaim::Sent`] with these fields.
+    /// Returns the title and the text for a request, by filling in the protocol's templates for its `kind`. `joins` is
+    /// set if the senders join an election that another node has called.
     pub(super) fn sent(&self, kind: u8, from: NodeSet, to: NodeSet, epoch: u64, joins: bool) -> (String, String) {
         let first = &self.messages[0].contents;
         let phrase = phrases::of(self.protocol, kind, first.purpose);
@@ -143,6 +144,8 @@ impl Narrator<'_> {
             reply: reply.map_or("", |message| phrases::kind_name(self.protocol, message.kind)),
             ..Placeholders::default()
         };
+        // A built-in protocol's template depends only on the kind. For other protocols, any request's purpose selects
+        // the generic one.
         let template = match phrases::of(self.protocol, *kind, Purpose::Store).reply {
             _ if verdict == Verdict::Rejected && phrases::are_defined(self.protocol) => "refuse{s}",
             "" => "answer{s}",
@@ -230,6 +233,8 @@ impl Narrator<'_> {
     }
 
     /// Compares the number of positive replies with the quorum size. Names the counted nodes that are not in `answers`.
+    ///
+    /// For example: "With n0 itself, that makes three once the answers arrive; a quorum is three."
     fn tally(&self, asker: NodeId, answers: &[Answer], Tally { have, need }: Tally) -> String {
         let agreed: NodeSet = answers.iter().filter(|answer| answer.yes).map(|answer| answer.from).collect();
         let earlier = have.difference(agreed).difference(NodeSet::of(asker));

@@ -176,7 +176,8 @@ impl Narrator<'_> {
         self.notes.iter().find_map(format_reports).map_or(String::new(), |reports| format!("heard {reports} and "))
     }
 
-    /// Says which messages are not drawn.
+    /// Says which messages are not drawn. There are three cases: a crowded round is drawn for one receiver only, a
+    /// reply to all nodes is drawn only to the requester, or the narration has skipped earlier commands.
     pub(super) fn omitted_messages(&self) -> String {
         let drawn =
             self.stage_shows(&format!("to {}", nodes(self.messages.iter().map(|message| message.to).collect())));

@@ -1,5 +1,8 @@
 //! Builds the table that visualises FloodSet, in which every node sends all values that it knows to all others in each
 //! round. The table shows each node's set after each round, and the path of a value that had to be relayed.
+//!
+//! A node that ends the last round with an empty set starts over. Each such pass through the rounds is an *instance*.
+//! `Flooding` is the history of one node: which values it learned, when and from whom.
 
 use super::concealment::Concealment;
 use super::flooding::{DECIDED, Flooding, Learned};

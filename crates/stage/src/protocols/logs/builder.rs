@@ -173,7 +173,8 @@ impl<'a> LogsBuilder<'a> {
         let cells: Vec<Option<Cell>> =
             (0..columns.indexes.len()).map(|column| self.cell(log, committed, columns, column)).collect();
         let shows_committed =
-            cells.iter().flatten().any(|cell| cell.position <= committed && cell.look >= Look::Unheard);
+            cells.iter().flatten().any(|cell| cell.position <= committed && is_drawn_as_committed(cell));
+        // If all committed entries of this node have scrolled out of view, show the last one separately.
         let mut last_committed = None;
         if !columns.is_single && !shows_committed {
             let index = self.last_committed_command(log, committed.min(columns.first_recent - 1));
@@ -209,6 +210,9 @@ impl<'a> LogsBuilder<'a> {
     }
 
     /// Returns whether the command at the last of these indexes is also committed at an earlier index.
+    ///
+    /// A committed duplicate is recognised by being delivered but not applied. An uncommitted one is compared with the
+    /// visible committed entries.
     fn is_repeat(&self, command: Command, committed: u64, indexes: &[u64]) -> bool {
         let Some((&index, earlier)) = indexes.split_last() else { return false };
         let deliveries = |index: u64| {
@@ -242,4 +246,9 @@ fn committed_prefix(cluster_logs: &ClusterLogs<'_>, side: &Side) -> u64 {
             .any(|(_, status)| status >= EntryStatus::Committed)
     };
     (known + 1..=cluster_logs.committed).take_while(has_committed_entry).last().unwrap_or(known)
+}
+
+/// Returns whether the entry meets the commit condition, whether or not its node has heard of that.
+fn is_drawn_as_committed(cell: &Cell) -> bool {
+    cell.look >= Look::Unheard
 }
