@@ -30,7 +30,7 @@ impl Class {
     }
 
     /// Returns whether this is a request whose sender must have entered its term. That excludes pre-votes.
-    pub fn claims_term(self) -> bool {
+    pub fn is_vote_or_leader_request(self) -> bool {
         self.is_from_leader() || self == Class::Vote
     }
 

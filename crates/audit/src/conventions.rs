@@ -2,6 +2,10 @@
 //!
 //! Raft implementations differ in whether they count terms and indices from 0 or 1. Some also omit empty fields, or
 //! print fields that they never set. None of this may be reported as a violation.
+//!
+//! The overall rule: a value that may be an artefact of the program's conventions becomes `None` (unknown), or gets a
+//! tolerance of 1. For example, if `prevLogTerm` is 0 in all messages, even with `prevLogIndex: 5`, the program never
+//! sets that field, and the audit ignores it.
 
 use super::class::Class;
 use super::message::Message;
@@ -28,6 +32,7 @@ pub(super) struct Conventions {
 
 /// Normalises the messages of `log`, and returns the program's conventions.
 pub(super) fn infer(log: &mut Log) -> Conventions {
+    // Repair classes and omitted fields first, because the inferences below read them.
     reclassify_bare_replies(&mut log.messages);
     clear_unset_answers(log);
     let messages = &mut log.messages[..];
@@ -39,6 +44,7 @@ pub(super) fn infer(log: &mut Log) -> Conventions {
         clear_unset_fields(messages, class, before_first);
     }
 
+    // Renumber the terms as in the paper: elections start at term 1, and an empty log has term 0.
     let term_shift = i64::from(counts_terms_from_0(messages));
     if term_shift > 0 {
         messages.iter_mut().for_each(raise_terms);
@@ -80,6 +86,7 @@ fn last_index_offset(messages: &[Message]) -> Option<i64> {
 /// is one higher.
 fn counts_entries_from_1(messages: &[Message]) -> bool {
     let appends = of_class(messages, Class::Append);
+    // etcd names its messages `MsgApp` and so on, and counts entries from 1.
     let is_from_etcd = |append: &Message| append.type_name().starts_with("Msg");
     let starts_at_log_start =
         |append: &Message| append.index == Some(0) && append.log_term.is_some_and(|term| term <= 0);
@@ -93,7 +100,7 @@ fn counts_entries_from_1(messages: &[Message]) -> bool {
 
 /// Returns whether term 0 has a leader.
 fn counts_terms_from_0(messages: &[Message]) -> bool {
-    let requests = messages.iter().filter(|message| message.class.claims_term());
+    let requests = messages.iter().filter(|message| message.class.is_vote_or_leader_request());
     // If the term is always 0, the real term may be in a field with an unknown name.
     let is_unset =
         requests.clone().all(|request| request.term == 0) && requests.clone().any(|request| request.has_unknown_fields);
@@ -130,6 +137,7 @@ fn reclassify_bare_replies(messages: &mut [Message]) {
 /// Sets the entry count of heartbeats to 0, if the program's encoding omits empty lists.
 fn fill_in_entries(messages: &mut [Message]) {
     let counts = of_class(messages, Class::Append).filter_map(|append| append.entries);
+    // If no message shows an empty list, assume that empty lists are omitted.
     if counts.min() > Some(0) {
         let omitted = |message: &&mut Message| message.class == Class::Append && !message.may_have_entries;
         for append in messages.iter_mut().filter(omitted) {
@@ -186,7 +194,8 @@ fn clear_unset_fields(messages: &mut [Message], class: Class, before_first: i64)
     }
 }
 
-/// Returns whether clearly more heartbeats are rejected than accepted.
+/// Returns whether clearly more heartbeats are rejected than accepted. That suggests a handler that returns early on a
+/// heartbeat, without setting `success`.
 fn may_reject_all_heartbeats(log: &Log) -> bool {
     // For each node, whether the latest AppendEntries that it received was a heartbeat.
     let mut received_heartbeat = vec![false; log.nodes.len()];

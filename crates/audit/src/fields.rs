@@ -1,4 +1,8 @@
 //! Maps the JSON fields of a logged message to their meanings in Raft, and summarises them for reports.
+//!
+//! For example, `PrevLogIndex` and `prev_index` both mean [`Field::PrevLogIndex`]. A name that the user has mapped
+//! takes precedence over a built-in name. A *synonym*, whose meaning is inferred from its words, only fills in a field
+//! that is still missing.
 
 use super::class::Class;
 use super::json::{Json, MAX_SHOWN_CHARACTERS, Member, abbreviate, matches_name, normalize};
@@ -137,6 +141,7 @@ pub(super) fn mentions_membership(entry: &Json<'_>) -> bool {
     match entry {
         Json::Text(text) => text.len() <= MAX_SHOWN_CHARACTERS && has_keyword(text),
         Json::Object(members) => members.iter().any(|(key, value)| {
+            // A key such as `config` counts only if it is set, because some programs print it in every entry.
             let is_metadata = !value.is_empty() && !matches_name(key, "term") && !matches_name(key, "command");
             (is_metadata && has_keyword(key)) || mentions_membership(value)
         }),

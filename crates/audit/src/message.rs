@@ -1,6 +1,10 @@
 //! Interprets a logged message: decides which Raft message it is, and extracts the fields that the rules need.
 //!
 //! The audited program chooses its own names and may omit fields, so most of the results are optional.
+//!
+//! A message's [`Class`] is its role in Raft, such as `Append` for AppendEntries. The type name suggests a class, and
+//! the fields must confirm it. The flags of [`Message`] record what could not be read, so that the checks do not
+//! mistake an unreadable field for an absent one.
 
 mod classification;
 
@@ -80,6 +84,7 @@ impl Message {
             }
         }
 
+        // `None` means that the name is unknown, and `Some(Class::Other)` that the message is not part of Raft.
         let class_by_name =
             if meaning == Some("other") { Some(Class::Other) } else { classify(&name, members, &fields) };
         let class = confirm_class(class_by_name, &fields);
@@ -165,6 +170,7 @@ impl Message {
         let mut commands = SmallVec::with_capacity(list.len());
 
         let first = list.first().and_then(Json::object).unwrap_or_default();
+        // If entries have no `term` field, look for a synonym such as `LogTerm` in the first entry.
         let mut term_name = None;
         if Fields::new(first, names).get(Field::Term).is_none()
             && let Some(synonym) = synonyms::of_entry_term(first)

@@ -174,6 +174,8 @@ impl Names {
 
     /// Returns whether the user has said that the field or the kind `key` is not part of Raft.
     pub(super) fn is_ignored(&self, key: &str) -> bool {
+        // `add` stores every name that means `other` in `types`, because it tries the meanings of types before those of
+        // kinds.
         self.types.iter().any(|(name, meaning)| *meaning == "other" && are_equal(name, key))
     }
 

@@ -5,6 +5,9 @@
 //!
 //! Indistinguishable messages form a *copy group*, whose receipts are paired in order. That arbitrary choice is for
 //! diagrams, and no reported violation depends on it.
+//!
+//! For example, if n0 sends the same heartbeat three times and n1 then receives it twice, the first send counts as
+//! lost, and the receipts are paired with the other two.
 
 use super::message::Message;
 use super::{Detail, Kind, Line, Log, NONE, pluralize};
@@ -103,10 +106,12 @@ fn is_chronological(lines: &[Line], messages: &[Message], groups: &mut [CopyGrou
         // A run begins with an election, so replication messages that arrive before it are from an earlier run.
         let message = &messages[line.message as usize];
         let is_replication = message.class.is_raft() && !message.class.is_election();
-        let is_left_over = was_sent_earlier[line.copy_group as usize]
+        let may_be_from_earlier_run = was_sent_earlier[line.copy_group as usize]
             || (!has_election && is_replication && has_started.contains(&message.from));
-        // A receipt that no later send can explain is a duplicate, or its send is not in this run.
-        if group.in_flight == 0 && group.remaining_sends >= group.remaining_receipts && !is_left_over {
+        // The receipt seems to precede its send if no copy is in flight, and later sends could explain all remaining
+        // receipts. Only a send in a damaged line can excuse that. With fewer later sends, the receipt is a duplicate,
+        // or its send is not in this run.
+        if group.in_flight == 0 && group.remaining_sends >= group.remaining_receipts && !may_be_from_earlier_run {
             let Some(rest) = damaged.checked_sub(1) else { return false };
             damaged = rest;
         }
@@ -208,6 +213,7 @@ fn pair(lines: &mut [Line], first_event: u32, groups: &mut [CopyGroup]) {
         } else if let Some(send) = group.receive(&next_copy) {
             lines[index].partner = first_event + send;
             let partner = &mut lines[send as usize].partner;
+            // Link the send to its first receipt. `NONE` is above every index.
             *partner = (*partner).min(first_event + index as u32);
         }
     }

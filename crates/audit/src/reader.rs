@@ -56,6 +56,7 @@ struct FileState {
     /// Why a part of the current line is not used.
     reason: Option<Reason>,
     events: usize,
+    /// The events that may be lost in unreadable lines.
     damage: Damage,
     changes_members: bool,
     unfinished: Option<UnfinishedObject>,
@@ -115,6 +116,7 @@ impl Reader {
         let Reader { mut log, messages, copies, calls, runs, .. } = self;
         log.copies = copies.len();
         log.calls = calls.len();
+        // Free the hash sets before the sorting below allocates more memory.
         drop((messages, copies, calls));
         if log.messages.is_empty() {
             return Err(no_messages_error(&log));
@@ -162,6 +164,7 @@ impl Reader {
             line.lost_events = line.lost_events.saturating_add(1);
             let location = Location { file: line.file, line: line.number };
             let lines = self.used_lines.get(&location).copied().unwrap_or(1);
+            // Several events can share a line, which must be counted only once.
             if previous.replace(location) != Some(location) && lines > 0 {
                 let description = log.describe_fully(event);
                 log.accounting.skip(reason, location, lines, &description);
@@ -237,6 +240,7 @@ impl Reader {
     /// Reads `text`, which spans the current line to `last_line`, and counts those lines as used or skipped.
     fn read_and_count(&mut self, text: &str, last_line: u32) -> Result<(), ReadErrorKind> {
         let has_events = self.scan(text, 0)?;
+        // A line with events counts as used, unless another part of it may hold an event that could not be read.
         let reason = match self.file.reason.take() {
             Some(reason) if reason.is_unread() || !has_events => Some(reason),
             _ if has_events => None,
@@ -258,6 +262,7 @@ impl Reader {
         Ok(())
     }
 
+    /// Parses the buffered multi-line object, if there is one. Its events get the number of its first line.
     fn finish_object(&mut self) -> Result<(), ReadErrorKind> {
         let Some(UnfinishedObject { first_line, text, .. }) = self.file.unfinished.take() else { return Ok(()) };
         let line = std::mem::replace(&mut self.file.line, first_line);

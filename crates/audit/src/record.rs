@@ -1,6 +1,10 @@
 //! Extracts events, such as sends, restarts and commits, from one JSON object of an audited log.
 //!
 //! Four formats are understood: that of `docs/histories.md`, Maelstrom's, that of `consensus trace`, and etcd's trace.
+//!
+//! For example, `{"kind":"send","from":1,"to":2,"type":"RequestVote","fields":{"term":1}}` gives one [`Record`]. The
+//! other formats are recognised by their keys: Maelstrom's by `src`, `dest` and `body`, etcd's by `nid`, and that of
+//! `consensus trace` by `time_us`.
 
 use super::accounting::Reason;
 use super::damage::Gap;
@@ -206,7 +210,7 @@ pub(super) fn time(line: &[Member<'_>]) -> Option<u64> {
         Json::Fraction(time) => *time,
         _ => return None,
     };
-    // The bits of positive numbers are ordered as the numbers are.
+    // The bits of positive numbers are ordered as the numbers are. Add 1, because 0 means "no time".
     time.is_sign_positive().then(|| time.to_bits() + 1)
 }
 

@@ -3,6 +3,9 @@
 //! If a line has a `cluster` field, that field decides. Otherwise a new run begins with each test, and wherever a node
 //! logs a second `start`. The tests of MIT's Raft lab are an exception: if only one node logs a second `start` there,
 //! it has restarted before it ever wrote to its disk.
+//!
+//! If each node has its own file, the files share their runs: the second run of `n1.log` is also the second run of
+//! `n2.log`.
 
 use super::json::hash_bytes;
 use super::{Detail, Kind, Line};
@@ -68,6 +71,7 @@ pub(super) struct Runs {
     is_mit_lab: bool,
     lone_start: Option<LoneStart>,
     current: CurrentRun,
+    /// The run with which the current file begins. It is the same for all files of one cluster.
     first_run_of_file: u32,
     /// The first and the last run of the latest file with events.
     latest_file: Option<(u32, u32)>,
@@ -149,7 +153,7 @@ impl Runs {
         run
     }
 
-    /// Returns the run of a line that does not name its cluster.
+    /// Assigns a line that does not name its cluster to a run, which may be a new one, and returns that run.
     pub fn of_node(&mut self, node: u16, file: u32, is_start: bool, is_message: bool) -> u32 {
         let CurrentRun { number, has_starts, has_heading, .. } = self.current;
         let has_unmarked_beginning = !has_starts && !has_heading;

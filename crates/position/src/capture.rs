@@ -61,6 +61,7 @@ impl Position {
         } else if let Some(disks) = disks::<Paxos>(world) {
             acceptors(world, &disks).map(Position::Paxos)
         } else {
+            // The protocol is supported, so the downcast has failed because a Byzantine cluster has another type.
             Err(CaptureError::ByzantineNode)
         }
     }
@@ -84,7 +85,8 @@ fn is_down(world: &World, node: NodeId) -> bool {
 }
 
 fn logs(world: &World, disks: &[RaftStable]) -> Result<Logs, CaptureError> {
-    if world.members().len() < disks.len() || disks.iter().any(|disk| disk.log.last_change() > 0) {
+    let has_membership_entry = |disk: &RaftStable| disk.log.last_change() > 0;
+    if world.members().len() < disks.len() || disks.iter().any(has_membership_entry) {
         return Err(CaptureError::MembershipChange);
     }
     let ids = || NodeId::all(disks.len());
@@ -103,7 +105,8 @@ fn logs(world: &World, disks: &[RaftStable]) -> Result<Logs, CaptureError> {
 fn server(world: &World, node: NodeId, disk: &RaftStable) -> Result<Server, CaptureError> {
     let log = &disk.log;
     let length = disk.log.last_index();
-    if log.base() > 0 {
+    let has_snapshot = log.base() > 0;
+    if has_snapshot {
         return Err(CaptureError::Snapshot { node });
     }
     if length as usize > MAX_ENTRIES {

@@ -237,6 +237,7 @@ impl Player {
         let world = &mut self.world;
         let target_events = world.events() + min_events as u32;
         append_step(world, Step { at_us: self.next_at_us.take(), verb, optional: false });
+        // `Settle` lasts until the network is empty, and any other step until the script has finished.
         let is_under_way = |world: &World| if settles { world.in_flight().next().is_some() } else { world.scripted() };
         step_while(world, |world| world.events() < target_events || is_under_way(world) || is_busy(world));
         match world.ended() {
@@ -254,6 +255,7 @@ fn step_while(world: &mut World, condition: impl Fn(&World) -> bool) {
 
 /// Returns whether a disk is writing, or a message from a node to itself is in flight.
 fn is_busy(world: &World) -> bool {
+    // The manual scheduler holds every message between two different nodes.
     world.up().iter().any(|node| world.writing(node)) || world.in_flight().any(|(_, flight)| !flight.held)
 }
 

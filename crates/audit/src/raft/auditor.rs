@@ -5,6 +5,9 @@
 //! *life* is one incarnation of a node, from a start to the next crash. Events are identified by their index in the
 //! log.
 //!
+//! For example, once n1 acknowledges entry 5, it is obliged to keep that entry. Once n1 may have accepted entry 5 with
+//! `leaderCommit: 5`, it is permitted to commit it.
+//!
 //! The checks of individual rules are in `follower`, `leader`, `commit` and `entries`.
 
 use super::Interpretation;
@@ -55,9 +58,9 @@ pub(super) struct Node<'a> {
 
     pub pending: Pending<'a>,
     /// Up to this term, the node may have received messages that the log does not show.
-    pub unlogged_until: i64,
+    pub max_unlogged_term: i64,
     /// Up to this term, `pending` has evicted requests because it was full.
-    pub evicted_until: i64,
+    pub max_evicted_term: i64,
     /// The highest term of a message that was sent to it, but whose receipt is not logged.
     undelivered_term: i64,
     /// The highest term of any request that it has received.
@@ -90,9 +93,12 @@ pub(super) struct Commands {
 pub(super) struct Auditor<'a> {
     pub log: &'a Log,
     pub segment: &'a Segment<'a>,
+    /// What a first pass has found out about the whole segment.
     pub survey: Survey,
+    /// For each event, which life of its node has printed it. A stopped life can keep printing.
     pub attributions: &'a Attributions,
     pub interpretation: Interpretation,
+    /// Collects the reasons why checks were skipped, for the report.
     pub coverage: &'a mut Coverage,
     pub nodes: Vec<Node<'a>>,
     /// For each term, the first event in which a node acts as its leader.
@@ -108,7 +114,7 @@ pub(super) struct Auditor<'a> {
     /// The highest term so far.
     highest_term: i64,
     /// The highest term that a message in the damaged lines so far can have had.
-    pub damaged_until: Option<i64>,
+    pub max_damaged_term: Option<i64>,
     /// The number of unread sends and receipts since `highest_term` last grew.
     lost_in_term: i64,
     /// The event that is being checked.
@@ -127,8 +133,8 @@ impl<'a> Auditor<'a> {
         interpretation: Interpretation,
         coverage: &'a mut Coverage,
     ) -> Auditor<'a> {
-        let commit_bound = if survey.is_fresh { survey.initial.index } else { 0 };
-        let node = |unlogged_term: &i64| Node { unlogged_until: *unlogged_term, commit_bound, ..Node::default() };
+        let commit_bound = if survey.begins_with_empty_disks { survey.initial.index } else { 0 };
+        let node = |unlogged_term: &i64| Node { max_unlogged_term: *unlogged_term, commit_bound, ..Node::default() };
         Auditor {
             log: segment.log,
             segment,
@@ -144,7 +150,7 @@ impl<'a> Auditor<'a> {
             has_fixed_members: true,
             has_ambiguous_lines: false,
             highest_term: 0,
-            damaged_until: None,
+            max_damaged_term: None,
             lost_in_term: 0,
             event: 0,
             me: 0,
@@ -165,6 +171,7 @@ impl<'a> Auditor<'a> {
         None
     }
 
+    /// Updates the bounds with one event, and checks the event against them.
     fn step(&mut self, event: usize, line: &Line) -> CheckResult {
         let message = self.log.message(event);
         self.event = event;
@@ -174,8 +181,8 @@ impl<'a> Auditor<'a> {
         self.track_membership(line, message);
 
         // If events were reordered, the first line after the damage need not be the first one that is checked.
-        let follows_gap = || self.survey.first_gaps.get(&line.file).is_some_and(|gap| *gap <= line.number);
-        if line.lost_events > 0 || (self.damaged_until.is_none() && follows_gap()) {
+        let follows_gap = || self.survey.first_line_after_damage.get(&line.file).is_some_and(|gap| *gap <= line.number);
+        if line.lost_events > 0 || (self.max_damaged_term.is_none() && follows_gap()) {
             self.allow_for_damage(line.lost_events);
         }
         self.track_restarts(line);
@@ -185,6 +192,8 @@ impl<'a> Auditor<'a> {
             self.track_terms(line, message);
         }
 
+        // Received requests and sent replies are tracked even for a stopped life, so that they can be matched with each
+        // other. All other lines of a stopped life are ignored.
         match (line.kind, message) {
             (_, Some(message)) if message.from == message.to => {}
             (Kind::Receive, Some(request)) if request.class.is_request() => self.receive_request(request),
@@ -216,6 +225,7 @@ impl<'a> Auditor<'a> {
         }
     }
 
+    /// Tracks the terms that limit what an unreadable line can hide; see [`Self::allow_for_damage`].
     fn track_terms(&mut self, line: &Line, message: &Message) {
         if message.term > self.highest_term {
             self.highest_term = message.term;
@@ -270,7 +280,7 @@ impl<'a> Auditor<'a> {
             // Unread lines can hold whole elections, each of which takes at least two lines.
             highest = highest.min(self.highest_term + self.lost_in_term / 2);
         }
-        self.damaged_until = self.damaged_until.max(Some(highest));
+        self.max_damaged_term = self.max_damaged_term.max(Some(highest));
         // A single lost line can only be the receipt of a logged send. Two can be the send and receipt of any message.
         let unseen = if self.survey.lost_events > 1 || !self.segment.is_chronological { highest } else { 0 };
         for node in 0..self.nodes.len() {
@@ -280,20 +290,25 @@ impl<'a> Auditor<'a> {
 
     /// Records that the log may lack a receipt of `node` whose term is at most `term`.
     pub fn allow_unlogged_receipts(&mut self, node: usize, term: i64) {
-        self.nodes[node].unlogged_until = self.nodes[node].unlogged_until.max(term);
+        self.nodes[node].max_unlogged_term = self.nodes[node].max_unlogged_term.max(term);
     }
 
     /// Returns whether the log shows all that the node has received in `term`. If not, records why for the report.
-    pub fn is_fully_logged(&mut self, term: i64) -> bool {
-        if term > self.node().unlogged_until {
+    pub fn require_fully_logged(&mut self, term: i64) -> bool {
+        if term > self.node().max_unlogged_term {
             return true;
         }
+        self.record_unlogged_term(term);
+        false
+    }
+
+    /// Records for the report why the log may lack some of the node's receipts in `term`.
+    pub fn record_unlogged_term(&mut self, term: i64) {
         if term <= self.survey.unlogged_terms[self.me] {
             self.coverage.begins_late.get_or_insert(self.event);
-        } else if self.damaged_until.is_none() {
+        } else if self.max_damaged_term.is_none() {
             self.coverage.lacks_request.get_or_insert(self.event);
         }
-        false
     }
 
     /// Returns whether the node's current life has certainly printed the current line.
@@ -341,9 +356,10 @@ impl<'a> Auditor<'a> {
         if term < node.leader_term || is_empty {
             return;
         }
-        let unlogged_until = node.unlogged_until;
+        let max_unlogged_term = node.max_unlogged_term;
+        // Keep the higher of the two bounds, but discard an old bound that an unlogged request may have invalidated.
         let raise = |bound: Option<LogBound>| {
-            let old = bound.filter(|old| old.term >= unlogged_until).unwrap_or(new);
+            let old = bound.filter(|old| old.term >= max_unlogged_term).unwrap_or(new);
             let shorter_request = if last < old.last { old.shorter_request } else { None };
             let higher = if last > old.last { new } else { old };
             LogBound { term: term.max(old.term), shorter_request, ..higher }
@@ -357,7 +373,7 @@ impl<'a> Auditor<'a> {
     /// Returns the lower bound on the node's Raft log, unless an unlogged request may have removed entries.
     pub fn log_bound(&self) -> Option<LogBound> {
         let node = &self.nodes[self.me];
-        node.current.log_bound.filter(|log_bound| log_bound.term >= node.unlogged_until)
+        node.current.log_bound.filter(|log_bound| log_bound.term >= node.max_unlogged_term)
     }
 
     /// Checks that the last entry which the node reports is not below its log bound. Ignores a bound from the term
@@ -367,6 +383,7 @@ impl<'a> Auditor<'a> {
         self.check(RaftAct::ShowsLog { index, term, held: log_bound.last }, &log_bound.evidence())
     }
 
+    /// Fails if `act`, an action of the current node, breaks a rule. `evidence` has the earlier events that prove it.
     pub fn check(&self, act: RaftAct, evidence: &[usize]) -> CheckResult {
         act.broken_rule(self.me).map_or(Ok(()), |rule| Err(self.violation(Act::Local(rule, act), evidence)))
     }

@@ -3,6 +3,10 @@
 //! A leader may commit an entry of its own term that a majority has acknowledged. A follower may commit up to
 //! `leaderCommit`, as far as its log matches the leader's. Where the message log is ambiguous, the highest possible
 //! bound applies.
+//!
+//! Each node has a `commit_bound`: the highest index that the logged messages allow it to commit. A commit above that
+//! bound is a violation only if none of these can justify it: acknowledgements that are not counted yet, requests that
+//! the node has not answered yet, and messages that the log lacks.
 
 use super::auditor::{Auditor, CheckResult};
 use super::origin::Origin;
@@ -32,10 +36,13 @@ impl Auditor<'_> {
         if !self.is_from_current_life() || !node.has_peers || !logs_both_ends || self.survey.highest_term == 0 {
             return Ok(());
         }
+        // Treat the node as a leader if it has sent requests in its latest term, and has heard from no leader of that
+        // term.
         let leads = node.own_term >= node.current.term_bound.term && node.own_term > node.leader_term;
         let offset = self.log.conventions.commit_line_offset;
         let leader_of = leads.then_some(node.own_term);
         self.check_commit(index, offset, leader_of)?;
+        // A follower may print its commit before its reply, so check the commit again at that reply.
         if !leads && index - offset > self.node().commit_bound {
             self.node().early_commit = Some((index, self.event));
         }
@@ -102,6 +109,7 @@ impl Auditor<'_> {
         let has_entry = |peer: &&Peer| peer.acknowledged.index >= index - offset;
         let holders = record.peers.iter().filter(has_entry).map(|peer| peer.node.into()).chain([self.me]).collect();
         let members = record.peers.iter().filter(|peer| has_entry(peer) || record.is_member(peer, may_remove));
+        // `Commits` checks for a majority, and `Counts` that the entry is from the leader's own term.
         let acts = [
             RaftAct::Commits { index, term, holders, nodes: members.count() + 1 },
             RaftAct::Counts { index, term, own: record.first_own_index() + offset },
@@ -124,8 +132,9 @@ impl Auditor<'_> {
     ///
     /// The last index of a later leader is such a bound, because that leader has every committed entry.
     fn unlogged_commit_bound(&mut self) -> Option<i64> {
-        let unlogged_until = self.node().unlogged_until;
-        if unlogged_until == 0 {
+        let max_unlogged_term = self.node().max_unlogged_term;
+        let has_complete_history = max_unlogged_term == 0;
+        if has_complete_history {
             return Some(0);
         }
         let last_index = |(term, event): (&i64, &usize)| {
@@ -133,10 +142,9 @@ impl Auditor<'_> {
             let (_, highest) = self.survey.terms.get(leader, *term)?.last_index?;
             Some(highest)
         };
-        let last = self.leaders.range(unlogged_until + 1..).next().and_then(last_index);
+        let last = self.leaders.range(max_unlogged_term + 1..).next().and_then(last_index);
         if last.is_none() {
-            // Called only to record why the commit cannot be checked.
-            self.is_fully_logged(unlogged_until);
+            self.record_unlogged_term(max_unlogged_term);
         }
         last.map(|last| last + self.log.conventions.last_index_deficit)
     }

@@ -1,4 +1,8 @@
 //! Reports which of Raft's rules the audit could check in a message log, and what the log lacks for the others.
+//!
+//! A rule is "not checked" if the log lacks a whole kind of line, such as all replies to RequestVote. It is "not fully
+//! checked" if an [`Obstacle`], such as a lost disk, prevents the check from some event on. A *suspicion* is a
+//! violation that is likely, but not proven.
 
 use super::act::Rule::{self, EntriesComeFromLeaders as FROM_LEADERS, Local, OneCommandPerEntry as ONE_COMMAND};
 use crate::accounting::UnreadLines;

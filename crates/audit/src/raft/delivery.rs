@@ -4,6 +4,9 @@
 //! A killed node may keep printing, but its messages reach nobody. Delivery therefore proves that the sender was alive,
 //! and that its earlier writes are on disk. A *life* is one incarnation of a node, and a *segment* is a range of events
 //! from one run of a cluster.
+//!
+//! For example, n1 sends the same reply twice. Two receipts prove that both copies were delivered. One receipt proves
+//! only that n1 was still alive at the first send.
 
 use super::segment::{EarlierRuns, Segment};
 use super::survey::Survey;
@@ -49,7 +52,7 @@ struct CopyGroup {
     /// The receiver's life at the group's latest event.
     life: u32,
     /// Whether a copy was in flight when that life began.
-    precedes_life: bool,
+    was_in_flight_at_restart: bool,
 }
 
 /// Counts the sends and receipts of `segment`. `lives` has the life of each event's node, which is 0 until its first
@@ -94,16 +97,16 @@ impl Counter<'_> {
         let mut highest_term = 0;
         let mut candidacies = BTreeSet::new();
         // Up to this term, a damaged line may have held a send.
-        let mut damaged_until = None;
-        if !self.survey.first_gaps.is_empty() && !segment.is_chronological {
-            damaged_until = Some(self.survey.highest_term);
+        let mut max_damaged_term = None;
+        if !self.survey.first_line_after_damage.is_empty() && !segment.is_chronological {
+            max_damaged_term = Some(self.survey.highest_term);
         }
 
         for (event, line) in segment.lines() {
             let offset = event - segment.events.start;
             current_lives[usize::from(line.node)] = self.lives[offset];
             if line.lost_events > 0 {
-                damaged_until = damaged_until.max(Some(highest_term + 1));
+                max_damaged_term = max_damaged_term.max(Some(highest_term + 1));
             }
             let Some(message) = segment.log.message(event).filter(|message| message.class.is_raft()) else { continue };
             highest_term = highest_term.max(message.term);
@@ -118,7 +121,7 @@ impl Counter<'_> {
             let receiver_life = current_lives[usize::from(message.to)];
             if copies.life != receiver_life {
                 copies.life = receiver_life;
-                copies.precedes_life = copies.in_flight > 0;
+                copies.was_in_flight_at_restart = copies.in_flight > 0;
             }
 
             if line.kind == Kind::Send {
@@ -126,7 +129,7 @@ impl Counter<'_> {
             } else {
                 let unlogged_term = self.survey.unlogged_terms[usize::from(message.from)];
                 let may_precede_log = unlogged_term > 0 && message.term <= unlogged_term;
-                let may_be_damaged = damaged_until.is_some_and(|term| message.term <= term);
+                let may_be_damaged = max_damaged_term.is_some_and(|term| message.term <= term);
                 let are_all_logged = line.has_id || !(may_precede_log || may_be_damaged);
                 self.receive(offset, line, message, copies, are_all_logged);
             }
@@ -139,7 +142,7 @@ impl Counter<'_> {
         let may_lack_copies =
             self.earlier_runs.highest_index.is_none() && self.survey.has_stale_output[usize::from(message.from)];
         let is_unelected = message.class.is_from_leader() && !candidacies.contains(&(message.from, message.term));
-        let left_over = if may_lack_copies && is_unelected && self.survey.is_fresh {
+        let left_over = if may_lack_copies && is_unelected && self.survey.begins_with_empty_disks {
             u32::MAX
         } else {
             self.earlier_runs.in_flight.get(&line.copy_group).copied().unwrap_or(0)
@@ -163,10 +166,13 @@ impl Counter<'_> {
     /// Counts a receipt, and records what it proves. `are_all_logged` says whether the segment shows every send of the
     /// message.
     fn receive(&mut self, offset: usize, line: &Line, message: &Message, copies: &mut CopyGroup, are_all_logged: bool) {
-        let is_current = (self.segment.is_chronological && !copies.precedes_life) || self.lives[offset] == 0;
+        // First decide what the receipt proves about the receiver. It has reached the current life if no copy can have
+        // been sent to an earlier one.
+        let is_current = (self.segment.is_chronological && !copies.was_in_flight_at_restart) || self.lives[offset] == 0;
         if copies.sends > 0 && is_current && !copies.has_left_overs && are_all_logged {
             self.result.proofs[offset] = Proof::Alive;
         }
+        // Use up the copies from earlier runs first, because they prove nothing about this run's sender.
         if copies.left_over > 0 {
             copies.left_over -= 1;
             if copies.sends == 0 {

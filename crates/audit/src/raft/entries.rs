@@ -13,7 +13,8 @@ impl Auditor<'_> {
     /// out.
     pub(super) fn may_have(&mut self, entry: EntryId) -> bool {
         let initial = self.survey.initial;
-        let is_initial = self.survey.is_fresh && (entry.term < initial.term || entry.index <= initial.index);
+        let is_initial =
+            self.survey.begins_with_empty_disks && (entry.term < initial.term || entry.index <= initial.index);
         let has_leader = self.leaders.contains_key(&entry.term);
         let record = self.survey.terms.entry(self.me, entry.term);
         // A candidate can win, write entries, and crash before it sends them.
@@ -25,7 +26,7 @@ impl Auditor<'_> {
             || record.max_stored.max(node.max_stored) >= Some(entry.index)
             || pending.any(|request| request.message.may_contain(entry))
             || !self.survey.receives(Class::Append)
-            || !self.is_fully_logged(entry.term)
+            || !self.require_fully_logged(entry.term)
     }
 
     /// Checks that a candidate can have obtained the entry that it reports as its last one.

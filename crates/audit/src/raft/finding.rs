@@ -16,13 +16,17 @@ impl Auditor<'_> {
         Box::new(Violation { act, event: self.event, evidence: evidence.to_vec(), shorter_request, restart })
     }
 
+    /// Explains a violation, and adds its likely cause. A node can lose entries at two events: a `restart`, and a
+    /// `shorter_request`, which is an AppendEntries or a snapshot that ends before the node's last entry.
     pub(super) fn finding(
         &self,
         Violation { mut act, event, mut evidence, shorter_request, restart }: Violation,
     ) -> Finding {
         use RaftRule::*;
+        // The audit counts terms from 1. Report them as the program numbers them.
         act.lower_terms(self.log.conventions.term_shift);
         let (rule, mut sentence) = self.describe(&act);
+        // The sentence begins with the node's name. Capitalise "node 1", but not a name such as "n1".
         if !self.log.nodes[self.me].starts_with(char::is_alphabetic) {
             sentence[..1].make_ascii_uppercase();
         }
@@ -58,6 +62,7 @@ impl Auditor<'_> {
             Rule::Local(AppendsMatchTheLog) | Rule::EntriesComeFromLeaders | Rule::OneCommandPerEntry => {
                 "raft-figure-7"
             }
+            // Of the two possible causes, illustrate the later one.
             Rule::Local(AcknowledgedEntriesStay) if restart > shorter_request => "raft-acknowledge-before-fsync",
             Rule::Local(AcknowledgedEntriesStay) => "raft-truncate-unconditionally",
             Rule::Local(CommitsHaveAMajority) => "raft-count-old-answers",

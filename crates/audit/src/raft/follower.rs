@@ -3,6 +3,10 @@
 //! A reply usually does not identify its request, so it is compared with all pending requests that it may answer: its
 //! *matches*. A violation is reported only if it holds for every match. Killed nodes may keep printing, so a reply is
 //! checked only if it comes from the node's current *life* (incarnation).
+//!
+//! For example, n1 receives requests that end at indexes 5 and 7, and then sends one successful reply. It may have
+//! stored entry 7, so the `allow_` methods raise the upper bounds on what it may store and commit. It has certainly
+//! stored only entry 5, which becomes its `log_bound`: the lower bound on its Raft log.
 
 use super::Interpretation;
 use super::act::Act;
@@ -16,6 +20,7 @@ use crate::message::Message;
 use consensus_simulation::properties::local_rules::raft::RaftAct;
 
 impl<'a> Auditor<'a> {
+    /// Adds a request to the pending ones, together with the node's present bounds, against which the reply is checked.
     pub(super) fn receive_request(&mut self, message: &'a Message) {
         let event = self.event;
         let origin = self.attribution.origin;
@@ -39,7 +44,7 @@ impl<'a> Auditor<'a> {
         };
         for evicted in node.pending.push(request) {
             self.coverage.overflow.get_or_insert(event);
-            self.node().evicted_until = self.node().evicted_until.max(evicted.message.term);
+            self.node().max_evicted_term = self.node().max_evicted_term.max(evicted.message.term);
             self.allow_acceptance(&evicted);
         }
         if origin == Origin::Stopped {
@@ -52,12 +57,13 @@ impl<'a> Auditor<'a> {
             Class::Append | Class::Snapshot => self.receive_entries(message),
             _ => self.allow_commit(message.commit.unwrap_or(0)),
         }
-        if self.damaged_until.is_some() {
+        if self.max_damaged_term.is_some() {
             // The send may be in a damaged line.
             self.record_send(message);
         }
     }
 
+    /// Updates the bounds for the receipt of an AppendEntries or a snapshot, whether or not the node accepts it.
     fn receive_entries(&mut self, message: &Message) {
         let is_snapshot = message.class == Class::Snapshot;
         let commit = if is_snapshot { message.end_index() } else { message.commit.unwrap_or(UNBOUNDED) };
@@ -110,13 +116,14 @@ impl<'a> Auditor<'a> {
         let node = &self.nodes[self.me];
         let matches = node.pending.matches(reply, self.log.lines[self.event].call);
         // Up to this term, the reply may answer a request that is unlogged or evicted.
-        let unknown_until = node.unlogged_until.max(node.evicted_until);
-        let may_lack_requests = !matches.by_id && may_answer_unknown_request(reply, unknown_until);
+        let max_unknown_term = node.max_unlogged_term.max(node.max_evicted_term);
+        let may_lack_requests = !matches.by_id && may_answer_unknown_request(reply, max_unknown_term);
         self.allow_for_reply(reply, &matches);
 
         let is_from_current_life = self.is_reply_from_current_life(&matches.requests);
+        // The second pass, which reports only suspicions, assumes that the reply answers a logged request.
         let is_likely = self.interpretation == Interpretation::Likely
-            && matches.requests.iter().all(|request| request.message.term > unknown_until);
+            && matches.requests.iter().all(|request| request.message.term > max_unknown_term);
         let is_checkable = is_from_current_life && !matches.has_pre_vote && (!may_lack_requests || is_likely);
         let is_ambiguous = !is_checkable || reply.success != Some(true);
         let accepted =
@@ -132,7 +139,7 @@ impl<'a> Auditor<'a> {
         }
         if self.attribution.origin != Origin::Stopped && !matches.has_pre_vote {
             self.has_ambiguous_lines = true;
-            if may_lack_requests && unknown_until == self.survey.unlogged_terms[self.me] {
+            if may_lack_requests && max_unknown_term == self.survey.unlogged_terms[self.me] {
                 self.coverage.early_reply.get_or_insert(self.event);
             }
         }
@@ -140,7 +147,10 @@ impl<'a> Auditor<'a> {
         // The vote's term is still certain: an older request cannot get this vote, and no newer request is missing.
         let has_reply_term = |request: &Request<'_>| request.message.term == reply.term;
         let grants = reply.class == Class::VoteReply && reply.success == Some(true) && !matches.has_pre_vote;
-        if is_from_current_life && grants && reply.term == unknown_until && matches.requests.iter().all(has_reply_term)
+        if is_from_current_life
+            && grants
+            && reply.term == max_unknown_term
+            && matches.requests.iter().all(has_reply_term)
         {
             self.check_vote(reply.term, reply.to.into())?;
         }
@@ -213,6 +223,7 @@ impl<'a> Auditor<'a> {
         if requests.iter().all(|request| request.message.class == Class::Append && request.message.term == reply.term) {
             self.node().answered_term = reply.term;
         }
+        // This success proves that the node is alive, so report the violation that `check_rejection` has deferred.
         if is_success && let Some(rejection) = self.node().rejection.take() {
             return Err(rejection);
         }
@@ -282,8 +293,8 @@ impl<'a> Auditor<'a> {
         if self.may_have(previous) {
             return Ok(());
         }
-        let unlogged_until = self.node().unlogged_until;
-        let log_bound = request.log_bound.filter(|log_bound| log_bound.term >= unlogged_until);
+        let max_unlogged_term = self.node().max_unlogged_term;
+        let log_bound = request.log_bound.filter(|log_bound| log_bound.term >= max_unlogged_term);
         let own_entry = log_bound.and_then(|bound| Some((bound.term_at(self.log, previous.index)?, bound.event)));
         let act = RaftAct::Accepts { previous, own: own_entry.map(|(term, _)| term) };
         self.check(act, &[own_entry.map_or(request.event, |(_, event)| event), request.event])
@@ -304,8 +315,8 @@ impl<'a> Auditor<'a> {
         // A correct node can reject a request that a newer one has overtaken.
         let is_latest = self.is_latest_request(request);
         let has_entry = previous.term > 0 && log_bound.term_at(self.log, previous.index) == Some(previous.term);
-        let is_unset = message.entries == Some(0) && self.log.conventions.may_reject_all_heartbeats;
-        if reply.term != message.term || !is_latest || !has_entry || is_unset {
+        let may_leave_success_unset = message.entries == Some(0) && self.log.conventions.may_reject_all_heartbeats;
+        if reply.term != message.term || !is_latest || !has_entry || may_leave_success_unset {
             return Ok(());
         }
 
@@ -343,10 +354,10 @@ impl<'a> Auditor<'a> {
     }
 }
 
-/// Returns whether `reply` may answer an unlogged or evicted request. Those have terms up to `unknown_until`, which is
-/// 0 if there are none.
-fn may_answer_unknown_request(reply: &Message, unknown_until: i64) -> bool {
+/// Returns whether `reply` may answer an unlogged or evicted request. Those have terms up to `max_unknown_term`,
+/// which is 0 if there are none.
+fn may_answer_unknown_request(reply: &Message, max_unknown_term: i64) -> bool {
     // A rejection has the node's own term, which can be later than that of its request.
-    let max_reply_term = if reply.success == Some(true) { unknown_until } else { unknown_until + 1 };
-    unknown_until > 0 && reply.term <= max_reply_term
+    let max_reply_term = if reply.success == Some(true) { max_unknown_term } else { max_unknown_term + 1 };
+    max_unknown_term > 0 && reply.term <= max_reply_term
 }

@@ -3,6 +3,12 @@
 //!
 //! A reply usually does not identify its request. The leader is then credited with the most that the reply can mean, so
 //! that a correct program is never reported.
+//!
+//! For example, n0 sends n1 requests that end at indexes 5 and 7, and receives one successful reply. That counts as an
+//! acknowledgement of index 7, unless the reply's RPC ID (`call`), its `matchIndex` or n1's own lines rule that out.
+//!
+//! A [`Peer`] tracks a follower's highest index at three stages: `sent` to the follower, possibly `accepted` by it, and
+//! `acknowledged` in a reply that may have reached the leader.
 
 use super::auditor::{Auditor, CheckResult};
 use super::bounds::TermBound;
@@ -28,6 +34,7 @@ impl Auditor<'_> {
             return Ok(());
         }
         self.record_send(request);
+        // If the program does not log the receipts that justify a commit, assume that they have happened.
         if request.class == Class::Vote {
             self.node().has_peers = true;
             if !self.survey.receives(Class::Append) {
@@ -84,6 +91,7 @@ impl Auditor<'_> {
             self.node().uncounted_terms.insert(term);
         }
         let first = *self.leaders.entry(term).or_insert(self.event);
+        // Check for a second leader in this term, unless the two events may belong to different runs.
         if !self.log.has_uneven_runs {
             self.check(RaftAct::SharesTerm { term, first: self.log.lines[first].node.into() }, &[first])?;
         }
@@ -108,7 +116,7 @@ impl Auditor<'_> {
     /// Checks that a majority may have voted for the node in `term`.
     fn check_election(&mut self, term: i64) -> CheckResult {
         let can_count = self.has_fixed_members && self.node().has_peers && self.survey.receives(Class::VoteReply);
-        if !can_count || !self.is_fully_logged(term) {
+        if !can_count || !self.require_fully_logged(term) {
             return Ok(());
         }
         let record = self.survey.terms.entry(self.me, term);
@@ -175,7 +183,7 @@ impl Auditor<'_> {
 
     /// Credits a reply whose RPC ID identifies its `request`, which was sent in `event`.
     fn credit_identified(&mut self, reply: &Message, request: &Message, event: usize) {
-        if !request.class.claims_term() || request.class == Class::Heartbeat {
+        if !request.class.is_vote_or_leader_request() || request.class == Class::Heartbeat {
             return;
         }
         let mut end = RequestEnd { index: request.end_index(), request: Some(event) };
@@ -185,8 +193,8 @@ impl Auditor<'_> {
             let peer = *self.survey.terms.entry(self.me, request.term).peer(reply.from);
             let is_sender_fully_logged = self.segment.is_chronological
                 && self.survey.is_logged[sender]
-                && request.term > self.nodes[sender].unlogged_until
-                && self.damaged_until.is_none();
+                && request.term > self.nodes[sender].max_unlogged_term
+                && self.max_damaged_term.is_none();
             end = end.max(if is_sender_fully_logged { peer.accepted } else { peer.sent });
         }
         self.credit(reply, request.term, match_index_or(reply, end));
@@ -198,13 +206,13 @@ impl Auditor<'_> {
         let line = self.log.lines[self.event];
         let sender = usize::from(reply.from);
         let is_vote = reply.class == Class::VoteReply;
-        let unknown_until = self.nodes[sender].unlogged_until.max(self.nodes[sender].evicted_until);
+        let max_unknown_term = self.nodes[sender].max_unlogged_term.max(self.nodes[sender].max_evicted_term);
         let is_sender_fully_logged = self.segment.is_chronological
             && self.segment.is_paired(&line)
             && line.call == NONE
             && self.survey.receives(if is_vote { Class::Vote } else { Class::Append })
-            && (unknown_until == 0 || reply.term > unknown_until)
-            && self.damaged_until < Some(reply.term);
+            && (max_unknown_term == 0 || reply.term > max_unknown_term)
+            && self.max_damaged_term < Some(reply.term);
 
         // Without the sender's side of the log, assume that it has accepted everything that was sent to it.
         let (end, is_ambiguous) = if is_sender_fully_logged {
@@ -220,8 +228,8 @@ impl Auditor<'_> {
         }
 
         // A reply with a stale term may also answer a request of any later term.
-        let may_be_stale = self.survey.has_stale_replies || !self.survey.is_logged[sender] || unknown_until > 0;
-        if !is_sender_fully_logged && (may_be_stale || !is_own_term || self.damaged_until.is_some()) {
+        let may_be_stale = self.survey.has_stale_replies || !self.survey.is_logged[sender] || max_unknown_term > 0;
+        if !is_sender_fully_logged && (may_be_stale || !is_own_term || self.max_damaged_term.is_some()) {
             let key = |term| (reply.to, reply.from, is_vote, term);
             let terms: Vec<_> = self.uncredited.extract_if(key(reply.term)..=key(i64::MAX), |_| true).collect();
             for (.., term) in terms {

@@ -113,10 +113,12 @@ pub(super) fn report(log: &Log) -> Report {
     let runs = segment::runs(log);
     let stalled = stall::run_to_describe(log, &runs);
     for run in &runs {
+        // Only a run that precedes this one in the same file can still print into it.
         if !log.runs[log.lines[run.events.start].run as usize].follows_run {
             earlier_runs = EarlierRuns::default();
         }
-        let is_described = stalled == Some(run.events.start);
+        let should_describe_stall = stalled == Some(run.events.start);
+        // The strict pass adds this run to `earlier_runs`, but the second pass needs the state before it.
         let before = earlier_runs.clone();
         let pass = check_run_strictly(run, &mut earlier_runs, &mut coverage);
         let Pass { mut attributions, has_ambiguous_lines, is_one_run, .. } = pass;
@@ -131,7 +133,7 @@ pub(super) fn report(log: &Log) -> Report {
             break;
         }
         // If several clusters print at once, no interpretation is likely enough to report.
-        if earlier_runs.has_survivors {
+        if earlier_runs.is_cluster_still_running {
             continue;
         }
 
@@ -140,7 +142,7 @@ pub(super) fn report(log: &Log) -> Report {
             report.suspicions.extend(pass.finding.and_then(|finding| suspicion(run, finding, is_one_run)));
             attributions = pass.attributions;
         }
-        if is_described {
+        if should_describe_stall {
             report.stall = stall::facts(run, &attributions);
         }
     }
@@ -161,7 +163,7 @@ fn check_run_strictly(run: &Segment<'_>, earlier_runs: &mut EarlierRuns, coverag
     let mut last_pass: Option<Pass> = None;
     for segment in &segments {
         if earlier_runs.exist && !segment.has_life_ids() && signs::is_earlier_cluster_running(segment) {
-            earlier_runs.has_survivors = true;
+            earlier_runs.is_cluster_still_running = true;
         }
         if last_pass.as_ref().is_none_or(|pass| pass.finding.is_none()) {
             last_pass = Some(check_segment(segment, earlier_runs, Interpretation::Strict, coverage));

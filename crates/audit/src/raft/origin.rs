@@ -3,6 +3,9 @@
 //! Test harnesses often "kill" a node by disconnecting it, so its threads keep printing under the same name as its
 //! successor, even during the next run (test). The successor must not be blamed for those lines. If the lines have no
 //! `life` field, their origin is inferred from which messages were delivered.
+//!
+//! For example, n1 is killed and restarted, and then a RequestVote is printed under its name. If a peer receives that
+//! request, the current life has sent it, because a killed node reaches nobody. Otherwise its origin is uncertain.
 
 use super::Interpretation;
 use super::delivery::{self, Proof};
@@ -112,6 +115,7 @@ fn by_inference(
     let lives = lives(segment, is_strict);
     let deliveries = delivery::prove(segment, earlier_runs, survey, &lives);
     let mut alive_until = deliveries.alive_until;
+    // Without the need for proof, any send that is paired with a receipt shows that its sender was alive.
     if !is_strict {
         let arrived =
             segment.lines().zip(&lives).filter(|((_, line), _)| line.kind == Kind::Send && segment.is_paired(line));
@@ -161,7 +165,7 @@ impl<'a> Inference<'a> {
         lives: &[u32],
     ) -> Self {
         // Test output may be an excerpt, and killed nodes keep sending long after the next test has begun.
-        let cannot_be_excerpt = survey.has_starts && survey.is_fresh && !segment.log.has_test_output;
+        let cannot_be_excerpt = survey.has_starts && survey.begins_with_empty_disks && !segment.log.has_test_output;
         Inference {
             segment,
             earlier_runs,
@@ -176,6 +180,7 @@ impl<'a> Inference<'a> {
         }
     }
 
+    /// Records the next line, and returns its origin. `proof` is what the counts of sends and receipts prove about it.
     fn next_origin(&mut self, event: usize, line: &Line, life: u32, proof: Proof) -> Origin {
         let node = usize::from(line.node);
         match line.kind {
@@ -188,7 +193,8 @@ impl<'a> Inference<'a> {
             return Origin::Current;
         };
 
-        let is_only_life = (self.is_only_run || self.seems_only_run) && life == 0 && !self.is_down[node];
+        let is_first_life = life == 0;
+        let is_only_life = (self.is_only_run || self.seems_only_run) && is_first_life && !self.is_down[node];
         let is_alive = is_only_life || self.has_arrived(line, proof);
         if line.kind == Kind::Receive {
             self.receipt_origin(line, message, proof, is_alive)
@@ -206,7 +212,7 @@ impl<'a> Inference<'a> {
     /// Attributes a commit to the current life if no node of an earlier run can have printed it.
     fn commit_origin(&self, event: usize, index: i64) -> Origin {
         let survey = self.survey;
-        let may_be_excerpt = !survey.is_fresh && self.segment.log.has_test_output;
+        let may_be_excerpt = !survey.begins_with_empty_disks && self.segment.log.has_test_output;
         let has_no_earlier_run = survey.is_first_run && survey.logs_restarts && !may_be_excerpt;
         let exceeds_earlier_runs =
             self.earlier_runs.highest_index.is_some_and(|highest| index > highest + 1) && survey.has_starts;
@@ -222,12 +228,13 @@ impl<'a> Inference<'a> {
         }
 
         // A request that nobody has sent in this run, in a term without an election, is from an earlier run.
-        let lacks_election =
-            message.class.claims_term() && is_sender_logged && !self.election_terms.contains(&message.term);
+        let lacks_election = message.class.is_vote_or_leader_request()
+            && is_sender_logged
+            && !self.election_terms.contains(&message.term);
         let is_left_over = proof == Proof::LeftOver || (lacks_election && !self.segment.is_paired(line));
-        let shows_all_elections = survey.is_fresh
+        let shows_all_elections = survey.begins_with_empty_disks
             && self.segment.is_chronological
-            && survey.first_gaps.is_empty()
+            && survey.first_line_after_damage.is_empty()
             && survey.sends(Class::Vote);
         if shows_all_elections && is_left_over { Origin::Stopped } else { Origin::Uncertain }
     }
@@ -240,6 +247,8 @@ impl<'a> Inference<'a> {
         current_if(is_alive && !may_be_from_other_cluster)
     }
 
+    /// Attributes a sent reply. A delivered reply is from the current life. Any other has the origin of its request,
+    /// provided that the audit can follow the node's restarts.
     fn reply_origin(&mut self, line: &Line, reply: &Message, proof: Proof) -> Origin {
         let may_be_from_earlier_run = self.unanswered.record_reply((reply.from, reply.to));
         if may_be_from_earlier_run && self.is_strict && !line.has_id {
@@ -307,8 +316,9 @@ impl UnansweredRequests {
         let mut earlier = earlier_runs.unanswered.clone();
         let mut unanswered = BTreeMap::new();
         let mut surplus = BTreeMap::new();
-        let precedes_damage = |line: &Line| survey.first_gaps.get(&line.file).is_none_or(|gap| line.number < *gap);
-        let may_follow_run = survey.is_fresh && (!survey.is_first_run || segment.log.has_test_output);
+        let precedes_damage =
+            |line: &Line| survey.first_line_after_damage.get(&line.file).is_none_or(|gap| line.number < *gap);
+        let may_follow_run = survey.begins_with_empty_disks && (!survey.is_first_run || segment.log.has_test_output);
         for (_, line, message) in segment.messages().take_while(|(_, line, _)| may_follow_run && precedes_damage(line))
         {
             let link = (message.from, message.to);

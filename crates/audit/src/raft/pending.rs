@@ -3,6 +3,9 @@
 //! In Figure 2 of the Raft paper, a reply does not identify its request, and real handlers run concurrently. A reply
 //! may therefore answer any pending request from the node to which it is sent. A request stays pending until it is
 //! answered under every possible assignment of replies to requests.
+//!
+//! For example, a node receives the requests A and B from one peer. After one reply, both stay pending, because either
+//! may be unanswered. The second reply removes both.
 
 use super::bounds::{LogBound, TermBound};
 use super::origin::Origin;
@@ -108,6 +111,7 @@ impl<'a> Pending<'a> {
     ) -> Vec<Request<'a>> {
         let Some(first) = matches.requests.first() else { return Vec::new() };
         let is_rejection = reply.success == Some(false);
+        // Equal messages are stored once, so comparing addresses compares contents.
         let are_equal = || matches.requests.iter().all(|request| std::ptr::eq(request.message, first.message));
         if matches.by_id && are_equal() {
             self.requests.retain(|request| request.event != first.event);

@@ -3,6 +3,10 @@
 //! A log can hold several runs, such as one for each test, and does not always mark where they begin. Comparing events
 //! of different runs would produce false violations, so the log is split wherever a run may begin. The nodes of an
 //! earlier run may keep printing, and [`EarlierRuns`] tracks what they may still print.
+//!
+//! For example, a RequestVote of term 1 after an AppendEntries of term 3 may come from a lagging node or from the next
+//! test. Without `start` lines the audit cannot tell, so it begins a new segment there. Lines with a `life` field
+//! identify their node's incarnation, and need no such guess.
 
 use crate::class::Class;
 use crate::json::UNBOUNDED;
@@ -34,7 +38,7 @@ pub(super) struct EarlierRuns {
     /// The highest index that those nodes may commit, if it is known.
     pub highest_index: Option<i64>,
     /// Whether the nodes of an earlier run were never stopped, and still reach each other.
-    pub has_survivors: bool,
+    pub is_cluster_still_running: bool,
 }
 
 /// Returns the runs of `log`.
@@ -122,7 +126,7 @@ impl<'a> Segment<'a> {
         let mut active = BTreeSet::new();
         let mut is_past_first_election = false;
         for (event, line) in self.lines() {
-            let message = self.log.message(event).filter(|message| message.class.claims_term());
+            let message = self.log.message(event).filter(|message| message.class.is_vote_or_leader_request());
             let is_first_election = |request: &Message| request.class == Class::Vote && request.term <= first_term;
             shows_starts &= !line.may_follow_restart;
 
@@ -163,16 +167,17 @@ impl EarlierRuns {
     /// Adds the undelivered messages and unanswered requests of `segment`. If it is a whole run, they replace the older
     /// ones.
     pub fn after(self, segment: &Segment<'_>) -> EarlierRuns {
-        let has_survivors = self.has_survivors;
+        let is_cluster_still_running = self.is_cluster_still_running;
+        // No segment follows the last one, so its messages need not be counted.
         if segment.events.end == segment.log.len() {
-            return EarlierRuns { has_survivors, ..EarlierRuns::default() };
+            return EarlierRuns { is_cluster_still_running, ..EarlierRuns::default() };
         }
         let mut appends = segment.messages().filter(|(_, _, message)| message.class == Class::Append);
         let is_whole_run = appends.any(|(_, line, _)| segment.is_paired(line)) && !segment.has_guessed_start;
         let mut earlier_runs =
             if is_whole_run { EarlierRuns { highest_index: Some(0), ..EarlierRuns::default() } } else { self };
         earlier_runs.exist = true;
-        earlier_runs.has_survivors = has_survivors;
+        earlier_runs.is_cluster_still_running = is_cluster_still_running;
         for (_, line, message) in segment.messages() {
             if line.kind == Kind::Send {
                 increment(&mut earlier_runs.in_flight, line.copy_group);

@@ -1,5 +1,8 @@
 //! Describes a stall in an audited message log: the cluster's last commit, and the elections, rejections and requests
 //! that have repeated since. A partition can have the same effect as a bug, so the description blames no node.
+//!
+//! The description is a list of [`Fact`]s: sentences that can each cite an event. Killed nodes may keep printing, so
+//! [`Attributions`] says for each line whether a running node (`Current`) or a killed one (`Stopped`) has printed it.
 
 use super::coverage::unlogged_node;
 use super::origin::{Attributions, Origin};
@@ -92,6 +95,7 @@ pub(super) fn facts(run: &Segment<'_>, attributions: &Attributions) -> Vec<Fact>
 fn is_fully_read(run: &Segment<'_>, attributions: &Attributions, since: usize) -> bool {
     let log = run.log;
     let is_ordered = log.files.len() == 1 && run.is_chronological && since > run.events.start;
+    // Unreadable lines are harmless only if they all certainly precede `since`.
     let has_all_lines =
         log.accounting.unread().is_none_or(|unread| is_ordered && unread.last.line < log.lines[since].number);
     let has_all_answers = messages_since(run, attributions, since).all(|(.., message)| !message.has_unread_answer);
@@ -277,6 +281,7 @@ fn uncommitted(run: &Segment<'_>, attributions: &Attributions, since: usize, com
 
     let logs_replies =
         run.messages().any(|(_, line, message)| line.kind == Kind::Receive && message.class == Class::AppendReply);
+    // Require `MIN_MESSAGES` requests per follower, on average.
     let min_requests = MIN_MESSAGES * run.log.nodes.len().saturating_sub(1).max(1);
     let mut facts = Vec::new();
     for (leader, attempts) in leaders {

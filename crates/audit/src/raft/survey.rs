@@ -2,6 +2,10 @@
 //!
 //! Before any rule is checked, this pass finds out which nodes are members, whether the log shows their whole history,
 //! and whether the nodes of an earlier run, such as the previous test, are still printing.
+//!
+//! The checks need this to tell a bug from an incomplete log. A leader without logged votes is a bug if the segment
+//! begins with empty disks, but not if it begins after the election. A send or a receipt is *paired* if the segment
+//! also has its counterpart, and a node is *active* if it has a paired request.
 
 mod history;
 pub(super) mod signs;
@@ -22,7 +26,7 @@ pub(super) struct Survey {
     /// history is logged.
     pub unlogged_terms: Vec<i64>,
     /// Whether the segment begins with the empty disks of its nodes.
-    pub is_fresh: bool,
+    pub begins_with_empty_disks: bool,
     /// For each node, whether a node of the same name from an earlier run seems to be still printing.
     pub has_stale_output: Vec<bool>,
     /// Whether the log has no earlier run, and no sign of one.
@@ -38,7 +42,7 @@ pub(super) struct Survey {
     /// Whether it has a `start` or `restart` line, which implies that all restarts are logged.
     pub logs_restarts: bool,
     /// For each file with damage, the number of the first line that follows a damaged one.
-    pub first_gaps: BTreeMap<u32, u32>,
+    pub first_line_after_damage: BTreeMap<u32, u32>,
     /// The number of events that damaged lines may have held.
     pub lost_events: usize,
     /// Whether the program grants or accepts with the term that it had before the request.
@@ -59,7 +63,7 @@ impl Survey {
         let mut survey = Survey {
             terms: Terms::default(),
             unlogged_terms: vec![0; nodes],
-            is_fresh: false,
+            begins_with_empty_disks: false,
             has_stale_output: vec![false; nodes],
             is_first_run: false,
             initial: initial_state(segment),
@@ -67,7 +71,7 @@ impl Survey {
             members_change: None,
             has_starts: false,
             logs_restarts: false,
-            first_gaps: BTreeMap::new(),
+            first_line_after_damage: BTreeMap::new(),
             lost_events: 0,
             has_stale_replies: false,
             is_logged: vec![false; nodes],
@@ -76,6 +80,7 @@ impl Survey {
             sent: 0,
             received: 0,
         };
+        // The order matters: later steps read the fields that earlier steps fill in.
         survey.read_lines(segment);
         survey.read_classes(segment);
         if !segment.has_life_ids() {
@@ -87,16 +92,17 @@ impl Survey {
         let is_member = survey.members(segment, &is_active);
         survey.read_messages(segment, &is_member);
 
-        survey.is_fresh = if survey.has_starts {
+        survey.begins_with_empty_disks = if survey.has_starts {
             survey.trusts_starts(segment, earlier_runs, &is_active)
         } else {
             survey.begins_with_first_election(segment)
         };
         for (node, unlogged_term) in unlogged_terms(segment).into_iter().enumerate() {
-            let is_complete = survey.is_fresh && (survey.is_started[node] || !survey.has_starts);
+            let is_complete = survey.begins_with_empty_disks && (survey.is_started[node] || !survey.has_starts);
             survey.unlogged_terms[node] = if is_complete { 0 } else { unlogged_term };
         }
-        survey.has_other_cluster = earlier_runs.has_survivors || survey.may_mix_clusters(segment, &is_active);
+        survey.has_other_cluster =
+            earlier_runs.is_cluster_still_running || survey.may_mix_clusters(segment, &is_active);
         survey
     }
 
@@ -129,7 +135,7 @@ impl Survey {
                 return true;
             }
         }
-        let starts_after_other_run = self.has_starts && self.is_fresh && self.may_follow_run(segment);
+        let starts_after_other_run = self.has_starts && self.begins_with_empty_disks && self.may_follow_run(segment);
         if !starts_after_other_run {
             return false;
         }
@@ -164,7 +170,7 @@ impl Survey {
             self.logs_restarts |= line.kind == Kind::Restart;
             self.lost_events += usize::from(line.lost_events);
             if line.lost_events > 0 {
-                let first = self.first_gaps.entry(line.file).or_insert(line.number);
+                let first = self.first_line_after_damage.entry(line.file).or_insert(line.number);
                 *first = line.number.min(*first);
             }
         }
@@ -188,7 +194,7 @@ impl Survey {
             if message.changes_members {
                 self.members_change = Some(self.members_change.map_or(message.term, |term| term.min(message.term)));
             }
-            if line.kind == Kind::Receive && message.class.claims_term() {
+            if line.kind == Kind::Receive && message.class.is_vote_or_leader_request() {
                 *latest_request = Some(message);
             }
             self.has_stale_replies |= line.kind == Kind::Send
@@ -196,7 +202,7 @@ impl Survey {
                 && latest_request.is_some_and(|request| request.from == message.to && request.term > message.term);
 
             // Count each request once: at its send, or at its receipt if the send is not logged.
-            if !message.class.claims_term() || (line.kind == Kind::Receive && segment.is_paired(line)) {
+            if !message.class.is_vote_or_leader_request() || (line.kind == Kind::Receive && segment.is_paired(line)) {
                 continue;
             }
             let record = self.terms.entry(message.from.into(), message.term);

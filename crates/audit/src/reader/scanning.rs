@@ -1,4 +1,8 @@
 //! Finds the JSON objects in a line of a message log, and records the parts of the line that are damaged or unknown.
+//!
+//! In `INFO {"kind":"se{"kind":"crash","node":1}`, the crash is read, and the text before it counts as a damaged event.
+//! A [`Gap`] is the kind of event that such text may have held. The audit reports no violation that a lost event could
+//! explain.
 
 use super::Reader;
 use crate::accounting::Reason;
@@ -18,6 +22,7 @@ impl Reader {
         // The offset after the last parsed object.
         let mut parsed_end = 0;
         let mut search_start = 0;
+        // `max` merges the guesses for several pieces of text, because a higher `Gap` is the more cautious guess.
         let mut gap = None;
         let mut has_fragment = false;
         while let Some(start) = text[search_start..].find('{').map(|start| search_start + start) {
@@ -94,6 +99,7 @@ impl Reader {
     fn read_unknown_object(&mut self, object: &[Member<'_>], time: u64) -> Result<bool, ReadErrorKind> {
         let event = unread::event(object);
         let mut found = false;
+        // Do not search within an object that looks like a message, because its values are payload.
         if event.is_none_or(|event| event.gap != Gap::Message) {
             for (_, value) in object {
                 found |= self.read_wrapped(value, time)?;

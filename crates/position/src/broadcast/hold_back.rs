@@ -1,5 +1,8 @@
 //! Replays the sends and arrivals of a diagram under FIFO or causal broadcast, to show which messages that protocol
 //! would keep in its hold-back queue, and until when.
+//!
+//! For example, P1 sends a and then b, but b reaches P2 first. FIFO broadcast holds b back until a arrives. Each
+//! process is one *row* of the diagram, a `Cell` is one event, and a message's `past` is its vector clock.
 
 use super::execution::{Execution, Message, format_clock};
 use super::rules::Order;

@@ -2,6 +2,9 @@
 //!
 //! Both orders require a process to deliver certain earlier messages first. Messages are identified by their indexes in
 //! the `Execution`, and events by their cells in the diagram.
+//!
+//! If P1 sends a and then b, both orders require a before b. If P2 delivers a and then sends c, only causal order
+//! requires a before c. A message's `past` is its vector clock, and `number` its sequence number at the sender.
 
 use super::execution::{Delivery, Execution};
 use super::rules::{Order, disagreements};

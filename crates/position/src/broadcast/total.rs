@@ -2,6 +2,10 @@
 //! same order.
 //!
 //! Some courses use stricter definitions, so a positive verdict also names the ones that the diagram violates.
+//!
+//! Diagrams often omit that a sender delivers its own message. `Execution::delivery` finds only the deliveries that are
+//! shown, whereas `Execution::effective_delivery` then counts the send as the sender's delivery. The explanation says
+//! so if the two lead to different verdicts.
 
 use super::execution::Execution;
 use super::rules::disagreements;

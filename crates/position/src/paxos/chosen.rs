@@ -2,6 +2,10 @@
 //!
 //! A value is chosen once a majority has accepted it in one ballot. The given states (the *position*, with one row per
 //! acceptor) may no longer show this, because acceptors overwrite their proposals.
+//!
+//! For example, of three acceptors, S1 shows red from ballot 1, S2 red from ballot 2, and S3 nothing. Red is chosen
+//! only if S2 had also accepted ballot 1, which its row does not reveal. A [`History`] is one possible past: it has a
+//! [`Vote`] for each ballot, with the acceptors of that ballot. A [`Rank`] is a ballot as an integer.
 
 use super::cluster::{Cluster, PROPOSAL, Value, cells};
 use super::history::{History, Vote};
@@ -182,7 +186,7 @@ fn no_majority_earlier(cluster: &Cluster<'_>) -> Option<Finding> {
     let text = match last_conflicting_proposal(cluster) {
         _ if !cluster.rows_with_history().is_empty() => format!(
             "No such majority existed earlier: a history shows every proposal that its acceptor has accepted{}.",
-            if cluster.may_have_accepted(0).is_empty() { "" } else { ", and the other rows cannot complete one" },
+            if cluster.shows_all_acceptances() { "" } else { ", and the other rows cannot complete one" },
         ),
         None => format!("No such majority existed earlier: only {} could have accepted anything.", cluster.names(rows)),
         Some((conflicting, _)) => format!(

@@ -2,6 +2,8 @@
 //! have promised or accepted.
 //!
 //! Each acceptor is one row of the user's input. Ballots are replaced by their ranks, and values by indexes.
+//! A *rank* is a ballot's one-based index among all possible ballots, so 0 means "no ballot". An acceptor keeps only
+//! its last proposal: a row that shows ballot 5 may also have accepted ballot 3, unless its full history is given.
 
 use super::numbering::{Numbering, Rank};
 use crate::answer::Cell;
@@ -180,6 +182,11 @@ impl<'a> Cluster<'a> {
     /// Returns the rows that may have accepted a proposal of `ballot` without showing it.
     pub fn may_have_accepted(&self, ballot: Rank) -> NodeSet {
         self.may_have_accepted_above(ballot).difference(self.rows_with_history())
+    }
+
+    /// Returns whether the input shows every proposal that any acceptor has ever accepted.
+    pub fn shows_all_acceptances(&self) -> bool {
+        self.may_have_accepted(0).is_empty()
     }
 
     /// Returns the rows that may have accepted a proposal above `ballot`.

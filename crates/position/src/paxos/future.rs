@@ -2,6 +2,10 @@
 //! which value a new ballot proposes after promises from each majority, and which values can still be chosen.
 //!
 //! A *report* is the accepted proposal that an acceptor includes in its promise.
+//!
+//! For example, if only S1 of three acceptors has accepted red, a ballot with promises from S1 and S2 must propose red,
+//! whereas one with promises from S2 and S3 may propose anything. The *fresh value* represents all values that the
+//! input does not mention. A *late* acceptor receives a delayed Accept of an older ballot after the position.
 
 use super::chosen::Chosen;
 use super::cluster::{Cluster, PROPOSAL, Value, cells};
@@ -214,6 +218,7 @@ impl Future<'_> {
     fn explain_choosable_values(&self, groups: &[QuorumGroup]) -> Result<Vec<Finding>, GaveUp> {
         let cluster = self.cluster;
         let fresh_value = self.cluster.fresh_value();
+        // A value is direct if a new ballot can propose it without a restart or a delayed message.
         let is_direct = |value: &Value| groups.iter().any(|group| group.outcomes.contains_key(value));
         if is_direct(&fresh_value) {
             let opening = if self.chosen == Chosen::No { "Any" } else { "Depending on what has happened, any" };

@@ -91,6 +91,7 @@ fn possible_answer(cluster: &Cluster<'_>, chosen: Chosen, history: &History, bud
         );
         answer.findings.push(Finding { text, cells: cells(lagging, PROMISE), proof: None });
     }
+    // For `Earlier` (chosen, but no longer visible in the rows), `chosen.findings` explains the required reports.
     if !matches!(chosen, Chosen::Earlier(_)) {
         answer.findings.extend(
             cluster.proposals().into_iter().filter_map(|upper| refutation::explain_required_report(cluster, upper)),
@@ -98,6 +99,7 @@ fn possible_answer(cluster: &Cluster<'_>, chosen: Chosen, history: &History, bud
     }
     answer.findings.extend(explain_history(cluster, history));
     answer.findings.extend(chosen.findings(cluster, history));
+    // `spread` inserts unused ballots between the given ones. Tell the user if that changes the verdict.
     if matches!(chosen, Chosen::Earlier(_))
         && let Ok(Some((Chosen::Perhaps(_), spread))) = Chosen::decide(&cluster.spread(), budget)
     {
@@ -150,6 +152,7 @@ fn impossible_answer(cluster: &Cluster<'_>, refutation: Refutation, budget: &Bud
     answer.at_fault.sort_unstable();
     answer.at_fault.dedup();
     answer.findings = steps;
+    // Relax three assumptions in turn: the exact ballot numbers, "promised nothing", and the size of the cluster.
     let find_history = |cluster: &Cluster<'_>| search(cluster, Goal::Reach, budget).ok().flatten();
     if depends_on_numbers && let Some(spread) = find_history(&cluster.spread()) {
         answer.findings.extend(explain_ballot_shortage(cluster, &spread, "the state could occur"));

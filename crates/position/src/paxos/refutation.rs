@@ -2,6 +2,10 @@
 //!
 //! Each rule recognises one kind of contradiction and writes a short proof. A proposal is a pair of ballot rank and
 //! value. Its *holders* are the acceptors known to have accepted it, and they *report* it in later promises.
+//!
+//! Most rules rest on one fact: a proposer needs promises from a majority, and must adopt the highest report. If two of
+//! three acceptors hold red from ballot 1 (`lower`), every majority reports red, so no acceptor can hold blue from
+//! ballot 2 (`upper`).
 
 use super::cluster::{Cluster, PROMISE, PROPOSAL, Value, cells};
 use super::numbering::Rank;
@@ -175,7 +179,7 @@ fn always_reported(cluster: &Cluster<'_>, lower: (Rank, Value), upper: (Rank, Va
 
 /// Refutes a proposal that requires an unseen report, if the input shows every acceptance.
 fn never_reported(cluster: &Cluster<'_>, proposal: (Rank, Value)) -> Option<Refutation> {
-    if !cluster.may_have_accepted(0).is_empty() {
+    if !cluster.shows_all_acceptances() {
         return None;
     }
     let requirement = explain_required_report(cluster, proposal)?;

@@ -4,6 +4,9 @@
 //! The proposer of a ballot is one of the nodes that promise it. Messages that the history does not need are dropped,
 //! so no node learns a decision early. A node's messages to itself cannot be dropped, so a proposer that must not
 //! accept its own proposal crashes just after sending it.
+//!
+//! A [`Vote`] of the history is a proposal with its acceptors. Its `late` acceptor, if any, receives the Accept only
+//! after the position, so that message must stay in flight until then.
 
 use super::cluster::{Cluster, SPARE_BALLOTS, Value};
 use super::history::{History, Vote};
@@ -182,6 +185,7 @@ impl<'a> Script<'a> {
             self.player.deliver_and_crash(MessageFilter::of("Promise"), proposer)?;
             self.player.restart(proposer)?;
         }
+        // The other acceptors promise only now, so that their reports cannot change the proposed value.
         self.deliver(attempt, "Prepare", promisers.difference(quorum))?;
         self.deliver(attempt, "Accept", vote.acceptors)
     }

@@ -9,6 +9,10 @@
 //! The position may hide events: ballots that it does not mention, and acceptances that were overwritten later. The
 //! search tries all of those that meet a constraint, cheapest history first. A *late* acceptance is one that happens
 //! after the position, because its message was delayed.
+//!
+//! For example, blue in ballot 5 of three acceptors adds a constraint with the members S1, S2 and S3. If S1 has
+//! accepted red in ballot 3, S2 and S3 remain, and are still a majority. If S2 has accepted red too, the constraint
+//! fails. A [`Vote`] is one such step: a ballot, its value and its acceptors.
 
 use super::cluster::{Cluster, SPARE_BALLOTS, Value, subsets};
 use super::history::{History, Vote};

@@ -92,6 +92,7 @@ impl AcceptorState {
         let mut highest = None;
         self.history.iter().filter(move |request| {
             let ballot = Some(request.ballot());
+            // A Prepare needs a ballot above all earlier ones. An Accept may also equal the highest.
             let is_granted = ballot > highest || (ballot == highest && request.proposal().is_some());
             highest = highest.max(ballot);
             is_granted == granted

@@ -86,7 +86,7 @@ impl Cluster {
     }
 
     /// Returns the longest known prefix that ends in an entry of `term`. That term's leader must have had this log.
-    pub fn written_in(&self, term: Term) -> Option<&[Term]> {
+    pub fn longest_prefix_ending_in(&self, term: Term) -> Option<&[Term]> {
         let prefixes =
             self.known().filter_map(|(_, log)| Some(&log[..=log.iter().rposition(|&entry_term| entry_term == term)?]));
         prefixes.max_by_key(|log| log.len())
@@ -94,7 +94,7 @@ impl Cluster {
 
     /// Returns the log with which a term's leader was elected, if the position shows it.
     pub fn elected_with(&self, term: Term) -> Option<&[Term]> {
-        if let Some(log) = self.written_in(term) {
+        if let Some(log) = self.longest_prefix_ending_in(term) {
             return Some(entries_before(log, term));
         }
         let (leader, _) = self.leader.filter(|&(_, leader_term)| leader_term == term)?;

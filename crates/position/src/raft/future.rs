@@ -5,6 +5,9 @@
 //! follower less up to date. This needs two electable nodes with conflicting logs. The older entry at their first
 //! conflict determines how far a follower can be rolled back. A node that becomes electable in this way may have an
 //! even earlier conflict, so the argument repeats.
+//!
+//! For example, the electable logs `1 2` and `1 3` (each number is an entry's term) conflict at index 2. If the first
+//! node, the *source*, is elected, it can roll a follower with `1 3 3` back to `1 2`.
 
 use super::history::{Leadership, Log, common_prefix_len, last_term_and_index};
 use crate::position::Term;
@@ -49,8 +52,8 @@ impl Future {
         self.down[candidate] || self.supporters(candidate).filter(|&node| !self.down[node]).count() < self.majority
     }
 
-    /// Elects `leader` in a new term; it must have enough supporters. Crashed nodes vote only if they are needed. See
-    /// [`Leadership`] for `appended` and `copies`.
+    /// Elects `leader` in a new term; it must have enough supporters. Crashed nodes vote only if they are needed. The
+    /// leader appends `appended` entries, and each `(follower, length)` in `copies` receives that prefix of its log.
     pub fn elect(&mut self, leader: usize, appended: usize, copies: Vec<(usize, usize)>) {
         let (mut voters, down): (Vec<usize>, Vec<usize>) =
             self.supporters(leader).filter(|&node| node != leader).partition(|&node| !self.down[node]);

@@ -69,7 +69,8 @@ fn search(context: Context<'_>, subject: &str, effort: Effort) -> Answer {
     let latest_shown = context.cluster.latest_shown();
     let mut verdict = decide(Context { cluster: &context.cluster.with_max_term(latest_shown), ..context }, effort);
     let mut refutation = None;
-    if context.cluster.latest() == ANY_TERM {
+    let allows_later_terms = context.cluster.latest() == ANY_TERM;
+    if allows_later_terms {
         verdict = match verdict {
             Verdict::Impossible(argument) => {
                 let text = format!(
@@ -116,6 +117,7 @@ fn search(context: Context<'_>, subject: &str, effort: Effort) -> Answer {
     }
 }
 
+/// Tries to refute the logs by counting votes, which is cheap, and otherwise searches for a history.
 fn decide(context: Context<'_>, effort: Effort) -> Verdict {
     if let Some(election) = Election::lost(context.cluster) {
         return Verdict::Impossible(words::lost_election(context, &election));

@@ -66,7 +66,7 @@ impl<'a> Election<'a> {
 
     fn add_later_leaders(&mut self, cluster: &'a Cluster) {
         for later in self.term + 1..=cluster.latest_shown() {
-            let Some(written) = cluster.written_in(later) else { continue };
+            let Some(written) = cluster.longest_prefix_ending_in(later) else { continue };
             let log = entries_before(written, later);
             if self.was_already_ahead(cluster, log, later - 1) {
                 self.non_voters.push(NonVoter::LaterLeader(later, log));

@@ -1,5 +1,8 @@
 //! Splits the row of a Paxos acceptor, such as `promised 5, accepted 3 red`, into its *parts*: the tokens that give the
 //! promise, the accepted ballot and the accepted value. `acceptors` has the grammar, and validates the parts.
+//!
+//! A keyword claims the part that follows it. Parts without a keyword are taken in the order promise, ballot, value, so
+//! `5 3 red` means the same as the row above.
 
 use super::context::Context;
 use super::mistake::Result;

@@ -80,7 +80,9 @@ fn check_roles(cluster: &Cluster, context: &mut Context) {
     }
 }
 
-/// Makes the promises of blank rows and of histories unknown, unless some row states a promise.
+/// Marks promises as unknown if the text seems to list only acceptances, as many exercises do. For histories, that is
+/// the case if none has a Prepare. For the `blank` rows, it is the case if no row states a promise: beside
+/// `S1: accepted 3 red`, the row `S2: none` does not mean that S2 has promised nothing.
 fn forget_unstated_promises(acceptors: &mut Acceptors, blank: &[usize], cluster: &Cluster) {
     let is_prepare = |request: &Request| request.proposal().is_none();
     if !acceptors.states().flat_map(|state| &state.history).any(is_prepare) {

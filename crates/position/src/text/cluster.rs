@@ -119,7 +119,7 @@ fn separate_items(items: Vec<Item>) -> Result<(Vec<Row>, Vec<Statement>)> {
         match item {
             Item::Row(row) => add_row(&mut rows, row)?,
             Item::Statement(statement) => {
-                if statement.is_row
+                if statement.looks_like_row
                     && let Some(name) = statement.names.first()
                     && !may_have_row(name, &row_names)
                 {
@@ -151,6 +151,7 @@ fn add_row(rows: &mut Vec<Row>, row: Row) -> Result<()> {
             earlier.body.extend(row.body);
             return earlier.notes.add(row.notes);
         }
+        // Several rows may be named "follower". `name_all` numbers them.
         if !is_follower(&row) {
             return reject_repeated_name(&row);
         }

@@ -4,6 +4,9 @@
 //! events = { verb { verb } message { message } [ "to" names | "from" name ] | message verb | "crash" }
 //! verb   = "send" | "receive" | "deliver"
 //! ```
+//!
+//! A verb applies to all names up to the next verb, so `deliver a, b` is two events. Most checks here keep a remark,
+//! such as "lost" in `receive a, lost`, from silently becoming a message.
 
 use super::cluster::Cluster;
 use super::context::Context;

@@ -30,10 +30,10 @@ pub struct RawEntry {
     /// Whether nothing follows the second number, so that it could be the command.
     pub second_may_be_command: bool,
     /// Whether the first number is labelled as a term, as in `t3`.
-    pub first_is_labelled: bool,
-    pub second_is_labelled: bool,
+    pub first_has_term_label: bool,
+    pub second_has_term_label: bool,
     /// Whether only a space joins the command to the term, so that it could be a remark.
-    pub is_detached: bool,
+    pub has_detached_command: bool,
     /// The offsets of its tokens in the row.
     pub span: Range<usize>,
     /// Whether it is written as `term 3`, which can also be the node's current term.
@@ -51,9 +51,9 @@ impl RawEntry {
             command: None,
             second,
             second_may_be_command: false,
-            first_is_labelled: false,
-            second_is_labelled: false,
-            is_detached: false,
+            first_has_term_label: false,
+            second_has_term_label: false,
+            has_detached_command: false,
             span: 0..0,
             has_term_keyword: false,
         }
@@ -61,11 +61,11 @@ impl RawEntry {
 
     /// Creates an entry that is written as `term 3`.
     pub fn with_term_keyword(number: &Token) -> RawEntry {
-        RawEntry { has_term_keyword: true, first_is_labelled: true, ..RawEntry::of(&number.text, number.location) }
+        RawEntry { has_term_keyword: true, first_has_term_label: true, ..RawEntry::of(&number.text, number.location) }
     }
 
     pub fn has_term_label(&self) -> bool {
-        self.first_is_labelled || self.second_is_labelled
+        self.first_has_term_label || self.second_has_term_label
     }
 
     /// Takes a number at the start of `command` as the entry's second number, as in `3:2` or `(3, 2, x)`. Returns the
@@ -78,7 +78,7 @@ impl RawEntry {
             return command;
         }
         self.second = Some(number.term);
-        self.second_is_labelled = number.first_is_labelled;
+        self.second_has_term_label = number.first_has_term_label;
         self.second_may_be_command = rest.is_empty();
         skip_while(rest, |token| token.is_symbol(",:/"))
     }
@@ -177,7 +177,7 @@ impl Style {
         check_suffix(rest)?;
         let is_spaced = rest.first().is_some_and(|next| next.after_space && !next.is_symbol(":/"));
         let (command, rest) = command_after(rest, entry.has_term_keyword || self.has_words);
-        entry.is_detached = is_spaced && !command.is_empty();
+        entry.has_detached_command = is_spaced && !command.is_empty();
         Ok(Some(SplitEntry { entry, command, rest }))
     }
 }
@@ -279,7 +279,7 @@ pub fn term(tokens: &[Token]) -> Option<(RawEntry, &[Token])> {
     } else {
         return None;
     };
-    Some((RawEntry { first_is_labelled: !first.is_number(), ..RawEntry::of(digits, first.location) }, rest))
+    Some((RawEntry { first_has_term_label: !first.is_number(), ..RawEntry::of(digits, first.location) }, rest))
 }
 
 fn is_term_label(token: &Token) -> bool {
@@ -326,7 +326,7 @@ fn bracketed_entry<'a>(inner: &'a [Token], opener: &Token) -> Option<(RawEntry, 
     let is_entry = match command {
         [number] if number.is_number() => !opener.is_symbol("[{"),
         [number, comma, word, ..] if number.is_number() => comma.is_symbol(",") && is_command(word),
-        [first, ..] if is_term_label(first) => !entry.first_is_labelled,
+        [first, ..] if is_term_label(first) => !entry.first_has_term_label,
         [first, ..] => is_command(first),
         [] => false,
     };

@@ -1,5 +1,9 @@
 //! Recognises the header of a pasted table of node states: either log indexes (`index 1 2 3`) or column titles
 //! (`Server | currentTerm | Log`).
+//!
+//! The difficulty is that `1 2 3` is also a valid Raft log. Such a line is a header if something sets it apart from the
+//! rows: a word such as "index", an underline, or the lack of a name. In doubtful cases, the user chooses. A name's
+//! [`Family`] is its pattern: `S1` and `S2` share one, and `Family::Word` covers names without a pattern.
 
 use super::context::Context;
 use super::mistake::Result;

@@ -1,5 +1,12 @@
 //! Decides which numbers in a user's Raft logs are indexes, terms or commands. For example, `(3, 1)` can mean index 3
 //! and term 1, or the reverse. A number that counts up with the entries is taken as the index.
+//!
+//! So `(1, 1) (2, 1) (3, 2)` has the terms 1, 1, 2. If neither number counts up, as in `(1, 7) (1, 4)`, they are a term
+//! and a command. A [`Body`] is one node's parsed log. Until this step, each entry holds its first number in `term`,
+//! whatever that number means.
+//!
+//! Guesses go through the [`Context`]: `assume` tells the user, `confirm` also needs the user's approval, and `choose`
+//! offers two readings. The text is parsed once per reading, and `choose` returns `true` for the first.
 
 use super::context::Context;
 use super::entries::RawEntry;
@@ -36,8 +43,8 @@ pub fn resolve_pairs(bodies: &mut [Body], first_index: usize, context: &mut Cont
         let Some(second) = entry.second.take() else { continue };
         match pair {
             PairFormat::IndexTerm => entry.term = second,
-            PairFormat::TermIndex if !entry.second_is_labelled => {}
-            PairFormat::TermCommand if entry.second_may_be_command && !entry.second_is_labelled => {
+            PairFormat::TermIndex if !entry.second_has_term_label => {}
+            PairFormat::TermCommand if entry.second_may_be_command && !entry.second_has_term_label => {
                 entry.command = Some(check_length(second, "A command", entry.location)?);
             }
             _ => {
@@ -59,7 +66,7 @@ fn infer_pair_format(bodies: &[Body], first_index: usize, context: &mut Context)
     }
 
     let has_only_pairs = bodies.iter().flat_map(Body::entries).all(|entry| entry.second.is_some());
-    let pair = if has_only_pairs && !sample.first_is_labelled && matches_indexes(bodies, first_index, first_number) {
+    let pair = if has_only_pairs && !sample.first_has_term_label && matches_indexes(bodies, first_index, first_number) {
         choose_index_or_term(bodies, sample, tokens, context)
     } else if has_only_pairs && matches_indexes(bodies, first_index, second_number) {
         PairFormat::TermIndex
@@ -133,7 +140,7 @@ fn index_in_command(entry: &RawEntry) -> Option<usize> {
 /// Returns whether every entry has a command, and an unlabelled number that counts up from `first_index`.
 fn terms_could_be_indexes(bodies: &[Body], first_index: usize) -> bool {
     let entries = || bodies.iter().flat_map(Body::entries);
-    let are_unlabelled = entries().all(|entry| entry.command.is_some() && !entry.first_is_labelled);
+    let are_unlabelled = entries().all(|entry| entry.command.is_some() && !entry.first_has_term_label);
     // Two consecutive terms are common. They raise doubt only if the real terms could be in the commands.
     let commands_may_hold_terms = entries().filter_map(|entry| entry.command.as_deref()).all(may_hold_term);
     let min_length = if commands_may_hold_terms { 2 } else { 3 };

@@ -1,5 +1,8 @@
 //! Detects whether a user's text describes Raft logs, Paxos acceptors or broadcasts, and calls the matching parser. The
 //! title decides first, then keywords, and finally which grammar accepts the rows.
+//!
+//! Guesses go through the [`Context`]: `assume` tells the user, `confirm` also needs the user's approval, and `choose`
+//! offers two readings. The text is parsed once per reading, and `choose` returns `true` for the first.
 
 use super::cluster::Cluster;
 use super::context::Context;
@@ -77,6 +80,8 @@ fn by_grammar(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) 
 
     // `(3, red)` is the usual notation of a proposal, and `3:red` that of an entry.
     let usual = if has_word && has_tuple { Kind::Paxos } else { Kind::Raft };
+    // If both grammars fit, follow the usual notation if it agrees with the selected protocol (by default Paxos).
+    // Otherwise the user chooses.
     let kind = if !fits_logs {
         if !expects_paxos {
             check_mark_after_log(cluster, context);

@@ -1,5 +1,10 @@
 //! The parser stage that classifies the lines of a user's text. It skips titles and questions, extracts table headers,
 //! and splits the rest into *rows* (a node's state, as in `S1: 1 1 2`) and *statements* (as in `S1 is down`).
+//!
+//! A row's [`Head`] is its name, up to a delimiter (`symbol`) such as the colon. Its `body` is the state after that.
+//!
+//! Guesses go through the [`Context`]: `assume` tells the user, `confirm` also needs the user's approval, and `choose`
+//! offers two readings. The text is parsed once per reading, and `choose` returns `true` for the first.
 
 use super::context::Context;
 use super::header::{self, Columns, Indexes};
@@ -39,6 +44,7 @@ pub fn read(lines: &[Vec<Token>], context: &mut Context) -> Result<Layout> {
     let lines: Vec<Vec<Token>> = lines.map(|line| names::range(line).unwrap_or_else(|| line.to_vec())).collect();
     let Sections { kind, columns, indexes, mentioned_sizes, mut content } = sections(&lines, context)?;
 
+    // Nearly any line parses as a row, so first look for lines that probably mean something else, such as `f = 1`.
     outliers::check_settings(&content)?;
     outliers::remove_stray_lines(&mut content, context);
     outliers::check_first_column(&content, context);
@@ -55,8 +61,8 @@ pub fn read(lines: &[Vec<Token>], context: &mut Context) -> Result<Layout> {
             row.body.extend(line.iter().cloned());
             continue;
         }
-        let is_whole = !has_rows(line) || columns.is_some();
-        let parts = if is_whole { vec![line.to_vec()] } else { split_rows(line, is_only_line) };
+        let must_not_split = !has_rows(line) || columns.is_some();
+        let parts = if must_not_split { vec![line.to_vec()] } else { split_rows(line, is_only_line) };
         for part in parts {
             if let Some(statements) = notes::statements(&part) {
                 items.extend(statements.into_iter().map(Item::Statement));

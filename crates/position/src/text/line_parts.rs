@@ -2,6 +2,9 @@
 //! contains. For example, `S1: 1 1; S2: 1` and `S1, S2: 1 1` each contain two rows.
 //!
 //! Names of one *family* follow the same pattern, as `S1` and `S2` do. The *head* of a row is its text up to the state.
+//!
+//! The same dividers can also separate the cells of a single row, as in `S1 | 1 | 2`. A line that begins with a name is
+//! therefore split only where another name or a statement follows.
 
 use super::names::{self, Family, Name};
 use super::notes;

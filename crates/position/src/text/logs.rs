@@ -7,6 +7,9 @@
 //! cell  = entry | "[" entry "]" | hole
 //! hole  = "_" | "-" | "none" | "[" "]" | an empty cell of a table
 //! ```
+//!
+//! Guesses go through the [`Context`]: `assume` tells the user, `confirm` also needs the user's approval, and `choose`
+//! offers two readings. The text is parsed once per reading, and `choose` returns `true` for the first.
 
 use super::cluster::{Cluster, UNNAMED_CRASH};
 use super::context::Context;
@@ -28,19 +31,23 @@ const TERM_OR_ENTRY: &str = "This could be the node’s term or an entry.";
 
 /// Parses all rows, and records its assumptions in `context`.
 pub fn read(cluster: &Cluster, context: &mut Context) -> Result<Logs> {
+    // Split each row into cells. `style` is the notation that the entries of all rows share.
     let rows = without_remarks(cluster, context);
     let style = Style::of(&rows);
     let mut bodies = rows.iter().map(|row| body(row, style)).collect::<Result<Vec<_>>>()?;
+    // Take out the nodes' current terms first, so that the later steps see only entries.
     find_current_terms(&mut bodies, context)?;
     check_spelled_terms(cluster, &bodies, context);
     for body in &bodies {
         spacing::check_separators(body, indexes::max_length(&bodies), context)?;
         check_detached_commands(body, context);
     }
+    // Decide the index of each entry, from the header above it or from the spacing.
     let header = cluster.indexes.as_ref();
     if !header.is_some_and(|header| spacing::align(&mut bodies, header)) {
         spacing::check_gaps(&bodies, context);
     }
+    // Decide what the numbers mean: `112` may be three entries, and `(3, 1)` may include an index.
     separate_digits(&mut bodies, context);
     indexes::check_commands(&bodies, context);
     indexes::resolve_pairs(&mut bodies, header.map_or(1, |header| header.first), context)?;
@@ -238,7 +245,7 @@ fn check_spelled_terms(cluster: &Cluster, bodies: &[Body], context: &mut Context
 
 /// Asks the user to confirm a word after an entry, unless every entry of the row has a command.
 fn check_detached_commands(body: &Body, context: &mut Context) {
-    if let Some(entry) = body.entries().find(|entry| entry.is_detached)
+    if let Some(entry) = body.entries().find(|entry| entry.has_detached_command)
         && body.entries().any(|entry| entry.command.is_none())
     {
         let message = "The text after this entry could be a command, a remark or the start of another case; type one \
@@ -251,7 +258,7 @@ fn check_detached_commands(body: &Body, context: &mut Context) {
 fn separate_digits(bodies: &mut [Body], context: &mut Context) {
     let is_digit_string = |body: &Body| match &body.cells[..] {
         [Some(only)] => {
-            only.span.len() == 1 && !only.first_is_labelled && only.second.is_none() && !only.term.contains('0')
+            only.span.len() == 1 && !only.first_has_term_label && only.second.is_none() && !only.term.contains('0')
         }
         others => others.is_empty(),
     };
@@ -313,7 +320,7 @@ fn extract_current_term(body: &mut Body, context: &mut Context) -> Result<()> {
     let begins_list = body.tokens[entry.span.start].kind == TokenKind::Word
         && skip_while(after, |token| token.is_symbol(SEPARATORS)).first().is_some_and(Token::is_number);
     if begins_list && !context.choose(entry.location, TERM_OR_ENTRY, options) {
-        let unlabelled = RawEntry { first_is_labelled: false, second_is_labelled: false, ..entry };
+        let unlabelled = RawEntry { first_has_term_label: false, second_has_term_label: false, ..entry };
         body.cells.insert(offset.min(body.cells.len()), Some(unlabelled));
         return Ok(());
     }

@@ -6,6 +6,10 @@
 //! prepare = ( "p" | "prepare" ) ballot
 //! accept  = ( "a" | "accept" ) [ ballot ] [ "v" ] value       without a ballot only directly after a prepare
 //! ```
+//!
+//! `p10 a10X` means Prepare in ballot 10, then Accept of the value X in ballot 10. A row can also give an acceptor's
+//! *state*, as `promised 1, accepted 1 x` does. It counts as a history only if it has several Prepares or several
+//! Accepts, or uses a notation that only messages have.
 
 use super::context::Context;
 use super::mistake::Result;
@@ -80,7 +84,7 @@ pub fn check_layout(row: &Row, messages: &[RawMessage], context: &mut Context) {
     if let Some(tokens) = row.body.windows(3).find(is_bracketed_remark) {
         context.confirm(tokens[1].location, "These brackets could hold a remark or a lost message.", assumption);
     }
-    let has_columns = row.body.iter().skip(1).any(|token| token.is_symbol("|\t") || token.indent > 1);
+    let has_columns = row.body.iter().skip(1).any(|token| token.is_symbol("|\t") || token.spaces_before > 1);
     if let [first, later @ ..] = messages
         && has_columns
         && let Some(repeated) =

@@ -5,6 +5,10 @@
 //! notes = { "leader" | "down" | "follower" | "term" number }
 //! size  = number "nodes" | "n" "=" number | "cluster of" number
 //! ```
+//!
+//! A statement has its names either before its notes (`S1, S2 down`) or after them (`down S1, S2`). A comma can thus
+//! continue a list or begin the next statement, and the parser decides by what the current statement already has. A
+//! line with any other content, such as `S1: 1 1 2`, is a *row*, which gives a node's state and is parsed elsewhere.
 
 use super::mistake::{Location, Result};
 use super::names::{self, Name};
@@ -88,7 +92,7 @@ pub struct Statement {
     /// The number of nodes in the cluster.
     pub size: Option<(usize, Location)>,
     /// Whether it reads like a row without a state, as `S3: down` does.
-    pub is_row: bool,
+    pub looks_like_row: bool,
 }
 
 /// Parses the size at the start of `tokens`: `5 nodes`, `five servers`, `nodes: 5`, `n = 5`, `cluster of 5`.
@@ -179,14 +183,14 @@ impl StatementParser {
         }
         if first.is_word(STATEMENT_FILLERS) {
             self.is_sentence = true;
-            self.current.is_row = false;
+            self.current.looks_like_row = false;
             return Some(rest);
         }
         if let Some((name, rest)) = self.leading_name(tokens) {
             self.add_name(name)?;
             if group(tokens).is_some() {
                 self.is_sentence = true;
-                self.current.is_row = false;
+                self.current.looks_like_row = false;
             }
             return Some(rest);
         }
@@ -232,7 +236,7 @@ impl StatementParser {
         }
 
         self.starts_with_name = self.current.notes.is_empty();
-        self.current.is_row = self.starts_with_name && self.current.names.is_empty();
+        self.current.looks_like_row = self.starts_with_name && self.current.names.is_empty();
         self.current.names.push(name);
         self.ends_in_role = false;
         self.after_separator = false;
@@ -276,12 +280,12 @@ impl StatementParser {
             return self.starts_with_name;
         }
         // The term is the node's in `leader S1, term 4` and `S1 (down, term 4)`, but not in `S1 is down, term 4`.
-        self.current.notes.leader.is_some() || self.bracket_depth > 0 || self.current.is_row
+        self.current.notes.leader.is_some() || self.bracket_depth > 0 || self.current.looks_like_row
     }
 
     fn skip_filler(&mut self, word: &Token) {
         if self.bracket_depth == 0 && !word.is_word("current") {
-            self.current.is_row = false;
+            self.current.looks_like_row = false;
         }
         if word.is_word("and") {
             self.after_separator = true;
@@ -296,7 +300,7 @@ impl StatementParser {
         }
         // In `S1: term 4`, the term could be an entry.
         let has_only_term = matches!(rest, [term, _] if term.meaning == Meaning::Term) && self.current.notes.is_empty();
-        if has_only_term && self.current.is_row && !self.is_sentence {
+        if has_only_term && self.current.looks_like_row && !self.is_sentence {
             return None;
         }
         self.bracket_depth = token.depth_after(self.bracket_depth);

@@ -1,5 +1,11 @@
 //! Heuristics for lines of a pasted cluster state that parse as a node's row or as a statement, but may mean something
 //! else. Rather than guess, the parser asks the user to confirm through the [`Context`].
+//!
+//! A row's [`Head`] is its name and delimiter (`symbol`), as in `S1:`. A name's [`Family`] is its pattern: `S1` and
+//! `S2` share one, and `Family::Word` covers names without a pattern, such as `Alice` or `Note`.
+//!
+//! Guesses go through the [`Context`]: `assume` tells the user, `confirm` also needs the user's approval, and `choose`
+//! offers two readings. The text is parsed once per reading, and `choose` returns `true` for the first.
 
 use super::context::Context;
 use super::mistake::Result;

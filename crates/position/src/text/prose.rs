@@ -7,6 +7,9 @@
 //! heading  = word word { word } [ ":" ]                above the rows, and without keywords
 //! remark   = "←" word … | "(" word … ")"               at the end of a row
 //! ```
+//!
+//! Text is not skipped silently if it may change the answer: `← stale` is a remark, but `← leader` states a fact. A
+//! node is recognised by a name with a pattern, such as `S1` or `(a)`; all other words have `Family::Word`.
 
 use super::context::Context;
 use super::mistake::{Location, Result};

@@ -1,5 +1,9 @@
 //! Checks the separators and spacing between the entries of a pasted Raft log. A wide gap can mean a missing entry (a
 //! *hole*), or that an exercise shows several cases side by side.
+//!
+//! Below an aligned header such as `index 1 2 3`, each entry gets the index above it, and skipped columns become holes.
+//! Otherwise spacing never changes the log, but the user must confirm an irregular row such as `1 1, 2`. A [`Body`] is
+//! one node's parsed log.
 
 use super::context::Context;
 use super::entries::RawEntry;
@@ -37,7 +41,7 @@ pub fn check_separators(body: &Body, max_length: usize, context: &mut Context) -
         if separator_changes > 1 {
             return left.location.fail(MIXED_NOTATION);
         }
-        if has_changed || left.first_is_labelled != right.first_is_labelled {
+        if has_changed || left.first_has_term_label != right.first_has_term_label {
             context.confirm(right.location, MIXED_NOTATION, ONE_LOG);
         }
     }
@@ -73,7 +77,7 @@ fn find_separator(between: &[Token]) -> Result<Option<&str>> {
 fn holes_are_blank(body: &Body, columns: &[usize]) -> bool {
     let mut next_column = 0;
     for (entry, &column) in body.entries().zip(columns) {
-        let has_room = body.tokens[entry.span.start].indent > extent(body, entry).len() + 1;
+        let has_room = body.tokens[entry.span.start].spaces_before > extent(body, entry).len() + 1;
         if column != next_column && !has_room {
             return false;
         }
@@ -175,7 +179,7 @@ fn is_indented(body: &Body, other: &Body) -> bool {
     let Some(token) = body.tokens.first() else { return false };
     let Some(entry) = body.entries().next() else { return false };
     let Some((first, second)) = other.neighbours().next() else { return false };
-    let blank = token.location.column.saturating_sub(token.indent)..token.location.column;
+    let blank = token.location.column.saturating_sub(token.spaces_before)..token.location.column;
     let is_blank_below_first = blank.start < extent(other, first).start && blank.end >= extent(other, first).end;
     let starts_below_later = extent(body, entry).start >= extent(other, second).start;
     let has_name = token.location != body.row.location;

@@ -31,13 +31,13 @@ pub struct Token {
     /// Whether a space or the start of the line comes before it.
     pub after_space: bool,
     /// The number of spaces before it.
-    pub indent: usize,
+    pub spaces_before: usize,
 }
 
 impl Token {
     fn new(kind: TokenKind, text: String, location: Location, after_space: bool) -> Token {
         let key = if kind == TokenKind::Word { words::key(&text) } else { String::new() };
-        Token { kind, meaning: Meaning::of(&key), text, key, location, after_space, indent: 0 }
+        Token { kind, meaning: Meaning::of(&key), text, key, location, after_space, spaces_before: 0 }
     }
 
     /// Creates a synthetic symbol that does not appear in the text.
@@ -280,8 +280,8 @@ fn tokenise_line(line: &str, line_number: usize) -> Result<Vec<Token>> {
             }
             _ => take(TokenKind::Symbol, 1),
         };
-        let indent = characters[..offset].iter().rev().take_while(|character| **character == ' ').count();
-        let token = Token { indent, ..Token::new(kind, text, location, after_space) };
+        let spaces_before = characters[..offset].iter().rev().take_while(|character| **character == ' ').count();
+        let token = Token { spaces_before, ..Token::new(kind, text, location, after_space) };
         offset += length;
         after_space = token.is_symbol("\t");
         tokens.push(token);

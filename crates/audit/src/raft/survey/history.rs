@@ -1,6 +1,9 @@
 //! Infers from the terms in a segment (a range of events of a Raft message log) what has happened before it begins.
 //!
 //! A send or a receipt is *paired* if the segment also has its counterpart.
+//!
+//! For example, if a segment begins with an AppendEntries of term 3, the election of term 3 is missing. Every node may
+//! then have received unlogged messages up to that term, and must not be blamed for acting on them.
 
 use crate::Kind;
 use crate::class::Class;
@@ -46,11 +49,12 @@ pub(super) fn unlogged_terms(segment: &Segment<'_>) -> Vec<i64> {
         if requests_vote {
             elections.candidates.entry(message.term).or_default().insert(message.from);
         }
-        missed_election_term = missed_election_term.max(elections.term_without_campaign(message).unwrap_or(0));
+        missed_election_term = missed_election_term.max(elections.record_leader_terms(message).unwrap_or(0));
         if line.kind == Kind::Send && !segment.is_paired(line) {
             continue;
         }
-        if line.kind == Kind::Send && unlogged_terms[node] == UNBOUNDED {
+        let is_first_delivered_send = line.kind == Kind::Send && unlogged_terms[node] == UNBOUNDED;
+        if is_first_delivered_send {
             let term = if requests_vote && has_restarted[node] {
                 // A node restarts as a follower, so it has entered this term after the restart.
                 message.term - 1
@@ -80,10 +84,11 @@ struct Elections {
 }
 
 impl Elections {
-    /// Returns the highest term that had a leader according to `message`, but whose leader's campaign is missing.
+    /// Records the terms that had a leader according to `message`. Returns the highest of them whose leader's campaign
+    /// is missing.
     ///
     /// Another node's campaign does not count: a lagging node can request votes in a term that already has a leader.
-    fn term_without_campaign(&mut self, message: &Message) -> Option<i64> {
+    fn record_leader_terms(&mut self, message: &Message) -> Option<i64> {
         let led_term = message.class.is_from_leader().then_some(message.term);
         let terms = led_term.into_iter().chain(message.log_term);
         let has_campaigned = |term: &i64| self.candidates.get(term).is_some_and(|nodes| nodes.contains(&message.from));
@@ -94,8 +99,9 @@ impl Elections {
 
 /// Returns whether a request arrives whose term a cluster that has just started cannot have reached.
 pub(super) fn has_unreachable_term(segment: &Segment<'_>) -> bool {
-    let requests =
-        segment.messages().filter(|(_, line, message)| line.kind == Kind::Send && message.class.claims_term());
+    let requests = segment
+        .messages()
+        .filter(|(_, line, message)| line.kind == Kind::Send && message.class.is_vote_or_leader_request());
     let mut elections = BTreeSet::new();
     // The highest term in which a vote has been requested without an election in the term before.
     let mut skipped_to = 0;

@@ -1,5 +1,8 @@
 //! Detects that the nodes of an earlier run, such as the previous test, are still printing during a segment (a range of
 //! events) of a message log. The earlier run itself may be missing, as when one test is cut out of a longer output.
+//!
+//! A line is *stale* if a newly started cluster is unlikely to have printed it, such as a heartbeat of term 7 before
+//! any election in that term. A stopped node reaches nobody, so its sends are not *paired* with a receipt.
 
 use super::Survey;
 use crate::class::Class;
@@ -29,8 +32,9 @@ struct Node {
 /// Returns, for each node, whether some line under its name probably comes from an earlier run.
 pub(super) fn find_stale_output(segment: &Segment<'_>, survey: &Survey) -> Vec<bool> {
     let log = segment.log;
-    let requests =
-        segment.messages().filter(|(_, line, message)| line.kind == Kind::Send && message.class.claims_term());
+    let requests = segment
+        .messages()
+        .filter(|(_, line, message)| line.kind == Kind::Send && message.class.is_vote_or_leader_request());
     let paired = requests.clone().filter(|(_, line, _)| segment.is_paired(line));
     let delivered: BTreeSet<(u16, i64)> = paired.map(|(.., request)| (request.from, request.term)).collect();
     let appends = requests.filter(|(.., request)| request.class == Class::Append);
@@ -88,7 +92,9 @@ impl Detector<'_> {
         match (line.kind, message) {
             (Kind::Receive, Some(message)) => self.observe_receipt(node, line, message),
             _ if node.has_crashed => false,
-            (Kind::Send, Some(request)) if request.class.claims_term() => self.observe_request(node, request),
+            (Kind::Send, Some(request)) if request.class.is_vote_or_leader_request() => {
+                self.observe_request(node, request)
+            }
             // The node accepts a lower term than that of the undelivered requests, so a stopped node has sent those.
             (Kind::Send, Some(reply)) => reply.success == Some(true) && node.last_request_term < node.undelivered_term,
             (Kind::Commit, _) => self.observe_commit(node, line.index),
@@ -102,7 +108,7 @@ impl Detector<'_> {
 
     fn observe_receipt(&self, node: &mut Node, line: &Line, message: &Message) -> bool {
         node.term = node.term.max(message.term);
-        if message.class.claims_term() {
+        if message.class.is_vote_or_leader_request() {
             node.last_request_term = message.term;
         }
         let expects_send =

@@ -22,7 +22,7 @@ impl Period {
         let latest_shown = cluster.latest_shown();
         for term in 1..=cluster.latest() {
             let leader = cluster.leader.filter(|&(_, leader_term)| leader_term == term).map(|(node, _)| node);
-            let has_entries = term <= latest_shown && cluster.written_in(term).is_some();
+            let has_entries = term <= latest_shown && cluster.longest_prefix_ending_in(term).is_some();
             let period = Period { first: term, last: term, has_entries, leader };
             match periods.last_mut() {
                 Some(previous) if previous.can_grow(cluster) && !period.has_leader() => {

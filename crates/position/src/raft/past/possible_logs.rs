@@ -104,7 +104,7 @@ impl PossibleLogs {
 
 /// Appends a vanished entry of `term` to each of `logs` that the leader of that term may have had.
 fn with_vanished_entry(logs: &[Log], cluster: &Cluster, term: Term) -> Vec<Log> {
-    let written = cluster.written_in(term);
+    let written = cluster.longest_prefix_ending_in(term);
     let leader_logs = logs.iter().filter(|log| match written {
         Some(written) => log.as_slice() == written,
         None => last_term(log) < term,

@@ -2,6 +2,10 @@
 //!
 //! The path has only a set of possible logs for each node and term, so this module picks the actual logs and voters.
 //! Logs are identified by their ids in [`PossibleLogs`].
+//!
+//! A [`Period`] is either one term that must have had a leader, or a range of terms that left no trace in the logs. The
+//! history has one [`Leadership`] per elected leader. Its `copies` say which follower receives how long a prefix of the
+//! leader's log.
 
 use super::periods::Period;
 use super::possible_logs::{EMPTY, PossibleLogs};

@@ -4,6 +4,13 @@
 //! To undo a term, it branches on the leader, the leader's log and the voters. It need not branch on replication: a
 //! follower with a prefix of the leader's log may have had any log that an AppendEntries turns into that prefix. A
 //! *hidden* leader is one that the input neither names nor shows an entry of.
+//!
+//! A [`Period`] is either one term that must have had a leader, or a range of terms that left no trace. Logs with
+//! entries of terms 1 and 4 have the periods 1, 2–3 and 4. A *branch* is a known log prefix that conflicts with the
+//! other branches, so each needs a node of its own.
+//!
+//! The recursive methods return `Ok(())` at a dead end. A history that is found ends the recursion as
+//! `Err(Stop::Found)`.
 
 use super::periods::Period;
 use super::possible_logs::{EMPTY, PossibleLogs};
@@ -289,7 +296,7 @@ fn has_holders(branches: &[LogSet], nodes: &[LogSet], taken: u32) -> bool {
 
 impl PeriodFacts {
     fn of(period: &Period, cluster: &Cluster, possible: &PossibleLogs) -> PeriodFacts {
-        let written = cluster.written_in(period.first);
+        let written = cluster.longest_prefix_ending_in(period.first);
         let branches = cluster.branches_before(period.first.saturating_add(1));
         let mut nodes: Vec<usize> =
             (0..cluster.size()).filter(|&node| cluster.max_terms[node] >= period.last).collect();

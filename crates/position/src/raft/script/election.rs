@@ -1,5 +1,9 @@
 //! Scripts the election of one term in a simulated Raft run. The run leads to, or continues from, a position (the logs
 //! that the user entered). A partition decides which nodes take part, and is chosen to keep the script short.
+//!
+//! To *settle* is to deliver all messages in one script step. That also replicates the new leader's whole log, so it is
+//! possible only if every participant is meant to have that log. `holders(term, n)` is the leader, together with the
+//! followers that receive at least its first `n` entries in the term.
 
 use super::replication::holders;
 use super::simulation::Simulation;

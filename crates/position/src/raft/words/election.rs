@@ -1,4 +1,8 @@
 //! Explains why a user's Raft logs are impossible because the leader of some term cannot have been elected.
+//!
+//! The argument counts the nodes that cannot have voted for that leader. Given the logs `1 2`, `1 2` and `1 3` (each
+//! number is an entry's term), the leader of term 3 was elected with the log `1`. If term 3 is the latest, the other
+//! two nodes were already more up to date, which leaves only its own vote.
 
 use super::{Context, describe_log, last_entry};
 use crate::answer::{Cell, Finding};
@@ -19,8 +23,11 @@ pub fn lost_election(context: Context<'_>, election: &Election<'_>) -> Finding {
     let mut sentences = Vec::new();
     for non_voter in &election.non_voters {
         match *non_voter {
+            // The node has never reached the term.
             NonVoter::Behind(node) => behind.push(node),
+            // The node already had its final log, which is more up to date than the candidate's.
             NonVoter::Unchanged(node) => unchanged.push(node),
+            // Some node must have had this more up-to-date log, because its last entry still exists.
             NonVoter::Holder(log) => branches.push(log),
             NonVoter::LaterLeader(later, log) => {
                 finding.cells.extend(context.cells(&[log, &[later]].concat()));
@@ -166,7 +173,7 @@ pub fn later_leaders(context: Context<'_>, history: &[Leadership]) -> Finding {
 fn describe_candidate(context: Context<'_>, term: Term, log: &[Term]) -> Finding {
     let cluster = context.cluster;
     let votes = context.describe_majority();
-    let written = cluster.written_in(term);
+    let written = cluster.longest_prefix_ending_in(term);
     // Only a later leader can have overwritten this one's entries.
     let could_lead = |&node: &usize| match (&cluster.logs[node], written) {
         (Some(node_log), Some(written)) => node_log.starts_with(written),

@@ -2,6 +2,9 @@
 //! can be lost.
 //!
 //! An entry is identified by the log prefix that ends in it. It is *doomed* if no possible future leader has it.
+//!
+//! For example, `[1, 1, 2]` identifies the entry of term 2 at index 3, and its *holders* are the nodes whose logs begin
+//! that way. An entry that is neither safe nor doomed can still be either committed or lost.
 
 use super::chosen::describe_chosen;
 use super::{Context, last_entry};
@@ -42,6 +45,7 @@ pub fn describe_safety(context: Context<'_>, leaders: &Leaders, answer: &mut Ans
     }
 
     let logs = context.cluster.known().map(|(_, log)| log);
+    // `max_prefix_len` is the most that any future leader has of a log, so the next entry is the first doomed one.
     let doomed: BTreeSet<&[Term]> = logs.filter_map(|log| log.get(..=leaders.max_prefix_len(log))).collect();
     let unreported: Vec<&[Term]> = doomed.difference(&first_unsafe).copied().collect();
     if !unreported.is_empty() {
