@@ -1,10 +1,19 @@
-//! Evaluates a [`Condition`], such as the goal of a challenge, against a simulated run.
+//! Evaluates a [`Condition`], such as the goal of a challenge, against a [`World`]: a simulated run after some events.
 //!
-//! Most conditions look only at the current state. A *temporal* condition (`never`, `always`, `once`, `finally`, or one
-//! with a `for_ms` duration) looks at every state within a time window, so it must be evaluated after each event.
+//! Most conditions test only the current state, as in "n1 is the leader". Three kinds involve time:
 //!
-//! Some conditions need a bounded search, and are unknown if that search gives up. Neither an unknown condition nor its
-//! negation holds, so a compound condition holds only if its unknown parts cannot change the result.
+//! | Example | Variant | What the evaluation remembers |
+//! |---|---|---|
+//! | There is never a leader from 1 s to 2 s. | `Over` | Whether the operand was true or false in that *window*. |
+//! | There is no leader for 500 ms (`for_ms`). | `Lasting` | The longest such interval, a [`Stretch`]. |
+//! | The clock has reached 3 s (`at_ms`). | `Over`, without an operand | Nothing. |
+//!
+//! The first two are *temporal* conditions, and must observe the state after every event. The simulated clock jumps
+//! from one event to the next, so each state counts for the whole time in between.
+//!
+//! A condition such as "red can still be decided" needs a bounded search, and is *unknown* if that search gives up. An
+//! unknown part never helps to meet a goal: it counts as false, or as true under a negation. Thus neither the part nor
+//! its negation holds.
 
 mod describe;
 mod describe_temporal;
@@ -30,8 +39,7 @@ pub fn is_unknown(condition: &Condition, world: &World) -> bool {
     !holds(condition, world) && !holds(&Condition::Not(Box::new(condition.clone())), world)
 }
 
-/// Returns the number of events after which `condition` has held without a break up to `world`. `None` if it does not
-/// hold there.
+/// Returns the event count at which `condition` last became true, or `None` if it is false in `world`.
 pub fn since(condition: &Condition, world: &World) -> Option<u32> {
     let mut past = world.try_at_start().ok()?;
     let mut evaluation = Evaluation::before(condition.clone(), &past);
@@ -49,7 +57,8 @@ pub fn since(condition: &Condition, world: &World) -> Option<u32> {
 /// [`Evaluation`] to follow a run in progress.
 pub fn longest_stretch(condition: &Condition, world: &World) -> Option<Stretch> {
     let mut evaluation = Evaluation::before(condition.to_lasting(), world);
-    evaluation.holds(world);
+    evaluation.observe(world);
+    // `to_lasting` made the root a temporal condition, so the root owns the first window.
     evaluation.windows[0].stretches.longest
 }
 
@@ -67,16 +76,17 @@ pub fn run_until(condition: Condition, world: &mut World) -> bool {
 /// Evaluates a condition incrementally as a run advances.
 pub struct Evaluation {
     condition: Condition,
-    /// The state of each temporal subcondition, in source order.
-    windows: Vec<Window>,
+    /// The history of each temporal subcondition. Every evaluation visits them in source order, so the nth one visited
+    /// owns the nth element.
+    windows: Vec<WindowHistory>,
     crashes: CrashCounter,
     /// The time of each `at_ms` nested in a temporal condition, in µs and in ascending order.
-    split_times: Vec<u64>,
+    nested_at_ms_times: Vec<u64>,
 }
 
 /// What a temporal condition has observed so far.
 #[derive(Clone, Copy, Default)]
-struct Window {
+struct WindowHistory {
     /// The time of the previous evaluation, in µs, and whether the inner condition held then.
     last: Option<(u64, bool)>,
     /// Whether the inner condition was true at some time in the window.
@@ -89,7 +99,7 @@ struct Window {
     stretches: Stretches,
 }
 
-impl Window {
+impl WindowHistory {
     fn record(&mut self, held: bool) {
         self.ever_held |= held;
         self.ever_failed |= !held;
@@ -105,41 +115,51 @@ struct CrashCounter {
 }
 
 impl Evaluation {
-    /// Creates an evaluation that has seen the run up to the moment before `world`.
+    /// Creates an evaluation whose next call of [`Evaluation::holds`] should be for `world`. If the condition depends
+    /// on history, replays the run to observe all earlier states.
     pub fn before(condition: Condition, world: &World) -> Evaluation {
-        let looks_back = condition.looks_back();
-        let split_times = nested_times(&condition);
+        let needs_history = condition.looks_back();
+        let nested_at_ms_times = find_nested_at_ms_times(&condition);
         let mut evaluation =
-            Evaluation { condition, windows: Vec::new(), crashes: CrashCounter::default(), split_times };
-        if looks_back && let Ok(mut past) = world.try_at_start() {
+            Evaluation { condition, windows: Vec::new(), crashes: CrashCounter::default(), nested_at_ms_times };
+        if needs_history && let Ok(mut past) = world.try_at_start() {
             while past.events() < world.events() {
-                evaluation.holds(&past);
+                evaluation.observe(&past);
                 if !past.step() {
                     break;
                 }
             }
             // A script can advance the clock after the last event. Record the state from the time of that event.
             if past.events() == world.events() && past.now() < world.now() {
-                evaluation.holds(&past);
+                evaluation.observe(&past);
             }
         }
         evaluation
     }
 
-    /// Returns whether the condition holds in `world`. A temporal condition needs a call after each event.
+    /// Adds `world` to the history of the temporal conditions.
+    fn observe(&mut self, world: &World) {
+        self.holds(world);
+    }
+
+    /// Adds `world` to the observed history, and returns whether the condition now holds. A temporal condition needs a
+    /// call after each event.
     pub fn holds(&mut self, world: &World) -> bool {
         let events = &world.trace().events;
         let unscanned = self.crashes.scanned_events..events.len();
         self.crashes.count += unscanned.filter(|index| events[*index].kind == EventKind::Crash).count() as u64;
         self.crashes.scanned_events = events.len();
-        let mut holds_at = |now: u64, is_final: bool| {
+        let mut holds_at = |now: u64, lasts_forever: bool| {
             let mut evaluator =
-                Evaluator { now, is_final, ..Evaluator::new(world, &mut self.windows, self.crashes.count) };
-            evaluator.holds(&self.condition)
+                Evaluator { now, lasts_forever, ..Evaluator::new(world, &mut self.windows, self.crashes.count) };
+            evaluator.evaluate(&self.condition)
         };
-        // A nested `at_ms` can become true between two events, so evaluate the same state again at each such time.
+        // A nested `at_ms` can change between events. With events at 90 ms and 120 ms, `at_ms: 100` splits the state
+        // after the first event in two: evaluate it at 90 ms, and again at 100 ms.
         let mut now = world.now();
-        for at in self.split_times.iter().filter(|at| **at > world.now()).take_while(|at| world.has_reached(**at)) {
+        for at in
+            self.nested_at_ms_times.iter().filter(|at| **at > world.now()).take_while(|at| world.has_reached(**at))
+        {
             holds_at(now, false);
             now = *at;
         }
@@ -148,21 +168,26 @@ impl Evaluation {
 
     /// Returns each part with `for_ms`, and its intervals up to the last call of [`Evaluation::holds`].
     pub fn stretches(&self) -> impl Iterator<Item = (&Condition, Stretches)> {
-        let has_window = |part: &&Condition| {
-            matches!(part, Condition::Over { .. } | Condition::Lasting { .. }) && part.moment().is_none()
-        };
-        let parts = self.condition.parts().into_iter().filter(has_window).zip(&self.windows);
+        let parts = self.condition.parts().into_iter().filter(|part| is_temporal(part)).zip(&self.windows);
         parts
             .filter(|(part, _)| matches!(part, Condition::Lasting { .. }))
             .map(|(part, window)| (part, window.stretches))
     }
 }
 
+/// Returns whether `condition` only tests that the clock has reached some time.
+pub(crate) fn is_at_ms(condition: &Condition) -> bool {
+    condition.moment().is_some()
+}
+
+/// Returns whether `condition` itself, regardless of its operands, needs a [`WindowHistory`].
+fn is_temporal(condition: &Condition) -> bool {
+    matches!(condition, Condition::Over { .. } | Condition::Lasting { .. }) && !is_at_ms(condition)
+}
+
 /// Returns the time of each `at_ms` nested in a temporal condition, in µs and in ascending order.
-fn nested_times(condition: &Condition) -> Vec<u64> {
-    let is_temporal =
-        |part: &&Condition| matches!(part, Condition::Over { .. } | Condition::Lasting { .. }) && part.looks_back();
-    let inner = condition.parts().into_iter().filter(is_temporal).flat_map(Condition::parts);
+fn find_nested_at_ms_times(condition: &Condition) -> Vec<u64> {
+    let inner = condition.parts().into_iter().filter(|part| is_temporal(part)).flat_map(Condition::parts);
     BTreeSet::from_iter(inner.filter_map(Condition::moment)).into_iter().collect()
 }
 
@@ -171,69 +196,71 @@ struct Evaluator<'a> {
     world: &'a World,
     /// The time, µs: that of the last event, or a later one before the next event.
     now: u64,
-    /// Whether nothing changes after this moment.
-    is_final: bool,
+    /// Whether the run has no more events, so that this state also counts for all later times.
+    lasts_forever: bool,
     /// Whether the part that is being evaluated is within a temporal condition.
     inside_temporal: bool,
-    windows: &'a mut Vec<Window>,
+    windows: &'a mut Vec<WindowHistory>,
     /// The number of temporal conditions visited so far, which is also the index of the next one's window.
-    window_count: usize,
+    next_window_index: usize,
     crashes: u64,
-    /// Whether the part that is being evaluated must fail for the whole condition to hold.
+    /// Whether the current part is under an odd number of negations, such as `not` and `never`. This is also the value
+    /// of an unknown part, because it is the value that counts against the whole condition.
     negated: bool,
 }
 
 impl<'a> Evaluator<'a> {
     /// Creates an evaluator for the time of the last event.
-    fn new(world: &'a World, windows: &'a mut Vec<Window>, crashes: u64) -> Self {
+    fn new(world: &'a World, windows: &'a mut Vec<WindowHistory>, crashes: u64) -> Self {
         Evaluator {
             world,
             now: world.now(),
-            is_final: world.is_at_rest(),
+            lasts_forever: world.is_at_rest(),
             inside_temporal: false,
             windows,
-            window_count: 0,
+            next_window_index: 0,
             crashes,
             negated: false,
         }
     }
 
     /// Evaluates the operand of a temporal condition. `negated` says whether the operand is required to be false.
-    fn holds_within(&mut self, part: &Condition, negated: bool) -> bool {
+    fn evaluate_temporal_operand(&mut self, part: &Condition, negated: bool) -> bool {
         let outer = std::mem::replace(&mut self.inside_temporal, true);
-        let held = if negated { self.holds_negated(part) } else { self.holds(part) };
+        let held = if negated { self.evaluate_under_negation(part) } else { self.evaluate(part) };
         self.inside_temporal = outer;
         held
     }
 
-    /// Evaluates a part that must fail for the condition around it to hold.
-    fn holds_negated(&mut self, part: &Condition) -> bool {
+    /// Evaluates `part` with `negated` toggled. The caller inverts the result.
+    fn evaluate_under_negation(&mut self, part: &Condition) -> bool {
         self.negated = !self.negated;
-        let held = self.holds(part);
+        let held = self.evaluate(part);
         self.negated = !self.negated;
         held
     }
 
-    fn holds(&mut self, condition: &Condition) -> bool {
+    /// Returns whether `condition` holds now, and updates the history of each temporal condition in it.
+    fn evaluate(&mut self, condition: &Condition) -> bool {
         let world = self.world;
         match condition {
             // Do not short-circuit: every temporal condition has to observe every state.
-            Condition::All(parts) => parts.iter().filter(|part| !self.holds(part)).count() == 0,
-            Condition::Any(parts) => parts.iter().filter(|part| self.holds(part)).count() > 0,
-            Condition::Not(part) => !self.holds_negated(part),
-            Condition::Over { from_us, .. } if condition.moment().is_some() => self.has_reached(*from_us),
+            Condition::All(parts) => parts.iter().filter(|part| !self.evaluate(part)).count() == 0,
+            Condition::Any(parts) => parts.iter().filter(|part| self.evaluate(part)).count() > 0,
+            Condition::Not(part) => !self.evaluate_under_negation(part),
+            Condition::Over { from_us, .. } if is_at_ms(condition) => self.evaluate_at_ms(*from_us),
             Condition::Lasting { condition, held: required_value, for_us, from_us, to_us, .. } => {
-                let window_index = self.next_window();
-                let counts = self.holds_within(condition, !*required_value) == *required_value;
+                let window_index = self.advance_to_next_window();
+                let has_required_value = self.evaluate_temporal_operand(condition, !*required_value) == *required_value;
                 let stretches = &mut self.windows[window_index].stretches;
-                stretches.record(self.now, counts, *from_us, *to_us);
+                stretches.record(self.now, has_required_value, *from_us, *to_us);
                 let has_lasted = stretches.longest.is_some_and(|longest| longest.length_us() >= *for_us);
-                let will_last = self.is_final && stretches.final_length_us(*from_us, *to_us) >= *for_us;
+                let will_last = self.lasts_forever && stretches.final_length_us(*from_us, *to_us) >= *for_us;
                 has_lasted || will_last
             }
             Condition::Over { time, condition, from_us, to_us } => {
-                let window_index = self.next_window();
-                let held = self.holds_within(condition, *time == Time::Never);
+                let window_index = self.advance_to_next_window();
+                let held = self.evaluate_temporal_operand(condition, *time == Time::Never);
                 self.update_window(window_index, *time, held, *from_us, *to_us)
             }
             Condition::Leader { node, epoch } => self.holds_for_nodes(*node, |node| {
@@ -270,6 +297,8 @@ impl<'a> Evaluator<'a> {
                 diagnosis.as_ref().is_some_and(|found| found.cause == cause)
                     || stall::reported(world, diagnosis).is_some_and(|found| found.cause == cause)
             }
+            // Is any assumption of the protocol broken? The ledger records faults such as a lost disk. Timing bounds
+            // and the limits on Byzantine nodes are tracked separately.
             Condition::Broken(None) => {
                 !world.ledger().is_clean()
                     || !world.timing_breaches().is_empty()
@@ -285,21 +314,23 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Evaluates an `at_ms` condition, which holds from the time `at_us` on.
-    fn has_reached(&self, at_us: u64) -> bool {
+    fn evaluate_at_ms(&self, at_us: u64) -> bool {
         if self.inside_temporal {
             return self.now >= at_us;
         }
-        // If the time falls between this event and the next, both `at_ms` and its negation hold.
+        // With events at 90 ms and 120 ms, the state after the first event exists both before and after 100 ms. It
+        // therefore satisfies `at_ms: 100`, for which `has_reached` looks ahead to the next event, and also its
+        // negation, which uses the time of the last event.
         if self.negated { self.world.now() >= at_us } else { self.world.has_reached(at_us) }
     }
 
     /// Returns the index of the next temporal condition's window, creating the window on the first visit.
-    fn next_window(&mut self) -> usize {
-        self.window_count += 1;
-        if self.windows.len() < self.window_count {
-            self.windows.push(Window::default());
+    fn advance_to_next_window(&mut self) -> usize {
+        self.next_window_index += 1;
+        if self.windows.len() < self.next_window_index {
+            self.windows.push(WindowHistory::default());
         }
-        self.window_count - 1
+        self.next_window_index - 1
     }
 
     /// Records `held`, the current value of the inner condition, and returns whether the temporal condition holds.
@@ -316,17 +347,18 @@ impl<'a> Evaluator<'a> {
 
         let is_in_window = (from..=to.unwrap_or(u64::MAX)).contains(&now);
         // A final state lasts forever, so it also covers a window that has yet to begin.
-        let lasts_into_window = self.is_final && now < from;
+        let lasts_into_window = self.lasts_forever && now < from;
         if is_in_window || lasts_into_window {
             window.record(held);
         }
         window.last = Some((now, held));
-        let complete = self.is_final || now >= to.unwrap_or(from);
+        // Only `once` can succeed early. The others wait for the end of the window, or for its start if it has no end.
+        let is_window_covered = self.lasts_forever || now >= to.unwrap_or(from);
         match time {
-            Time::Never => complete && !window.ever_held,
-            Time::Always => complete && !window.ever_failed,
+            Time::Never => is_window_covered && !window.ever_held,
+            Time::Always => is_window_covered && !window.ever_failed,
             Time::Once => window.ever_held,
-            Time::Finally => complete && window.last_held,
+            Time::Finally => is_window_covered && window.last_held,
         }
     }
 
@@ -337,6 +369,7 @@ impl<'a> Evaluator<'a> {
     /// Returns whether `predicate` holds for the selected nodes. `Which::Every` covers only the nodes that are up.
     fn holds_for_nodes(&self, nodes: Which, predicate: impl Fn(NodeId) -> bool) -> bool {
         match nodes {
+            // `name` is a node ID, or a role such as "the leader".
             Which::One(name) => self.world.node_named(name, NodeState::Up).is_ok_and(predicate),
             Which::Any => self.all_nodes().iter().any(predicate),
             Which::Every => self.world.up().iter().all(predicate),

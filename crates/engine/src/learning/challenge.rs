@@ -3,6 +3,9 @@
 //! In a challenge, a learner takes control of a simulated run and tries to reach a goal by *interventions*, such as
 //! crashing a node or dropping a message. Some goals are impossible, and the learner wins by saying so. A *handout* is
 //! the students' copy of a challenge, without the solution.
+//!
+//! An intervention is also called a *move*, and its kind, such as `crash`, is its *verb*. The scenario plays by itself
+//! until the challenge *opens*, when the learner takes control.
 
 mod read;
 
@@ -153,6 +156,8 @@ impl Challenge {
 
     /// Returns the earliest event at which the learner may intervene. This is 0, unless a time window of the goal
     /// begins when the challenge opens: then the learner may not rewind and change earlier events.
+    ///
+    /// For example, "no leader for 2 s from the opening" must not be won by rewinding to prevent the first election.
     pub fn first_move(&self) -> u32 {
         let opening = self.scenario.opens_at_us.unwrap_or(0);
         let begins_at_opening = |part: &Condition| match part {

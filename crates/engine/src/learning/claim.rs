@@ -151,6 +151,7 @@ fn missing_moves(challenge: &Challenge, request: &CheckRequest) -> Vec<MissingMo
     if can_crash && bounds.crashes == 0 {
         missing.push(MissingMoves { moves: "crashes", field: "crashes", value: json!(1) });
     }
+    // Only a crash-stop protocol needs restarts to be enabled explicitly.
     if can_restart && !scenario.protocol.restarts && !bounds.restarts {
         missing.push(MissingMoves { moves: "restarts", field: "restarts", value: json!(true) });
     }

@@ -91,7 +91,7 @@ impl Submission {
 pub fn read(text: &str) -> (Vec<Submission>, bool) {
     let Ok(table) = Table::parse(text) else { return (Vec::new(), false) };
     let submission = |row: &Row| Submission { name: row.name.clone(), link: row.first_answer() };
-    (table.rows.iter().map(submission).collect(), table.heading_width > 0)
+    (table.rows.iter().map(submission).collect(), table.has_heading_row())
 }
 
 /// Returns the grade of each submission, or a message that says why it could not be graded.

@@ -5,7 +5,7 @@ use super::challenge::{Challenge, Solution, Twin};
 use super::claim::{Claim, ClaimVerdict, INCONCLUSIVE};
 use super::error::ClaimError;
 use crate::comparison::{self, ComparisonError};
-use crate::evaluation::{Evaluation, actual, is_unknown};
+use crate::evaluation::{Evaluation, actual, is_at_ms, is_unknown};
 use crate::session::{Session, describe};
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::NodeId;
@@ -134,7 +134,7 @@ pub fn shortfall(goal: &Condition, world: &World) -> String {
     match goal {
         // This description already states the goal, so it only needs a capital letter and a full stop.
         Condition::Lasting { .. } if !is_unknown(goal, world) => instead[..1].to_uppercase() + &instead[1..] + ".",
-        _ if goal.looks_back() || goal.moment().is_some() => format!("It requires that {wanted}, but {instead}."),
+        _ if goal.looks_back() || is_at_ms(goal) => format!("It requires that {wanted}, but {instead}."),
         _ => format!("It requires that {wanted}. When the run stops at {} ms, {instead}.", world.now() / 1000),
     }
 }
@@ -157,6 +157,8 @@ pub fn try_grade_claim(challenge: &Challenge, threads: usize) -> Result<Grade, C
 }
 
 /// Names a field in which the two scenarios differ. Ignores descriptive text, the opening time, and a later stop time.
+///
+/// These fields do not affect the events, so they are overwritten with the wanted values before comparing.
 fn differing_field(wanted: &Scenario, submitted: &Scenario) -> Option<String> {
     let mut submitted = Scenario {
         title: wanted.title.clone(),
@@ -204,6 +206,7 @@ fn check_indistinguishable(twin: &Twin, world: &World) -> Option<Reason> {
     let node = twin.node;
     let ours = events_observed_by(node, world);
     let theirs = events_observed_by(node, &other);
+    // `aux` distinguishes events of one kind, such as different timers.
     let observation = |(_, event): &(u32, Event)| (event.at, event.kind, event.peer, event.aux);
     let common = ours.iter().zip(&theirs).take_while(|(left, right)| observation(left) == observation(right)).count();
 
@@ -262,7 +265,8 @@ fn longest_stall_us(scenario: &Scenario, protocol: &'static AnyProtocol) -> Resu
     Ok(comparison::standstill(&world))
 }
 
-/// Returns the events that `node` can observe, with their numbers.
+/// Returns the numbered events that `node` can observe: its starts, message arrivals, timeouts (`Fire`), client
+/// requests (`Ask`) and completed disk writes.
 fn events_observed_by(node: NodeId, world: &World) -> Vec<(u32, Event)> {
     let is_observable = |kind| {
         matches!(kind, EventKind::Start | EventKind::Arrive | EventKind::Fire | EventKind::Ask | EventKind::Write)

@@ -81,6 +81,7 @@ fn parse_json(text: &str) -> Result<Value, DocumentError> {
 /// a later version may have fields that this one does not know.
 fn open_versioned<'a>(json: &'a Value, root: &'a Path<'a>) -> Result<Object<'a>, DocumentError> {
     let object = Object::try_raw(json, root)?;
+    // Only a programming exercise has starter code. The workbench reads those files.
     if object.get("starter").is_some() {
         return Err(DocumentError::IsExercise);
     }

@@ -62,6 +62,7 @@ impl Explanation {
         let event = *after.trace().events.get(number as usize).filter(|event| event.runs_handler())?;
         let show = |value: Value| after.values().show(value);
         let arrived = match event.kind {
+            // For an arrival, `data` is the message's ID.
             EventKind::Arrive => world.in_flight().find(|(_, message)| message.id == event.data),
             _ => None,
         };

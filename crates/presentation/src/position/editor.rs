@@ -200,12 +200,15 @@ impl Editor {
     }
 
     /// Handles a key press on the board. `key` is a `KeyboardEvent.key` value. Returns whether the key was handled.
+    ///
+    /// Raft logs are typed like text: "1 1 2" enters three terms, advancing after each. In Paxos, a digit sets the
+    /// ballot of the selected cell, and the selection stays.
     pub fn press(&mut self, key: &str) -> bool {
         let Some(Spot { row, column }) = self.selection else { return false };
         let follows_term = std::mem::take(&mut self.has_typed_term);
         let left = Spot { row, column: column.and_then(|column| column.checked_sub(1)) };
         let right = Spot { row, column: Some(column.map_or(0, |column| column + 1)) };
-        let is_log = self.kind == Kind::Raft;
+        let is_raft = self.kind == Kind::Raft;
         let number = self.selected_number();
         match (key, column) {
             ("ArrowUp", _) => self.select(Some(Spot { row: row.saturating_sub(1), column })),
@@ -223,8 +226,8 @@ impl Editor {
                 }
             }
             ("_", _) => self.edit(&Edit::Hole),
-            ("Backspace" | "Delete", Some(PROMISE_COLUMN)) if !is_log => self.edit(&Edit::Promise(Promised::Nothing)),
-            ("Backspace" | "Delete", _) if !is_log => self.edit(&Edit::Accept(None)),
+            ("Backspace" | "Delete", Some(PROMISE_COLUMN)) if !is_raft => self.edit(&Edit::Promise(Promised::Nothing)),
+            ("Backspace" | "Delete", _) if !is_raft => self.edit(&Edit::Accept(None)),
             ("Backspace", Some(1..)) if self.is_past_log() => {
                 self.select(Some(left));
                 self.edit(&Edit::RemoveEntry);
@@ -233,7 +236,7 @@ impl Editor {
             _ => {
                 let Ok(digit @ 1..=9) = key.parse() else { return false };
                 self.set_number(digit);
-                if is_log && self.edit_error.is_none() {
+                if is_raft && self.edit_error.is_none() {
                     self.select(Some(right));
                     self.has_typed_term = true;
                 }

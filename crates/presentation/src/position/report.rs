@@ -1,5 +1,8 @@
 //! Formats the analysis of a position (a cluster state that the user types) as JSON or plain text, for the command line
 //! and the JavaScript API.
+//!
+//! The solver's [`Answer`] has *findings* (the steps of its argument), *remarks* (one per node) and *details* (further
+//! findings under a title). A cell *at fault* breaks a rule, whereas a cell *at risk* can still be overwritten.
 
 use super::address;
 use super::figure::table::{Row, Table};

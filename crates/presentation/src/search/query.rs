@@ -1,4 +1,10 @@
 //! Runs a search query: matches its words against the vocabulary, ranks the items, and highlights the matches.
+//!
+//! The *vocabulary* maps each word stem to its occurrences in the *items*, such as lessons and glossary terms. A *form*
+//! is a normalised word before stemming, and a *topic* is a word in some item's name or keywords.
+//!
+//! A match scores the weight of its location (name, keywords or text) times its quality (exact, prefix or typo). Items
+//! are sorted by [`Tier`], then by their average score plus bonuses for their kind and name.
 
 use super::item::{Item, Kind, Target, Tier};
 use super::{Index, MAX_TEXT_WEIGHT, Word, tokens, words};

@@ -208,6 +208,7 @@ fn describe_effect(world: &World, traced: &TraceEvent) -> (String, Vec<Command>)
         let verb = if run::problem(world) == Problem::Consensus { "decides" } else { "delivers" };
         return (clause(verb), delivered);
     }
+    // If this event is a client request, end the row with its command.
     if let Some(request) = world.clients().history().last() {
         let (_, invoked_in_event) = request.invoked;
         if invoked_in_event == *number {

@@ -3,6 +3,10 @@
 //! An answer is a link to a recorded run, or the claim that the task is impossible. Other columns can contain links
 //! too: to the task, to the teacher's solution, or in a remark. If the evidence is unclear, the result lists the
 //! candidates as ambiguous, so that the teacher can choose.
+//!
+//! The rule is to start with every column that has answers, and to eliminate those that students probably did not fill
+//! in. Two kinds of evidence count: the heading (its [`Meaning`]), and the cells, since students submit different links
+//! while a teacher repeats one. Of "Link to the task", "Your answer" and "Model solution", only the second remains.
 
 use super::column::{Column, Selection, indices};
 use super::meaning::Meaning;
@@ -13,14 +17,15 @@ const MIN_TEACHER_LINK_ROWS: usize = 3;
 
 /// Returns whether the links of a column look like the teacher's.
 pub fn has_teacher_links(column: &Column) -> bool {
-    column.meaning == Meaning::AnswerKey || (column.has_same_link && column.links >= MIN_TEACHER_LINK_ROWS)
+    column.meaning == Meaning::AnswerKey || (column.has_same_link && column.link_count >= MIN_TEACHER_LINK_ROWS)
 }
 
 /// Selects the answer columns of a table without a heading row. Different rows may use different columns.
 pub fn find_without_heading(columns: &[Column], rows: &[Row]) -> Selection {
-    let mut candidates: Vec<&Column> = columns.iter().filter(|column| column.links + column.claims > 0).collect();
+    let mut candidates: Vec<&Column> =
+        columns.iter().filter(|column| column.link_count + column.claim_count > 0).collect();
     if candidates.is_empty() {
-        candidates.extend(columns.iter().filter(|column| column.urls > 0));
+        candidates.extend(columns.iter().filter(|column| column.other_url_count > 0));
     }
 
     // Ask the teacher only if the teacher's own link could be marked in place of a student's.
@@ -32,7 +37,8 @@ pub fn find_without_heading(columns: &[Column], rows: &[Row]) -> Selection {
 
 /// Selects the answer columns of a table whose heading row covers the first `heading_width` columns.
 pub fn find_with_heading(columns: &[Column], heading_width: usize, rows: &[Row]) -> Selection {
-    let has_answers = |column: &&Column| column.links > 0 || (column.meaning == Meaning::Answer && column.claims > 0);
+    let has_answers =
+        |column: &&Column| column.link_count > 0 || (column.meaning == Meaning::Answer && column.claim_count > 0);
     let mut candidates: Vec<&Column> = columns[..heading_width].iter().filter(has_answers).collect();
     if candidates.is_empty() {
         return Selection::of(find_without_heading(columns, rows).taken);
@@ -40,13 +46,14 @@ pub fn find_with_heading(columns: &[Column], heading_width: usize, rows: &[Row])
 
     // If links appear only under headings such as "Question", perhaps no student has filled in the answer column.
     if candidates.iter().all(|column| column.meaning.is_irrelevant()) {
-        let empty = indices(columns.iter().filter(|column| column.meaning == Meaning::Answer && column.texts == 0));
+        let empty =
+            indices(columns.iter().filter(|column| column.meaning == Meaning::Answer && column.plain_text_count == 0));
         if !empty.is_empty() {
             return Selection::of(empty);
         }
     }
 
-    prefer(&mut candidates, |column| column.meaning != Meaning::AnswerKey);
+    retain_if_any_match(&mut candidates, |column| column.meaning != Meaning::AnswerKey);
     if candidates[0].meaning == Meaning::AnswerKey {
         // Only the answer key has links, and it must not be marked as the students' work.
         let others = columns.iter().filter(|column| matches!(column.meaning, Meaning::Answer | Meaning::AnswerKey));
@@ -68,7 +75,7 @@ fn select_student_columns(mut candidates: Vec<&Column>, columns: &[Column], rows
         candidates.retain(|column| !column.has_comments);
     }
 
-    prefer(&mut candidates, |column| !column.meaning.is_irrelevant());
+    retain_if_any_match(&mut candidates, |column| !column.meaning.is_irrelevant());
     if let [only] = candidates[..]
         && only.meaning == Meaning::Unknown
         && has_teacher_links(only)
@@ -96,13 +103,13 @@ fn is_from_students(column: &Column) -> bool {
 /// Returns whether to offer a column to the teacher when all the links are in comments.
 fn may_have_answers(column: &Column) -> bool {
     if column.has_comments {
-        return column.links > 0;
+        return column.link_count > 0;
     }
     match column.meaning {
         Meaning::Answer => true,
         Meaning::Unknown | Meaning::Unrelated => {
-            let has_free_text = column.texts > 0 && column.labels > 0;
-            !column.has_ids && (has_free_text || column.urls > 0)
+            let has_free_text = column.plain_text_count > 0 && column.label_count > 0;
+            !column.has_ids && (has_free_text || column.other_url_count > 0)
         }
         _ => false,
     }
@@ -117,25 +124,25 @@ fn drop_unlikely(candidates: &mut Vec<&Column>) {
 
     // Drop the teacher's links if a column of students' links has a heading that is at least as good.
     if student_columns.iter().any(|column| has_answer_heading(column)) {
-        prefer(candidates, |column| !has_teacher_links(column));
+        retain_if_any_match(candidates, |column| !has_teacher_links(column));
     } else if !student_columns.is_empty() {
-        prefer(candidates, |column| !has_teacher_links(column) || has_answer_heading(column));
+        retain_if_any_match(candidates, |column| !has_teacher_links(column) || has_answer_heading(column));
     }
 
     // Trust a heading such as "Answer", unless its column repeats one link while another column's links vary.
     let some_links_vary = student_columns.iter().any(|column| !column.has_same_link);
     let is_suspect = |column: &Column| column.has_same_link && some_links_vary;
     if candidates.iter().any(|column| has_answer_heading(column) && !is_suspect(column)) {
-        prefer(candidates, has_answer_heading);
+        retain_if_any_match(candidates, has_answer_heading);
     }
 
     if !student_columns.is_empty() {
-        prefer(candidates, |column| !is_mostly_remarks(column));
+        retain_if_any_match(candidates, |column| !is_mostly_remarks(column));
     }
 
-    // Of two headings such as "Run" and "Run from last week", prefer the shorter one.
+    // Of two headings such as "Run" and "Run from last week", retain_if_any_match the shorter one.
     let extends_another_heading = |column: &Column| original.iter().any(|other| column.extends_heading_of(other));
-    prefer(candidates, |column| has_answer_heading(column) || !extends_another_heading(column));
+    retain_if_any_match(candidates, |column| has_answer_heading(column) || !extends_another_heading(column));
 }
 
 fn has_answer_heading(column: &Column) -> bool {
@@ -143,14 +150,15 @@ fn has_answer_heading(column: &Column) -> bool {
 }
 
 /// Keeps the candidates that pass the test, unless none does.
-fn prefer(candidates: &mut Vec<&Column>, test: impl Fn(&Column) -> bool) {
+fn retain_if_any_match(candidates: &mut Vec<&Column>, test: impl Fn(&Column) -> bool) {
     if candidates.iter().any(|column| test(column)) {
         candidates.retain(|column| test(column));
     }
 }
 
+/// Returns whether a column looks like free text with an occasional link, and is not headed as the answer.
 fn is_mostly_remarks(column: &Column) -> bool {
-    column.meaning != Meaning::Answer && column.texts >= column.links
+    column.meaning != Meaning::Answer && column.plain_text_count >= column.link_count
 }
 
 /// Returns whether the choice between the columns matters: they differ, and some row has links in two of them.

@@ -70,15 +70,15 @@ pub struct Column {
     /// Whether the heading mentions comments or feedback.
     pub has_comments: bool,
     /// The number of cells with a link to a recorded run.
-    pub links: usize,
+    pub link_count: usize,
     /// The number of cells that only claim that the task is impossible.
-    pub claims: usize,
+    pub claim_count: usize,
     /// The number of cells with a URL that encodes no run.
-    pub urls: usize,
+    pub other_url_count: usize,
     /// The number of cells with a letter or a digit, and without an answer.
-    pub texts: usize,
+    pub plain_text_count: usize,
     /// The number of cells with a label: text that can be part of a name or an ID.
-    pub labels: usize,
+    pub label_count: usize,
     /// The number of distinct labels.
     pub distinct_labels: usize,
     /// Whether most labels are numbers, logins or e-mail addresses.
@@ -116,11 +116,13 @@ impl Column {
             has_identity_heading: !heading.contains('@') && words.is_identity(),
             asks_only_for_identity: words.asks_only_for_identity(),
             has_comments: words.mentions_comments(),
-            links,
-            claims: count(&cells, |cell| cell.answers == [Answer::Claim]),
-            urls: count(&cells, |cell| matches!(cell.answers[..], [Answer::Url(_)])),
-            texts: count(&cells, |cell| cell.answers.is_empty() && cell.text.contains(char::is_alphanumeric)),
-            labels: labels.len(),
+            link_count: links,
+            claim_count: count(&cells, |cell| cell.answers == [Answer::Claim]),
+            other_url_count: count(&cells, |cell| matches!(cell.answers[..], [Answer::Url(_)])),
+            plain_text_count: count(&cells, |cell| {
+                cell.answers.is_empty() && cell.text.contains(char::is_alphanumeric)
+            }),
+            label_count: labels.len(),
             distinct_labels,
             has_ids: count(&cells, Cell::looks_like_id) * 2 > labels.len(),
             is_counter,
@@ -130,7 +132,7 @@ impl Column {
 
     /// Returns whether no cell has a word or an answer.
     pub fn is_blank(&self) -> bool {
-        self.texts + self.links + self.claims + self.urls == 0
+        self.plain_text_count + self.link_count + self.claim_count + self.other_url_count == 0
     }
 
     /// Returns whether this heading contains that of `other` and more, as "Student ID of your lab mate" contains

@@ -4,6 +4,9 @@
 //! candidate columns, such as a student number, an e-mail address and a lab partner's number. They are ranked by their
 //! headings, and the links show which kind of ID the class has used. Links never decide between two columns of the same
 //! kind, because a student could submit another person's link.
+//!
+//! For example, if the links record `s123`, "Student number" wins over "E-mail" by its matches, and over "Partner's
+//! number" by its heading alone. A *label* is the text of a cell that could be a name or an ID.
 
 use super::column::{Column, Selection, indices};
 use super::meaning::Meaning;
@@ -75,6 +78,9 @@ struct Preference {
 }
 
 /// Selects the ID column, or lists the candidates as ambiguous.
+///
+/// First discards the columns that describe other people, then picks the best of the rest, and finally checks whether
+/// an equally plausible column would give different marks.
 pub fn find(columns: &[Column], rows: &[Row], fits: Fits<'_>) -> Selection {
     let candidates = candidates(columns, rows, fits);
     let is_outranked = |candidate: &Candidate<'_>| {
@@ -119,8 +125,8 @@ fn candidates<'a>(columns: &'a [Column], rows: &[Row], fits: Fits<'_>) -> Vec<Ca
 
     let has_heading = columns.iter().any(|column| !column.heading.is_empty());
     let is_name = |column: &&Column| {
-        let has_name_heading = column.labels > 0 && column.meaning == Meaning::Name;
-        let is_mostly_words = !column.has_ids && column.labels * 2 > rows.len();
+        let has_name_heading = column.label_count > 0 && column.meaning == Meaning::Name;
+        let is_mostly_words = !column.has_ids && column.label_count * 2 > rows.len();
         has_name_heading || (!has_heading && is_mostly_words)
     };
     let names: Vec<&Column> = columns.iter().filter(is_name).collect();
@@ -135,17 +141,17 @@ fn candidates<'a>(columns: &'a [Column], rows: &[Row], fits: Fits<'_>) -> Vec<Ca
 /// Ranks a column, or returns `None` if it cannot contain student IDs.
 fn rank(column: &Column, students: usize) -> Option<Rank> {
     match column.meaning {
-        _ if column.labels == 0 => None,
+        _ if column.label_count == 0 => None,
         Meaning::AnswerKey => None,
         Meaning::OtherPerson => Some(Rank::Weak),
         _ if column.is_counter => Some(Rank::Weak),
         // A single ID shared by more than two students identifies the form, not a student.
-        Meaning::Id if column.distinct_labels == 1 && column.labels > 2 && students > 2 => None,
+        Meaning::Id if column.distinct_labels == 1 && column.label_count > 2 && students > 2 => None,
         Meaning::Id | Meaning::Email => {
             Some(if column.asks_only_for_identity { Rank::ExactHeading } else { Rank::MentionsId })
         }
         Meaning::Name | Meaning::Group => Some(Rank::Weak),
-        Meaning::Answer if column.links > 0 => Some(Rank::Weak),
+        Meaning::Answer if column.link_count > 0 => Some(Rank::Weak),
         // A column with few distinct values, such as a course number, does not distinguish students.
         _ if column.distinct_labels * 2 <= students && !column.heading.is_empty() => None,
         Meaning::Unrelated => column.has_ids.then_some(Rank::Weak),

@@ -1,6 +1,10 @@
 //! Marks each student's row in a table of homework submissions, and detects which challenge the class worked on.
 //!
 //! An answer is a link that encodes a recorded run, or the *claim* that the challenge is impossible.
+//!
+//! A [`Grade`] says whether one answer solves the challenge. A [`Mark`] adds what the lecturer needs to award points,
+//! such as flags for late work. [`Found`] is a link found in a cell, and its [`Stamp`] records the version of the
+//! challenge.
 
 use super::bounds;
 use super::cell::{Answer, carries_claim};

@@ -7,7 +7,7 @@ use super::meaning::Meaning;
 /// Selects the columns with common headings such as "Name" or "Student ID". If none of them holds a name, as in an
 /// anonymous form, also selects the columns whose heading is a longer question about the name.
 pub fn find_with_heading(columns: &[Column]) -> Vec<usize> {
-    let with_text = || columns.iter().filter(|column| column.labels > 0 && !column.is_counter);
+    let with_text = || columns.iter().filter(|column| column.label_count > 0 && !column.is_counter);
     let has_name = with_text().any(|column| column.has_identity_heading && column.meaning == Meaning::Name);
     let names = indices(
         with_text().filter(|column| column.has_identity_heading || (!has_name && column.meaning == Meaning::Name)),
@@ -20,9 +20,9 @@ pub fn find_with_heading(columns: &[Column]) -> Vec<usize> {
 pub fn find_without_heading(columns: &[Column], answers: &[usize]) -> Vec<usize> {
     // The first of the answer columns with the most links.
     let main_answer =
-        answers.iter().rev().max_by_key(|index| columns[**index].links).map_or(usize::MAX, |index| *index);
+        answers.iter().rev().max_by_key(|index| columns[**index].link_count).map_or(usize::MAX, |index| *index);
 
-    let mut names: Vec<&Column> = columns.iter().filter(|column| column.labels > 0).collect();
+    let mut names: Vec<&Column> = columns.iter().filter(|column| column.label_count > 0).collect();
     let has_name_before_answer = names.iter().any(|column| column.index < main_answer && !column.has_ids);
     if has_name_before_answer {
         names.retain(|column| column.index <= main_answer || column.has_ids);
@@ -38,10 +38,11 @@ pub fn find_without_heading(columns: &[Column], answers: &[usize]) -> Vec<usize>
 /// Selects the columns to use if the regular name columns are empty: any text that may name the student, or else the
 /// form's response counter, or else any text at all.
 pub fn fallback(columns: &[Column]) -> Vec<usize> {
-    let with_text = || columns.iter().filter(|column| column.labels > 0);
+    let with_text = || columns.iter().filter(|column| column.label_count > 0);
     let may_name_student = |column: &&Column| {
         // Text beside a link is a name only if each cell has it.
-        let is_answer = column.meaning == Meaning::Answer && column.labels < column.links + column.texts;
+        let is_answer =
+            column.meaning == Meaning::Answer && column.label_count < column.link_count + column.plain_text_count;
         !column.is_counter && !is_answer && !column.meaning.is_irrelevant()
     };
     let choices = [

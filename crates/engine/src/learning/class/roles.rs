@@ -1,5 +1,8 @@
 //! Assigns the roles of student ID, name and answer to the columns of a table of homework submissions, and fills each
 //! row from those columns. The roles are guessed at first, and the lecturer can override them.
+//!
+//! `file_columns` and `Row::source` hold the whole file. `columns` and `Row::cells` hold the part that is shown beside
+//! the marks.
 
 use super::column::{Column, Role, Selection, indices};
 use super::id_column::{self, Fits};
@@ -108,6 +111,9 @@ impl Table {
     }
 
     /// Guesses the columns that are not chosen, and fills the rows from them.
+    ///
+    /// The order matters: names are located relative to the answers, and IDs are judged by how well they distinguish
+    /// the names.
     pub(super) fn assign_roles(&mut self) {
         if !self.selection(Role::Answer).is_fixed {
             self.selections[Role::Answer as usize] = match self.heading_width {
@@ -143,7 +149,7 @@ impl Table {
     fn fill_answers(&mut self) {
         let answers = self.taken(Role::Answer).to_vec();
         let has_unmarked_links = |column: &&Column| {
-            column.links > 0 && !answers.contains(&column.index) && !answer_column::has_teacher_links(column)
+            column.link_count > 0 && !answers.contains(&column.index) && !answer_column::has_teacher_links(column)
         };
         let unmarked_columns: Vec<(usize, String)> = self
             .file_columns
@@ -152,7 +158,7 @@ impl Table {
             .map(|column| (column.index, column.label(&self.file_columns)))
             .collect();
 
-        let may_shift = self.heading_width > 0 && !self.selection(Role::Answer).is_fixed;
+        let may_shift = self.has_heading_row() && !self.selection(Role::Answer).is_fixed;
         for row in &mut self.rows {
             row.collect_answers(&answers);
 
@@ -190,11 +196,12 @@ impl Table {
 
         self.columns = match kept[..] {
             [] => vec!["Name".to_owned()],
-            [_] if self.heading_width == 0 => vec!["Name".to_owned()],
-            _ if self.heading_width == 0 => kept.iter().map(|column| format!("Column {}", column.index + 1)).collect(),
+            [_] if !self.has_heading_row() => vec!["Name".to_owned()],
+            _ if !self.has_heading_row() => kept.iter().map(|column| format!("Column {}", column.index + 1)).collect(),
             _ => kept.iter().map(|column| column.heading.clone()).collect(),
         };
         self.identifying = kept.iter().map(|column| column.has_identity_heading).collect();
+        let has_heading_row = self.has_heading_row();
         for row in &mut self.rows {
             let text = |column: &&Column| {
                 let cell = row.source.get(column.index)?;
@@ -203,7 +210,7 @@ impl Table {
                 Some(if is_name { cell.label.clone() } else { cell.text.clone() })
             };
             row.cells = kept.iter().map_while(text).collect();
-            if kept.is_empty() || (self.heading_width == 0 && row.cells.iter().all(String::is_empty)) {
+            if kept.is_empty() || (!has_heading_row && row.cells.iter().all(String::is_empty)) {
                 row.cells = vec![row.name.clone()];
             }
         }
@@ -215,8 +222,8 @@ impl Table {
         }
         // An answer column is displayed only if it contains more than answers.
         let is_name_column = self.taken(Role::Name).contains(&column.index);
-        let may_have_names = self.heading_width == 0 && column.labels > 0;
-        column.texts > 0 || is_name_column || may_have_names
+        let may_have_names = !self.has_heading_row() && column.label_count > 0;
+        column.plain_text_count > 0 || is_name_column || may_have_names
     }
 
     /// Builds the text of [`Table::roles_notice`].
@@ -228,7 +235,7 @@ impl Table {
             Selection { taken, .. } if taken.is_empty() => None,
             Selection { taken, .. } => Some(format!("{} for the {}", self.labels(taken, "and"), role.word())),
         };
-        let is_list = self.heading_width == 0 && self.width() <= 2 && self.ambiguous_columns(Role::Answer).is_empty();
+        let is_list = !self.has_heading_row() && self.width() <= 2 && self.ambiguous_columns(Role::Answer).is_empty();
         if is_list {
             return None;
         }

@@ -58,8 +58,10 @@ impl Table {
     pub fn try_read(bytes: &[u8]) -> Result<Table, TableError> {
         let table = Table::try_read_class_list(bytes)?;
         if table.rows.iter().flat_map(|row| row.source.iter()).all(|cell| cell.answers.is_empty()) {
-            let has_answer_text =
-                table.file_columns.iter().any(|column| column.meaning == Meaning::Answer && column.texts > 0);
+            let has_answer_text = table
+                .file_columns
+                .iter()
+                .any(|column| column.meaning == Meaning::Answer && column.plain_text_count > 0);
             return Err(TableError::NoSubmissions { has_answer_text });
         }
         Ok(table)
@@ -120,6 +122,10 @@ impl Table {
         };
         table.assign_roles();
         Ok(table)
+    }
+
+    pub(super) fn has_heading_row(&self) -> bool {
+        self.heading_width > 0
     }
 
     /// Returns the character between two cells of the file.

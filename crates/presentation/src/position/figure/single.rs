@@ -1,5 +1,8 @@
 //! Draws a single position (a cluster state that the user types). As a question it is unannotated. As an answer it has
 //! highlighted cells, and a remark beside each row.
+//!
+//! The solver's [`Answer`] has *findings* (the steps of its argument), *remarks* (one per node) and *details* (further
+//! findings under a title). A cell *at fault* breaks a rule, whereas a cell *at risk* can still be overwritten.
 
 use super::layout::{LARGE, Layout, MEDIUM};
 use super::symbols::{self, Highlight, LEGEND_SYMBOL_SIZE};

@@ -2,6 +2,9 @@
 //!
 //! A personal challenge has many *instances*, which differ in the simulation's random seed, and a student's ID selects
 //! one. Finding usable seeds requires the solution, so the handout lists them.
+//!
+//! There are two phases: find one seed per instance, then assign a seed to each student on the class list, if there is
+//! one. Two students whose IDs select the same instance would get the same run, so the second gets a spare seed.
 
 use super::source::challenges;
 use super::{Assignment, HandoutError, Instances, Source, Student, words};

@@ -23,12 +23,12 @@ impl Activity {
         if self.helped().watching {
             return None;
         }
-        let run = match self {
+        let check = match self {
             Activity::Lesson(progress) => {
                 let Exercise::Tasks { tasks, solution, .. } = progress.exercise() else { return None };
                 let goals = tasks.iter().zip(tasks_done).filter(|(_, done)| !**done).map(|(task, _)| &task.done);
                 let verbs = solution.iter().map(|step| verb(&Action::Step(step.verb.clone())));
-                Run { world, goals: goals.collect(), allowed_actions: verbs.collect(), limits: Limits::default() }
+                GoalCheck { world, goals: goals.collect(), allowed_actions: verbs.collect(), limits: Limits::default() }
             }
             Activity::Challenge(attempt) => {
                 let challenge = &attempt.challenge;
@@ -38,7 +38,7 @@ impl Activity {
                 if let Some(broken) = broken_assumption(challenge, world) {
                     return Some(broken);
                 }
-                Run {
+                GoalCheck {
                     world,
                     goals: vec![&challenge.goal],
                     allowed_actions: challenge.allow.clone(),
@@ -50,9 +50,9 @@ impl Activity {
         // Prefer the author's explanation to a generated one.
         let cause = match listed_by_author {
             Some(dead_end) => dead_end.text.clone(),
-            None => run.why_lost()?,
+            None => check.why_lost()?,
         };
-        let has_unmet_goal = run.goals.iter().any(|goal| !holds(goal, world));
+        let has_unmet_goal = check.goals.iter().any(|goal| !holds(goal, world));
         has_unmet_goal.then_some(cause)
     }
 }
@@ -64,14 +64,14 @@ fn broken_assumption(challenge: &Challenge, world: &World) -> Option<String> {
 }
 
 /// A run, with the learner's remaining goals and the actions available to reach them.
-struct Run<'a> {
+struct GoalCheck<'a> {
     world: &'a World,
     goals: Vec<&'a Condition>,
     allowed_actions: Vec<&'a str>,
     limits: Limits,
 }
 
-impl Run<'_> {
+impl GoalCheck<'_> {
     fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
         NodeId::all(self.world.scenario().nodes.into())
     }
@@ -127,6 +127,9 @@ impl Run<'_> {
     }
 
     /// Returns why `goal` can never hold again, or `None` if it still might.
+    ///
+    /// Only irreversible facts count: a missed deadline, a delivery, or a counter that cannot decrease. For example,
+    /// "n0 decides red" is unreachable once n0 has decided blue.
     fn why_unreachable(&self, goal: &Condition) -> Option<String> {
         match goal {
             Condition::All(parts) => parts.iter().find_map(|part| self.why_unreachable(part)),
@@ -219,6 +222,7 @@ impl Run<'_> {
     /// Returns why `node` can no longer be the leader of `epoch` (a term, ballot or view).
     fn why_cannot_lead(&self, node: NodeId, epoch: u64) -> Option<String> {
         let scenario = self.world.scenario();
+        // The arguments below assume that epochs never decrease, and that each has at most one leader.
         if self.can_lose_state() || scenario.variant != "correct" || self.nodes().all(|id| id != node) {
             return None;
         }

@@ -35,6 +35,7 @@ pub fn read(bytes: &[u8], chosen: &[Vec<String>]) -> Result<Table, InputError> {
 /// Removes Moodle's first column ("Participant 4710", in any language) from the students' names, if the names are just
 /// as distinct without it. In a worksheet with unknown headings, limits the names to the first two columns.
 pub fn shorten_names(table: &mut Table) {
+    // In Moodle's grading worksheet, names precede the grade, so a later name column is a wrong guess.
     if let Some(layout) = Layout::of_table(table)
         && layout.is_complete
         && table.taken(Role::Name).iter().any(|column| *column > layout.grade)

@@ -41,7 +41,8 @@ fn closeness_to_id(entered: &str, listed: &str) -> Option<Closeness> {
     if ids_match(entered_login, listed) { Some(Closeness::Login) } else { None }
 }
 
-/// Returns whether two spellings can be the same ID.
+/// Returns whether two spellings can be the same ID. Unlike [`same_id`], this tolerates the omitted punctuation of a
+/// typed ID: `mali` matches `m.ali`.
 pub fn ids_match(left: &str, right: &str) -> bool {
     compare(left, right).is_some()
 }

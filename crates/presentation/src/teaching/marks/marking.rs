@@ -2,6 +2,9 @@
 //!
 //! Each student submits a link that encodes their work and, for personal homework, their ID. A student can also *claim*
 //! that the challenge is impossible.
+//!
+//! A correct link with an ID other than the submitter's first gets [`Status::OtherId`]. If that ID is a classmate's,
+//! the link was copied and fails. Otherwise the ID may be a typo, so the mark is flagged for the lecturer to decide.
 
 use super::id_matching::{ids_match, is_in_name, same_name};
 use super::marker::{JudgeClaim, Marker};
@@ -37,10 +40,15 @@ impl Marking {
         &self.marks
     }
 
+    /// Returns the index of the row being marked. Rows are marked in order.
+    fn current_row(&self) -> usize {
+        self.marks.len()
+    }
+
     /// Marks the next row. Returns false if all rows have their marks.
     pub fn advance(&mut self, table: &Table, judge_claim: JudgeClaim<'_>) -> bool {
-        let Some(row) = table.rows.get(self.marks.len()) else { return false };
-        let is_submitter = |student: &_| self.roster.rows_of(student).contains(&self.marks.len());
+        let Some(row) = table.rows.get(self.current_row()) else { return false };
+        let is_submitter = |student: &_| self.roster.rows_of(student).contains(&self.current_row());
         let mut mark = class::mark_row(row, &mut |link| {
             let (mut mark, belongs) = self.marker.mark(link, &is_submitter, judge_claim);
             self.reject_if_copied(&mut mark, &table.rows);
@@ -60,7 +68,7 @@ impl Marking {
 
     /// Adds a flag or a note to the current row's mark if the ID in its link is not in the table's ID column.
     fn annotate_id_mismatch(&self, mark: &mut Mark) {
-        let current_row = self.marks.len();
+        let current_row = self.current_row();
         let student = mark.student.as_deref().and_then(|id| Student::try_new(id).ok());
         let is_unknown = student.as_ref().is_some_and(|student| self.roster.rows_of(student).is_empty());
         let has_unmatched_score = is_unknown && mark.other_score.is_some_and(|score| score.right > 0);
@@ -81,7 +89,7 @@ impl Marking {
             return;
         }
         let Some(Ok(student)) = mark.student.as_deref().map(Student::try_new) else { return };
-        let index = self.marks.len();
+        let index = self.current_row();
         // A student who entered their own name has not copied, even if that name is also a classmate's ID.
         if is_in_name(student.id(), &rows[index].name, self.roster.id(index)) {
             return;

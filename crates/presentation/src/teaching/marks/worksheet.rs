@@ -5,6 +5,9 @@
 //! Moodle identifies columns by their headings, skips grades that are empty or above the maximum, and treats any
 //! changed feedback cell as new feedback. This module therefore replaces only the grade cells and preserves every other
 //! byte. A quiz export is patched in the same way, for import into the gradebook.
+//!
+//! A locked grade never changes. An empty cell gets the earned points. An existing grade is replaced only by a better
+//! resubmission, or when regrading. A doubtful answer, such as a late one, makes its row *open*: the lecturer decides.
 
 mod notices;
 mod read;

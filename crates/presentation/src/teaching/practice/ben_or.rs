@@ -1,5 +1,9 @@
 //! Generates practice questions about Ben-Or's randomised consensus: what does a node do when it receives the last of
 //! the n − f messages that it waits for? Each round has two phases, in which nodes exchange reports and then proposals.
+//!
+//! Random runs are searched for a [`Moment`], the state just before a message arrives at node `to`, that matches the
+//! wanted case. Running the real handler on a copy of that node gives the right answer. A deliberately broken *variant*
+//! of the protocol may supply a typical wrong answer.
 
 use super::moment::{Moment, Reaction};
 use super::question::{Cell, Posed, Question, Row, Table, labels};
@@ -68,7 +72,7 @@ fn try_random_run(random: &mut Random, case: Case) -> Option<Posed> {
 /// Builds the question if the arriving message completes a phase in the `wanted` way. `f` nodes may crash.
 fn question_at(moment: &Moment<'_, BenOr>, f: usize, wanted: Case) -> Option<Question> {
     let to = moment.to;
-    let disk = moment.disk()?;
+    let disk = moment.receiver_disk_if_synced()?;
     let (round, mut senders) = moment.awaited_quorum()?;
     let in_report_phase = disk.proposal.is_none();
     let awaited = usize::from(NODES) - f;
@@ -112,7 +116,7 @@ fn question_at(moment: &Moment<'_, BenOr>, f: usize, wanted: Case) -> Option<Que
     };
     let broken_variants = ["majority-of-received", "decide-on-one", "adopt-late"];
     Some(question.with_answers(BenOr::INFO.variants, &broken_variants, |variant| {
-        choice_taken(&moment.react(variant)).into_iter().collect()
+        choice_taken(&moment.handle_arrival(variant)).into_iter().collect()
     }))
 }
 

@@ -2,6 +2,9 @@
 //!
 //! In each epoch, every node contributes a batch of commands, and the nodes vote each batch "in" or "out". The question
 //! is whether the first round of voting ends the epoch, and which batches are then delivered.
+//!
+//! Random runs are searched for a [`Moment`], the state just before a message arrives at node `to`, that matches the
+//! wanted case. Running the real handler on a copy of that node gives the right answer.
 
 use super::moment::Moment;
 use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels};
@@ -75,7 +78,7 @@ fn question_at(moment: &Moment<'_, BenOrLog>, wanted: Case) -> Option<Question> 
     if !is_first_proposal(own_step) || !is_first_proposal(received_step) {
         return None;
     }
-    let reaction = moment.react("correct");
+    let reaction = moment.handle_arrival("correct");
     let delivered: Vec<String> = reaction.delivered.iter().map(|command| moment.text(*command)).collect();
     // Extra broadcasts mean that the node also processed buffered messages, which the question would not show.
     let expected_broadcasts = if delivered.is_empty() { 1 } else { 2 };

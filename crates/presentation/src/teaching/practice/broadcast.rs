@@ -1,5 +1,9 @@
 //! Generates practice questions about FIFO and causal broadcast: a message arrives while others are held back, and the
 //! learner says which of them the node can now deliver.
+//!
+//! Random runs are searched for a [`Moment`], the state just before a message arrives at node `to`, that matches the
+//! wanted case. Running the real handler on a copy of that node gives the right answer. A deliberately broken *variant*
+//! of the protocol may supply a typical wrong answer.
 
 use super::moment::{Moment, nodes};
 use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels};
@@ -116,16 +120,16 @@ fn question_at<R: Order>(moment: &Moment<'_, OrderedBroadcast<R>>, wanted: Case)
         return None;
     };
     let to = moment.to;
-    let known = &moment.disk()?.envelopes;
+    let known = &moment.receiver_disk_if_synced()?.envelopes;
     let is_delivered = |envelope: &&Envelope<_>| moment.world.application(to).knows(envelope.command);
     let (delivered, mut pending): (Vec<_>, Vec<_>) = known.iter().partition(is_delivered);
     if known.iter().any(|envelope| envelope == arriving) || !(1..=MAX_WAITING).contains(&pending.len()) {
         return None;
     }
     pending.push(arriving);
-    let released = moment.react("correct").delivered;
+    let released = moment.handle_arrival("correct").delivered;
     let case = match released.len() {
-        0 if !moment.react(R::BROKEN_VARIANT).delivered.is_empty() => Case::Waits,
+        0 if !moment.handle_arrival(R::BROKEN_VARIANT).delivered.is_empty() => Case::Waits,
         0 => return None,
         1 => Case::Alone,
         count if count == pending.len() => Case::ReleasesAll,
@@ -157,7 +161,7 @@ fn question_at<R: Order>(moment: &Moment<'_, OrderedBroadcast<R>>, wanted: Case)
         ..Question::default()
     };
     let question = question.with_answers(OrderedBroadcast::<R>::INFO.variants, &[R::BROKEN_VARIANT], |variant| {
-        let delivered = moment.react(variant).delivered;
+        let delivered = moment.handle_arrival(variant).delivered;
         indexes_where(&pending, |envelope| delivered.contains(&envelope.command))
     });
     Some(question.with_position(diagram(moment, &delivered, &pending, &released)))

@@ -1,5 +1,9 @@
 //! Generates practice questions about total-order broadcast with Lamport timestamps: a node has two messages in its
 //! queue, and the learner says which of them it delivers when another timestamp arrives.
+//!
+//! Random runs are searched for a [`Moment`], the state just before a message arrives at node `to`, that matches the
+//! wanted case. Running the real handler on a copy of that node gives the right answer. A deliberately broken *variant*
+//! of the protocol may supply a typical wrong answer.
 
 use super::moment::{Moment, Reaction};
 use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels, sorted_unique};
@@ -98,7 +102,7 @@ fn question_at(moment: &Moment<'_, Lamport>, wanted: Case) -> Option<Question> {
     if is_start_of_run || !is_next_on_link(moment, sequence) {
         return None;
     }
-    let reaction = moment.react("correct");
+    let reaction = moment.handle_arrival("correct");
     let case = match reaction.delivered.len() {
         0 => Case::Neither,
         1 => Case::First,
@@ -144,7 +148,7 @@ fn question_at(moment: &Moment<'_, Lamport>, wanted: Case) -> Option<Question> {
         ..Question::default()
     };
     Some(question.with_answers(Lamport::INFO.variants, &[BROKEN_VARIANT], |variant| {
-        let delivered = moment.react(variant).delivered;
+        let delivered = moment.handle_arrival(variant).delivered;
         indexes_where(&outcomes, |outcome| *outcome == delivered)
     }))
 }

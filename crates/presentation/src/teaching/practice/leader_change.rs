@@ -1,5 +1,9 @@
 //! Generates practice questions about leader changes in Multi-Paxos, Zab and Viewstamped Replication: a quorum has
 //! reported its logs, and the learner says which entries the new leader adopts.
+//!
+//! Random runs are searched for a [`Moment`], the state just before a message arrives at node `to`, that matches the
+//! wanted case. Running the real handler on a copy of that node gives the right answer. A deliberately broken *variant*
+//! of the protocol may supply a typical wrong answer.
 
 use super::moment::{MAX_ENTRIES, Moment, log_entries};
 use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels, sorted_unique};
@@ -91,7 +95,7 @@ fn multi_paxos_question(moment: &Moment<'_, MultiPaxos>, wanted: SlotCase) -> Op
     let MultiPaxosMessage::Promise { ballot, .. } = *moment.message else { return None };
     let to = moment.to;
     let before = moment.world.cluster().summary(to)?;
-    let reaction = moment.react("correct");
+    let reaction = moment.handle_arrival("correct");
     let after = reaction.state.summary(&reaction.config);
     if before.leads || !after.leads {
         return None;
@@ -141,7 +145,7 @@ fn multi_paxos_question(moment: &Moment<'_, MultiPaxos>, wanted: SlotCase) -> Op
         ..Question::default()
     };
     Some(question.with_answers(MultiPaxos::INFO.variants, &[], |variant| {
-        let proposed = moment.react(variant).sent.into_iter().find_map(|message| match message {
+        let proposed = moment.handle_arrival(variant).sent.into_iter().find_map(|message| match message {
             MultiPaxosMessage::Accept { slot: sent_slot, command, .. } if sent_slot == slot => {
                 Some(moment.text(command))
             }
@@ -241,7 +245,7 @@ fn complete_log_question<P: Inspect>(
 ) -> Option<Question> {
     let adopted_by = |variant: &str| {
         let commands: Vec<Command> =
-            log_entries(&moment.react(variant).state).iter().map(|entry| entry.command).collect();
+            log_entries(&moment.handle_arrival(variant).state).iter().map(|entry| entry.command).collect();
         indexes_where(reports, |report| report.commands == commands)
     };
     let [winner_index] = adopted_by("correct")[..] else { return None };
@@ -267,11 +271,12 @@ fn complete_log_question<P: Inspect>(
 
 /// Builds the question if the arriving ACK-E completes the quorum of a prospective Zab leader.
 fn zab_question(moment: &Moment<'_, Zab>, shorter_wins: bool) -> Option<Question> {
-    let disk = moment.disk()?;
+    let disk = moment.receiver_disk_if_synced()?;
     let (_, promised) = moment.awaited_quorum()?;
     let is_new_leader =
         |message: &ZabMessage| matches!(message, ZabMessage::Channel { body: Body::NewLeader { .. }, .. });
-    if disk.current_epoch == disk.accepted_epoch || !moment.react("correct").sent.iter().any(is_new_leader) {
+    // The receiver must not have entered the new epoch yet, and this ACK-E must make it announce its history.
+    if disk.current_epoch == disk.accepted_epoch || !moment.handle_arrival("correct").sent.iter().any(is_new_leader) {
         return None;
     }
 
@@ -327,7 +332,7 @@ fn zab_report(moment: &Moment<'_, Zab>, node: NodeId, epoch: u32, history: &Txns
 /// Builds the question if the arriving DOVIEWCHANGE lets the new primary start its view.
 fn vr_question(moment: &Moment<'_, Vr>, shorter_wins: bool) -> Option<Question> {
     let VrMessage::DoViewChange { v: view, .. } = *moment.message else { return None };
-    if !moment.react("correct").sent.iter().any(|message| matches!(message, VrMessage::StartView { .. })) {
+    if !moment.handle_arrival("correct").sent.iter().any(|message| matches!(message, VrMessage::StartView { .. })) {
         return None;
     }
     let received = moment.received(|message| match message {

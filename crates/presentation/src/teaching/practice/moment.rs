@@ -62,7 +62,7 @@ impl<P: Inspect> Moment<'_, P> {
     }
 
     /// Returns the disk of the receiver, unless pending writes make it differ from the receiver's memory.
-    pub fn disk(&self) -> Option<&P::Stable> {
+    pub fn receiver_disk_if_synced(&self) -> Option<&P::Stable> {
         let member = self.member(self.to);
         member.writes.is_empty().then_some(&member.disk)
     }
@@ -103,7 +103,7 @@ impl<P: Inspect> Moment<'_, P> {
     }
 
     /// Runs the handler of `variant` for the arriving message, on a copy of the receiver.
-    pub fn react(&self, variant: &str) -> Reaction<P> {
+    pub fn handle_arrival(&self, variant: &str) -> Reaction<P> {
         self.handle(variant, self.state(self.to), [(self.from, self.message.clone())])
     }
 

@@ -49,7 +49,7 @@ fn single_column_table(heading: &'static str, rows: Vec<Row>) -> Table {
 
 /// Returns whether the receiver accepts the arriving proposal in this variant of the protocol.
 fn accepts(moment: &Moment<'_, Paxos>, variant: &str) -> bool {
-    moment.react(variant).sent.iter().any(|message| matches!(message, PaxosMessage::Accepted { .. }))
+    moment.handle_arrival(variant).sent.iter().any(|message| matches!(message, PaxosMessage::Accepted { .. }))
 }
 
 /// Returns the answer that selects `value`. Without a value, it selects the last of the `options`, "None yet".

@@ -1,5 +1,9 @@
 //! Generates practice questions about PBFT: after one more PREPARE or COMMIT vote arrives, is a replica prepared, and
 //! may it execute the request?
+//!
+//! Random runs are searched for a [`Moment`], the state just before a message arrives at node `to`, that matches the
+//! wanted case. Running the real handler on a copy of that node gives the right answer. A deliberately broken *variant*
+//! of the protocol may supply a typical wrong answer.
 
 use super::moment::Moment;
 use super::question::{Cell, Posed, Question, Row, Table, labels};
@@ -59,6 +63,7 @@ fn question_at(moment: &Moment<'_, Pbft>, wanted: Case) -> Option<Question> {
         _ => return None,
     };
     let state = moment.state(to);
+    // Ask about the first request that the replica has accepted but not executed.
     let (sequence, command) = state.open()?;
     let voters_before = |phase| state.voters(sequence, phase, command);
     if voters_before(phase).contains(from) || outcome(moment, "correct", sequence, command) != wanted {
@@ -117,7 +122,7 @@ fn question_at(moment: &Moment<'_, Pbft>, wanted: Case) -> Option<Question> {
 
 /// Returns how far `command` gets when the receiver handles the arriving vote in this `variant` of PBFT.
 fn outcome(moment: &Moment<'_, Pbft>, variant: &str, sequence: u64, command: Command) -> Case {
-    let reaction = moment.react(variant);
+    let reaction = moment.handle_arrival(variant);
     if !reaction.delivered.is_empty() {
         Case::Executes
     } else if reaction.state.voters(sequence, Phase::Commit, command).contains(moment.to) {

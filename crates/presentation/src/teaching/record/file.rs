@@ -43,7 +43,7 @@ impl Record {
     pub fn to_json(&self) -> String {
         let items = self.test.iter().flat_map(|test| &test.items);
         let optional: [(&str, Vec<Value>); 5] = [
-            ("stops", self.stops.iter().map(|(id, page)| json!([id, page])).collect()),
+            ("stops", self.last_opened_pages.iter().map(|(id, page)| json!([id, page])).collect()),
             ("passed", self.passed.iter().map(|(id, pages)| json!([id, pages])).collect()),
             ("answers", self.answers.iter().map(|answer| json!([answer.kind, answer.seed, answer.right])).collect()),
             ("mistakes", self.mistakes.iter().map(|mistake| json!([mistake.kind, mistake.wait])).collect()),

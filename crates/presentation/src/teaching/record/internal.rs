@@ -18,7 +18,8 @@ const MAX_INFERRED_PAGES: usize = u8::MAX as usize;
 fn passed_mut<'a>(record: &'a mut Record, id: &str) -> &'a mut Vec<usize> {
     let index = record.passed.iter().position(|(lesson_id, _)| lesson_id == id).unwrap_or_else(|| {
         // Earlier releases stored only the last opened page, so treat the pages before it as passed.
-        let last_opened = record.stops.iter().find(|(lesson_id, _)| lesson_id == id).map_or(0, |(_, page)| *page);
+        let last_opened =
+            record.last_opened_pages.iter().find(|(lesson_id, _)| lesson_id == id).map_or(0, |(_, page)| *page);
         record.passed.push((id.to_owned(), (0..last_opened.min(MAX_INFERRED_PAGES)).collect()));
         record.passed.len() - 1
     });
@@ -77,7 +78,7 @@ pub fn next_page(record: &Record, lesson: &Lesson, page: usize) -> Option<usize>
 /// Records that the learner has left a lesson from its last page. Returns whether the lesson is now finished.
 pub fn end(record: &mut Record, lesson: &Lesson) -> bool {
     start_tracking(record, &lesson.id);
-    record.stops.retain(|(id, _)| *id != lesson.id);
+    record.last_opened_pages.retain(|(id, _)| *id != lesson.id);
     let is_done = open_steps(record, lesson).is_empty();
     if is_done {
         record.finish_lesson(&lesson.id);

@@ -33,7 +33,7 @@ pub struct Record {
     /// The ids of the solved challenges.
     challenges: Vec<String>,
     /// The ids of unfinished lessons, each with the page that was opened last.
-    stops: Vec<(String, usize)>,
+    last_opened_pages: Vec<(String, usize)>,
     /// The ids of unfinished lessons, each with the pages that the learner has passed.
     passed: Vec<(String, Vec<usize>)>,
     answers: Vec<Answer>,
@@ -103,7 +103,7 @@ impl Record {
 
     /// Marks a lesson as finished, and discards the progress within it.
     pub fn finish_lesson(&mut self, id: &str) {
-        self.stops.retain(|(lesson_id, _)| lesson_id != id);
+        self.last_opened_pages.retain(|(lesson_id, _)| lesson_id != id);
         self.passed.retain(|(lesson_id, _)| lesson_id != id);
         if !self.has_lesson(id) {
             self.lessons.push(id.to_owned());
@@ -120,14 +120,14 @@ impl Record {
     /// Records that the learner has opened a page of a lesson, counting from 0. A finished lesson stays finished.
     pub fn visit(&mut self, id: &str, page: usize) {
         if !self.has_lesson(id) {
-            self.stops.retain(|(lesson_id, _)| lesson_id != id);
-            self.stops.push((id.to_owned(), page));
+            self.last_opened_pages.retain(|(lesson_id, _)| lesson_id != id);
+            self.last_opened_pages.push((id.to_owned(), page));
         }
     }
 
     /// Returns the last opened page of an unfinished lesson, clamped in case the lesson has become shorter.
     pub fn last_opened_page(&self, lesson: &Lesson) -> Option<usize> {
-        let (_, page) = self.stops.iter().find(|(id, _)| *id == lesson.id)?;
+        let (_, page) = self.last_opened_pages.iter().find(|(id, _)| *id == lesson.id)?;
         Some(pages(lesson).saturating_sub(1).min(*page))
     }
 
@@ -138,7 +138,7 @@ impl Record {
 
     /// Returns the most recently opened unfinished lesson among `lessons`, and the page at which to resume it.
     pub fn resume<'a>(&self, lessons: impl IntoIterator<Item = &'a Rc<Lesson>>) -> Option<(&'a Rc<Lesson>, usize)> {
-        let recency = |lesson: &Lesson| self.stops.iter().position(|(id, _)| *id == lesson.id);
+        let recency = |lesson: &Lesson| self.last_opened_pages.iter().position(|(id, _)| *id == lesson.id);
         let started = lessons.into_iter().filter_map(|lesson| Some((recency(lesson)?, lesson)));
         let (_, lesson) = started.max_by_key(|(recency, _)| *recency)?;
         Some((lesson, self.last_opened_page(lesson)?))
@@ -241,10 +241,10 @@ impl Record {
 
     /// Keeps the later page of each lesson that was unfinished `before` the merge.
     fn merge_last_opened_pages(&mut self, other: &Record, before: &Record) {
-        for (id, page) in other.stops.iter().rev().filter(|(id, _)| !before.has_lesson(id)) {
-            match self.stops.iter_mut().find(|(lesson_id, _)| lesson_id == id) {
+        for (id, page) in other.last_opened_pages.iter().rev().filter(|(id, _)| !before.has_lesson(id)) {
+            match self.last_opened_pages.iter_mut().find(|(lesson_id, _)| lesson_id == id) {
                 Some((_, own_page)) => *own_page = (*own_page).max(*page),
-                None => self.stops.insert(0, (id.clone(), *page)),
+                None => self.last_opened_pages.insert(0, (id.clone(), *page)),
             }
         }
     }

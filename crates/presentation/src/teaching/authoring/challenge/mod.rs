@@ -8,6 +8,9 @@
 //! and 50,000 events. Students get twice that time, and at least 10 s after each of their moves. A goal that waiting
 //! alone could reach, such as a given term or leader, has that time as its deadline, which the task states. Students
 //! cannot intervene before the takeover.
+//!
+//! A draft's `file` is the JSON that is saved, and its `notes` are editor state. `ChallengeFile` and `ChallengeNotes`
+//! are typed views of the two.
 
 mod allowed;
 mod error;

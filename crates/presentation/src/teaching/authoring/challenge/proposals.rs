@@ -1,5 +1,8 @@
 //! Suggests goals for a challenge, a puzzle in which students steer a run. It simulates the scenario with and without
 //! the lecturer's solution, and proposes the outcomes that only the solution reaches.
+//!
+//! For example, if the cluster is leaderless for 2.4 s with the solution and for 0.3 s without it, the proposal is "no
+//! leader for 2 s".
 
 use super::super::Draft;
 use super::goal::Goal;

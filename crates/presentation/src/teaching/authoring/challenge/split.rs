@@ -1,5 +1,11 @@
 //! Splits a lecturer's run into the two parts of a challenge. Everything before the takeover, the point at which
 //! students take control, becomes the scenario. The moves after it, such as crashes, become the solution.
+//!
+//! A run has two sources of actions: the scenario's *script*, and the lecturer's live *interventions*. A *move* is an
+//! action that students can perform too. If the lecturer crashes n0 at 1 s and n1 at 3 s, a takeover at 2 s puts the
+//! first crash into the script (the *setup*), and makes the second the solution.
+//!
+//! Under the manual scheduler, a person picks every event, so steps have an order but no times.
 
 use super::allowed::is_move;
 use super::{ChallengeError, words};

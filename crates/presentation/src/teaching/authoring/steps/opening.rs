@@ -2,6 +2,9 @@
 //! interventions, and the time at which the step opens.
 //!
 //! Several events can share a timestamp (an instant), and a step can only open after all of them.
+//!
+//! Suppose that the lecturer pauses between two events at 50 ms. If the second comes from the script, postponing it by
+//! 1 µs lets the step open between them. Otherwise the step opens one event late, which `late_by` reports.
 
 use super::LessonStepError;
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Scheduler, bounds};

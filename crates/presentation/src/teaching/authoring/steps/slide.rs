@@ -2,6 +2,9 @@
 //!
 //! A run is narrated in steps called *beats*. A slide begins at some event of its run, and pauses at selected beats,
 //! its *stops*. The last stop is the end of the slide.
+//!
+//! For example, a slide may play the beats "timeout", "votes" and "elected", and stop only at the last two. The slide
+//! stores its run as a link, whose *cursor* (an event count) is where the slide begins.
 
 use super::{SlideError, words};
 use crate::teaching::authoring::files::{Fields, SlideFile, StopFile};
@@ -108,6 +111,7 @@ impl Outline {
         let mut narration = Story::new(session, beginning..u32::MAX);
         let mut beats: Vec<Point> = Vec::new();
         for index in 0.. {
+            // A beat is identified by its last event, and its number among the beats that end there.
             let Some((event, number)) = narration.name_of(index) else { break };
             let point = Point::of(&narration.known()[index], number, narration.time(event.saturating_sub(1)));
             let covers_stops = beats.last().map(Point::stop) >= last_stop;

@@ -42,7 +42,7 @@ enum AcceptCase {
 fn accept_question(moment: &Moment<'_, Paxos>, wanted: AcceptCase) -> Option<Posed> {
     let PaxosMessage::Accept { ballot, command } = *moment.message else { return None };
     let Moment { from, to, .. } = *moment;
-    let disk = moment.disk().filter(|disk| disk.decided.is_none())?;
+    let disk = moment.receiver_disk_if_synced().filter(|disk| disk.decided.is_none())?;
     let number = ballot.0;
     let promised = disk.promised.0;
     let conflicting = disk.accepted.filter(|accepted| moment.text(accepted.command) != moment.text(command));

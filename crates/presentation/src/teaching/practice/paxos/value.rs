@@ -51,7 +51,7 @@ enum ValueCase {
 fn value_question(moment: &Moment<'_, Paxos>, wanted: ValueCase) -> Option<Posed> {
     let PaxosMessage::Promise { ballot, .. } = *moment.message else { return None };
     let to = moment.to;
-    let own_value = moment.text(moment.disk()?.proposal?);
+    let own_value = moment.text(moment.receiver_disk_if_synced()?.proposal?);
     let promises = moment.received(|message| match *message {
         PaxosMessage::Promise { ballot: promised, accepted } if promised == ballot => Some(accepted),
         _ => None,
@@ -98,7 +98,7 @@ fn value_question(moment: &Moment<'_, Paxos>, wanted: ValueCase) -> Option<Posed
         ..Question::default()
     };
     let question = question.with_answers(Paxos::INFO.variants, &["any-value", "own-value"], |variant| {
-        let proposed = moment.react(variant).sent.into_iter().find_map(|message| match message {
+        let proposed = moment.handle_arrival(variant).sent.into_iter().find_map(|message| match message {
             PaxosMessage::Accept { command, .. } => Some(moment.text(command)),
             _ => None,
         });

@@ -57,7 +57,7 @@ fn append_question(moment: &Moment<'_, Raft>, wanted: AppendCase) -> Option<Pose
         return None;
     };
     let Moment { from, to, .. } = *moment;
-    let current_term = moment.disk()?.current_term;
+    let current_term = moment.receiver_disk_if_synced()?.current_term;
     let follower_log = log_entries(moment.state(to));
     let prev_index = prev_log_index as usize;
     let sent_entries: Vec<_> =
@@ -142,7 +142,7 @@ fn append_question(moment: &Moment<'_, Raft>, wanted: AppendCase) -> Option<Pose
 
 /// Runs the handler of `variant`, and returns what it does to the follower's `old_log`.
 fn choice_taken(moment: &Moment<'_, Raft>, variant: &str, old_log: &[LogEntry]) -> AppendChoice {
-    let reaction = moment.react(variant);
+    let reaction = moment.handle_arrival(variant);
     let accepts = |message: &RaftMessage| matches!(message, RaftMessage::AppendEntriesResponse { success: true, .. });
     let new_log = log_entries(&reaction.state);
     if !reaction.sent.iter().any(accepts) {

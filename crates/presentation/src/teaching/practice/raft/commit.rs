@@ -102,7 +102,7 @@ fn commit_question(moment: &Moment<'_, Raft>, wanted: CommitCase) -> Option<Pose
         ..Question::default()
     };
     let question = question.with_answers(Raft::INFO.variants, &["commit-older-term"], |variant| {
-        let reaction = moment.react(variant);
+        let reaction = moment.handle_arrival(variant);
         vec![reaction.state.summary(&reaction.config).committed as usize]
     });
     Some(question.with_position(logs_known_to_leader(to, term, &entries, &followers)))
@@ -115,7 +115,7 @@ struct Follower {
 
 /// Returns each follower's matchIndex after the arriving message, or `None` if its receiver is not the leader.
 fn followers_after_arrival(moment: &Moment<'_, Raft>) -> Option<Vec<Follower>> {
-    let leader = moment.react("correct").state;
+    let leader = moment.handle_arrival("correct").state;
     let mut followers = Vec::new();
     for node in NodeId::all(NODES.into()).filter(|node| *node != moment.to) {
         followers.push(Follower { node, match_index: leader.match_index(node)? as usize });

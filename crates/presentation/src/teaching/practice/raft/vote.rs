@@ -57,7 +57,7 @@ const VOTE_CASES: [VoteCase; 10] = {
 fn vote_question(moment: &Moment<'_, Raft>, wanted: VoteCase) -> Option<Posed> {
     let RaftMessage::RequestVote { term, last_log_index, last_log_term, .. } = *moment.message else { return None };
     let Moment { from, to, .. } = *moment;
-    let disk = moment.disk()?;
+    let disk = moment.receiver_disk_if_synced()?;
     let entries = log_entries(moment.state(to));
     let (voter_last_term, voter_last_index) = last_term_and_index(&entries);
     let last_log_term = u64::from(last_log_term);
@@ -140,7 +140,7 @@ fn vote_question(moment: &Moment<'_, Raft>, wanted: VoteCase) -> Option<Posed> {
         ..Question::default()
     };
     let question = question.with_answers(Raft::INFO.variants, &["vote-ignores-log"], |variant| {
-        yes_or_no(grants_vote(&moment.react(variant).sent))
+        yes_or_no(grants_vote(&moment.handle_arrival(variant).sent))
     });
     Some(question.with_position(single_node_position(to, &entries, current_term)))
 }

@@ -2,6 +2,10 @@
 //!
 //! Each generator reads the right answer from the [`Continuation`], the run after the point at which the lesson step
 //! opens. It returns `None` if the answer would be ambiguous or is already visible.
+//!
+//! An [`Item`] is a value, command or message, and its *holders* are the nodes that have delivered it. Each [`Choice`]
+//! carries the JSON condition under which it is right. Most generators skip runs with a restart, which erases a node's
+//! list of deliveries.
 
 use super::continuation::{Continuation, until_event};
 use super::delivery_history::{
@@ -34,9 +38,14 @@ fn shows_chosen_value(now: &World) -> bool {
     matches!(&*view.picture, Picture::Attempts(attempts) if attempts.chosen().is_some())
 }
 
+fn has_any_decision(world: &World) -> bool {
+    let highest_delivered_index = world.frontier();
+    highest_delivered_index > 0
+}
+
 /// Asks which value is decided.
 pub(super) fn decided_value(run: &Continuation<'_>) -> Option<Candidate> {
-    if run.start().frontier() > 0 || shows_chosen_value(run.start()) {
+    if has_any_decision(run.start()) || shows_chosen_value(run.start()) {
         return None;
     }
     let first_decision = deliveries(run).next();
@@ -181,7 +190,7 @@ pub(super) fn receivers(run: &Continuation<'_>) -> Option<Candidate> {
     let participle = delivery_verb(now).participle;
     let is_consensus = now.scenario().protocol.problem == Problem::Consensus;
     // Before the decision, naming a value would reveal the answer to the question of which value is decided.
-    if has_restart(&period.world) || (is_consensus && now.frontier() == 0) {
+    if has_restart(&period.world) || (is_consensus && !has_any_decision(now)) {
         return None;
     }
 
