@@ -60,6 +60,7 @@ pub enum Destination {
 pub enum Page {
     Lessons,
     Practice,
+    /// A quiz of mixed practice questions.
     Test,
     Challenges(Filter),
     /// The glossary, with the ID of the entry to scroll to (empty for none).
@@ -71,7 +72,9 @@ pub enum Page {
     Map {
         crash: bool,
     },
+    /// The linearizability check for a client history from a real system.
     Histories,
+    /// The audit of a message log from the user's own Raft implementation.
     Logs,
     /// The position editor. Without a `text`, it opens as the visitor left it. `asks` hides the answer.
     Position {
@@ -87,6 +90,7 @@ pub enum Page {
     Print(String),
     /// The lecturer's drafts.
     Material,
+    /// The page on which a lecturer grades students' submissions.
     Marking,
     /// The editor for the lecturer's draft with this key.
     Draft(String),
@@ -166,11 +170,13 @@ impl Route {
     pub fn shares_history_entry(&self, next: &Route) -> bool {
         use Destination::{Deck, Page, Practice, Run, Workbench};
         match (&self.destination, &next.destination) {
+            // Opening a link or another pane adds an entry; returning to the current playground does not.
             (Run, Run) => next.run.is_none() && self.layout.pane == next.layout.pane,
             (Page(self::Page::Draft(current)), Page(self::Page::Draft(other))) => current == other,
             (Page(current), Page(other)) => discriminant(current) == discriminant(other),
             (Practice(..), Practice(..)) => true,
             (Deck(current, _), Deck(other, _)) => current == other,
+            // The first run of an exercise replaces the entry without a run. Later runs add entries.
             (Workbench(current), Workbench(other)) => current == other && self.run.is_none(),
             (current, other) => current == other,
         }
@@ -193,7 +199,8 @@ fn split_query_and_fragment(address: &str) -> (String, String) {
 
 /// A built-in lesson that gained steps at its start after it was released.
 ///
-/// To keep old URLs working, the parameter `step` uses the original numbering, and `part` counts all steps.
+/// To keep old URLs working, the parameter `step` uses the original numbering, and `part` counts all steps. For
+/// example, the Paxos lesson gained two steps, so `step=2` and `part=4` open the same one.
 struct ExtendedLesson {
     id: &'static str,
     original_steps: usize,

@@ -243,6 +243,7 @@ impl Actions {
 
         self.advance_to_pending_message();
         self.set_notice(None);
+        // Dropping a message seems to do nothing if it is retransmitted, so tell the user.
         if let [scenario::Action::DropMessage { id }] = actions
             && self.playback.read(|session, _| arrival::is_retransmitted(session.world(), *id))
         {
@@ -254,6 +255,7 @@ impl Actions {
     /// write before it replies.
     fn advance_to_pending_message(&self) {
         if self.playback.read(|session, _| session.world().network().manual()) {
+            // `rest` skips to that point without an animation.
             if dom::reduced_motion() { self.playback.change(Player::rest) } else { self.playback.play() }
         }
     }
@@ -268,6 +270,7 @@ impl Actions {
     pub fn follow_suggestion(&self, suggestion: &Try) {
         match suggestion {
             Try::Act(actions) => self.intervene_together(actions),
+            // These actions apply at `event`, so rewind if playback has already passed it.
             Try::ActAt(event, actions) => {
                 if self.playback.read(|session, _| session.world().events()) > *event {
                     self.playback.seek(*event);
@@ -300,6 +303,7 @@ impl Actions {
             }
             Try::Explain(event) => self.explain(*event),
         }
+        // Resume after a change to the current run, so that the user sees its effect.
         if matches!(suggestion, Try::Act(_) | Try::ActAt(..) | Try::BreakRule(..)) {
             self.play();
         }
@@ -338,6 +342,7 @@ impl Actions {
     pub fn use_tool(&self, tool: Tool, node: NodeId) {
         self.select(None);
         let verb = match tool {
+            // A lesson has asked the learner to pick a node, so the click is an answer rather than a fault.
             Tool::Bet => return self.answer(Answer::Nodes(vec![node])),
             Tool::Crash => Verb::Crash { node },
             Tool::Pause => Verb::Pause { node },

@@ -189,6 +189,7 @@ pub async fn load() -> Result<Course, LoadError> {
     }
     let course = match address::parameter("lessons") {
         Some(address) => load_hosted(address).await?,
+        // The page is an exported HTML file or SCORM package that contains its course.
         None if is_custom() => load_from(&site_address()).await?,
         None => load_shipped().await?,
     };
@@ -258,6 +259,7 @@ async fn read_with_folder(folder: Folder<'_>, text: &str, source: &str) -> Resul
     }
     // The scenarios are already loaded, so do not fetch their files again.
     file[Part::Scenario.field()] = Value::Null;
+    // Replace each file name in the JSON with the file's content, including the names of shipped files.
     let shipped_ids = gather(&mut file, folder, Shipped::Replace).await?;
 
     let mut decks = Vec::new();

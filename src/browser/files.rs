@@ -56,12 +56,12 @@ impl JavaScriptError {
     }
 }
 
-/// Returns the message of the error with which [`file()`] or [`load`] was rejected.
-pub fn error_message(error: JsValue) -> String {
+/// Returns the message of a JavaScript `Error`.
+pub(crate) fn error_message(error: JsValue) -> String {
     error.unchecked_into::<js_sys::Error>().message().into()
 }
 
-/// An older name for [`error_message`].
+/// Returns the message of the error with which [`file()`] or [`load`] was rejected.
 pub fn sentence(error: JsValue) -> String {
     error_message(error)
 }

@@ -224,6 +224,7 @@ impl Playback {
         inner.paint(should_publish);
         let view = if should_publish { Some(inner.view_to_publish(now)) } else { None };
 
+        // A text search in the event list also advances a little in each frame.
         let searching = inner.player.continue_search();
         if searching {
             inner.stale = true;

@@ -304,6 +304,7 @@ pub struct State {
     pub hints: Option<(Destination, usize)>,
     /// `None` while the authoring toolbar is closed.
     pub authoring: Option<Authoring>,
+    /// Whether the workbench is on screen. Its content is in `workbench`, which is kept while it is closed.
     pub bench: WorkbenchStatus,
     /// `None` until the workbench's editor and interpreter have loaded.
     pub workbench: Option<Rc<Workbench>>,
@@ -341,8 +342,10 @@ impl State {
     /// Returns whether the screen has a run.
     pub fn has_run(&self) -> bool {
         match &self.screen {
+            // A plain slide has only static content.
             Screen::Slide(location) if location.plain().is_some() => false,
             Screen::Run | Screen::Slide(_) | Screen::Workbench(_) => !matches!(self.bench, WorkbenchStatus::Waiting(_)),
+            // A lesson's closing summary replaces the run.
             Screen::Activity(activity) => !activity.sums_up(),
             _ => false,
         }

@@ -43,8 +43,10 @@ fn parse_assignment(entry: Entry) -> Option<Assignment> {
 impl Actions {
     /// Loads the page's course. If the page has just opened on a course with a single item, opens that item.
     pub async fn enter_course(&self) {
+        // The result, including any error, is stored in the state.
         let _ = self.course().await;
         let state = self.state();
+        // `visit` counts the screens opened so far. `Page::Lessons` is the course's front page.
         let has_just_opened = state.visit == 1 && matches!(state.screen, Screen::Page(Page::Lessons));
         // Do not skip the front page of a preview or an opened file: it has the button that closes the course.
         if let Some(task) = state.only_item_route()
@@ -78,6 +80,7 @@ impl Actions {
 
     /// Makes a preview or a local file this tab's course, and navigates to `destination`.
     pub async fn show_course(&self, opened: OpenedCourse, destination: Destination) -> Result<(), ActionError> {
+        // The URL is empty, because this course does not come from a server.
         let course = courses::read(&opened.text, "").await?;
         courses::store_course(Some(opened));
         self.update(|state| state.course = Some(Ok(Rc::new(course))));

@@ -2,6 +2,10 @@
 //!
 //! A *beat* is one narrated step of a run. A slide shows either a run or, if it is *plain*, static content. A [`Place`]
 //! identifies a slide and the point at which to enter it.
+//!
+//! Outside a deck, a click plays to the next beat. On a slide, it plays to the next *stop*. The stops are the points
+//! that the slide's author chose or, by default, the beats until they start to repeat. After the last stop comes the
+//! next slide, and after the last slide the course's next deck.
 
 use super::navigation::OpenScreen;
 use super::{ActionError, Actions};
@@ -27,13 +31,14 @@ pub enum Direction {
 }
 
 impl Actions {
-    /// Plays to the next beat, or goes to the next slide after the last beat. Shows a notice if there is neither. A
-    /// slide ends when its beats start to repeat.
+    /// Plays to the run's next beat or the slide's next stop. After the last stop, goes to the next slide. Shows a
+    /// notice if there is nowhere to go.
     pub fn next_beat(&self) {
         let slide = self.slide();
         let play = if slide.is_some() { Player::play_to_next_stop } else { Player::next_beat };
         let has_moved = !self.shows_plain_slide() && self.playback.change(play);
         if has_moved {
+            // Pausing skips the animation, and jumps straight to its end.
             if dom::reduced_motion() {
                 self.playback.pause();
             }
@@ -44,20 +49,23 @@ impl Actions {
                 self.adjacent_slide(&location, Direction::Forward, Entry::Beginning),
                 words::LAST,
             ),
-            None => self.notify(self.explain_last_beat()),
+            None => self.notify(self.conclude_narration()),
         }
     }
 
-    /// Returns why the run has no further beat. If it is stalled, the headline explains that from now on.
-    fn explain_last_beat(&self) -> String {
-        if let Some(message) = self.playback.change(Player::closing_sentence) {
-            return message.to_owned();
+    /// Returns a notice that says why there is no next beat: the run has ended, is stalled, or has no beat nearby. If
+    /// the run stalls, also moves playback to the stall, so that the headline (the text above the nodes) shows the
+    /// cause.
+    fn conclude_narration(&self) -> String {
+        if let Some(end_of_run_notice) = self.playback.change(Player::closing_sentence) {
+            return end_of_run_notice.to_owned();
         }
         let Some(stall) = self.playback.change(Player::show_stall) else { return labels::NO_STOP_NEAR.to_owned() };
         let state = self.state();
-        let outlook = if stall.stuck { labels::STALLED } else { labels::NO_STOP_NEAR };
+        let notice = if stall.stuck { labels::STALLED } else { labels::NO_STOP_NEAR };
+        // Lessons, challenges and the other panes have no headline, so their notice must include the cause.
         let has_headline = state.activity().is_none() && state.layout.pane == Pane::Stage;
-        if has_headline { outlook.to_owned() } else { format!("{} {outlook}", stall.why) }
+        if has_headline { notice.to_owned() } else { format!("{} {notice}", stall.why) }
     }
 
     /// Goes to the previous beat, or to the end of the previous slide. Shows a notice if there is neither.
@@ -153,6 +161,7 @@ impl Actions {
         Ok(Box::new(move || actions.open_slide(Place { deck, slide, entry })))
     }
 
+    /// Shows a slide, loads its run if it has one, and moves that run to the point that `location.entry` asks for.
     fn open_slide(&self, location: Place) -> Result<(), ActionError> {
         let screen = Screen::Slide(location.clone());
         self.set_screen(screen.clone());
@@ -165,10 +174,14 @@ impl Actions {
                 self.report_error(started.map(|()| self.show_run()));
             }
         }
+        // Load the author's caption and stops, and then mark the current event as the slide's beginning.
         self.playback.change(|player| player.narrate_slide(slide));
         self.playback.change(Player::begin_slide);
         match &location.entry {
+            // The presenter has stepped back from the following slide.
             Entry::End => self.playback.change(Player::last_stop),
+            // The page was reloaded partway through the slide. Opening the saved link replaces the player's run, so the
+            // caption, the stops and the beginning must be set again.
             Entry::Link(link) if self.matches_current_scenario(link) => {
                 let beginning = self.playback.query(Player::beginning);
                 self.open_link(link, screen)?;

@@ -35,6 +35,7 @@ pub(super) fn ready_to_save(key: Key) -> Result<Draft, ActionError> {
     let mut outline = Outline::read(&draft);
     outline.refresh(&drafts::all());
     // Treat every file that the course refers to as available. A missing one is reported when the files are loaded.
+    // An `Offer` describes an available file, and an entry whose JSON is a string refers to a file by name.
     let to_offer = |entry: &Entry| entry.item.as_str().map(|name| Offer::new(entry.part, name, name, ""));
     let available: Vec<_> = outline.entries().filter_map(to_offer).collect();
     Ok(outline.try_finish(&draft, &available)?)
@@ -78,6 +79,7 @@ impl Actions {
     /// Downloads the lecturer's copy of a draft, which includes the solutions. Returns the file's name and text.
     pub fn download_lecturer_copy(&self, key: Key) -> Result<(String, String), ActionError> {
         let draft = ready_to_save(key)?;
+        // Only the lecturer's own challenges count. A built-in one or a students' copy cannot become a draft.
         let has_solution = |entry: &Entry| entry.to_draft().is_some_and(|item| item.kind == Kind::Challenge);
         let suffix = if Outline::read(&draft).entries().any(has_solution) { "-with-solutions.json" } else { ".json" };
         let name = draft.file_name().replace(".json", suffix);

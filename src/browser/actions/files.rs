@@ -2,6 +2,9 @@
 //!
 //! A *collection* is the JSON file of a course. A *draft* is a lecturer's editable item, stored in the browser, and a
 //! *handout* is the students' copy of it, without solutions.
+//!
+//! There are three entry points. `open_file` is for lecturers, and prefers to edit a file. `open_course_file` opens it
+//! for use instead, as a student would. `open_embedded_file` accepts only what an iframe can show.
 
 use super::course::drafted_assignments;
 use super::homework::{is_handout, markable_assignments, open_for_marking};
@@ -106,6 +109,7 @@ impl Actions {
         let Some(text) = extract_json(bytes).await? else { return self.open_course_file(bytes).await };
         input::try_check_size(text.len() as u64, bounds::FILE_BYTES)?;
         let file = json::try_parse(text.as_bytes())?;
+        // `part` is the kind of course item in the file, or `None` if the file is not a single item.
         let part = Part::of(&file);
         match part {
             Some(Part::Scenario) => return self.open_run_file(&text),
@@ -113,6 +117,7 @@ impl Actions {
                 self.navigate(Destination::Workbench(Task::store(text.as_bytes())?));
                 return Ok(());
             }
+            // A course has a title. Other JSON, such as saved progress, has no editor.
             None if file.get("title").is_none() => return self.open_course_file(bytes).await,
             _ => {}
         }
@@ -125,6 +130,7 @@ impl Actions {
             }
         }
 
+        // A handout cannot be edited, so open the draft that it was made from, if this browser has it.
         let header = Header::read(&file);
         if header.handout
             && let Some(key) = source_draft(&text)
@@ -132,6 +138,7 @@ impl Actions {
             self.navigate(Page::Draft(key.to_string()));
             return Ok(());
         }
+        // Without an editor for the file, offer to export it for students.
         if header.handout || part == Some(Part::Practice) {
             return self.open_handout_screen(&text).await;
         }

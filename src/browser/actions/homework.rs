@@ -29,12 +29,17 @@ thread_local! {
 pub(super) fn markable_assignments(others: impl Iterator<Item = Rc<Challenge>>) -> Vec<Assignment> {
     let others = drafted_challenges()
         .chain(others)
-        .filter(|challenge| student_of(&challenge.scenario).is_none())
+        .filter(|challenge| !is_student_instance(challenge))
         .map(Assignment::Challenge);
     let all = OPENED.with_borrow(Vec::clone).into_iter().chain(others);
     let (handouts, mut originals): (Vec<_>, Vec<_>) = all.partition(is_handout);
     originals.extend(handouts);
     originals
+}
+
+/// Returns whether `challenge` was generated for one student from a personal challenge.
+fn is_student_instance(challenge: &Challenge) -> bool {
+    student_of(&challenge.scenario).is_some()
 }
 
 pub(super) fn is_handout(assignment: &Assignment) -> bool {
@@ -56,11 +61,10 @@ fn record_opened(assignment: Assignment) {
 }
 
 impl Actions {
-    /// Returns the challenge as `student` plays it. If it is personal and the student is unknown, asks for the ID
-    /// instead.
-    pub(super) fn instance_for(&self, challenge: Rc<Challenge>, student: Option<Student>) -> Option<Rc<Challenge>> {
-        let is_already_an_instance = student_of(&challenge.scenario).is_some();
-        if is_already_an_instance {
+    /// Makes a challenge available for marking, and returns it as `student` plays it. If it is personal and the student
+    /// is unknown, switches to the screen that asks for the ID and returns `None`.
+    pub(super) fn prepare_instance(&self, challenge: Rc<Challenge>, student: Option<Student>) -> Option<Rc<Challenge>> {
+        if is_student_instance(&challenge) {
             return Some(challenge);
         }
         // Trying out a draft must not make marking prefer it to the version that students have.
@@ -80,7 +84,7 @@ impl Actions {
 
     /// Opens a student's instance of a personal challenge.
     pub fn begin_as(&self, challenge: Rc<Challenge>, student: Student) {
-        if let Some(instance) = self.instance_for(challenge, Some(student)) {
+        if let Some(instance) = self.prepare_instance(challenge, Some(student)) {
             self.open_challenge(instance);
         }
     }
@@ -105,6 +109,7 @@ impl Actions {
     /// only the lecturer's copy can grade the claim.
     pub fn claim_unjudged(&self, attempt: &Attempt) {
         self.playback.pause();
+        // `solved` is the link to hand in. The stamp adds the claim and the challenge's version to it.
         let solved = self.link().ok().map(|link| Stamp::of(&attempt.challenge).claim(&link));
         self.set_attempt(Attempt { solved: solved.clone(), grade: None, ..attempt.clone() });
         self.save_to_history();

@@ -2,6 +2,10 @@
 //!
 //! A *lesson* is a sequence of steps, each with a text, a question or tasks about a run. A *challenge* asks the learner
 //! to steer a run to a goal. This file has what both share; `lessons` and `attempts` have the rest.
+//!
+//! An activity *awaits* conditions on the run, such as "a leader is elected". The player checks them during playback,
+//! and `view.held` has a flag for each that says whether it has been met. Once all are met, the activity is graded.
+//! [`Helped`] records how many hints are revealed, and whether the learner is `watching` the author's solution.
 
 mod attempts;
 mod bookmark;
@@ -139,7 +143,7 @@ impl Actions {
     }
 
     /// Shows the next hint, or plays the solution after the last one.
-    pub fn take_help(&self, activity: &Activity) {
+    pub fn reveal_next_help(&self, activity: &Activity) {
         let helped = activity.helped();
         if activity.offer() != Some(Offer::Solution) {
             let helped = Helped { hints: helped.hints + 1, ..helped };
@@ -161,9 +165,11 @@ impl Actions {
         let demonstration = self.reopen(activity).with_help(Helped { watching: true, ..helped });
         self.show_activity(demonstration.clone());
         self.save_to_history();
+        // A challenge whose goal is impossible has no solution to play.
         let Some(session) = solution else { return };
         let manual = session.world().network().manual();
         self.show_session(session, demonstration.clone());
+        // Choose a speed at which the solution reaches the goal within a few seconds.
         if !manual {
             self.playback.change(|player| player.set_pace(&Condition::All(demonstration.awaited())));
         }
@@ -195,6 +201,7 @@ impl Actions {
                 dom::scroll_to_top();
                 self.show_feedback(progress, Session::world);
             }
+            // An attempt is open if the challenge is solvable, still unsolved, and played by the learner.
             Activity::Challenge(attempt) if attempt.open() => {
                 let recording = self.playback.read(|session, _| session.recording());
                 let grade = Some(grade(&attempt.challenge, &recording));
@@ -254,6 +261,7 @@ fn use_grading(actions: &Actions, state: &State) {
     // `held_after` counts interventions, so a challenge is graded again after each one, and also when the run ends.
     let all_conditions_met = !state.view.held.is_empty() && state.view.held.iter().all(|held| *held);
     let met_after = all_conditions_met.then_some(state.view.held_after);
+    // With manual delivery (`by_hand`), the learner can continue a run that has no scheduled event left.
     let has_ended = state.view.clock.over && !state.view.clock.by_hand;
     use_effect_with((met_after, has_ended), {
         let actions = actions.clone();

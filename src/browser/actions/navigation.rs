@@ -2,6 +2,10 @@
 //!
 //! A *link* is a run encoded as text. All screens share one player, so the run of the main playground screen is
 //! *suspended* (saved) while another screen is open. The *workbench* is the editor for protocols written in JavaScript.
+//!
+//! There are four ways to change the screen. `navigate` takes a route, writes it to the history and opens it. `visit`
+//! is for content that is already in memory: it opens the screen first, and derives the route from it. `show_route`
+//! opens a route that is already in the address bar, as after the back button. `set_screen` ignores the history.
 
 mod layout;
 mod runs;
@@ -30,6 +34,7 @@ impl Actions {
         match (&state.screen, &state.bench) {
             (Screen::Loading(requested, _), _) => return Ok(requested.clone()),
             (Screen::Sheet(sheet), _) => route.run = Some(sheet.link()),
+            // The link's code has not run, for example because it awaits consent. Keep that link in the URL.
             (_, WorkbenchStatus::Waiting(link)) => route.run.clone_from(link),
             // Keep the author's solution out of the URL while the learner watches it.
             (Screen::Activity(Activity::Challenge(attempt)), _) if attempt.helped.watching => {
@@ -89,8 +94,9 @@ impl Actions {
         if self.has_embedded_item() {
             return address::open_tab(&route);
         }
+        // The Check tab of the Explore section opens a dialog, without leaving that section.
         if route.layout.dialog == Some(Dialog::Check) && Section::of(&self.state()) == Some(Section::Explore) {
-            return self.check_in_place();
+            return self.open_checker_over_screen();
         }
         self.save_to_history();
         write_next_route(&previous, &route);
@@ -103,9 +109,11 @@ impl Actions {
     }
 
     /// Opens the model checker for the playground's own run, over the current screen.
-    fn check_in_place(&self) {
+    fn open_checker_over_screen(&self) {
         let screen = self.state().screen.clone();
         if !matches!(screen, Screen::Run) {
+            // The checker reads the player's run. Loading the playground's run also switches screens, so switch back,
+            // and record that the player already holds that run.
             self.resume_suspended_run();
             self.set_screen(screen);
             self.update(|state| state.suspended.replaced = false);
@@ -165,6 +173,7 @@ impl Actions {
         }
 
         self.suspend_run();
+        // `visit` is a counter that increases whenever a screen opens.
         let previous_visit = self.state().visit;
         if let Err(error) = self.open_route(&route) {
             // Fall back to the playground if the failure left nothing to show.
@@ -195,7 +204,7 @@ impl Actions {
     fn open_route(&self, route: &Route) -> Result<(), ActionError> {
         match (&route.destination, &route.run) {
             (Destination::Run | Destination::Set(_), Some(link)) => {
-                if self.is_suspended(link) {
+                if self.leads_to_suspended_run(link) {
                     self.resume_suspended_run();
                 } else {
                     self.open_link(&route.fragment(), Screen::Run)?;

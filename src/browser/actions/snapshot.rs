@@ -2,6 +2,10 @@
 //!
 //! The browser's history stores the snapshot across a reload. For an embedded playground the host page stores it, so
 //! that it can remove the iframe and recreate it later.
+//!
+//! The two cases are restored differently. After a reload, the URL has already opened the right screen, and
+//! `restore_progress` only adds what the URL omits. A new iframe starts at the content that its host page chose, so
+//! `restore_snapshot` must also reopen the saved screen and run.
 
 use super::{ActionError, Actions};
 use crate::route::{Context, Destination, Page, Route};
@@ -89,6 +93,7 @@ impl Actions {
             self.restore_step(&progress.lesson, step, &snapshot)?;
         }
         let challenge = match &state.screen {
+            // A challenge that differs per student first asks for the student's ID.
             Screen::Identify(challenge) => Some(challenge),
             _ => state.activity().and_then(Activity::challenged),
         };

@@ -40,6 +40,8 @@ pub(super) fn use_address(actions: &Actions, state: &State) {
             let layout_changed = layout != address::read().layout;
             // On the first render, the URL already describes the run.
             let is_first_render = !has_rendered.replace(true);
+            // Playback alone does not update the URL. A pause, an intervention (counted by `changes`), a new layout, or
+            // progress in a lesson or challenge does.
             let needs_saving = paused_at.is_some() || changes > 0 || layout_changed || progress.is_some();
             let timer = if needs_saving && !is_first_render { save_debounced(actions, &changed_at) } else { None };
             move || drop(timer)

@@ -136,9 +136,11 @@ fn playground_header(actions: &Actions, state: &State, embed: bool, field: Html)
 fn stage_pane(actions: &Actions, state: &State) -> Html {
     let view = &state.view;
     let problem = state.scenario.protocol.problem;
+    // `work` is what the nodes have not delivered yet. `twins` are the two copies that simulate a Byzantine node.
     let work = actions.playback.read(|session, _| OpenWork::of(session.world(), view.cluster.perspective));
     let twins = actions.playback.read(|session, _| Faces::of(session.world(), &view.cluster, &view.logs));
     let wanted_answer = state.activity().and_then(Activity::asks_for);
+    // With `Tool::Bet`, a click on a node answers the lesson's question.
     let tool = if wanted_answer == Some(Wanted::Node) { Some(Tool::Bet) } else { state.tool };
     let shows_violation = problem == Problem::Replication || (shows_workbench(state) && problem == Problem::Consensus);
     html! {
@@ -156,7 +158,7 @@ fn stage_pane(actions: &Actions, state: &State) -> Html {
 }
 
 /// Renders the rule that a deliberately broken protocol variant omits, and its source. The rule often gives away the
-/// answer to a slide's question, so a narrated slide hides it until its last stop or until a guarantee is violated.
+/// answer to a slide's question, so a narrated slide hides it until its end or until a guarantee is violated.
 fn broken_rule(actions: &Actions, state: &State) -> Html {
     let scenario = &state.scenario;
     let Some(variant) = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant) else {

@@ -1,5 +1,9 @@
 //! Paints the icons of messages in flight. An icon (a *sign*) shows what the message carries, such as a vote or a
 //! command. A [`Mark`] is an icon with its position, and a [`Glyph`] is the kind of icon.
+//!
+//! `Ask` (a question mark) requests votes, `Yes` (a tick) grants one, and `No` (a cross) is a rejection. `Command`
+//! carries a log entry, `Stored` acknowledges it, and `Commit` announces that it is committed. `Plain` is a bare
+//! arrowhead for a message that carries nothing new, such as a heartbeat.
 
 use super::{Palette, Surface};
 use consensus_presentation::geometry::{Point, Rect};
@@ -128,7 +132,8 @@ fn paint_icon(surface: &Surface, palette: &Palette, mark: &Mark) {
     let glyph = mark.sign.glyph;
     let half_height = area.height / 2.0;
     let line_colour = colour(palette, glyph, mark.sign.colour);
-    if mark.pointed {
+    let shows_direction = mark.pointed;
+    if shows_direction {
         paint_direction(surface, mark, line_colour);
     }
     ctx.set_line_width(LINE_WIDTH);
@@ -174,7 +179,8 @@ fn paint_command(surface: &Surface, palette: &Palette, Mark { area, sign, font, 
     let line_colour = palette.client_line(sign.colour);
     let radius = COMMAND_CORNER_RATIO * area.height;
     let mut area = area.grown(-BORDER_INSET);
-    if sign.more > 0 {
+    let has_several_commands = sign.more > 0;
+    if has_several_commands {
         area.height -= STACK_OFFSET;
         rounded_rect(
             surface,

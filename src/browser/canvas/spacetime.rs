@@ -1,6 +1,9 @@
 //! Paints the space–time diagram, in which each node's timeline extends to the left of that node's DOM element.
 //!
 //! [`SpacetimeDiagram`] computes the shapes. This file tracks the scrolling, zoom and selection.
+//!
+//! The horizontal axis has three modes: simulated time, evenly spaced events (`Window::steps`), or one column per round
+//! of messages (`Window::rounds`). `Scene::shown` is the simulated time that playback has reached.
 
 use super::{Paint, Scene, Surface, drawing};
 use consensus_presentation::geometry::Point;

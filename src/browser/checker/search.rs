@@ -184,6 +184,7 @@ impl Search for ClaimSearch {
         if self.check.run(budget) {
             return true;
         }
+        // Without a verdict, the claim has another search to run.
         if let Some(verdict) = self.claim.verdict_after(self.search_index, self.check.search.progress().ended) {
             self.verdict = verdict;
             return false;
@@ -240,6 +241,7 @@ impl Search for HistorySearch {
         self.judged.clone().map_or_else(|| self.progress(0.0), Finding::History)
     }
 
+    /// Lets the page show the verdict before the explanation is computed.
     fn must_report(&self) -> bool {
         self.has_verdict
     }

@@ -1,5 +1,9 @@
 //! The Algorithm panel. It describes the last step of a node, and shows the protocol's pseudocode with the lines that
 //! this step executed highlighted (CSS class `lit`). A click on a line runs to a step that executes it.
+//!
+//! A *variant* is a deliberately broken version of the protocol, and the line that it omits is `struck` out. If a
+//! challenge asks which rule is missing, access is `Concealed`: the panel shows only the correct pseudocode, because
+//! highlights would give away the answer.
 
 use crate::actions::{Actions, use_actions};
 use crate::dom;

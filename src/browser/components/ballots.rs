@@ -1,5 +1,9 @@
 //! The table of Paxos ballots beside the nodes. Each ballot (an [`Attempt`]) has a column, which shows what each
 //! acceptor promised and accepted. A *folded* column replaces several ballots with their count.
+//!
+//! A proposer has the value that it `wanted`, and the value that it `proposes` once a quorum has promised. They differ
+//! if a promise reports a value that the acceptor `had` already accepted. An acceptor is `too_late` for a ballot once
+//! it has promised a higher one. The table shows promises only if there is space for its `detailed` layout.
 
 use super::symbols::{Mark, mark, quorum_dots, value};
 use consensus_engine::protocol::NodeId;
@@ -68,6 +72,7 @@ pub fn headings(attempts: &Attempts) -> Html {
 pub fn node_row(attempts: &Attempts, node: NodeId) -> Html {
     let cell = |attempt: &Attempt| {
         let acceptor = &attempt.acceptors[node.index()];
+        // A frame surrounds the quorum that chose the value. `first` and `last` mark its top and bottom rows.
         let frame =
             acceptor.frame.map(|(first, last)| classes!("frame", first.then_some("first"), last.then_some("last")));
         html! {
@@ -87,7 +92,8 @@ pub fn node_row(attempts: &Attempts, node: NodeId) -> Html {
         }
     };
     // A folded column shows its label only once, in the middle row.
-    let is_middle_row = node.index() == attempts.wants.len() / 2;
+    let node_count = attempts.wants.len();
+    let is_middle_row = node.index() == node_count / 2;
     let folded = |count: usize| {
         let [times, again] = words::AGAIN;
         html! { if is_middle_row { <p><b>{ english::thousands(count) }</b>{ times }<br />{ again }</p> } }

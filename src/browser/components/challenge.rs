@@ -2,6 +2,10 @@
 //!
 //! A challenge asks the learner to steer a run to a goal, or to *claim* that the goal is impossible and give a reason.
 //! A *handout* is a challenge given as homework. It contains no solution, so the page cannot judge such a claim.
+//!
+//! A claim goes through three states of the [`Attempt`]. First `why` is `Why::Owed`, and the header asks for a reason.
+//! Once the reason suffices, `claimed` is set while the model checker verifies the claim. Finally `grade` has the
+//! verdict. For a claim as for a run, `solved` holds the link to hand in.
 
 use super::claim::Examination;
 use super::glossary::Explained;
@@ -64,12 +68,14 @@ pub fn Challenge(props: &ChallengeProps) -> Html {
     if attempt.helped.watching {
         return solution(&actions, attempt);
     }
-    if attempt.why != Why::NoClaim && !attempt.why.suffices() {
+    let claim_needs_reason = attempt.why != Why::NoClaim && !attempt.why.suffices();
+    if claim_needs_reason {
         return reason_form(&actions, attempt, &reason_input);
     }
 
     let is_solved = attempt.met();
     let activity = Activity::Challenge(attempt.clone());
+    // The reason why the goal can no longer be reached from this state, if that is certain.
     let dead_end = &notes.dead_end;
     html! {
         <section class="headline lesson" aria-label={words::CHALLENGE}>
@@ -84,6 +90,8 @@ pub fn Challenge(props: &ChallengeProps) -> Html {
             </p>
             if is_solved {
                 <h1 class="right">{ words::SOLVED }</h1>
+                // The author's explanation (`after`) is withheld in homework, and until the quiz below is answered
+                // correctly.
                 if attempt.reveals() {
                     <p class="lead" lang={lang()}><Explained text={challenge.after.clone()} /></p>
                 }

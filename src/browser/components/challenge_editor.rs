@@ -1,5 +1,8 @@
 //! The form in which a lecturer edits a challenge, a task in which students steer a run to a goal. It sets the goal,
 //! the allowed interventions (*moves*) and the texts, and checks that the challenge is solvable but not too easy.
+//!
+//! A challenge is made from a run that the lecturer has recorded. Students take control at the *takeover* event, and
+//! the lecturer's later moves are the solution. The editor derives possible goals (*proposals*) from that run.
 
 use super::draft_field::{text_field, typed_field};
 use crate::actions::{Actions, use_actions};
@@ -62,6 +65,7 @@ pub fn ChallengeEditor(EditorProps { number, draft }: &EditorProps) -> Html {
         <div class="draft-columns">
             <div>
                 { goals(&context, &file, &scenario, &proposals) }
+                // Warn if the recorded run violates a property, but replaying its moves as a student does not.
                 if let Some(message) = challenge::not_repeated(draft) {
                     <p class="near-miss">{ message }</p>
                 }
@@ -104,6 +108,7 @@ fn goals(context: &EditContext<'_>, file: &ChallengeFile, scenario: &Scenario, p
     };
     // The goal of a file may be one that the editor does not propose.
     let custom_goal_row = match &chosen {
+        // The goal is among the proposals, so it needs no extra row.
         Some(goal) if proposals.iter().any(|proposal| is_chosen(&proposal.goal)) => goal.number().map(|_| html! {}),
         Some(goal) => Some(row(goal, String::new())),
         None => challenge::goal_in_words(context.draft).map(|goal| {
@@ -198,6 +203,7 @@ fn moves(context: &EditContext<'_>, file: &ChallengeFile, scenario: &Scenario) -
 
 /// Renders the steps of the lecturer's solution, and a menu for the event at which students take control of the run.
 fn solution(&EditContext { actions, key, draft }: &EditContext<'_>) -> Html {
+    // Use a placeholder goal, so that the solution parses even while the draft is incomplete.
     let challenge = Challenge::try_from_json(&challenge::without_goal(draft).to_string());
     let Ok(Challenge { solution: Solution::Steps(steps), .. }) = challenge else { return html! {} };
     let Ok((run, takeover)) = challenge::try_run_of(draft) else { return html! {} };

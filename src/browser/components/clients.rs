@@ -60,6 +60,7 @@ pub fn Clients(ClientsProps { now, opened, file, notice, .. }: &ClientsProps) ->
         }
     };
     let is_example = opened.is_some() && file.is_none();
+    // `Impossible` means that the history is not linearizable. The conflict names the operations that show this.
     let conflict = match &view.answers {
         Answers::Impossible(conflict) => conflict.as_ref(),
         _ => None,

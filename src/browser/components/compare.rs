@@ -1,5 +1,9 @@
 //! The Compare screen. It plays the same faults in several runs, for example one per protocol, and draws the runs on a
 //! shared time axis. A dot plot beside each run shows how its total stall time varies with the random seed.
+//!
+//! [`Comparing`] runs the simulations and fills in a [`Comparison`], which has one [`Bar`] of results per row. A
+//! *stall* is an interval without commits. A run *misses* a fault that targets the leader if it has no leader at that
+//! time.
 
 use super::cost_chart::CostChart;
 use crate::actions::{Actions, use_actions};

@@ -66,6 +66,7 @@ impl DetailsProps {
 pub fn Details(props: &DetailsProps) -> Html {
     let actions = use_actions();
     let DetailsProps { opened, log, cluster, .. } = props;
+    // Keep the current event's row (`log.present`) in view in the event list.
     let previous_row = use_mut_ref(|| None);
     use_effect_with((*opened, log.cursor, log.present, log.searched.is_some()), {
         let (log, playback) = (log.clone(), actions.playback.clone());
@@ -150,7 +151,8 @@ fn use_scroll_stage_into_view(panel: &NodeRef, opened: Opened) {
         let scroll = move || {
             let (Some(panel), Some(rows)) = (panel.cast::<Element>(), dom::find::<Element>(".board")) else { return };
             let (sheet, rows) = (panel.get_bounding_client_rect(), rows.get_bounding_client_rect());
-            if sheet.left() < rows.right() {
+            let is_bottom_sheet = sheet.left() < rows.right();
+            if is_bottom_sheet {
                 scroll_before.borrow_mut().get_or_insert(window().scroll_y().unwrap_or_default());
                 let overlap = (rows.bottom() + SHEET_GAP - sheet.top()).max(0.0);
                 window().scroll_by_with_x_and_y(0.0, overlap.min(rows.top()));
@@ -168,7 +170,8 @@ fn use_close_when_empty(props: &DetailsProps) {
     let actions = use_actions();
     let last_nonempty_panel = use_mut_ref(|| None);
     let DetailsProps { opened, messages, playing, lookahead, .. } = props;
-    let is_idle = messages.inboxes && !playing && lookahead.is_none();
+    let is_manual_delivery = messages.inboxes;
+    let is_idle = is_manual_delivery && !playing && lookahead.is_none();
     use_effect_with((*opened, messages.lines.is_empty(), is_idle), move |&(opened, is_empty, is_idle)| {
         if !is_empty {
             last_nonempty_panel.replace(Some(opened));

@@ -101,7 +101,9 @@ impl Tracker {
         self.awaits_message = false;
     }
 
-    /// Returns where the focus goes after a change of the page, or `None` if it stays.
+    /// Returns where the focus goes after a change of the page, or `None` if it stays. The rule is to stay as close as
+    /// possible to the removed element: in its text, its list of messages, its node's row or its panel. If the panel
+    /// has closed, the focus returns to the control that opened it. The last resort is the screen's main action.
     fn successor(&self) -> Option<Successor> {
         let last = self.last.as_ref()?;
         if !has_no_focus() {
@@ -142,12 +144,15 @@ fn message_or(container: &Element, fallback: &str) -> Option<Successor> {
 
 /// Returns the selectors of what the learner uses next, the preferred one first.
 fn next_action(activity: &Activity, tasks_done: &[bool], notes: &Notes) -> &'static [&'static str] {
+    // While the solution plays, or once the goal is unreachable, the main button starts a new attempt.
     if activity.helped().watching || notes.dead_end.is_some() {
         return &[MAIN_BUTTON];
     }
     match activity {
         Activity::Lesson(progress) => next_in_lesson(progress, tasks_done),
+        // The challenge is solved, and may ask a follow-up question.
         Activity::Challenge(attempt) if attempt.met() => &[CHOICES, MAIN_BUTTON, HEADING],
+        // The learner claims that the goal is impossible, and has yet to give an acceptable reason.
         Activity::Challenge(attempt) if attempt.why != Why::NoClaim && !attempt.why.suffices() => {
             &[CHOICES, REASON_FORM]
         }
@@ -157,6 +162,7 @@ fn next_action(activity: &Activity, tasks_done: &[bool], notes: &Notes) -> &'sta
 
 fn next_in_lesson(progress: &LessonProgress, tasks_done: &[bool]) -> &'static [&'static str] {
     match progress.exercise() {
+        // The lesson's closing summary.
         _ if progress.sums_up() => &[HEADING],
         Exercise::Challenges(_) => &[CHOICES],
         _ if progress.finished(tasks_done) => &[MAIN_BUTTON],

@@ -172,7 +172,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
                     </p>
                 }
             </div>
-            if source.id().is_none() {
+            if !is_single_item(material) {
                 <p class="remark">{ outline::words::internal::TITLE_KEEPS_PROGRESS }</p>
             }
             { for pass_marks.chain(copy.notices()).map(|notice| html! { <p class="remark">{ notice }</p> }) }
@@ -191,7 +191,7 @@ fn format_menu(
     let chosen = **format;
     let is_available = |(format, ..): &(HandoutFormat, &str, &str)| match format {
         HandoutFormat::Link => is_single_set,
-        HandoutFormat::Embedding => material.source.id().is_some(),
+        HandoutFormat::Embedding => is_single_item(material),
         _ => true,
     };
     let radio_button = |(option, name, description): (HandoutFormat, &'static str, &'static str)| {
@@ -219,6 +219,11 @@ fn format_menu(
     }
 }
 
+/// Returns whether the material is one item, such as a challenge, rather than a whole course (a *collection*).
+fn is_single_item(material: &Material) -> bool {
+    material.source.id().is_some()
+}
+
 /// Returns the caveat of exporting `material` in this format, if there is one.
 fn format_note(format: HandoutFormat, material: &Material) -> Option<&'static str> {
     if format != HandoutFormat::Package {
@@ -227,7 +232,7 @@ fn format_note(format: HandoutFormat, material: &Material) -> Option<&'static st
     }
     let unsupported_in_scorm = [Part::Practice, Part::Exercise, Part::Deck];
     let has_unsupported = unsupported_in_scorm.iter().any(|part| !part.items(&material.file).is_empty());
-    let is_collection = material.source.id().is_none();
+    let is_collection = !is_single_item(material);
     (has_unsupported && is_collection).then_some(outline::words::internal::PACKAGE_LACKS)
 }
 

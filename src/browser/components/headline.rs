@@ -73,6 +73,7 @@ pub fn use_notice(actions: &Actions, notice: &Option<Notice>) {
 
 /// Renders the button that delivers all waiting messages, if delivery is manual (`by_hand`) and that is allowed.
 pub fn deliver_all_button(actions: &Actions, by_hand: bool) -> Html {
+    // `Settle` is the scenario step that delivers the waiting messages. A challenge may forbid it.
     let allowed = actions.playback.query(|player| player.refuses(&RunAction::Step(Verb::Settle))).is_none();
     let actions = actions.clone();
     let onclick = ignore_double_click(move || actions.perform(Verb::Settle));
@@ -121,6 +122,7 @@ pub fn Headline(
     let full_page_link = use_memo((*embed, paused_hash.clone()), |_| embed.then(|| actions.link().unwrap_or_default()));
     let [title_lang, lead_lang] = super::deck::languages(&actions);
     let lead_lang = if tool_prompt.is_some() { None } else { lead_lang };
+    // A violation hides the tools, but the user can still reconfigure an existing Byzantine node.
     let offers_byzantine_tool = !has_violation || !controls.byzantine.is_empty();
     html! {
         <section class="headline" aria-label={words::LABEL}>
@@ -154,6 +156,7 @@ pub fn Headline(
                         <p class="tools">{ button }</p>
                     }
                 }
+                // A scenario step that makes the network unstable or adds an adversary.
                 if let Some(verb) = &controls.disturbance {
                     { super::network::step_button(&actions, verb, Some("network-step"), "button second") }
                 }

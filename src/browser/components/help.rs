@@ -77,7 +77,7 @@ pub fn next_help_button(actions: &Actions, activity: &Activity) -> Html {
         Offer::NextHint => words::NEXT_HINT,
         Offer::Solution => words::SHOW_SOLUTION,
     };
-    let onclick = actions.on_with(activity.clone(), |actions, activity| actions.take_help(&activity));
+    let onclick = actions.on_with(activity.clone(), |actions, activity| actions.reveal_next_help(&activity));
     html! { <button type="button" class="link" id="help" {onclick}>{ label }</button> }
 }
 

@@ -96,6 +96,7 @@ fn available_actions(actions: &Actions, node: &Node, cluster: &Cluster) -> Vec<(
     if node.slow_ms > 0 {
         add(words::FAST, Verb::Slow { node: id, by_us: 0 });
     }
+    // With manual scheduling, the user also decides when each timer fires.
     if cluster.manual {
         actions.playback.read(|session, _| {
             let (world, names) = (session.world(), session.scenario().protocol.timers());
@@ -145,6 +146,7 @@ fn state(node: &NodeDetail, log: &List) -> Html {
 /// Renders the last commands of a node's log. Those that are visible in the main picture (`log`) get the same style as
 /// there. The others are styled as committed if the node knows that, and otherwise neutrally.
 fn log_tail(node: &NodeDetail, log: &List) -> Html {
+    // The main picture may omit the newest entries of a log that is far behind, so there is nothing to match.
     let is_lagging = log.before.is_some();
     let stage_cells = if is_lagging { Vec::new() } else { Vec::from_iter(log.cells.iter().flatten()) };
     // Match only cells after the last gap in the visible log. An equal command before the gap is a different entry.

@@ -1,5 +1,8 @@
 //! The header of the lesson screen, above the running cluster. It shows the current step of the lesson (a text, a
 //! question, tasks or a list of challenges) and the buttons for navigation and help.
+//!
+//! A step is `finished` once the learner has nothing left to do in it. The last step `sums_up` the lesson if the author
+//! has listed takeaways. A *dead end* is a state of the run from which the step's tasks can no longer be completed.
 
 mod question;
 

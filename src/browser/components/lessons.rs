@@ -1,4 +1,7 @@
 //! The lists of lessons and challenges, marked with the learner's progress.
+//!
+//! A lesson is *finished* once the learner's record has it (`has_lesson`). A learner who left partway *resumes* at the
+//! last opened step. One who reached the end without passing every step *retries* the first such step.
 
 use super::file::OpenBytes;
 use super::filter;

@@ -1,5 +1,9 @@
 //! Renders a node's log as a row of cells, one per entry. All nodes share the same columns, which may skip a range of
 //! log indices. An *epoch* is the protocol-neutral name for a term, view or ballot.
+//!
+//! An entry's [`Look`] is its commit status. A `Waiting` entry is stored but not yet chosen by a quorum. An `Unheard`
+//! entry is chosen, but this node does not know that. A `Confirmed` entry is known to be committed. A cell's `position`
+//! is its log index.
 
 use super::symbols::colour_class;
 use crate::actions::use_actions;
@@ -71,6 +75,7 @@ pub fn List(properties: &ListProps) -> Html {
     html! {
         <ol class={classes!("list", list.earlier.then_some("more"))} aria-label={label}>
             <>{ for list.cells[..visible_columns].iter().enumerate().map(cell) }</>
+            // `before` is set only for a lagging log.
             if let Some(count) = list.before {
                 <li class={classes!("behind", follows_gap(columns, visible_columns).then_some("after-gap"))}>
                     <span>{ words::behind(count) }</span>

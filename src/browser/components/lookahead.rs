@@ -41,6 +41,7 @@ fn schedule_search(actions: Actions, checker: Rc<RefCell<Option<Checker>>>) -> T
     checker.borrow_mut().get_or_insert_with(|| Checker::new(on_update)).stop();
     actions.update(|state| state.lookahead = Some(LookaheadStatus::Waiting));
     Timeout::new(DEBOUNCE_MS, move || {
+        // Bound the number of timeouts, because each one can start a new round and enlarge the search.
         let question = Question::Lookahead { request: r#"{"timeouts": 1}"#.to_owned() };
         let job = Job { source: actions.playback.query(Player::source), question };
         if let Some(checker) = &*checker.borrow() {

@@ -1,5 +1,8 @@
 //! The Map screen: a table of protocol families against network models. Each cell (a [`Square`]) plots the progress of
 //! a simulated run. Clicking it opens the relevant theorem and the results for many seeds.
+//!
+//! A square covers a family of protocols, and the table plots only the first of them. The dialog has a [`Cell`] for
+//! each protocol of the family. A [`Trial`] configures that protocol's runs: the network, the crash and any adversary.
 
 use super::dialog::Dialog;
 use crate::actions::{Actions, use_actions};
@@ -127,6 +130,7 @@ fn Table(&TableProps { crash }: &TableProps) -> Html {
 
 /// Renders a square as a button with its plot and verdict. It is blank while there is no `outcome`.
 fn button(actions: &Actions, square: Square, outcome: Option<&Outcome>) -> Html {
+    // `Promised` and `Observed` runs both made progress, but theory guarantees that only for `Promised`.
     let class = outcome.map(|outcome| match outcome.verdict {
         Verdict::Promised => "promised",
         Verdict::Observed => "observed",

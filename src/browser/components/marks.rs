@@ -64,6 +64,7 @@ pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
 
     // A handout is the students' copy of a challenge, which does not say whether it can be solved.
     let is_handout = assignment.as_ref().and_then(Assignment::challenge).is_some_and(|challenge| challenge.handout);
+    // Warn unless the students' links clearly belong to the selected assignment.
     let mut warning = class.doubt(*assignment_index);
     if warning.is_none() && is_handout && table.has_claims() {
         warning = Some(words::internal::NEEDS_OWN_COPY.to_owned());
@@ -106,6 +107,7 @@ fn assign_columns(class: &Class, assignment: Option<&Assignment>, choices: &[(Ro
         table.choose(*role, columns);
     }
     if let Some(assignment) = assignment {
+        // Find the answer column from the links that match the assignment, and then the ID column.
         columns::settle(&mut table, assignment);
     }
     table
@@ -168,6 +170,7 @@ fn RowMarking(RowMarkingProps { table, assignment, claim_grade, file }: &RowMark
         let claim_grade = claim_grade.clone();
         let marking = marking.clone();
         move || {
+            // Grades a claim. If the model checker was not needed, the challenge itself determines the grade.
             let mut judge = || match (&claim_grade, &challenge) {
                 (Some(grade), _) => Ok(grade.clone()),
                 (None, Some(challenge)) => try_grade_claim(challenge, 1).map_err(|error| error.to_string()),

@@ -72,6 +72,7 @@ pub fn MessageLog() -> Html {
         Some(Err(error)) => (words::NOT_OPENED.to_owned(), error.to_string()),
         None => (words::READING.to_owned(), String::new()),
     };
+    // The proven violation of a Raft rule, or else the first suspected one.
     let finding = log.as_ref().and_then(|log| log.focus());
     let notes = log.as_deref().map(words::notes).unwrap_or_default();
     let notices = log.as_ref().map(|opened| opened.log.notices()).unwrap_or_default();

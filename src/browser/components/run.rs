@@ -48,13 +48,15 @@ pub fn RunSentence(RunSentenceProps { scenario, overlay, clock, shows_global_sta
     let title = if scenario.variant == "correct" { title.to_owned() } else { words::without_rule(title) };
 
     let playback = &actions.playback;
+    // Whether the network model's delay bound holds: always so far (`Kept`), not now, again, or never again (`Ended`).
     let timing = playback.read(|session, time_us| Timing::of(session.world(), time_us));
     let status = if clock.is_some() && *shows_global_state {
         playback.read(|session, time_us| NetworkStatus::of(session.world(), time_us))
     } else {
         None
     };
-    let outlook = playback.read(|session, _| Outlook::of(session.world(), timing));
+    let remaining_guarantees = playback.read(|session, _| Outlook::of(session.world(), timing));
+    // The fault that currently suspends the delay bound, if any.
     let lapse = playback.read(|session, time_us| session.world().lapse_cause(time_us));
     let indicators = playback.read(|session, _| network::Indicators {
         delays: is_about_delays(session.world()),
@@ -77,6 +79,7 @@ pub fn RunSentence(RunSentenceProps { scenario, overlay, clock, shows_global_sta
                     { words::OVER }
                     { article }
                     { menu_button("network", adjective.to_owned(), hint, Overlay::Models) }{ words::NETWORK }{ ending }
+                    // `watch` is the author's description of what to look for in the run.
                     if !scenario.watch.is_empty() {
                         { " " }{ menu_button("story", words::about(&scenario.title), words::STORY, Overlay::Story) }
                     }
@@ -90,7 +93,7 @@ pub fn RunSentence(RunSentenceProps { scenario, overlay, clock, shows_global_sta
                     }
                 </div>
             </div>
-            if let Some((warning, note)) = network_words::note(scenario.protocol, timing, outlook) {
+            if let Some((warning, note)) = network_words::note(scenario.protocol, timing, remaining_guarantees) {
                 <p class={classes!("outside", warning.map(|_| "unsafe"))} id="outside">
                     if let Some(warning) = warning {
                         <b><span aria-hidden="true">{ "!" }</span>{ warning }</b>{ " " }

@@ -31,6 +31,7 @@ pub fn Settings(SettingsProps { scenario }: &SettingsProps) -> Html {
         let (draft, error) = (draft.clone(), error.clone());
         move |event: SubmitEvent| {
             event.prevent_default();
+            // Clear the title and the description (`watch`), which may not be true of the changed scenario.
             let next = Scenario { title: String::new(), watch: String::new(), ..(*draft).clone() };
             if let Err(cause) = actions.start(next) {
                 error.set(Some(words::refusal(&cause.to_string())));
@@ -129,6 +130,9 @@ impl Form<'_> {
         }
     }
 
+    /// Renders the fields that apply to the network model. An asynchronous network has no delay bound Δ, and a
+    /// synchronous one has no late, lost or duplicated messages. Only a partially synchronous one has a global
+    /// stabilisation time (GST), from which Δ holds.
     fn network(&self) -> Html {
         let network = self.draft.network;
         let ms = |us: u64| (us / 1000).to_string();

@@ -19,7 +19,9 @@ pub struct ShareProps {
     pub playing: bool,
 }
 
-/// Renders the links and snippets that apply to the current screen.
+/// Renders the link to the current screen. A lesson also gets a link to its run alone, and a challenge a link to its
+/// beginning. The snippets embed an exercise without the user's progress, or else the current run or *position* (a
+/// cluster state that the user has typed).
 #[component]
 pub fn Share(&ShareProps { playing }: &ShareProps) -> Html {
     let actions = use_actions();

@@ -45,8 +45,10 @@ use yew::prelude::*;
 pub struct StageProps {
     pub cluster: Rc<Cluster>,
     pub logs: Rc<Logs>,
+    /// What to draw beside the nodes: their logs, or a protocol's own visualisation, such as the ballots of Paxos.
     pub picture: Rc<Picture>,
     pub problem: Problem,
+    /// The action, such as a crash, that a click on a node applies.
     pub tool: Option<Tool>,
     /// The details panel that is open beside the stage.
     pub details: Option<Details>,
@@ -149,6 +151,7 @@ pub fn Stage(props: &StageProps) -> Html {
     // The node whose inbox is open.
     let opened = use_state_eq(|| None::<NodeId>);
     let shared = use_memo((), |()| Shared::default());
+    // The canvas painter tracks the messages, and reports back which are waiting in each inbox.
     let report = painter::use_painter(&canvas, &shared);
     let inboxes = &report.inboxes;
     let playing = report.is_playing;
@@ -167,6 +170,7 @@ pub fn Stage(props: &StageProps) -> Html {
             dom::reveal(".tray".to_owned());
         }
     });
+    // Tell the painter the gutter: the area beside the nodes in which messages travel.
     painter::use_gutter(&shared, &board, measured.is_some());
     inbox::use_auto_close(&opened, board.tray.is_some(), props.solved);
     let has_result = props.solved || !props.correct_nodes.is_empty();
@@ -204,6 +208,7 @@ pub fn Stage(props: &StageProps) -> Html {
                 if let Some(open) = open_work {
                     { work::render(&board, open) }
                 }
+                // The violated guarantee goes beside the rows if the layout has space there, and otherwise below them.
                 if let Some(area) = board.aside {
                     <positioning::Placed class="aside" {area}>{ guarantee.clone() }</positioning::Placed>
                 }

@@ -2,6 +2,11 @@
 //!
 //! If the uploaded file is a *worksheet* (a grading table, such as Moodle exports), the lecturer can also award points,
 //! decide doubtful cases and download the completed file. The `Policy` holds those decisions.
+//!
+//! Each row has a [`Mark`], which says whether the answer is correct and may have flags such as "late". In a worksheet,
+//! it also has an [`Outcome`] with four grades. `given` is already in the file, and `earned` is what the answer
+//! deserves. `own` is the row's grade under the policy. `saved` is written to the file, and differs from `own` only if
+//! the student has a better quiz attempt.
 
 use crate::download::save;
 use crate::route::{Destination, Route};
@@ -71,6 +76,7 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
         Ok(Grading { worksheet, points }) => worksheet.outcomes(&marks, points, &policy),
         Err(_) => Vec::new(),
     };
+    // `is_open` marks a row that is up to the lecturer, and stays set after the decision fills in `earned`.
     let is_undecided = |row: usize| match outcomes.get(row) {
         Some(outcome) => outcome.is_open && outcome.earned.is_none(),
         None => marks[row].is_undecided(&[]),

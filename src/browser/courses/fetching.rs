@@ -110,7 +110,8 @@ impl Fetched {
     /// Calls `reader` with a lookup function for the fetched files. If it fails because a file could not be fetched,
     /// returns the fetch error instead of the reader's.
     pub fn read<T, E: Into<LoadError>>(&self, reader: impl FnOnce(Find<'_>) -> Result<T, E>) -> Result<T, LoadError> {
-        // The path of the first failed lookup since the last successful one.
+        // The reader tries each location of a name in turn, so a miss matters only if no hit follows it. Track the
+        // first miss since the last hit: that is the preferred location of the file that was not found.
         let first_miss = RefCell::new(None::<String>);
         let find = |location: &Place| {
             let text = self.files.get(location);

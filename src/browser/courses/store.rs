@@ -23,14 +23,14 @@ fn scope() -> Option<String> {
         return Some(format!("{directory}{course_path}"));
     }
 
-    fn course_title(file: &[u8]) -> Option<String> {
-        json::try_parse(file).ok()?["title"].as_str().map(str::to_owned)
-    }
-
     // An exported HTML file contains its course as Base64. `atob` returns one character per byte.
     let base64 = address::packed_course()?.text_content()?;
     let bytes: Vec<u8> = window().atob(&base64).ok()?.chars().map(|byte| byte as u8).collect();
     course_title(&bytes)
+}
+
+fn course_title(file: &[u8]) -> Option<String> {
+    json::try_parse(file).ok()?["title"].as_str().map(str::to_owned)
 }
 
 /// Recomputes the scope after the page has switched to another course.

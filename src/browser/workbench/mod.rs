@@ -3,6 +3,11 @@
 //! This file opens exercises and code, and decides whether that code may run. The editor holds either the visitor's own
 //! *draft*, or a read-only *guest* program from a shared run (a link or a scenario file). Code from someone else runs
 //! only with the visitor's consent. Runs appear on the *stage*, the picture of the nodes beside the editor.
+//!
+//! A [`Task`] is an exercise or, with the empty key, free programming. Code is *trusted* if it is the visitor's own or
+//! a built-in task's starter code. Trusted or approved code is *permitted*, which enables the buttons that run it.
+//! [`Work`] is what the browser stores for a task. [`Summary`] is the header above the editor, and an [`Offer`] is one
+//! of its buttons.
 
 pub mod catalogue;
 pub mod drafts;
@@ -110,7 +115,9 @@ impl Actions {
         load_error: Option<TaskError>,
     ) {
         let bench = self.bench();
-        let is_already_open = task.key == bench.task.key && bench.permitted && !bench.summary.title.is_empty();
+        // `enter_workbench` clears the header when it switches to another task.
+        let has_header = !bench.summary.title.is_empty();
+        let is_already_open = task.key == bench.task.key && bench.permitted && has_header;
         self.update(|state| {
             if let Screen::Workbench(key) = &mut state.screen {
                 key.clone_from(&task.key);

@@ -2,6 +2,9 @@
 //!
 //! A *trial* is a sequence of tests that looks for a failing run. Runs are passed around as *links* (URL fragments),
 //! and shown on the *stage*, the picture of the nodes. A *guest* program is one that someone else has shared.
+//!
+//! The visitor can edit the code while its run plays. `bench.shows(code)` says whether the editor still holds the code
+//! that ran; lines are highlighted only then. `Summary::for_code` gives a result a second title for after such an edit.
 
 use super::drafts::{Pass, Work};
 use super::summary::{Offer, Summary};
@@ -111,6 +114,7 @@ impl Actions {
         self.put_on_stage(link);
         self.save_to_history();
         // A trial minimizes every failure except the one that it was given to retry.
+        // `Stage::First` is the phase of the trial that does this retry.
         let shortened = *stage != Stage::First;
         let note = if *shortest {
             Some(words::SHORTEST)
@@ -119,6 +123,7 @@ impl Actions {
         } else {
             Some(words::TRIED_FIRST)
         };
+        // `NO_FAILURE` names the property "the program runs without an error", so violating it means a program error.
         let is_violation = *property != NO_FAILURE;
         let report = FailureReport { sentence: &verdict.sentence, line: *line, is_violation, shortened, link, note };
         self.announce_failure(report, code);

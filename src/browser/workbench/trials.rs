@@ -2,6 +2,10 @@
 //!
 //! A *trial* is a sequence of tests that looks for a failing run. Runs are passed around as *links* (URL fragments),
 //! and shown on the *stage*, the picture of the nodes. A *guest* program is one that someone else has shared.
+//!
+//! A trial's [`Scope`] selects its tests: `Faults` plays fixed and random runs, `Check` uses the model checker and
+//! random walks, and `Grade` does both. The type [`Stage`] is a phase of a trial, unrelated to the picture.
+//! `Stage::First` retries the last failing run.
 
 use super::drafts::{self, Work};
 use super::summary::{Offer, Summary, TestedCode};
@@ -35,6 +39,7 @@ struct TrialPlan {
 impl Actions {
     /// Cancels the running trial, if there is one.
     pub(super) fn cancel_trial(&self) {
+        // The loop in `start_trial` ends when it sees that this counter has changed.
         self.change_bench(|bench| bench.tests.generation += 1);
     }
 
@@ -113,7 +118,8 @@ impl Actions {
             if !verdict.passed() {
                 return actions.show_failed_trial(&verdict, code);
             }
-            if verdict.checked.is_empty() {
+            let has_tested_nothing = verdict.checked.is_empty();
+            if has_tested_nothing {
                 return actions.announce_summary(Summary::new(words::NOT_TESTED, &verdict.sentence));
             }
             if retried {

@@ -1,6 +1,9 @@
 //! Actions that start, resume and finish a learner's [`Attempt`] at a *challenge*: steering a simulated run to a goal.
 //!
 //! A *link* is a run encoded as text. Students submit their solutions as links.
+//!
+//! In an attempt, `met()` says whether the challenge is solved, and `solved` holds the link to submit. Some goals are
+//! impossible; the learner solves such a challenge by *claiming* so.
 
 use super::versions;
 use crate::actions::{ActionError, Actions};
@@ -34,7 +37,7 @@ impl Actions {
 
     /// Shows a challenge at its beginning, without adding a history entry.
     pub fn set_challenge(&self, challenge: Rc<Challenge>) -> Result<(), ActionError> {
-        let Some(challenge) = self.instance_for(challenge, address::student()) else { return Ok(()) };
+        let Some(challenge) = self.prepare_instance(challenge, address::student()) else { return Ok(()) };
         self.show_session(challenge.try_open()?, Activity::challenge(challenge.clone()));
         self.apply_rules(&challenge);
         if versions::is_outdated(&challenge) {
@@ -66,8 +69,9 @@ impl Actions {
                 return Ok(());
             }
         };
-        let Some(challenge) = self.instance_for(challenge, student_of(&recording.scenario)) else { return Ok(()) };
+        let Some(challenge) = self.prepare_instance(challenge, student_of(&recording.scenario)) else { return Ok(()) };
         self.open_link(link, Screen::Run)?;
+        // If the author has edited the challenge since the link was made, that may be why the run now fails.
         if versions::is_for_other_version(&challenge, link) && !grade(&challenge, &recording).met {
             self.notify(CHANGED.to_owned());
         }
@@ -76,6 +80,7 @@ impl Actions {
             let mut attempt = Attempt::resume(challenge, &recording, link);
             // An attempt that is still in progress gets no verdict yet.
             let clock = self.playback.view().clock;
+            // With manual delivery (`by_hand`), the learner can continue even if no event is scheduled.
             let has_ended = clock.over && !clock.by_hand;
             attempt.grade = attempt.grade.filter(|grade| grade.met || has_ended);
             self.show_activity(Activity::Challenge(attempt));
@@ -101,6 +106,7 @@ impl Actions {
         if attempt.met() {
             // Close the details panel to make room for the verdict.
             self.set_details(None);
+            // The stamp records in the link which version of the challenge was solved.
             let stamp = Stamp::of(&attempt.challenge);
             attempt.solved = self.link().ok().map(|link| match attempt.challenge.solution {
                 Solution::Impossible { .. } => stamp.claim(&link),

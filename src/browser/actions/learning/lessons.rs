@@ -52,6 +52,7 @@ impl Actions {
         }
         match lesson.steps.get(step).map(|step| &step.exercise) {
             Some(Exercise::Question(question)) => {
+                // Choose a speed at which the outcome takes only a few seconds, and mark where the question is asked.
                 self.playback.change(|player| player.set_pace(&question.until));
                 self.playback.change(Player::ask);
             }
@@ -128,8 +129,8 @@ impl Actions {
         self.show_feedback(progress, Session::head);
     }
 
-    /// Shows the feedback on an answer, and the correct answer if it was wrong. `world` selects the simulation state
-    /// against which the answer was graded.
+    /// Shows the feedback on an answer, and the correct answer if it was wrong. `world` selects the state against which
+    /// the answer was graded: `Session::world` is the one on screen, and `Session::head` the latest one simulated.
     pub(super) fn show_feedback(&self, progress: LessonProgress, world: fn(&Session) -> &World) {
         let is_wrong = progress.feedback.as_ref().is_some_and(|reply| !reply.right);
         let question = if is_wrong { progress.question() } else { None };

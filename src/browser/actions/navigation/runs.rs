@@ -39,7 +39,7 @@ impl Actions {
     }
 
     /// Returns whether a link leads back to the playground's own run from another screen.
-    pub(super) fn is_suspended(&self, link: &str) -> bool {
+    pub(super) fn leads_to_suspended_run(&self, link: &str) -> bool {
         let state = self.state();
         !matches!(state.screen, Screen::Run) && state.suspended.link.as_deref() == Some(link)
     }
@@ -70,12 +70,13 @@ impl Actions {
             self.set_screen(Screen::Page(page));
             return Ok(());
         }
-        if protocol_id(text).is_none()
-            && let Some(opened) = self.open_sheet(text)
-        {
+        let names_protocol = protocol_id(text).is_some();
+        // Every run names a protocol. Any other link may hold a sheet: a practice set with a student's answers.
+        if !names_protocol && let Some(opened) = self.open_sheet(text) {
             return opened;
         }
-        if program::peek(text).is_some() {
+        let contains_javascript = program::peek(text).is_some();
+        if contains_javascript {
             self.enter_workbench(screen, Some(text.to_owned()));
             return Ok(());
         }
@@ -127,6 +128,7 @@ impl Actions {
             _ if needs_workbench => Screen::Workbench(String::new()),
             _ => Screen::Run,
         };
+        // The side panel and the perspective may refer to a node that the new run does not have.
         self.playback.set_options(|options| {
             options.details = None;
             options.perspective = None;
@@ -134,6 +136,7 @@ impl Actions {
         self.update(|state| {
             state.open(screen);
             state.bench = if needs_workbench { WorkbenchStatus::Running } else { WorkbenchStatus::Closed };
+            // The look-ahead lists the values that can still be decided, and a broadcast protocol decides none.
             if scenario.protocol.problem == Problem::Broadcast {
                 state.lookahead = None;
             }

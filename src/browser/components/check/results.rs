@@ -121,7 +121,8 @@ impl Reducible for Results {
     }
 }
 
-/// Renders the progress and the result of a search. `max_states` is `None` for random walks.
+/// Renders the progress and the result of a search. `max_states` is `None` for random walks, whose `progress.waiting`
+/// counts the remaining walks instead of the unexplored states.
 pub(super) fn results_view(actions: &Actions, results: &Results, max_states: Option<u32>) -> Html {
     let Results { progress, verdict, caveats, why, steps, link, rounds, .. } = results;
     let open = |actions: &Actions, link: String| {

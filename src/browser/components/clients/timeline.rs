@@ -189,6 +189,8 @@ fn shape(outcome: Outcome, from: f64, to: f64, y: f64) -> Html {
                 </>
             }
         }
+        // `Asked` is a recent request. `Unknown` is overdue: it may take effect later or never, and gets a question
+        // mark.
         Outcome::Asked | Outcome::Unknown => {
             // The outline is open on the right. Its left corners have the same 7 px radius as the other bars.
             let d = format!("M{to:.1} {y:.1}H{:.1}q-7 0-7 7V{:.1}q0 7 7 7H{to:.1}", from + 7.0, bottom - 7.0);

@@ -21,7 +21,7 @@ pub(super) fn list(context: &EditContext) -> Html {
             <div key={part.field()} class="course-part">
                 <h3>{ words::heading(part) }</h3>
                 { for groups }
-                if part.field_in_group().is_some() {
+                if can_be_grouped(part) {
                     <button type="button" class="link" onclick={add}>{ words::ADD_GROUP }</button>
                 }
             </div>
@@ -35,6 +35,11 @@ pub(super) fn list(context: &EditContext) -> Html {
             <div>{ for Part::ALL.into_iter().filter_map(section) }</div>
         </>
     }
+}
+
+/// Returns whether a course file arranges this kind of entry in titled groups.
+fn can_be_grouped(part: Part) -> bool {
+    part.field_in_group().is_some()
 }
 
 /// Renders a group's entries, and an input for its title if this kind of entry can be grouped.
@@ -55,7 +60,7 @@ fn group_view(context: &EditContext, group_index: usize, group: &Group) -> Html 
     let rows = group.entries.iter().enumerate().map(|(index, entry)| entry_row(context, (group_index, index), entry));
     html! {
         <>
-            if group.part.field_in_group().is_some() {
+            if can_be_grouped(group.part) {
                 <p class="course-line">
                     <label for={id.clone()} class="soft">{ words::GROUP_TITLE }</label>
                     <input type="text" {id} maxlength="60" value={group.title.clone()} {oninput} />
@@ -79,6 +84,7 @@ fn entry_row(context: &EditContext, location: At, entry: &Entry) -> Html {
         (_, Some(_)) => words::SHIPPED,
         _ => words::OWN,
     };
+    // Editors work on drafts. If the entry has none, create one and link it, so that edits reach the course.
     let edit_button = entry.to_draft().map(|draft| {
         let context = context.clone();
         let onclick = move |_| {
@@ -107,6 +113,7 @@ fn entry_row(context: &EditContext, location: At, entry: &Entry) -> Html {
             if entry.part == Part::Practice && entry.item.is_object() {
                 { set::fields(context, location, &entry.item) }
             }
+            // The entry came from a students' copy, which omits the solution.
             if entry.is_handout() {
                 <p class="refusal">{ words::NO_SOLUTION }</p>
             }

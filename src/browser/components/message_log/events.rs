@@ -1,5 +1,8 @@
 //! Lists the events of an audited message log, one page at a time. A `Selection` holds the filters, the selected event
 //! and the current page.
+//!
+//! The audit's main *finding*, `Opened::focus`, is a proven or suspected violation of a Raft rule. `Scope::Causes`
+//! lists the events that show this violation, and `Scope::Past` the causal past of the selected event.
 
 use super::diagram::diagram_svg;
 use crate::dom;

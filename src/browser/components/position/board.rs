@@ -1,5 +1,8 @@
 //! Renders a *position* (a cluster state that the user enters) as a grid, the *board*. Each node has a row with its
 //! Raft log, or with its Paxos promise and proposal. The board is either editable or read-only.
+//!
+//! A [`Cell`] is a row and column of the grid, and a [`Square`] is the content drawn there. A [`Spot`] is anything that
+//! the user can select: a cell, a node's name, or the button that appends an entry.
 
 use super::editing::{self, Editing, Focus};
 use consensus_position::internal::{Cell, MAX_NODES, Position};
@@ -16,7 +19,9 @@ const MAX_LONG_COLUMNS: usize = 11;
 /// The results of analysing the position that are shown on the board.
 #[derive(Default)]
 pub struct Annotations<'a> {
+    /// The cells that make the position impossible.
     pub at_fault: &'a [Cell],
+    /// The log entries that can still be lost.
     pub at_risk: &'a [Cell],
     /// The cells of the finding that the user hovers over.
     pub highlighted: &'a [Cell],

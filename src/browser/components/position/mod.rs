@@ -79,7 +79,9 @@ fn Screen(ScreenProps { text, is_question, overlay }: &ScreenProps) -> Html {
         Some(position) => board::board(position, &annotations, question.is_none().then_some(&editing)),
         None => html! {},
     };
+    // After a parse error (`mistake`), the draft keeps its last valid position, which no longer matches the text.
     let is_outdated = draft.mistake.is_some() && draft.position.is_some();
+    // What the parser had to assume about details that the text leaves out.
     let assumed = draft.assumptions.join(" ");
     let answered = draft.position.as_ref().zip(answer.as_ref());
     html! {
@@ -122,7 +124,8 @@ fn Screen(ScreenProps { text, is_question, overlay }: &ScreenProps) -> Html {
 /// Returns the screen's title. `answer` is `None` while a `question` hides it.
 fn headline(draft: &Draft, answer: Option<&Answer>, question: Option<&Position>, is_searching: bool) -> String {
     // If the text does not parse, the answer belongs to an earlier text and would mislead as a title.
-    if !draft.readings().is_empty() {
+    let is_ambiguous = !draft.readings().is_empty();
+    if is_ambiguous {
         return words::AMBIGUOUS.to_owned();
     }
     if draft.mistake.is_some() {
@@ -201,6 +204,7 @@ fn buttons(actions: &Actions, answer: &Answer, is_editor: bool, disabled: bool) 
     };
     html! {
         <div class="position-buttons">
+            // The witness is a run that ends in the position.
             if let Some(run) = &answer.witness {
                 <button type="button" class="button" {disabled}
                     onclick={actions.on_with(run.scenario.clone(), |actions, run| {

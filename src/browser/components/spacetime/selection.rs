@@ -1,4 +1,7 @@
 //! Tracks the selected event of the space–time diagram, computes its explanation and scrolls it into view.
+//!
+//! The viewport's `fixed` is its left edge, which stops following playback once it is set. Its `round` is set while the
+//! diagram is zoomed to the messages that committed a command.
 
 use crate::actions::use_actions;
 use crate::canvas::{STEP, Viewport};
@@ -99,7 +102,8 @@ impl Selection {
         // The rounds axis shows only the latest rounds, which may not include the event.
         viewport.axis.set(Axis::Time);
         self.select(Some(event));
-        if viewport.round.get().is_none() {
+        let has_zoomed_to_commit = viewport.round.get().is_some();
+        if !has_zoomed_to_commit {
             // The causes may be much earlier, so space the events evenly instead of by time.
             let steps = self.playback.read(|session, _| u64::from(session.head().events())) + MARGIN_STEPS;
             viewport.axis.set(Axis::Events);

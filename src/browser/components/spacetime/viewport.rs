@@ -1,5 +1,9 @@
 //! Manages the viewport (the visible range) of the space–time diagram: attaches the canvas painter, applies the
 //! toolbar's changes, and describes the range for export as a figure.
+//!
+//! The range is in microseconds on the time axis, and in units of [`STEP`] per event on the events axis.
+//! `Viewport::from` is the left edge as last painted. `Viewport::fixed` pins that edge, or is `None` to follow
+//! playback.
 
 use super::selection::Selection;
 use crate::actions::use_actions;

@@ -102,6 +102,7 @@ pub fn Inbox(InboxProps { inbox, messages, by_hand, row_top, open, on_open }: &I
         let (playback, on_open) = (actions.playback.clone(), on_open.clone());
         let (open, by_hand) = (*open, *by_hand);
         Callback::from(move |_: MouseEvent| {
+            // Pause on opening, or the messages would be delivered while the user reads them.
             if !open && !by_hand {
                 playback.pause();
             }
@@ -152,6 +153,7 @@ fn Card(CardProps { card, row_top, name, onclick, expanded }: &CardProps) -> Htm
     let class = classes!(
         if shows_count { "letters" } else { "letter" },
         card.late.then_some("overdue"),
+        // None of the card's messages can have an effect.
         card.idle.then_some("idle"),
         card.two_lines.then_some("two-lines")
     );

@@ -76,6 +76,7 @@ pub fn Rows(props: &RowsProps) -> Html {
     let terms = shows_terms.then_some(epoch_word);
     let columns: Rc<[u64]> = logs.columns.as_slice().into();
     let entry_key = EntryKey::of(cluster);
+    // Each of `logs.lines` is a commit line, drawn `after` that many columns.
     let committed_columns = logs.lines.iter().map(|line| line.after).max().unwrap_or(0);
     let node_row = |row: &layout::Row| {
         let id = row.node;

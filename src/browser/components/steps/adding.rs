@@ -46,6 +46,8 @@ pub fn ask(actions: &Actions, offer: &Offer) -> Html {
     let dialog = html! {
         <Dialog key="ask" title={words::ASK_HERE}>
             <p>{ if offer.questions.is_empty() { words::NO_QUESTION } else { words::PICK } }</p>
+            // A step's script acts at timestamps, which several events can share. Warn if that has moved the lecturer's
+            // interventions, or if the step opens some events later than the one on screen.
             if offer.realigned.is_some() {
                 <p class="soft">{ words::REALIGNED }</p>
             }
@@ -90,6 +92,7 @@ fn AddedDialog(AddedDialogProps { draft_key: key, index, draft }: &AddedDialogPr
         }
     });
     let parts = (part_kind.parts_of)(&draft.file);
+    // `arrange_parts` keeps only the listed parts, so passing these indices removes the new part.
     let other_indices: Vec<usize> = (0..parts.len()).filter(|other| *other != index).collect();
     let move_to_new_draft = parts.get(index).map(|part| {
         let (actions, other_indices, part) = (actions.clone(), other_indices.clone(), part.clone());

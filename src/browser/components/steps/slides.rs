@@ -2,6 +2,10 @@
 //!
 //! A slide either plays part of a run or is *plain*, with only text and a table. A run is narrated in steps called
 //! *beats*, and a *stop* is a beat at which the presentation pauses.
+//!
+//! An [`Outline`] lists the beats of a slide's run, and the points at which the slide can begin. Its `stops` method
+//! returns one item per beat up to the slide's end: `[None, Some(0), Some(1)]` plays through the first beat, and pauses
+//! at the other two.
 
 use super::list::PartList;
 use crate::actions::{Actions, use_actions};
@@ -63,6 +67,7 @@ pub fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) -> Html
         return plain_form(&actions, key, file, *index, &replace);
     }
     let content = match &*outline {
+        // The entry is a bare run. It must be converted to a slide with a caption before it can have stops.
         _ if link.is_none() => {
             let entry = entry.clone();
             let onclick = replace.reform(move |_| slide::try_with_caption(&entry));

@@ -22,6 +22,7 @@ use yew::prelude::*;
 /// Renders the screen. `by_hand` is true if messages are waiting for the user to deliver them manually.
 pub fn screen(actions: &Actions, state: &State, stage: Html, by_hand: bool) -> Html {
     let notice = state.notice.as_ref().map(|notice| notice_line(actions, notice));
+    // The header (`summary`) has no title while an exercise is loading.
     let Some(bench) = state.workbench.as_ref().filter(|bench| !bench.summary.title.is_empty()) else {
         return html! { <><h1>{ run_words::LOADING }</h1>{ notice }</> };
     };
@@ -101,6 +102,7 @@ fn header(actions: &Actions, bench: &Workbench) -> Html {
                 onclick={move |_| actions.take_offer(&offer)}>{ &label }</button>
         }
     };
+    // Below the task, mention a stored earlier solution that passed its tests.
     let pass = if summary.shows_task { Work::of(&bench.task.key).pass } else { None };
     let run_class = classes!("button", (!summary.offers.is_empty()).then_some("second"));
     html! {
@@ -122,6 +124,7 @@ fn header(actions: &Actions, bench: &Workbench) -> Html {
                         }
                     </div>
                 }
+                // Code from someone else cannot be run or tested until the user consents.
                 if bench.permitted {
                     <div class="tests">
                         <button type="button" id="run-code" class={run_class} title={words::RUN_KEY}
