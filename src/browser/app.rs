@@ -119,7 +119,7 @@ pub fn App(properties: &AppProps) -> Html {
                     <details::Details ..details::DetailsProps::new(opened, view, lookahead) />
                 }
                 // Hide the playback controls while a lesson waits for an answer.
-                if shows_single_run && !state.activity().is_some_and(Activity::asks) {
+                if shows_single_run && !state.activity().is_some_and(Activity::awaits_answer) {
                     { playback_bar::bar(&actions, &state, embed) }
                 }
                 { announcements }

@@ -261,7 +261,7 @@ impl Inner {
             return;
         }
         self.palette.load();
-        let (run, narration) = self.player.told_scene();
+        let (run, narration) = self.player.narrated_scene();
         let scene = Scene { run, narration, publishes, palette: &self.palette };
         for (_, painter) in &mut self.painters {
             painter.paint(&scene);

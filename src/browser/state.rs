@@ -346,7 +346,7 @@ impl State {
             Screen::Slide(location) if location.plain().is_some() => false,
             Screen::Run | Screen::Slide(_) | Screen::Workbench(_) => !matches!(self.bench, WorkbenchStatus::Waiting(_)),
             // A lesson's closing summary replaces the run.
-            Screen::Activity(activity) => !activity.sums_up(),
+            Screen::Activity(activity) => !activity.shows_summary(),
             _ => false,
         }
     }

@@ -24,7 +24,7 @@ fn assert_no_false_positives(seeds: impl IntoIterator<Item = u64>) {
             println!("{seed} runs");
         }
         let scenario = swarm::generate(registry::find("raft").unwrap(), "correct", seed);
-        if scenario.setup().has_liars() {
+        if scenario.setup().has_byzantine_nodes() {
             continue;
         }
         let lines = trace(scenario);

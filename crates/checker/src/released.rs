@@ -1,13 +1,18 @@
 //! Released methods that remain for compatibility: those that return their error as text, and earlier names.
 
 use crate::checker::answer::Answer;
+use crate::checker::cluster::bounds::ClusterBounds;
+use crate::checker::cluster::checked_properties::CheckedProperties;
 use crate::checker::cluster::history_variables::HistoryVariables;
 use crate::checker::cluster::trace_step::TraceStep;
+use crate::checker::cluster::transition_cache::TransitionCache;
 use crate::checker::cluster::{ClusterModel, Goal, Origin, Question};
 use crate::checker::decision_rounds::DecisionRounds;
 use crate::checker::lookahead::Lookahead;
 use crate::checker::request::CheckRequest;
 use crate::checker::walks::Plan;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::properties::Name;
 use consensus_simulation::scenario::Scenario;
 use consensus_simulation::simulation::World;
 
@@ -73,4 +78,35 @@ impl HistoryVariables {
 impl Plan {
     /// The earlier name of [`Self::MAX_STEPS`].
     pub const MOST_STEPS: u32 = Self::MAX_STEPS;
+}
+
+impl CheckedProperties {
+    /// The released name of [`Self::includes`].
+    pub fn judges(&self, name: Name) -> bool {
+        self.includes(name)
+    }
+
+    /// The released name of [`Self::includes_any`].
+    pub fn judges_any(&self, names: &[Name]) -> bool {
+        self.includes_any(names)
+    }
+}
+
+impl TransitionCache {
+    /// The released name of [`Self::must_be_delivered_first`].
+    pub fn is_own(&self, envelope: u32) -> bool {
+        self.must_be_delivered_first(envelope)
+    }
+
+    /// The released name of [`Self::envelope_fingerprint`].
+    pub fn envelope_print(&self, id: u32, permutation: usize) -> u64 {
+        self.envelope_fingerprint(id, permutation)
+    }
+}
+
+impl ClusterBounds {
+    /// The released name of [`Self::max_timeouts`].
+    pub fn of_timer(&self, timer: u8, node: Option<NodeId>) -> u8 {
+        self.max_timeouts(timer, node)
+    }
 }

@@ -5,7 +5,7 @@
 //! | Example | Variant | What the evaluation remembers |
 //! |---|---|---|
 //! | There is never a leader from 1 s to 2 s. | `Over` | Whether the operand was true or false in that *window*. |
-//! | There is no leader for 500 ms (`for_ms`). | `Lasting` | The longest such interval, a [`Stretch`]. |
+//! | There is no leader for 500 ms (`for_ms`). | `Lasting` | The longest such [`Interval`]. |
 //! | The clock has reached 3 s (`at_ms`). | `Over`, without an operand | Nothing. |
 //!
 //! The first two are *temporal* conditions, and must observe the state after every event. The simulated clock jumps
@@ -21,7 +21,10 @@ mod interval;
 mod searched;
 
 pub use describe::actual;
-pub use interval::{Stretch, Stretches};
+pub use interval::{Interval, Stretches};
+
+/// The released name of [`Interval`].
+pub use Interval as Stretch;
 
 use consensus_protocols::protocol::{Command, NodeId, NodeSet};
 use consensus_simulation::diagnosis::{diagnose, stall};
@@ -55,12 +58,15 @@ pub fn since(condition: &Condition, world: &World) -> Option<u32> {
 /// Returns the longest continuous interval up to `world` in which `condition` held. For a condition with `for_ms`,
 /// returns the longest interval that counts towards it, even if it is too short. This replays the run; use an
 /// [`Evaluation`] to follow a run in progress.
-pub fn longest_stretch(condition: &Condition, world: &World) -> Option<Stretch> {
+pub fn longest_interval(condition: &Condition, world: &World) -> Option<Interval> {
     let mut evaluation = Evaluation::before(condition.to_lasting(), world);
     evaluation.observe(world);
     // `to_lasting` made the root a temporal condition, so the root owns the first window.
     evaluation.windows[0].stretches.longest
 }
+
+/// The released name of [`longest_interval`].
+pub use longest_interval as longest_stretch;
 
 /// Executes events until `condition` holds, or none if it already does. Returns false if the run ends first.
 pub fn run_until(condition: Condition, world: &mut World) -> bool {
@@ -118,7 +124,7 @@ impl Evaluation {
     /// Creates an evaluation whose next call of [`Evaluation::holds`] should be for `world`. If the condition depends
     /// on history, replays the run to observe all earlier states.
     pub fn before(condition: Condition, world: &World) -> Evaluation {
-        let needs_history = condition.looks_back();
+        let needs_history = condition.depends_on_history();
         let nested_at_ms_times = find_nested_at_ms_times(&condition);
         let mut evaluation =
             Evaluation { condition, windows: Vec::new(), crashes: CrashCounter::default(), nested_at_ms_times };

@@ -6,7 +6,7 @@ use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_stage::perspective::Perspective;
 use consensus_stage::protocols::ben_or::votes::{Vote, Votes};
-use consensus_stage::protocols::logs::{Logs, Look};
+use consensus_stage::protocols::logs::{EntryStyle, Logs};
 use consensus_stage::protocols::past::Past;
 use consensus_stage::protocols::paxos::attempts::Column;
 use consensus_stage::protocols::picture::Picture;
@@ -77,7 +77,7 @@ impl Thumbnail {
 
 fn log_cell(cell: &consensus_stage::protocols::logs::Cell) -> Cell {
     // From `Unheard` upwards, an entry meets the commit condition, whether or not this node knows that.
-    Cell { colour: cell.colour, confirmed: cell.look >= Look::Unheard }
+    Cell { colour: cell.colour, confirmed: cell.look >= EntryStyle::Unheard }
 }
 
 /// Returns what a node has accepted in a ballot.

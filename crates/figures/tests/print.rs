@@ -294,7 +294,7 @@ fn the_title_of_an_opening_does_not_describe_another_moment() {
 fn the_default_diagram_of_a_byzantine_scenario_shows_the_equivocation_and_its_outcome() {
     let mut seen = 0;
     for scenario in
-        library::all().chain(library::BUGS).filter(|shipped| shipped.scenario().unwrap().setup().has_liars())
+        library::all().chain(library::BUGS).filter(|shipped| shipped.scenario().unwrap().setup().has_byzantine_nodes())
     {
         let outcome = if scenario.stem == "pbft-lying-primary" { "NEW-VIEW" } else { "Broken: " };
         let usual = svg_text(&draw(&finished(scenario.stem), &spacetime(), &Options::default()).0);

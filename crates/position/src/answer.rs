@@ -130,7 +130,7 @@ impl Answer {
     }
 
     /// Returns a copy with the parser's assumptions, `reading`, prepended to its own.
-    pub fn with_reading(&self, reading: &str) -> Answer {
+    pub fn with_parser_assumptions(&self, reading: &str) -> Answer {
         Answer { assumptions: format!("{reading} {}", self.assumptions).trim().to_owned(), ..self.clone() }
     }
 

@@ -43,14 +43,14 @@ pub enum CaptureError {
 
 impl Position {
     /// Returns whether `of_run` supports the protocol with this id.
-    pub fn suits(protocol: &str) -> bool {
+    pub fn supports_protocol(protocol: &str) -> bool {
         [Raft::INFO.id, Paxos::INFO.id].contains(&protocol)
     }
 
     /// Captures the current state of a Raft or Paxos run. Raft entries keep their terms, but not their commands.
-    pub fn of_run(world: &World) -> Result<Position, CaptureError> {
+    pub fn capture(world: &World) -> Result<Position, CaptureError> {
         let scenario = world.scenario();
-        if !Position::suits(scenario.protocol.id) {
+        if !Position::supports_protocol(scenario.protocol.id) {
             return Err(CaptureError::UnsupportedProtocol { protocol: scenario.protocol.id });
         }
         if usize::from(scenario.nodes) > MAX_NODES {

@@ -13,7 +13,7 @@ fn position(protocol: &str, nodes: usize, settings: Value, script: Vec<Value>) -
     let mut session = Session::new(Scenario::from_json(file.to_string()).unwrap()).unwrap();
     session.run();
     assert_eq!(session.world().ended().map(|end| end.word()), Some("quiescent"));
-    Position::of_run(session.world())
+    Position::capture(session.world())
 }
 
 fn step(verb: &str, node: usize) -> Value {
@@ -82,5 +82,5 @@ fn a_run_beyond_the_limits_is_rejected_with_the_cause() {
     ] {
         assert!(error.to_string().contains(cause), "{error}");
     }
-    assert_eq!(["raft", "paxos", "multi-paxos"].map(Position::suits), [true, true, false]);
+    assert_eq!(["raft", "paxos", "multi-paxos"].map(Position::supports_protocol), [true, true, false]);
 }

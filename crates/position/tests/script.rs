@@ -39,7 +39,7 @@ fn terms_of(logs: &Logs) -> Vec<Log> {
 }
 
 fn state(world: &World) -> Logs {
-    raft(Position::of_run(world).unwrap())
+    raft(Position::capture(world).unwrap())
 }
 
 /// Replays a run, checks what holds for every run, and returns it at its end and at the moment at which it opens.

@@ -182,7 +182,7 @@ fn every_slide_announces_its_beginning_and_each_stop_once() {
             Run::Link(text) => page.player.open(link::decode(text).unwrap().0).unwrap(),
             Run::Scenario(scenario) => page.player.start(scenario).unwrap(),
         }
-        page.player.narrate_slide(&slide);
+        page.player.load_slide_narration(&slide);
         page.player.begin_slide();
         let beginning = page.render();
         assert_eq!(beginning.len(), 1, "{slide:?}");

@@ -11,7 +11,7 @@ use consensus_engine::scenario::{Model, Scenario, library, link};
 use consensus_engine::session::Session;
 use consensus_presentation::figure::{Figure, Kind, Request};
 use consensus_presentation::player::Player;
-use consensus_presentation::protocols::faces::Faces;
+use consensus_presentation::protocols::faces::TwinStates;
 use consensus_presentation::protocols::picture::Picture;
 use consensus_presentation::protocols::work::OpenWork;
 use consensus_presentation::stage::evidence::{Evidence, Fact};
@@ -44,9 +44,9 @@ fn evidence(player: &Player, view: &View, text: &str) -> Evidence {
 fn on_stage<T>(player: &mut Player, text: &str, size: (f64, f64), inspect: impl Fn(&Content<'_>, &Layout) -> T) -> T {
     let view = player.view();
     let evidence = evidence(player, &view, text);
-    let (scene, telling) = player.told_scene();
+    let (scene, telling) = player.narrated_scene();
     let (world, traffic) = (scene.session.world(), Traffic::of(&scene, telling));
-    let (twins, work) = (Faces::of(world, &view.cluster, &view.logs), OpenWork::of(world, None));
+    let (twins, work) = (TwinStates::of(world, &view.cluster, &view.logs), OpenWork::of(world, None));
     let problem = world.scenario().protocol.problem;
     let mut content = Content::new(&view.cluster, &view.logs, &view.picture, problem, traffic.inboxes());
     (content.evidence, content.broken) = (Some(&evidence), view.broken.as_deref());
@@ -186,7 +186,7 @@ fn every_step_and_slide_shows_the_evidence_for_its_text() {
         let (Run::Link(address), Some(narration)) = (&slide.run, &slide.narration) else { continue };
         let mut player = player(Session::new(setup::opening()).unwrap());
         player.open(link::decode(address).unwrap().0).unwrap();
-        player.narrate_slide(&slide);
+        player.load_slide_narration(&slide);
         player.begin_slide();
         let texts = Vec::from_iter([&narration.text].into_iter().chain(narration.stops.iter().map(|stop| &stop.text)));
         let full_text = texts.iter().fold(narration.caption.clone(), |full_text, text| format!("{full_text} {text}"));

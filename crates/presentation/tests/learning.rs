@@ -220,7 +220,7 @@ fn only_the_right_reason_or_a_written_one_makes_a_claim() {
 fn every_lesson_ends_with_what_to_remember() {
     for lesson in lessons() {
         let sums_up: Vec<_> =
-            (0..pages(&lesson)).filter(|page| Activity::lesson(lesson.clone(), *page).sums_up()).collect();
+            (0..pages(&lesson)).filter(|page| Activity::lesson(lesson.clone(), *page).shows_summary()).collect();
         assert_eq!(sums_up, [lesson.steps.len() - 1], "{}", lesson.id);
 
         // If no step offers challenges, the summary gets its own page.
@@ -229,7 +229,12 @@ fn every_lesson_ends_with_what_to_remember() {
         let last = shorter.steps.len();
         assert_eq!(pages(&shorter), last + 1);
         let activity = Activity::lesson(Rc::new(shorter.clone()), last);
-        assert!(activity.sums_up() && activity.awaited().is_empty() && !activity.asks() && activity.offer().is_none());
+        assert!(
+            activity.shows_summary()
+                && activity.awaited().is_empty()
+                && !activity.awaits_answer()
+                && activity.offer().is_none()
+        );
 
         shorter.remember.clear();
         assert_eq!(pages(&shorter), last);

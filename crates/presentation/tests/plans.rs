@@ -80,7 +80,7 @@ fn each_slide_keeps_its_caption_and_reaches_exactly_its_stops() {
         let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
         let mut player = Player::new(Session::new(setup::opening()).unwrap(), options, || 0.0);
         player.open(recording).unwrap();
-        player.narrate_slide(&slide);
+        player.load_slide_narration(&slide);
         player.begin_slide();
         assert_eq!(&player.view().headline.title, caption);
         for stop in &narration.stops {

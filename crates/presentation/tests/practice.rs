@@ -539,7 +539,7 @@ fn logs_that_can_occur_have_a_run_that_opens_with_them() {
             let Posed { question, position, .. } = pose(Kind::find(id).unwrap(), seed).unwrap();
             assert_eq!(question.run.is_none(), question.texts(&question.answer) == ["They cannot"], "{id} {seed}");
             if question.run.is_some() {
-                let shown = Position::of_run(open(&question).world()).unwrap();
+                let shown = Position::capture(open(&question).world()).unwrap();
                 assert_eq!(terms(shown), terms(position.unwrap()), "{id} {seed}");
             }
             mistakes += usize::from(question.mistake.is_some_and(|mistake| mistake.answer != question.answer));

@@ -3,8 +3,8 @@
 use crate::erased::AnyProtocol;
 use crate::erased::cluster::Cluster;
 use crate::erased::handlers::ErasedProtocol;
-use crate::protocol::Setup;
 use crate::protocol::liars::ByzantineConfig;
+use crate::protocol::{ProtocolInfo, Setup};
 use crate::protocols::zab::{History, Index, Txn, Txns, Zxid};
 
 impl AnyProtocol {
@@ -21,6 +21,16 @@ impl AnyProtocol {
     /// Like [`Self::try_handlers`], but returns the error as text.
     pub fn handlers(&self, setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, String> {
         self.try_handlers(setup).map_err(|error| error.to_string())
+    }
+
+    /// The released name of [`Self::tolerates_byzantine_faults`].
+    pub fn tolerates_liars(&self) -> bool {
+        self.tolerates_byzantine_faults()
+    }
+
+    /// The released name of [`Self::tolerated_byzantine_nodes`].
+    pub fn tolerated_liars(&self, nodes: usize) -> usize {
+        self.tolerated_byzantine_nodes(nodes)
     }
 }
 
@@ -45,5 +55,29 @@ impl History {
     /// The released name of [`Self::replace_after`].
     pub fn replace_behind(&mut self, index: Index, txns: &[Txn]) {
         self.replace_after(index, txns);
+    }
+}
+
+impl ProtocolInfo {
+    /// The released name of [`Self::tolerates_byzantine_faults`].
+    pub fn tolerates_liars(&self) -> bool {
+        self.tolerates_byzantine_faults()
+    }
+
+    /// The released name of [`Self::tolerated_byzantine_nodes`].
+    pub fn tolerated_liars(&self, nodes: usize) -> usize {
+        self.tolerated_byzantine_nodes(nodes)
+    }
+
+    /// The released name of [`Self::allows_byzantine_nodes`].
+    pub const fn allows_liars(&self) -> bool {
+        self.allows_byzantine_nodes()
+    }
+}
+
+impl Setup<'_> {
+    /// The released name of [`Self::has_byzantine_nodes`].
+    pub fn has_liars(&self) -> bool {
+        self.has_byzantine_nodes()
     }
 }

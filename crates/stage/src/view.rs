@@ -12,7 +12,7 @@ use crate::protocols::logs::Logs;
 use crate::protocols::past::Past;
 use crate::protocols::picture::Picture;
 use crate::state::cluster::Cluster;
-use crate::state::origin::is_script;
+use crate::state::origin::is_javascript;
 use crate::state::violation::BrokenGuarantee;
 use crate::timeline::clock::Clock;
 use crate::timeline::curve;
@@ -63,7 +63,7 @@ pub struct View {
     /// The protocol-specific visualisation beside the nodes.
     pub picture: Rc<Picture>,
     /// The timeline's progress chart.
-    pub story: Rc<curve::Story>,
+    pub story: Rc<curve::ProgressChart>,
     pub clock: Rc<Clock>,
     /// The checked properties. Empty unless their panel is open.
     pub properties: Rc<Properties>,
@@ -112,7 +112,7 @@ impl View {
 
         // A single node cannot know about stalls or violations, and a user-written protocol cannot be diagnosed.
         let is_global = options.perspective.is_none();
-        let can_diagnose = is_global && !is_script(world.scenario().protocol);
+        let can_diagnose = is_global && !is_javascript(world.scenario().protocol);
         let diagnosis = if can_diagnose { session.diagnosis() } else { None };
         let diagnosis = diagnosis.as_ref();
         let violation = if is_global { BrokenGuarantee::of(world) } else { None };
@@ -132,7 +132,7 @@ impl View {
             moment::introduce_with(&mut headline, session, show_hint);
         }
 
-        let mut progress_chart = curve::Story::of(session, status, diagnosis, &mut cache.story);
+        let mut progress_chart = curve::ProgressChart::of(session, status, diagnosis, &mut cache.story);
         if let Some(viewer) = options.perspective {
             progress_chart.restrict_to(viewer);
         }

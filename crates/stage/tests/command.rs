@@ -34,7 +34,7 @@ fn check(player: &mut Player) {
     let title = player.view().headline.title.clone();
     let (commands, world) = (player.commands(), player.session().world());
     let (client, progress) = (commands.client.as_ref().unwrap(), commands.progress.as_ref().unwrap());
-    for node in world.up().difference(world.lying()).iter().filter(|node| !world.paused(*node)) {
+    for node in world.up().difference(world.byzantine_nodes()).iter().filter(|node| !world.paused(*node)) {
         let delivered = world.application(node).delivered.iter();
         let effects = delivered.filter(|delivery| delivery.applied && delivery.command == client.command).count();
         assert_eq!((progress.applied.contains(node), progress.lacking.contains(node)), (effects == 1, effects == 0));
@@ -49,7 +49,7 @@ fn check(player: &mut Player) {
     });
     let has_applied =
         |node| world.application(node).delivered.iter().any(|delivery| delivery.command == client.command);
-    let mut running = world.up().difference(world.lying()).iter().filter(|node| !world.paused(*node));
+    let mut running = world.up().difference(world.byzantine_nodes()).iter().filter(|node| !world.paused(*node));
     if title.ends_with("has applied your command.") || title == "Your command took effect once." {
         assert!(operation.answered.is_some() && running.all(has_applied), "{title}");
     } else if title == "Your command is committed." {

@@ -79,7 +79,7 @@ fn faults(world: &World) -> BTreeSet<&'static str> {
         ("slowdown", links().any(|(from, to)| network.slowness(from, to) > 0)),
         ("drift", nodes().any(drifts)),
         ("unstable", world.is_unstable()),
-        ("adversary", world.is_held_up()),
+        ("adversary", world.has_active_adversary()),
         ("held", world.in_flight().any(|(_, flight)| flight.held)),
     ];
     kinds.into_iter().filter_map(|(kind, is_present)| is_present.then_some(kind)).collect()

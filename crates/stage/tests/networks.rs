@@ -284,7 +284,7 @@ fn on_the_map_one_liar_forks_every_log_but_pbft() {
         let mut session = Session::new(cell.trial(false).with_liar(true).example()).unwrap();
         session.advance(LIMIT_US);
         assert_eq!(
-            (session.world().lying().len(), session.world().monitor().violated().is_none()),
+            (session.world().byzantine_nodes().len(), session.world().monitor().violated().is_none()),
             (1, is_pbft),
             "{name}"
         );

@@ -53,7 +53,7 @@ impl Screen {
     fn frame(&mut self) -> (Vec<Wave>, WaveLabels) {
         self.now += FRAME_MS;
         self.player.advance(self.now);
-        let (scene, telling) = self.player.told_scene();
+        let (scene, telling) = self.player.narrated_scene();
         let traffic = Traffic::of(&scene, telling);
         (Wave::all(&scene, telling, &traffic), self.lines.update(&scene, telling, &traffic, self.now))
     }
@@ -71,7 +71,7 @@ impl Screen {
 
     fn layout(&mut self, width: f64) -> Layout {
         let view = self.player.view();
-        let (scene, telling) = self.player.told_scene();
+        let (scene, telling) = self.player.narrated_scene();
         let (traffic, problem) = (Traffic::of(&scene, telling), scene.session.scenario().protocol.problem);
         let content = Content::new(&view.cluster, &view.logs, &Picture::Lists, problem, traffic.inboxes());
         layout(&content, &traffic, Room::new(width, 400.0, 13.5))
@@ -334,7 +334,7 @@ fn the_message_under_the_pointer_shows_all_its_fields() {
     let mut screen = Screen::of("raft");
     let carries_entry = |wave: &Wave| wave.fields().iter().any(|field| field.contains(" at index "));
     let wave = (0..200).flat_map(|_| screen.frame().0).find(carries_entry).unwrap();
-    let (scene, mut telling) = screen.player.told_scene();
+    let (scene, mut telling) = screen.player.narrated_scene();
     telling.pointed = Some(wave.messages[0]);
     let [Some(line), None] = screen.lines.update(&scene, telling, &Traffic::of(&scene, telling), screen.now).lines
     else {

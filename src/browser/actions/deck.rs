@@ -57,7 +57,7 @@ impl Actions {
     /// the run stalls, also moves playback to the stall, so that the headline (the text above the nodes) shows the
     /// cause.
     fn conclude_narration(&self) -> String {
-        if let Some(end_of_run_notice) = self.playback.change(Player::closing_sentence) {
+        if let Some(end_of_run_notice) = self.playback.change(Player::end_of_run_notice) {
             return end_of_run_notice.to_owned();
         }
         let Some(stall) = self.playback.change(Player::show_stall) else { return labels::NO_STOP_NEAR.to_owned() };
@@ -175,7 +175,7 @@ impl Actions {
             }
         }
         // Load the author's caption and stops, and then mark the current event as the slide's beginning.
-        self.playback.change(|player| player.narrate_slide(slide));
+        self.playback.change(|player| player.load_slide_narration(slide));
         self.playback.change(Player::begin_slide);
         match &location.entry {
             // The presenter has stepped back from the following slide.
@@ -185,7 +185,7 @@ impl Actions {
             Entry::Link(link) if self.matches_current_scenario(link) => {
                 let beginning = self.playback.query(Player::beginning);
                 self.open_link(link, screen)?;
-                self.playback.change(|player| player.narrate_slide(slide));
+                self.playback.change(|player| player.load_slide_narration(slide));
                 self.playback.change(|player| player.resume_slide(beginning));
             }
             Entry::Beginning | Entry::Link(_) => {}

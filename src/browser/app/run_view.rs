@@ -15,7 +15,7 @@ use consensus_presentation::deck::internal::{may_still_ask, words::BROKEN_VARIAN
 use consensus_presentation::labels;
 use consensus_presentation::learning::course::Wanted;
 use consensus_presentation::player::Player;
-use consensus_presentation::protocols::faces::Faces;
+use consensus_presentation::protocols::faces::TwinStates;
 use consensus_presentation::protocols::work::OpenWork;
 use yew::prelude::*;
 
@@ -29,7 +29,7 @@ pub(super) fn run_screen(actions: &Actions, state: &State, embed: bool, notes: h
     let by_hand = delivers_manually(state);
     let commands = actions.playback.query(Player::commands);
     let field = command_field(actions, state, embed);
-    let shows_lesson_summary = activity.is_some_and(Activity::sums_up);
+    let shows_lesson_summary = activity.is_some_and(Activity::shows_summary);
 
     let main = match pane {
         _ if shows_lesson_summary => html! {},
@@ -138,7 +138,7 @@ fn stage_pane(actions: &Actions, state: &State) -> Html {
     let problem = state.scenario.protocol.problem;
     // `work` is what the nodes have not delivered yet. `twins` are the two copies that simulate a Byzantine node.
     let work = actions.playback.read(|session, _| OpenWork::of(session.world(), view.cluster.perspective));
-    let twins = actions.playback.read(|session, _| Faces::of(session.world(), &view.cluster, &view.logs));
+    let twins = actions.playback.read(|session, _| TwinStates::of(session.world(), &view.cluster, &view.logs));
     let wanted_answer = state.activity().and_then(Activity::asks_for);
     // With `Tool::Bet`, a click on a node answers the lesson's question.
     let tool = if wanted_answer == Some(Wanted::Node) { Some(Tool::Bet) } else { state.tool };

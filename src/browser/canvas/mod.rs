@@ -13,14 +13,14 @@ pub use surface::Surface;
 use crate::dom;
 use consensus_presentation::colour::COLOURS;
 use consensus_presentation::player::scene;
-use consensus_presentation::stage::traffic::Telling;
+use consensus_presentation::stage::traffic::FrameState;
 use gloo::utils::{body, document, window};
 
 /// The input for painting one frame: the state of the run, and the colours to use.
 pub struct Scene<'a> {
     pub run: scene::Scene<'a>,
     /// The playback and narration state.
-    pub narration: Telling<'a>,
+    pub narration: FrameState<'a>,
     /// Whether the Yew components receive an updated view after this frame.
     pub publishes: bool,
     pub palette: &'a Palette,

@@ -33,7 +33,7 @@ pub fn headings(attempts: &Attempts) -> Html {
     let detailed = |attempt: &Attempt| {
         let proposer = attempt.proposer.to_string();
         let proposal = match (&attempt.wanted, &attempt.proposes) {
-            (Some(wanted), Some(proposes)) if attempt.gave_up() => html! {
+            (Some(wanted), Some(proposes)) if attempt.adopted_other_value() => html! {
                 <>
                     { proposer }{ " " }{ words::WANTED }{ " " }<s>{ value(wanted, "confirmed") }</s>{ " " }
                     { words::BUT_PROPOSES }{ " " }{ value(proposes, "confirmed") }

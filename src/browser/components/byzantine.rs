@@ -16,7 +16,7 @@ const MAX_SINGLE_COLUMN_NODES: usize = 7;
 /// scenario does not support Byzantine nodes, and in a lesson that has none.
 pub fn button(actions: &Actions, id: &'static str, class: &'static str) -> Option<Html> {
     let scenario = actions.playback.scenario();
-    let has_byzantine_nodes = scenario.setup().has_liars();
+    let has_byzantine_nodes = scenario.setup().has_byzantine_nodes();
     let is_allowed = has_byzantine_nodes || actions.state().lesson().is_none();
     if !liars::are_possible(&scenario) || !is_allowed {
         return None;
@@ -44,7 +44,7 @@ pub fn explained_button(actions: &Actions, id: &'static str) -> Option<Html> {
 #[component]
 pub fn TwinsDialog() -> Html {
     let actions = use_actions();
-    let audiences = actions.playback.read(|session, _| session.world().liars().audiences);
+    let audiences = actions.playback.read(|session, _| session.world().byzantine_config().audiences);
     // The nodes that talk to the second twin. All other honest nodes talk to the first.
     let second_group = use_state(|| audiences[1]);
     let row = |node: NodeId| {

@@ -1,10 +1,10 @@
 //! The timeline in the playback bar. It plots the number of committed commands over time, marks elections and faults,
-//! and serves as the slider for seeking. A [`Story`] holds the plotted data.
+//! and serves as the slider for seeking. A [`ProgressChart`] holds the plotted data.
 
 use crate::actions::use_actions;
 use crate::dom;
 use consensus_presentation::geometry::px;
-use consensus_presentation::timeline::curve::{Mark, MarkKind, Story};
+use consensus_presentation::timeline::curve::{Mark, MarkKind, ProgressChart};
 use consensus_presentation::timeline::words;
 use std::ops::Range;
 use std::rc::Rc;
@@ -25,7 +25,7 @@ const CHAR_WIDTH_EM: f64 = 0.6;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct CurveProps {
-    pub story: Rc<Story>,
+    pub story: Rc<ProgressChart>,
     /// The number of events so far.
     pub events: u32,
 }
@@ -109,7 +109,7 @@ pub fn Curve(CurveProps { story, events }: &CurveProps) -> Html {
 
 /// Maps times and command counts to coordinates.
 struct Plot<'a> {
-    data: &'a Story,
+    data: &'a ProgressChart,
     width: f64,
     char_width: f64,
 }
@@ -208,7 +208,7 @@ fn markers_and_labels(plot: &Plot<'_>) -> Html {
     const GAP_BEFORE_GST: f64 = 4.0;
     const MARKER_HALF_WIDTH: f64 = 5.0;
 
-    let Story { marks, stretches: intervals, now, .. } = plot.data;
+    let ProgressChart { marks, stretches: intervals, now, .. } = plot.data;
     let mut labels = LabelRow { plot, occupied: Vec::new() };
     let mut elements = Vec::new();
 

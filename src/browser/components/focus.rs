@@ -163,7 +163,7 @@ fn next_action(activity: &Activity, tasks_done: &[bool], notes: &Notes) -> &'sta
 fn next_in_lesson(progress: &LessonProgress, tasks_done: &[bool]) -> &'static [&'static str] {
     match progress.exercise() {
         // The lesson's closing summary.
-        _ if progress.sums_up() => &[HEADING],
+        _ if progress.shows_summary() => &[HEADING],
         Exercise::Challenges(_) => &[CHOICES],
         _ if progress.finished(tasks_done) => &[MAIN_BUTTON],
         Exercise::Question(_) if progress.answered() => &[ANSWER_LINE],

@@ -21,7 +21,7 @@ use yew::prelude::*;
 /// Renders the course's title, the learner's progress, and a section for each kind of item.
 pub fn page(actions: &Actions, course: &Course) -> Html {
     let record = learner::record();
-    let lessons_done = course.all_lessons().map(|lesson| record.has_lesson(&lesson.id));
+    let lessons_done = course.all_lessons().map(|lesson| record.has_finished_lesson(&lesson.id));
     let challenges_done = course
         .listed_challenges()
         .map(|challenge| record.has_challenge(&challenge.id) && !actions.has_changed(challenge));

@@ -217,7 +217,7 @@ fn repair(actions: &Actions, controls: &Controls) -> Html {
 fn byzantine_tool(actions: &Actions) -> Option<Html> {
     let is_relevant = actions.playback.read(|session, _| {
         let scenario = session.scenario();
-        scenario.protocol.tolerates_liars() || scenario.setup().has_liars()
+        scenario.protocol.tolerates_byzantine_faults() || scenario.setup().has_byzantine_nodes()
     });
     if is_relevant { super::byzantine::button(actions, "lie-tool", "tool") } else { None }
 }

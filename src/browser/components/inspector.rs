@@ -29,8 +29,8 @@ pub fn inspector(actions: &Actions, node: &Node, cluster: &Cluster, log: &List, 
     let id = node.id;
     let open_links = actions.on_with(Overlay::Links(id), Actions::open);
     let see_as = actions.on_with(Some(id), Actions::see_as);
-    let has_byzantine_nodes = actions.playback.read(|session, _| session.scenario().setup().has_liars());
-    let is_byzantine = actions.playback.read(|session, _| session.world().lying().contains(id));
+    let has_byzantine_nodes = actions.playback.read(|session, _| session.scenario().setup().has_byzantine_nodes());
+    let is_byzantine = actions.playback.read(|session, _| session.world().byzantine_nodes().contains(id));
     // The button configures an existing Byzantine node or, if there is none, makes the leader Byzantine.
     let is_eligible = if has_byzantine_nodes { is_byzantine } else { node.status == Status::Leads };
     let is_offered = is_eligible && matches!(actions.state().screen, Screen::Run);

@@ -62,7 +62,7 @@ fn handle_key(actions: &Actions, event: &KeyboardEvent, embed: bool) {
     if let Some(progress) = state.lesson()
         && state.layout.pane == Pane::Stage
     {
-        let awaits_answer = progress.asks();
+        let awaits_answer = progress.awaits_answer();
         let next_step = || actions.next_step(progress.lesson.clone(), progress.step);
         let previous_step = || actions.open_step(progress.lesson.clone(), progress.step - 1);
         match event.key().as_str() {

@@ -1,8 +1,9 @@
 //! The header of the lesson screen, above the running cluster. It shows the current step of the lesson (a text, a
 //! question, tasks or a list of challenges) and the buttons for navigation and help.
 //!
-//! A step is `finished` once the learner has nothing left to do in it. The last step `sums_up` the lesson if the author
-//! has listed takeaways. A *dead end* is a state of the run from which the step's tasks can no longer be completed.
+//! A step is `finished` once the learner has nothing left to do in it. The last step summarises the lesson if the
+//! author has listed takeaways. A *dead end* is a state of the run from which the step's tasks can no longer be
+//! completed.
 
 mod question;
 
@@ -136,7 +137,7 @@ fn controls(
                         { words::ASK_AGAIN }
                     </button>
                 }
-                if progress.sums_up() {
+                if progress.shows_summary() {
                     <Link class="link" id="remember" to={Page::Remember}>{ words::REMEMBER_ALL }</Link>
                 }
             </div>
@@ -164,7 +165,7 @@ fn exercise(actions: &Actions, progress: &LessonProgress, state: &State, dead_en
     match progress.exercise() {
         Exercise::Question(question) => question_view(actions, progress, question, state.right_answer.as_ref()),
         Exercise::Tasks { tasks, after, .. } => tasks_view(actions, progress, tasks, after, &state.view.held, dead_end),
-        Exercise::Read if progress.sums_up() => {
+        Exercise::Read if progress.shows_summary() => {
             html! { <><h1>{ words::REMEMBER }</h1>{ takeaways::takeaways(&progress.lesson, lang(), true) }</> }
         }
         Exercise::Read => {
@@ -234,7 +235,7 @@ fn challenges_view(actions: &Actions, progress: &LessonProgress, state: &State, 
     let title = if challenges.len() + practice.len() == 1 { words::TRY_ONE } else { words::TRY_IT };
     html! {
         <>
-            if progress.sums_up() {
+            if progress.shows_summary() {
                 <h1>{ words::REMEMBER }</h1>
                 { takeaways::takeaways(&progress.lesson, lang(), true) }
                 <h2>{ title }</h2>

@@ -1,6 +1,6 @@
 //! The lists of lessons and challenges, marked with the learner's progress.
 //!
-//! A lesson is *finished* once the learner's record has it (`has_lesson`). A learner who left partway *resumes* at the
+//! A lesson is *finished* once the learner's record has it. A learner who left partway *resumes* at the
 //! last opened step. One who reached the end without passing every step *retries* the first such step.
 
 use super::file::OpenBytes;
@@ -45,8 +45,8 @@ pub fn lessons(actions: &Actions, course: &Course) -> Html {
         html! { <section aria-label={title.clone()}><h2>{ title }</h2>{ list }</section> }
     };
     let total = course.all_lessons().count();
-    let finished = course.all_lessons().filter(|lesson| progress.has_lesson(&lesson.id)).count();
-    let finished_in_core = core.iter().filter(|lesson| progress.has_lesson(&lesson.id)).count();
+    let finished = course.all_lessons().filter(|lesson| progress.has_finished_lesson(&lesson.id)).count();
+    let finished_in_core = core.iter().filter(|lesson| progress.has_finished_lesson(&lesson.id)).count();
     let solved = course
         .listed_challenges()
         .filter(|challenge| progress.has_challenge(&challenge.id) && !actions.has_changed(challenge))
@@ -118,7 +118,7 @@ pub(super) fn lesson_lists(actions: &Actions, course: &Course) -> Vec<Html> {
     let mut number = 0;
     let mut lesson = |lesson: &Rc<Lesson>| {
         number += 1;
-        let finished = progress.has_lesson(&lesson.id);
+        let finished = progress.has_finished_lesson(&lesson.id);
         let stopped_at = progress.last_opened_page(lesson);
         let steps_to_retry = to_retry(&progress, lesson);
         let resume_step = stopped_at.or(steps_to_retry.first().copied());

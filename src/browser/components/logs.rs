@@ -1,15 +1,15 @@
 //! Renders a node's log as a row of cells, one per entry. All nodes share the same columns, which may skip a range of
 //! log indices. An *epoch* is the protocol-neutral name for a term, view or ballot.
 //!
-//! An entry's [`Look`] is its commit status. A `Waiting` entry is stored but not yet chosen by a quorum. An `Unheard`
-//! entry is chosen, but this node does not know that. A `Confirmed` entry is known to be committed. A cell's `position`
-//! is its log index.
+//! An entry's [`EntryStyle`] is its commit status. A `Waiting` entry is stored but not yet chosen by a quorum. An
+//! `Unheard` entry is chosen, but this node does not know that. A `Confirmed` entry is known to be committed. A cell's
+//! `position` is its log index.
 
 use super::symbols::colour_class;
 use crate::actions::use_actions;
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::internal::EntryKey;
-use consensus_presentation::stage::logs::{Cell as CellModel, Holders, List as Model, Look};
+use consensus_presentation::stage::logs::{Cell as CellModel, EntryStyle, Holders, List as Model};
 use consensus_presentation::stage::words;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -54,7 +54,7 @@ pub fn List(properties: &ListProps) -> Html {
     let cell = |(column, cell): (usize, &Option<CellModel>)| match cell {
         Some(cell) => {
             let is_new = *animates && previous_last.is_some_and(|previous_last| cell.position > previous_last);
-            let is_chosen = matches!(cell.look, Look::Unheard | Look::Confirmed);
+            let is_chosen = matches!(cell.look, EntryStyle::Unheard | EntryStyle::Confirmed);
             let holders = holders.filter(|holders| holders.position == cell.position);
             html! {
                 <Cell key={key(cell)} cell={cell.clone()} {is_new} {holders} asked={asked.then_some(list.node)}
@@ -127,10 +127,10 @@ struct CellProps {
 /// Returns the CSS classes for an entry's commit status. `unheard` means chosen, but not yet known to this node.
 pub fn status_class(cell: &CellModel) -> &'static str {
     match cell.look {
-        Look::Confirmed => "confirmed",
-        Look::Unheard => "unheard",
-        Look::Waiting => "waiting",
-        Look::Replaced => "waiting replaced",
+        EntryStyle::Confirmed => "confirmed",
+        EntryStyle::Unheard => "unheard",
+        EntryStyle::Waiting => "waiting",
+        EntryStyle::Replaced => "waiting replaced",
     }
 }
 

@@ -21,7 +21,7 @@ const THEMES: [Theme; 3] = [Theme::System, Theme::Light, Theme::Dark];
 /// Opens the run's current state in the editor for positions (states that a user can type), or shows why it cannot.
 fn edit_state(actions: &Actions) {
     actions.close();
-    match actions.playback.read(|session, _| Position::of_run(session.world())) {
+    match actions.playback.read(|session, _| Position::capture(session.world())) {
         Ok(position) => actions.edit_position(position.to_string()),
         Err(error) => actions.show_error(error),
     }
@@ -94,7 +94,7 @@ fn feature_list(actions: &Actions, state: &State) -> Html {
             { overlay_item("check", timeline::words::CHECK, Overlay::Check) }
             { for Kind::of(&state.scenario).first().map(compare_item) }
             // The position editor's analysis would give away the solution of a lesson or challenge.
-            if state.activity().is_none() && Position::suits(state.scenario.protocol.id) {
+            if state.activity().is_none() && Position::supports_protocol(state.scenario.protocol.id) {
                 <li>
                     <button type="button" id="edit-state" onclick={actions.on(edit_state)}>
                         { crate::sections::words::EDIT_STATE }

@@ -67,7 +67,7 @@ pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
                 <nav class="closer" aria-label={words::CLOSER}>
                     { super::changes::undo_without_run_line(actions, state, "link") }
                     // A protocol written in JavaScript has no pseudocode; the editor shows its source.
-                    if !consensus_presentation::workbench::is_script(state.scenario.protocol) {
+                    if !consensus_presentation::workbench::is_javascript(state.scenario.protocol) {
                         { panel_button("algorithm", algorithm_label, Details::Algorithm(None)) }
                     }
                     <button type="button" class="link" id="history" aria-pressed={shows_diagram.to_string()}

@@ -61,7 +61,7 @@ pub fn list(playback: &Playback, properties: &PropertiesView) -> Html {
         }
     };
     let timing = playback.read(|session, shown| Timing::of(session.world(), shown));
-    let (note, none_broken) = if playback.read(|session, _| workbench::is_script(session.scenario().protocol)) {
+    let (note, none_broken) = if playback.read(|session, _| workbench::is_javascript(session.scenario().protocol)) {
         (workbench::words::PROPERTIES_NOTE, workbench::words::NONE_BROKEN)
     } else {
         (words::PROPERTIES_NOTE, words::NONE_BROKEN)

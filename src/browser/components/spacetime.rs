@@ -17,7 +17,7 @@ use crate::state::Notice;
 use consensus_engine::protocol::Problem;
 use consensus_presentation::internal::axis;
 use consensus_presentation::labels::act;
-use consensus_presentation::protocols::faces::Faces;
+use consensus_presentation::protocols::faces::TwinStates;
 use consensus_presentation::protocols::picture::Picture;
 use consensus_presentation::spacetime::clocks::ClockKind;
 use consensus_presentation::spacetime::{Summary, clock_words, words};
@@ -77,7 +77,7 @@ pub fn SpacetimeDiagram(props: &SpacetimeDiagramProps) -> Html {
         let run = playback.read(|session, _| (session.scenario().clone(), session.interventions().to_vec()));
         html! { <Reading event={selected} {run} choose={selection.callback(Selection::reveal)} /> }
     });
-    let twins = playback.read(|session, _| Faces::of(session.world(), cluster, logs));
+    let twins = playback.read(|session, _| TwinStates::of(session.world(), cluster, logs));
     let keyboard_help = if viewport.has_round_axis() { axis::KEYS } else { words::KEYS };
     let past = html! {
         <canvas ref={canvas} role="img" aria-label={words::LABEL} title={keyboard_help} tabindex="0"></canvas>

@@ -26,7 +26,7 @@ use crate::state::Tool;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_presentation::details::Details;
 use consensus_presentation::internal::command::CommandView;
-use consensus_presentation::protocols::faces::Faces;
+use consensus_presentation::protocols::faces::TwinStates;
 use consensus_presentation::protocols::picture::Picture;
 use consensus_presentation::protocols::work::OpenWork;
 use consensus_presentation::stage::cluster::Cluster;
@@ -62,7 +62,7 @@ pub struct StageProps {
     pub work: Option<OpenWork>,
     /// The twins that simulate each Byzantine node, and which nodes hear from which twin.
     #[prop_or_default]
-    pub twins: Option<Faces>,
+    pub twins: Option<TwinStates>,
     /// The nodes' states, and the client that is drawn.
     #[prop_or_default]
     pub commands: Rc<CommandView>,

@@ -87,7 +87,7 @@ impl Adversary for FlpAdversary {
         }
 
         let is_overdue = age > OVERDUE_EVENTS;
-        let last_decided_index = world.frontier();
+        let last_decided_index = world.max_delivered_index();
         let simulator = Simulator::new(cache, last_decided_index);
         planner::plan_stage(simulator, &config, is_overdue).unwrap_or_else(|| default_plan(world))
     }

@@ -92,8 +92,8 @@ fn named_bounds(scenario: &Scenario, bounds: &ClusterBounds) -> Vec<(String, u64
         }
     }
     for (timer, name) in (0..).zip(Names::of(scenario.protocol).timers) {
-        if bounds.of_timer(timer, None) < UNCOUNTED {
-            limits.push((format!("{name} timeouts of a node"), u64::from(bounds.of_timer(timer, None))));
+        if bounds.max_timeouts(timer, None) < UNCOUNTED {
+            limits.push((format!("{name} timeouts of a node"), u64::from(bounds.max_timeouts(timer, None))));
         }
         for (_, node, limit) in bounds.timeouts_at.iter().filter(|(kind, ..)| *kind == timer) {
             limits.push((format!("{name} timeouts of {node}"), u64::from(*limit)));

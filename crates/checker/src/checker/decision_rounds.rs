@@ -53,7 +53,7 @@ impl DecisionRounds {
         if let Some(adversary) = &self.adversary {
             world.set_adversary(adversary.clone());
         }
-        let has_decided = |world: &World| world.frontier() > 0;
+        let has_decided = |world: &World| world.max_delivered_index() > 0;
         while !has_decided(&world) && world.step() {}
         let summaries = world.up().iter().filter_map(|node| world.cluster().summary(node));
         let round = summaries.map(|summary| summary.epoch).max().unwrap_or(0) as usize;

@@ -254,7 +254,7 @@ fn matching_message_ids(world: &World, step: &TraceStep) -> Vec<u32> {
 
 impl AdversaryStatus {
     fn of(world: &World) -> AdversaryStatus {
-        let last_decided_index = world.frontier();
+        let last_decided_index = world.max_delivered_index();
         let events = world.trace().events.iter();
         let deliveries = events.filter(|event| event.kind == simulation::EventKind::Arrive && event.node != event.peer);
         AdversaryStatus {

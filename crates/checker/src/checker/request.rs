@@ -236,8 +236,8 @@ mod tests {
         let CheckRequest { question, order, bounds } = asked(text).expect("a question");
         assert_eq!((order, bounds), (Order::Depth, Bounds { depth: 6, states: 5, bytes: 7 << 20 }));
         assert_eq!((question.bounds.crashes, question.bounds.epochs, question.bounds.commands), (1, Some(3), 4));
-        assert_eq!((question.bounds.of_timer(0, None), question.bounds.of_timer(1, None)), (2, 1));
-        assert_eq!(question.bounds.of_timer(0, Some(NodeId(1))), 4);
+        assert_eq!((question.bounds.max_timeouts(0, None), question.bounds.max_timeouts(1, None)), (2, 1));
+        assert_eq!(question.bounds.max_timeouts(0, Some(NodeId(1))), 4);
         assert!(question.bounds.clients_stay && question.bounds.restarts);
         assert_eq!((question.bounds.retries, question.bounds.lost_disks), (1, 2));
         let crash = |node| question.bounds.crashes_at(NodeId(node));

@@ -17,7 +17,7 @@ pub(super) fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {
     let nodes = u64::from(scenario.nodes);
     let mut random = Random::stream(seed, RANDOM_STREAM);
     let count = tolerable(nodes as usize) as u64;
-    if !scenario.protocol.tolerates_liars() || count == 0 || random.below(5) == 0 {
+    if !scenario.protocol.tolerates_byzantine_faults() || count == 0 || random.below(5) == 0 {
         return;
     }
     // Favour node 0: as the first primary, it can do the most harm.

@@ -13,7 +13,7 @@ use super::faults::MS;
 use super::{byzantine, membership, permanent_faults};
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::known_settings::{CHECK_QUORUM, LEASE_READS};
-use consensus_protocols::protocol::liars::is_about_liars;
+use consensus_protocols::protocol::liars::is_byzantine_setting;
 use consensus_protocols::protocol::{LivenessCondition, Problem, ProtocolInfo, SettingKind, SettingValue, TimingModel};
 use consensus_simulation::scenario::{
     Clients, Disk, Links, Model, Network, Scenario, Scheduler, StateMachine, Step, Stop, Verb,
@@ -40,7 +40,7 @@ pub fn generate(protocol: &'static AnyProtocol, variant: &'static str, seed: u64
     let clients = (protocol.problem != Problem::Consensus).then(|| random_clients(nodes, &mut random));
 
     let mut settings = random_settings(protocol, &mut random);
-    if !protocol.tolerates_liars()
+    if !protocol.tolerates_byzantine_faults()
         && let Some(f @ 1..) = tolerated_faults
     {
         settings.push(("f", SettingValue::Integer(f as u64)));
@@ -110,7 +110,7 @@ fn drop_rejected_settings(scenario: &mut Scenario) {
 fn random_cluster_size(protocol: &ProtocolInfo, random: &mut Random) -> usize {
     match (protocol.liveness_condition, random.below(10)) {
         // Tolerating a Byzantine node takes at least four nodes.
-        (_, 1..=4) if protocol.tolerates_liars() => 4,
+        (_, 1..=4) if protocol.tolerates_byzantine_faults() => 4,
         (_, 0) => 1,
         (_, 1) => 2,
         (_, 2..=5) => 3,
@@ -200,7 +200,7 @@ fn maybe_enable_leases(
 /// the timeouts, and the no-op that the leader of an idle cluster needs to learn what is committed (Raft §8).
 fn random_settings(protocol: &ProtocolInfo, random: &mut Random) -> Vec<(&'static str, SettingValue)> {
     let mut settings = Vec::new();
-    for setting in protocol.settings.iter().filter(|setting| !is_about_liars(setting.name)) {
+    for setting in protocol.settings.iter().filter(|setting| !is_byzantine_setting(setting.name)) {
         let overrides = random.below(4) == 0
             && protocol.problem == Problem::Replication
             && !matches!(setting.name, "no_op" | LEASE_READS);

@@ -183,7 +183,9 @@ fn fails(scenario: &Scenario, property: &str) -> bool {
 fn is_log_still_growing(world: &World) -> bool {
     let protocol = world.scenario().protocol;
     let is_log = protocol.problem == Problem::Replication && protocol.model().randomised;
-    is_log && world.ended() != Some(&EndReason::Quiescent) && world.now() - world.advanced_at() < ACTIVITY_WINDOW_US
+    is_log
+        && world.ended() != Some(&EndReason::Quiescent)
+        && world.now() - world.last_new_delivery_at() < ACTIVITY_WINDOW_US
 }
 
 /// Returns whether there are undelivered commands and none of them is required to be delivered. A command is excused if

@@ -5,7 +5,7 @@ use super::faults::{self, MS};
 use super::generate::generate;
 use crate::checker::cluster::manual_run::timed;
 use consensus_protocols::erased::AnyProtocol;
-use consensus_protocols::protocol::liars::is_about_liars;
+use consensus_protocols::protocol::liars::is_byzantine_setting;
 use consensus_protocols::protocol::{NodeId, Problem, SettingKind, SettingValue, TimingModel};
 use consensus_simulation::scenario::{Disk, Model, Scenario, Step, Verb, bounds};
 use consensus_simulation::simulation::Random;
@@ -53,7 +53,7 @@ fn vary_timeouts(scenario: &mut Scenario, random: &mut Random) {
     for _ in 0..MAX_ATTEMPTS {
         let mut varied = scenario.clone();
         let durations = scenario.protocol.settings.iter().filter(|setting| setting.name.ends_with("_ms"));
-        for setting in durations.filter(|setting| !is_about_liars(setting.name)) {
+        for setting in durations.filter(|setting| !is_byzantine_setting(setting.name)) {
             let Some(value) = random_duration(&setting.kind, random) else { continue };
             varied.settings.retain(|(name, _)| *name != setting.name);
             varied.settings.push((setting.name, value));

@@ -41,7 +41,7 @@ fn deliveries(session: &Session) -> (u32, u32) {
 }
 
 fn decided(session: &Session) -> bool {
-    session.world().frontier() > 0
+    session.world().max_delivered_index() > 0
 }
 
 fn assert_safe(session: &Session) {

@@ -190,7 +190,7 @@ fn commits_of_crashed_nodes_count() {
         {"do": "propose", "node": 0, "value": "x"}, {"do": "settle"}, {"do": "crash", "node": 0}, {"do": "heal"}"#;
     let scenario = scenario("raft", "vote-ignores-log", MANUAL, PLAIN_RAFT, 3, script);
     let session = run_script(scenario.clone());
-    assert!(session.world().frontier() > 0);
+    assert!(session.world().max_delivered_index() > 0);
     let question = question(&scenario, &["Leader Completeness"], 0, &[("Election@2", 2)], Some(2));
     let answer = ask(Origin::Run(session.world()), &question, 1);
     assert!(answer.violated(), "{}", answer.text());
@@ -228,7 +228,7 @@ fn a_changed_membership_distinguishes_nodes() {
         {"do": "propose", "node": 0, "value": "remove n3"}, {"do": "settle"}"#;
     let scenario = scenario("raft", "correct", MANUAL, PLAIN_RAFT, 4, script);
     let session = run_script(scenario.clone());
-    assert!(session.world().frontier() > 0);
+    assert!(session.world().max_delivered_index() > 0);
     let model =
         ClusterModel::of(Origin::Run(session.world()), &question(&scenario, &[], 0, &[], None)).expect("a space");
     assert_eq!(model.cache().permutations(), 1);
@@ -276,7 +276,7 @@ fn a_pending_coin_has_both_results() {
             let model = ClusterModel::of(Origin::Run(session.world()), &question).expect("a space");
             let start = &model.starts()[0];
             let steps = model.steps(start);
-            let is_self_delivery = |step: &ClusterStep| matches!(step.event, NodeEvent::Deliver(envelope) if model.cache().is_own(envelope));
+            let is_self_delivery = |step: &ClusterStep| matches!(step.event, NodeEvent::Deliver(envelope) if model.cache().must_be_delivered_first(envelope));
             if steps.iter().any(|(step, ..)| is_self_delivery(step)) {
                 coins += 1;
                 both += usize::from(steps.len() == 2 && steps.iter().all(|(step, ..)| is_self_delivery(step)));
@@ -295,7 +295,7 @@ fn only_values_that_can_still_be_decided_count() {
     let script = format!(r#"{lead}, {}, {{"do": "propose", "node": 0, "value": "late"}}"#, all.join(", "));
     let scenario = scenario("raft", "correct", MANUAL, PLAIN_RAFT, 3, &script);
     let session = run_script(scenario.clone());
-    assert_eq!(session.world().frontier(), 10);
+    assert_eq!(session.world().max_delivered_index(), 10);
     let model =
         ClusterModel::of(Origin::Run(session.world()), &question(&scenario, &[], 0, &[], Some(0))).expect("a space");
     let found = valence::of(&model, &model.starts()[0], 100_000);

@@ -69,7 +69,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
             Some(FigureName::Storyboard) => Shows::Storyboard,
         };
         // `reading` describes the assumptions that the parser made about the text.
-        let answer = report.answer.with_reading(&report.reading);
+        let answer = report.answer.with_parser_assumptions(&report.reading);
         save_figure(&sheet(&report.position, &answer, content, arguments.slide), &arguments)?;
         if !report.reading.is_empty() {
             output::notice(&report.reading);

@@ -58,19 +58,19 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
 
 /// Returns the leader-based protocols with majority quorums, plus PBFT if the scenario uses PBFT or Byzantine nodes.
 fn default_protocols(scenario: &Scenario) -> Vec<&'static AnyProtocol> {
-    let is_byzantine = scenario.setup().has_liars() || scenario.protocol.tolerates_liars();
+    let is_byzantine = scenario.setup().has_byzantine_nodes() || scenario.protocol.tolerates_byzantine_faults();
     let mut protocols: Vec<_> = comparison::protocols().collect();
     if is_byzantine {
-        protocols.extend(registry::ALL.iter().copied().filter(|protocol| protocol.tolerates_liars()));
+        protocols.extend(registry::ALL.iter().copied().filter(|protocol| protocol.tolerates_byzantine_faults()));
     }
     protocols
 }
 
 /// Returns the protocol with this id, if it can run the scenario.
 fn find_protocol(id: &str, scenario: &Scenario) -> Result<&'static AnyProtocol> {
-    let has_byzantine_nodes = scenario.setup().has_liars();
+    let has_byzantine_nodes = scenario.setup().has_byzantine_nodes();
     let is_eligible = |protocol: &&AnyProtocol| {
-        protocol.problem == Problem::Replication && (protocol.allows_liars() || !has_byzantine_nodes)
+        protocol.problem == Problem::Replication && (protocol.allows_byzantine_nodes() || !has_byzantine_nodes)
     };
     let eligible = || registry::ALL.iter().copied().filter(is_eligible);
     eligible().find(|protocol| protocol.id == id).with_context(|| {

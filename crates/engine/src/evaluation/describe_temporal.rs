@@ -3,7 +3,7 @@
 //! A temporal condition applies an operator (`never`, `always`, `once` or `finally`) or a minimum duration to an inner
 //! condition, within the time window from `from_us` to `to_us`.
 
-use super::{Evaluation, Stretch, holds, longest_stretch};
+use super::{Evaluation, Interval, holds, longest_interval};
 use consensus_simulation::scenario::condition::{Condition, Time};
 use consensus_simulation::scenario::condition_words::{duration, measured};
 use consensus_simulation::simulation::World;
@@ -62,7 +62,7 @@ pub(super) fn describe_longest_interval(
 ) -> String {
     let state = inner.as_a_state(held);
     let goal = duration(for_us);
-    let Some(interval) = longest_stretch(condition, world).filter(|interval| interval.length_us() > 0) else {
+    let Some(interval) = longest_interval(condition, world).filter(|interval| interval.length_us() > 0) else {
         return format!("there was no time {state}; the goal is {goal}");
     };
     let length = measured(interval.length_us());
@@ -72,7 +72,7 @@ pub(super) fn describe_longest_interval(
 }
 
 /// Describes when or why an interval ended, such as "until n1 became the leader".
-fn describe_interval_end(inner: &Condition, held: bool, interval: Stretch, world: &World) -> String {
+fn describe_interval_end(inner: &Condition, held: bool, interval: Interval, world: &World) -> String {
     if interval.goes_on {
         return "until the run stopped".to_owned();
     }

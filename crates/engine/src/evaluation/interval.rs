@@ -3,7 +3,7 @@
 /// A continuous interval of simulated time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Stretch {
+pub struct Interval {
     /// The start time, in µs.
     pub from_us: u64,
     /// The end time, in µs, or the current time if the interval is still open.
@@ -12,7 +12,7 @@ pub struct Stretch {
     pub goes_on: bool,
 }
 
-impl Stretch {
+impl Interval {
     /// Returns the duration, in µs.
     pub fn length_us(&self) -> u64 {
         self.to_us - self.from_us
@@ -24,9 +24,9 @@ impl Stretch {
 #[non_exhaustive]
 pub struct Stretches {
     /// The longest interval so far, which may still be open. The earliest one wins a tie.
-    pub longest: Option<Stretch>,
+    pub longest: Option<Interval>,
     /// The interval that is still open, if any.
-    pub present: Option<Stretch>,
+    pub present: Option<Interval>,
     /// The time since which the condition has held, µs. It can lie before the window.
     since: Option<u64>,
 }
@@ -49,7 +49,7 @@ impl Stretches {
         if from_us > to_us || (from_us == to_us && !goes_on) {
             return;
         }
-        let interval = Stretch { from_us, to_us, goes_on };
+        let interval = Interval { from_us, to_us, goes_on };
         if goes_on {
             self.present = Some(interval);
         }

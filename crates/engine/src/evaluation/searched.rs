@@ -41,7 +41,7 @@ pub(super) fn possible(world: &World, value: &str) -> Option<bool> {
     // The search gave up. But once a correct built-in consensus protocol has decided another value, and none of its
     // assumptions is broken, agreement rules this value out.
     let is_settled = scenario.protocol.problem == Problem::Consensus
-        && world.frontier() > 0
+        && world.max_delivered_index() > 0
         && scenario.variant == "correct"
         && scenario.protocol.source().is_none()
         && world.ledger().is_clean();

@@ -162,7 +162,7 @@ impl Challenge {
         let opening = self.scenario.opens_at_us.unwrap_or(0);
         let begins_at_opening = |part: &Condition| match part {
             Condition::Over { from_us, .. } | Condition::Lasting { from_us, .. } => {
-                *from_us == opening && part.looks_back()
+                *from_us == opening && part.depends_on_history()
             }
             _ => false,
         };

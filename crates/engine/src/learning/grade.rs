@@ -95,7 +95,7 @@ fn replay_and_find_unmet_part(challenge: &Challenge, recording: &Recording, worl
     while recording.cursor.is_none_or(|cursor| u64::from(world.events()) < cursor) {
         for (part, evaluation) in &mut goal {
             // A temporal condition, such as "never", has to observe every state.
-            if part.looks_back() {
+            if part.depends_on_history() {
                 evaluation.holds(world);
             }
         }
@@ -134,7 +134,7 @@ pub fn shortfall(goal: &Condition, world: &World) -> String {
     match goal {
         // This description already states the goal, so it only needs a capital letter and a full stop.
         Condition::Lasting { .. } if !is_unknown(goal, world) => instead[..1].to_uppercase() + &instead[1..] + ".",
-        _ if goal.looks_back() || is_at_ms(goal) => format!("It requires that {wanted}, but {instead}."),
+        _ if goal.depends_on_history() || is_at_ms(goal) => format!("It requires that {wanted}, but {instead}."),
         _ => format!("It requires that {wanted}. When the run stops at {} ms, {instead}.", world.now() / 1000),
     }
 }

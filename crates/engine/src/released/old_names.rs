@@ -15,4 +15,9 @@ impl Table {
     pub fn doubt(&self, role: Role) -> &[usize] {
         self.ambiguous_columns(role)
     }
+
+    /// The released name of [`Self::is_id_column_provisional`].
+    pub fn ids_are_open(&self) -> bool {
+        self.is_id_column_provisional()
+    }
 }

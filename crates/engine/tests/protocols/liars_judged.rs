@@ -130,10 +130,10 @@ fn a_history_gets_the_verdict_of_its_run_after_a_fork() {
         .map(|shipped| shipped.scenario().unwrap())
         .filter(|scenario| scenario.protocol.problem == Problem::Replication);
     let (mut verdicts, mut unknown_results) = ([0; 2], 0);
-    for scenario in logs.filter(|scenario| scenario.setup().has_liars() || scenario.variant != "correct") {
+    for scenario in logs.filter(|scenario| scenario.setup().has_byzantine_nodes() || scenario.variant != "correct") {
         let mut file = scenario.to_value();
         verdicts[usize::from(check_linearizability_both_ways(&file).0)] += 1;
-        if !scenario.setup().has_liars() {
+        if !scenario.setup().has_byzantine_nodes() {
             continue;
         }
         file["stop"] = json!({"at_ms": 8000});

@@ -25,7 +25,7 @@ use consensus_engine::protocol::{Command, NodeId, Problem, Purpose};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use consensus_stage::beats::{self, Beat, BeatClaim};
-use consensus_stage::protocols::narration::Part;
+use consensus_stage::protocols::narration::MessageRole;
 use consensus_stage::state::run;
 use indexmap::{IndexMap, IndexSet};
 use std::collections::BTreeSet;
@@ -217,7 +217,8 @@ impl Episodes {
             let strips = self.count_strips(source, episode, &selection);
 
             // A new leader's first entry is not worth another strip, and matters less than the competing candidates.
-            let carries_log_entry = |id: &u32| source.message(*id).is_some_and(|message| message.part == Part::Command);
+            let carries_log_entry =
+                |id: &u32| source.message(*id).is_some_and(|message| message.part == MessageRole::Command);
             if let Some(ids) = announcement.filter(|ids| carries_log_entry(&ids[0])) {
                 let mut without_announcement = selection.clone();
                 without_announcement.drawn.retain(|id| !ids.contains(id) || main_messages.contains(id));

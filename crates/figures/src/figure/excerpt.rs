@@ -313,6 +313,6 @@ pub fn describe_initial_state(world: &World) -> Option<String> {
     }
     let is_slow = |node: &NodeId| world.network().slowness(*node, *node) > 0;
     states.extend(cluster.nodes.iter().map(|node| node.id).filter(is_slow).map(|node| words::node_state(node, "slow")));
-    states.extend(world.lying().iter().map(|node| words::node_state(node, "Byzantine")));
+    states.extend(world.byzantine_nodes().iter().map(|node| words::node_state(node, "Byzantine")));
     (!states.is_empty()).then(|| words::describe_initial_state(&states.join("; ")))
 }

@@ -5,7 +5,7 @@
 use super::pixels::{self, At};
 use crate::drawing::{Drawing, Ink, Segment, Stroke, Style};
 use consensus_stage::colour::Label;
-use consensus_stage::protocols::logs::Look;
+use consensus_stage::protocols::logs::EntryStyle;
 use consensus_stage::stage::signs::Glyph;
 use consensus_stage::text::{BODY, BOLD, SMALL, shortened};
 
@@ -31,7 +31,7 @@ pub struct Cell {
     pub text: String,
     pub colour: Option<u8>,
     /// The style, which shows the entry's status, such as stored or committed.
-    pub look: Look,
+    pub look: EntryStyle,
     /// The small text in its upper right corner.
     pub corner: String,
     /// The colour of a second frame.
@@ -41,16 +41,16 @@ pub struct Cell {
 }
 
 impl Cell {
-    pub fn new(text: &str, colour: Option<u8>, look: Look) -> Cell {
+    pub fn new(text: &str, colour: Option<u8>, look: EntryStyle) -> Cell {
         Cell { text: shortened(text), colour, look, corner: String::new(), frame: None, description: String::new() }
     }
 
-    pub fn value(label: &Label, look: Look) -> Cell {
+    pub fn value(label: &Label, look: EntryStyle) -> Cell {
         Cell::new(&label.text, Some(label.colour), look)
     }
 
     /// Returns an empty cell for the legend.
-    pub fn sample(look: Look) -> Cell {
+    pub fn sample(look: EntryStyle) -> Cell {
         Cell::new("", None, look)
     }
 
@@ -62,9 +62,9 @@ impl Cell {
         let ink = Ink::of_command(self.colour);
         // Filled: known to be committed. Outlined: chosen, but this node does not know. Dashed: only stored.
         let style = match self.look {
-            Look::Confirmed => Style::tinted(ink, Stroke::solid(ink, 2.2)),
-            Look::Unheard => Style::hollow(ink, 1.2),
-            Look::Waiting | Look::Replaced => Style::outlined(Stroke::dashed(ink, 1.4)),
+            EntryStyle::Confirmed => Style::tinted(ink, Stroke::solid(ink, 2.2)),
+            EntryStyle::Unheard => Style::hollow(ink, 1.2),
+            EntryStyle::Waiting | EntryStyle::Replaced => Style::outlined(Stroke::dashed(ink, 1.4)),
         };
         let (top, height) = (y - half_height, 2 * half_height);
         if let Some(frame) = self.frame {
@@ -76,7 +76,7 @@ impl Cell {
         let corner_width = self.corner_width();
         pixels::centred(drawing, (x + (width - corner_width) / 2, y), &self.text, BOLD, Ink::Text);
         pixels::text(drawing, (x + width - corner_width - 3, top + 8), &self.corner, SMALL, Ink::Text);
-        if self.look == Look::Replaced {
+        if self.look == EntryStyle::Replaced {
             // Strike the cell through diagonally.
             pixels::line(
                 drawing,

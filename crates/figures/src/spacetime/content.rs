@@ -8,9 +8,9 @@ use crate::drawing::Ink;
 use consensus_engine::internal::trace::TraceMessage;
 use consensus_engine::protocol::{FieldValue, MessageKind, NodeId, Purpose};
 use consensus_engine::simulation::{MessageRecord, MessageStatus, Trace};
-use consensus_stage::beats::faces::Face;
+use consensus_stage::beats::faces::Twin;
 use consensus_stage::beats::{Beat, BeatClaim};
-use consensus_stage::protocols::narration::Part;
+use consensus_stage::protocols::narration::MessageRole;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -49,11 +49,11 @@ pub(crate) struct Message {
     /// Whether an earlier message on its link had the same kind and label, or it answers such a repetition.
     pub repeats: bool,
     /// If the sender is Byzantine, which of its two twins sent the message.
-    pub twin: Option<Face>,
+    pub twin: Option<Twin>,
     /// The full contents and the cause of the message, recovered by replaying the run.
     pub traced: Rc<TraceMessage>,
     /// The message's role in the protocol.
-    pub part: Part,
+    pub part: MessageRole,
     /// The sender's term, ballot or view.
     pub senders_epoch: u64,
     /// Whether it is lost because its receiver is down.
@@ -102,7 +102,7 @@ impl Message {
     }
 
     /// Returns a key that is equal for messages with the same label.
-    pub fn label_key(&self) -> (u8, &str, Option<Face>) {
+    pub fn label_key(&self) -> (u8, &str, Option<Twin>) {
         (self.record.kind, &self.payload, self.twin)
     }
 

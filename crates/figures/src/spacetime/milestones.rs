@@ -84,9 +84,9 @@ impl Milestones {
             spans.push(Span { state: State::Down(node), from, to, words });
         }
         // All Byzantine nodes begin to misbehave at the same time, and never stop.
-        let from = trace.events.partition_point(|event| event.at < world.liars().from_us) as u32;
+        let from = trace.events.partition_point(|event| event.at < world.byzantine_config().from_us) as u32;
         let byzantine_span = |node| Span { state: State::Byzantine(node), from, to: None, words: Vec::new() };
-        spans.extend(world.lying().iter().map(byzantine_span));
+        spans.extend(world.byzantine_nodes().iter().map(byzantine_span));
         spans.retain(|span| is_visible(span.from, span.to));
         spans
     }

@@ -85,7 +85,9 @@ impl Confirmation {
         // Only some protocols are known to commit in one round led by one node, and a Byzantine node's commit proves
         // nothing.
         let protocol = session.scenario().protocol;
-        if origin::commits_all_to_all(protocol) || origin::is_script(protocol) || session.scenario().setup().has_liars()
+        if origin::commits_all_to_all(protocol)
+            || origin::is_javascript(protocol)
+            || session.scenario().setup().has_byzantine_nodes()
         {
             return None;
         }

@@ -10,10 +10,10 @@ use consensus_engine::protocol::pseudocode::Operand;
 use consensus_engine::protocol::{Command, MessageKind, NodeId, NodeSet, Problem, Purpose, Wait};
 use consensus_engine::session::{Session, describe};
 use consensus_engine::simulation::{Delivery, EventKind, MessageStatus, MilestoneKind, Trace, World};
-use consensus_stage::beats::{self, Support, faces::Face};
+use consensus_stage::beats::{self, Support, faces::Twin};
 use consensus_stage::colour::{self, Label};
 use consensus_stage::protocols::payload;
-use consensus_stage::protocols::{self, narration::Narration, narration::Part};
+use consensus_stage::protocols::{self, narration::MessageRole, narration::Narration};
 use consensus_stage::state::deliveries::is_first;
 use consensus_stage::state::origin::is_broken_variant;
 use consensus_stage::state::run;
@@ -219,7 +219,7 @@ impl Transcript {
             // `read_coins` clears this flag when the receiver counts the message.
             uncounted: self.narration.coin_rounds.is_some(),
             repeats: answers_repetition,
-            twin: Face::of(sent),
+            twin: Twin::of(sent),
             traced: sent.clone(),
             part: beats::part(world.scenario().protocol, record.kind, purpose),
             senders_epoch: world.cluster().summary(record.from).map_or(0, |summary| summary.epoch),
@@ -285,11 +285,11 @@ impl Transcript {
 
         // A node has passed a quorum if it now waits for something else. In a round-based protocol, two consecutive
         // waits can look equal, so they are not compared.
-        let has_moved_on = self.narration.has(Part::Round)
+        let has_moved_on = self.narration.has(MessageRole::Round)
             || event.before.as_ref().map(|node| &node.waits) != event.after.as_ref().map(|node| &node.waits);
         // A Byzantine node or a deliberately broken protocol may act without a real quorum, so its counts are not
         // shown.
-        let is_trusted = !is_broken_variant(world.scenario()) && !world.lying().contains(node);
+        let is_trusted = !is_broken_variant(world.scenario()) && !world.byzantine_nodes().contains(node);
         if is_trusted
             && has_moved_on
             && let Some(support) = Support::completed(event)

@@ -293,7 +293,7 @@ impl<'a> Script<'a> {
     /// Returns the state of the nodes, with the names and ballots as they were given.
     fn state(&self) -> Result<Acceptors, ScriptError> {
         let cluster = self.cluster;
-        let Position::Paxos(mut state) = Position::of_run(self.player.world())? else {
+        let Position::Paxos(mut state) = Position::capture(self.player.world())? else {
             return Err(ScriptError::NotPaxos);
         };
         let ranks = || self.attempts.iter().map(|attempt| attempt.ballot);

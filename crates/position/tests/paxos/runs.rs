@@ -24,7 +24,7 @@ fn every_state_of_a_random_run_is_possible_and_a_certain_choice_is_the_decision(
         let mut session = Session::new(Scenario::from_json(file.to_string()).unwrap()).unwrap();
         let mut certain = None;
         while session.step() {
-            let position = Position::of_run(session.world()).unwrap();
+            let position = Position::capture(session.world()).unwrap();
             if seen.insert(position.to_string()) {
                 let answer = answer(&position, Effort::Full);
                 assert_eq!(answer.possible, Some(true), "{position}{}", answer.why());

@@ -22,7 +22,7 @@ fn rows(position: &Position) -> &[Acceptor] {
 fn assert_reached(world: &World, typed: &Position) {
     let number = |ballot: Ballot| ballot.to_string().replace('.', "").parse::<u32>().unwrap();
     let proposal = |state: &AcceptorState| state.accepted.clone().map(|vote| (number(vote.ballot), vote.value));
-    let reached = Position::of_run(world).unwrap();
+    let reached = Position::capture(world).unwrap();
     for (row, actual) in rows(typed).iter().zip(rows(&reached)) {
         assert_eq!(row.down, actual.down, "{typed}{reached}");
         let (Some(row), Some(actual)) = (&row.state, &actual.state) else { continue };
@@ -71,7 +71,7 @@ pub fn replay(typed: &Position, answer: &Answer) {
                 let Proposal { ballot, value } = row.state.clone()?.accepted?;
                 Some((ballot.to_string().replace('.', ""), value))
             };
-            let before = Position::of_run(open(run).world()).unwrap();
+            let before = Position::capture(open(run).world()).unwrap();
             let changed =
                 rows(&before).iter().zip(rows(&run.panels[0].state)).find(|(old, new)| accepted(old) != accepted(new));
             assert_ne!(accepted(changed.unwrap().1).unwrap().1, chosen(answer).unwrap(), "{typed}");

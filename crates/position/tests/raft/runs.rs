@@ -9,7 +9,7 @@ use consensus_position::internal::{Effort, Leader, Logs, Position, Run, Server};
 use serde_json::json;
 
 fn state(world: &World) -> Option<Logs> {
-    let Position::Raft(logs) = Position::of_run(world).ok()? else { panic!("not Raft") };
+    let Position::Raft(logs) = Position::capture(world).ok()? else { panic!("not Raft") };
     Some(logs)
 }
 

@@ -53,7 +53,7 @@ impl Report {
             facts,
             json!({
                 "names": self.position.names(),
-                "assumptions": answer.with_reading(&self.reading).assumptions,
+                "assumptions": answer.with_parser_assumptions(&self.reading).assumptions,
                 "at_fault": answer.at_fault,
                 "at_risk": answer.at_risk,
                 "findings": findings_json(&answer.findings)?,

@@ -38,7 +38,11 @@ fn full_record() -> Record {
 fn a_released_file_opens_whole_and_is_saved_as_it_was() {
     let text = include_str!("../../../../tests/released/94759b9/progress.json");
     let record = Record::from_json(text);
-    assert!(record.has_lesson("coins") && record.has_challenge("one-slow-node") && !record.has_lesson("zab"));
+    assert!(
+        record.has_finished_lesson("coins")
+            && record.has_challenge("one-slow-node")
+            && !record.has_finished_lesson("zab")
+    );
     assert_eq!(record.to_json().parse::<Value>().unwrap(), text.parse::<Value>().unwrap());
 }
 
@@ -101,7 +105,7 @@ fn a_lesson_is_done_only_when_each_question_and_task_is_passed() {
     assert_eq!(next_page(&record, &lesson, 0), Some(1));
     enter(&mut record, "a", 3);
     pass(&mut record, "a", &[3]);
-    assert!(!end(&mut record, &lesson) && !record.has_lesson("a"));
+    assert!(!end(&mut record, &lesson) && !record.has_finished_lesson("a"));
 
     let mut other = Record::default();
     other.merge(&Record::from_json(&record.to_json()));

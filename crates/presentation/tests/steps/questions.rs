@@ -145,7 +145,7 @@ fn after_the_crash_of_the_leader_the_first_question_asks_for_the_next_one() {
 fn paxos_asks_for_its_value_only_until_the_stage_shows_it_as_chosen() {
     let mut page = player(&setup::run_of(registry::find("paxos").unwrap(), Model::Synchronous, 3, 1));
     let mut chosen_but_unknown = 0;
-    while page.session().world().frontier() == 0 {
+    while page.session().world().max_delivered_index() == 0 {
         let is_chosen = format!("{:?}", page.view().picture).contains("chosen: true");
         assert_eq!(proposals(&page).iter().any(|proposal| proposal.ask.contains("Which value")), !is_chosen);
         chosen_but_unknown += usize::from(is_chosen);
@@ -182,7 +182,7 @@ fn no_question_asks_for_the_first_of_simultaneous_decisions() {
 #[test]
 fn no_node_is_the_first_to_decide_after_another_one_has_decided() {
     let mut page = player(&library::find("paxos-own-value").unwrap().scenario().unwrap());
-    while page.session().world().frontier() == 0 {
+    while page.session().world().max_delivered_index() == 0 {
         page.step();
     }
     while page.session().world().monitor().violated().is_none() {

@@ -57,7 +57,7 @@ fn check_settings<P: Protocol>(setup: &Setup<'_>) -> Result<(), SettingsError> {
 /// Creates the cluster of `P`. The constant condition keeps protocols without support for Byzantine nodes from being
 /// compiled twice.
 fn cluster_of<P: Inspect>(setup: &Setup<'_>) -> Result<Box<dyn Cluster>, SettingsError> {
-    if const { P::INFO.allows_liars() } && setup.has_liars() {
+    if const { P::INFO.allows_byzantine_nodes() } && setup.has_byzantine_nodes() {
         return cluster::try_build::<Twins<P>>(setup);
     }
     cluster::try_build::<P>(setup)
@@ -65,7 +65,7 @@ fn cluster_of<P: Inspect>(setup: &Setup<'_>) -> Result<Box<dyn Cluster>, Setting
 
 /// Creates the handlers of `P`.
 fn handlers_of<P: Inspect + Reductions>(setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, SettingsError> {
-    if const { P::INFO.allows_liars() } && setup.has_liars() {
+    if const { P::INFO.allows_byzantine_nodes() } && setup.has_byzantine_nodes() {
         return handlers::try_build::<Twins<P>>(&Setup { given: &liars::at_once(setup.given), ..*setup });
     }
     handlers::try_build::<P>(setup)
@@ -106,13 +106,13 @@ impl AnyProtocol {
     }
 
     /// Returns whether the protocol's properties hold while fewer than a third of the nodes are Byzantine.
-    pub fn tolerates_liars(&self) -> bool {
+    pub fn tolerates_byzantine_faults(&self) -> bool {
         self.model.faults == FaultModel::Byzantine
     }
 
     /// Returns how many Byzantine nodes the protocol tolerates among `nodes` nodes.
-    pub fn tolerated_liars(&self, nodes: usize) -> usize {
-        if self.tolerates_liars() { liars::tolerable(nodes) } else { 0 }
+    pub fn tolerated_byzantine_nodes(&self, nodes: usize) -> usize {
+        if self.tolerates_byzantine_faults() { liars::tolerable(nodes) } else { 0 }
     }
 
     /// Returns whether the protocol replicates a log without a leader.
@@ -122,7 +122,7 @@ impl AnyProtocol {
 
     /// Returns how many of `nodes` nodes may fail; see [`ProtocolInfo::faults`].
     pub fn faults(&self, nodes: usize, given: &[(&'static str, SettingValue)]) -> Option<usize> {
-        self.info.max_faults(self.tolerates_liars(), nodes, given)
+        self.info.max_faults(self.tolerates_byzantine_faults(), nodes, given)
     }
 
     /// Returns the quorum size among `members` nodes, or `None` if the protocol uses no quorums.

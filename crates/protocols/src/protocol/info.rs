@@ -315,7 +315,7 @@ impl ProtocolInfo {
     /// number below half of the nodes, or in a synchronous log all nodes but one. A Byzantine fault-tolerant protocol
     /// has no such setting; its result is `nodes` minus the quorum size.
     pub fn faults(&self, nodes: usize, given: &[(&'static str, SettingValue)]) -> Option<usize> {
-        self.max_faults(self.tolerates_liars(), nodes, given)
+        self.max_faults(self.tolerates_byzantine_faults(), nodes, given)
     }
 
     pub(crate) fn max_faults(&self, is_byzantine: bool, nodes: usize, given: &[(&str, SettingValue)]) -> Option<usize> {

@@ -32,9 +32,12 @@ pub const LIE_FROM_MS: Setting = Setting::integer("lie_from_ms", 0, 0..=3_600_00
     .about("The time at which these nodes become Byzantine. Until then, they are honest.");
 
 /// Returns whether `name` is one of the four settings for Byzantine nodes.
-pub fn is_about_liars(name: &str) -> bool {
+pub fn is_byzantine_setting(name: &str) -> bool {
     [LIARS, FIRST_LIAR, SECOND_FACE, LIE_FROM_MS].iter().any(|setting| setting.name == name)
 }
+
+/// The released name of [`is_byzantine_setting`].
+pub use is_byzantine_setting as is_about_liars;
 
 /// Returns `given` without [`LIE_FROM_MS`], so that equivocation starts immediately. The checker needs this because it
 /// has no clock.
@@ -58,7 +61,7 @@ pub struct ByzantineConfig {
 impl ByzantineConfig {
     /// Reads the settings. A protocol that does not declare them has no Byzantine nodes.
     pub fn try_read(setup: &Setup<'_>) -> Result<ByzantineConfig, SettingsError> {
-        if !setup.has_liars() {
+        if !setup.has_byzantine_nodes() {
             return Ok(ByzantineConfig::default());
         }
         let count = setup.integer(LIARS.name) as usize;
@@ -97,13 +100,16 @@ impl ByzantineConfig {
 }
 
 /// Returns the twin that receives a client's command: 0 for even client ids, and 1 for odd ones.
-pub fn face_for(command: Command) -> u8 {
+pub fn twin_for(command: Command) -> u8 {
     u8::from(command.client.0 % 2 == 1)
 }
 
+/// The released name of [`twin_for`].
+pub use twin_for as face_for;
+
 impl Setup<'_> {
     /// Returns whether any node is Byzantine at some point in the run.
-    pub fn has_liars(&self) -> bool {
+    pub fn has_byzantine_nodes(&self) -> bool {
         self.declared.contains(&LIARS) && self.integer(LIARS.name) > 0
     }
 }
@@ -121,7 +127,7 @@ pub fn quorum(nodes: usize) -> usize {
 
 impl ProtocolInfo {
     /// Returns whether the protocol declares the setting [`LIARS`].
-    pub const fn allows_liars(&self) -> bool {
+    pub const fn allows_byzantine_nodes(&self) -> bool {
         let mut index = 0;
         while index < self.settings.len() && !matches!(self.settings[index].name.as_bytes(), b"liars") {
             index += 1;
@@ -130,13 +136,13 @@ impl ProtocolInfo {
     }
 
     /// Returns how many Byzantine nodes the protocol tolerates among `nodes` nodes.
-    pub fn tolerated_liars(&self, nodes: usize) -> usize {
-        if self.tolerates_liars() { tolerable(nodes) } else { 0 }
+    pub fn tolerated_byzantine_nodes(&self, nodes: usize) -> usize {
+        if self.tolerates_byzantine_faults() { tolerable(nodes) } else { 0 }
     }
 
     /// Returns whether the protocol's description [implies](ProtocolModel::implied_by) that its properties hold with up
     /// to [`tolerable`] Byzantine nodes.
-    pub fn tolerates_liars(&self) -> bool {
+    pub fn tolerates_byzantine_faults(&self) -> bool {
         ProtocolModel::implied_by(self).faults == FaultModel::Byzantine
     }
 }

@@ -81,7 +81,7 @@ impl ProtocolModel {
     /// Infers a model from `info`, for a protocol that declares none.
     pub const fn implied_by(info: &ProtocolInfo) -> Self {
         let needs_all_but_f = matches!(info.liveness_condition, LivenessCondition::AllButF);
-        let faults = match (needs_all_but_f && info.allows_liars(), info.restarts) {
+        let faults = match (needs_all_but_f && info.allows_byzantine_nodes(), info.restarts) {
             (true, _) => FaultModel::Byzantine,
             (false, true) => FaultModel::CrashRecovery,
             (false, false) => FaultModel::CrashStop,

@@ -146,7 +146,7 @@ impl<P: Protocol> Twins<P> {
 
     /// Returns the twin that receives a client's command.
     fn twin_for_command(&self, command: Command) -> u8 {
-        if self.second.is_some() { liars::face_for(command) } else { 0 }
+        if self.second.is_some() { liars::twin_for(command) } else { 0 }
     }
 }
 

@@ -9,16 +9,16 @@ pub fn find(world: &World) -> Option<Diagnosis> {
     if world.clients().outstanding() == 0 || world.network().manual() {
         return None;
     }
-    let stalled_us = world.now() - world.advanced_at();
+    let stalled_us = world.now() - world.last_new_delivery_at();
     if stalled_us < long_wait::threshold_us(world) {
         return None;
     }
-    Some(Diagnosis::pending(Cause::Liars, reason(world), world.lying()))
+    Some(Diagnosis::pending(Cause::Liars, reason(world), world.byzantine_nodes()))
 }
 
 /// Explains in one sentence why progress is not guaranteed with the current Byzantine nodes.
 pub fn reason(world: &World) -> String {
-    let byzantine = world.lying();
+    let byzantine = world.byzantine_nodes();
     let node_count = world.scenario().nodes;
     let verb = is_or_are(byzantine);
     match world.too_many_liars() {

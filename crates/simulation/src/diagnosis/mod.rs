@@ -92,7 +92,7 @@ pub fn diagnose(world: &World) -> Option<Diagnosis> {
 /// Looks for a specific cause, and falls back on the general diagnosis of a long wait.
 fn find_cause(world: &World) -> Option<Diagnosis> {
     // Except for a missing quorum, the specific diagnoses assume that no node is Byzantine ("lying").
-    if !world.lying().is_empty() && !world.can_progress() {
+    if !world.byzantine_nodes().is_empty() && !world.can_progress() {
         return quorum::find(world).or_else(|| byzantine::find(world)).or_else(|| long_wait::find(world));
     }
     specific_cause(world).or_else(|| long_wait::find(world))

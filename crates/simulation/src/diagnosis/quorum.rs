@@ -175,7 +175,7 @@ fn potential_voters(world: &World, quorum: usize) -> NodeSet {
     let voters: NodeSet =
         world.members().iter().filter(|node| healthy.contains(*node) || votes_after_restart(*node)).collect();
     // A Byzantine node may never answer, so it counts only if there is no quorum without it.
-    let honest = voters.difference(world.liars().nodes);
+    let honest = voters.difference(world.byzantine_config().nodes);
     if honest.len() >= quorum { honest } else { voters }
 }
 

@@ -1,8 +1,10 @@
 //! The released names of methods that have been renamed.
 
 use crate::properties::{Conditions, Moment, Monitor, Newcomers, Property};
+use crate::scenario::Condition;
 use crate::simulation::{Adversary, Network, World};
-use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocol::liars::ByzantineConfig;
+use consensus_protocols::protocol::{NodeId, NodeSet};
 use std::rc::Rc;
 
 impl World {
@@ -20,6 +22,26 @@ impl World {
     pub fn owed_properties(&self) -> Vec<Property> {
         self.required_properties()
     }
+
+    /// The released name of [`Self::max_delivered_index`].
+    pub fn frontier(&self) -> u64 {
+        self.max_delivered_index()
+    }
+
+    /// The released name of [`Self::byzantine_nodes`].
+    pub fn lying(&self) -> NodeSet {
+        self.byzantine_nodes()
+    }
+
+    /// The released name of [`Self::byzantine_config`].
+    pub fn liars(&self) -> &ByzantineConfig {
+        self.byzantine_config()
+    }
+
+    /// The released name of [`Self::has_active_adversary`].
+    pub fn is_held_up(&self) -> bool {
+        self.has_active_adversary()
+    }
 }
 
 impl Network {
@@ -32,6 +54,11 @@ impl Network {
     pub fn overtakes(&mut self, from: NodeId, to: NodeId, id: u32) -> bool {
         self.record_arrival(from, to, id)
     }
+
+    /// The released name of [`Self::max_timely_delay_us`].
+    pub fn late_after(&self) -> u64 {
+        self.max_timely_delay_us()
+    }
 }
 
 impl Monitor {
@@ -43,5 +70,12 @@ impl Monitor {
     /// The released name of [`Self::check_liveness_with`].
     pub fn judge_with(&mut self, moment: &Moment, conditions: &Conditions<'_>, newcomers: Newcomers) {
         self.check_liveness_with(moment, conditions, newcomers);
+    }
+}
+
+impl Condition {
+    /// The released name of [`Self::depends_on_history`].
+    pub fn looks_back(&self) -> bool {
+        self.depends_on_history()
     }
 }

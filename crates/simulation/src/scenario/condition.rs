@@ -156,10 +156,12 @@ impl Condition {
     }
 
     /// Returns whether evaluating the condition needs the run's history, and not only its current state.
-    pub fn looks_back(&self) -> bool {
+    pub fn depends_on_history(&self) -> bool {
         match self {
-            Condition::All(conditions) | Condition::Any(conditions) => conditions.iter().any(Condition::looks_back),
-            Condition::Not(condition) => condition.looks_back(),
+            Condition::All(conditions) | Condition::Any(conditions) => {
+                conditions.iter().any(Condition::depends_on_history)
+            }
+            Condition::Not(condition) => condition.depends_on_history(),
             Condition::Over { .. } => !self.is_at_ms(),
             Condition::Lasting { .. } => true,
             _ => false,

@@ -327,7 +327,7 @@ impl Network {
 
     /// Returns the longest delay of a message that is on time, in µs: Δ. The asynchronous model has no bound, and there
     /// it is twice the usual delay.
-    pub fn late_after(&self) -> u64 {
+    pub fn max_timely_delay_us(&self) -> u64 {
         match self.config.model {
             Model::Asynchronous => 2 * self.usual_delay(),
             _ => self.config.delta_us,

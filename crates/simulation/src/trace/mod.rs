@@ -59,7 +59,7 @@ impl TraceEvent {
     }
 
     /// Returns whether the node considered itself the leader before the event.
-    pub fn has_led(&self) -> bool {
+    pub fn was_leader(&self) -> bool {
         self.before.as_ref().is_some_and(|node| node.summary.leads)
     }
 }

@@ -103,7 +103,7 @@ impl Tracer {
     ) -> TraceMessage {
         let SendDetails { handler, fields, twin } = details;
         let trace = self.world.trace();
-        let byzantine = self.world.liars();
+        let byzantine = self.world.byzantine_config();
         let protocol = self.world.scenario().protocol;
         let record = trace.messages[id as usize];
         let event = trace.events[handler as usize];

@@ -472,7 +472,7 @@ fn leader_churn_counts_started_ballots_not_ballot_numbers() {
     session.step_until(10_000, |world| !world.leaderships().is_empty());
     let (ballot, begun) = (session.world().leaderships()[0].epoch, session.world().epochs_without_delivery());
     assert_eq!((ballot, begun), (9, 1));
-    session.step_until(10_000, |world| world.frontier() > 0);
+    session.step_until(10_000, |world| world.max_delivered_index() > 0);
     assert_eq!(session.world().epochs_without_delivery(), 0);
 }
 
@@ -513,7 +513,7 @@ fn following_the_suggestions_ends_a_duel() {
         causes.push(diagnosis.cause);
         // Resuming the paused proposer may be suggested only after a value is decided.
         let back = matches!(diagnosis.change[..], [Verb::Resume { .. }]);
-        assert!(!back || session.world().frontier() > 0, "{diagnosis:?}");
+        assert!(!back || session.world().max_delivered_index() > 0, "{diagnosis:?}");
         assert!(session.perform(diagnosis.change[0].clone()), "{diagnosis:?}");
     }
     assert!((0..3).all(|node| session.world().application(NodeId(node)).position > 0), "{causes:?}");

@@ -1,7 +1,7 @@
 //! Tests conditions on a run that must hold for a duration (`for_ms`) or that refer to a time (`at_ms`).
 
 use crate::simulation::{partially_synchronous, run, scenario, synchronous};
-use consensus_engine::evaluation::{self, Evaluation, actual, holds, longest_stretch};
+use consensus_engine::evaluation::{self, Evaluation, actual, holds, longest_interval};
 use consensus_engine::session::Session;
 use consensus_simulation::scenario::{Condition, Recording, link};
 use consensus_simulation::simulation::EndReason;
@@ -39,13 +39,13 @@ fn an_interval_lasts_until_its_closing_event_and_is_clipped_to_the_window() {
             fields["for_ms"] = for_ms.into();
             paused(fields)
         };
-        let longest = longest_stretch(&lasting(1), session.world()).unwrap();
+        let longest = longest_interval(&lasting(1), session.world()).unwrap();
         assert_eq!(longest.length_us(), longest_ms * 1000, "{window}");
         assert!(holds(&lasting(longest_ms), session.world()), "{window}");
         let fills_window = window == json!({ "from_ms": 4000, "to_ms": 6000 });
         assert!(fills_window || !holds(&lasting(longest_ms + 1), session.world()), "{window}");
     }
-    assert_eq!(longest_stretch(&paused(json!({ "for_ms": 1, "to_ms": 900 })), session.world()), None);
+    assert_eq!(longest_interval(&paused(json!({ "for_ms": 1, "to_ms": 900 })), session.world()), None);
     let message = "the longest time in which n2 is paused was 5.2 s, from 3 s to 8.2 s; the goal is 6 s";
     assert_eq!(actual(&paused(json!({ "for_ms": 6000 })), session.world()), message);
 }
@@ -81,7 +81,7 @@ fn the_longest_time_without_a_leader_agrees_with_the_leaderships() {
         assert_eq!(verdicts, [false, true], "seed {seed}");
         let (_, intervals) = evaluation.stretches().next().unwrap();
         assert_eq!((intervals.longest.unwrap().length_us(), intervals.present), (gap, None), "seed {seed}");
-        assert_eq!(longest_stretch(&condition(json!({ "leaders": 0 })), &world), intervals.longest);
+        assert_eq!(longest_interval(&condition(json!({ "leaders": 0 })), &world), intervals.longest);
     }
 }
 

@@ -138,7 +138,7 @@ fn rejections(network: Value) -> usize {
         rejections += new.filter(|(slot, _)| !world.cluster().positive(*slot)).count();
         last = world.trace().messages.len() as u32;
     }
-    assert!(session.world().frontier() > 500);
+    assert!(session.world().max_delivered_index() > 500);
     rejections
 }
 

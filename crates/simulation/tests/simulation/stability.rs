@@ -129,7 +129,7 @@ fn the_adversary_holds_up_a_log_and_loses_no_message() {
             let before = applied(&mut session, 3000);
             assert!(before > 0 && applied(&mut session, 14_990) == before, "{protocol}, {links}, {seed}");
             let world = session.world();
-            assert!(world.is_held_up() && world.epochs_without_delivery() > 2, "{protocol}, {links}, {seed}");
+            assert!(world.has_active_adversary() && world.epochs_without_delivery() > 2, "{protocol}, {links}, {seed}");
             assert_eq!(applied(&mut session, 30_000), 30, "{protocol}, {links}, {seed}");
             assert_eq!(session.world().adversary_periods(), [Period { from: 2_000_000, to: Some(15_000_000) }]);
             assert_eq!((lost(&session), session.world().ledger().broken()), (0, &[][..]));
@@ -144,7 +144,7 @@ fn the_adversary_blocks_paxos_but_not_ben_or() {
         let propose = |node, value| json!({ "do": "propose", "node": node, "value": value });
         let script = json!([steady, { "do": "start-adversary" }, propose(0, "x"), propose(2, "y")]);
         let session = run(protocol, network, script, json!({ "stop": { "at_ms": 60_000 } }));
-        assert_eq!((session.world().frontier() > 0, lost(&session)), (decides, 0), "{protocol}");
+        assert_eq!((session.world().max_delivered_index() > 0, lost(&session)), (decides, 0), "{protocol}");
     }
 }
 

@@ -174,7 +174,7 @@ fn floodset_gets_the_time_of_all_its_rounds() {
     let script: Vec<Value> = (0..25).map(|node| propose(0, node)).collect();
     let overrides = json!({ "nodes": 25, "settings": { "f": 24, "round_ms": 100 }, "stop": { "at_ms": 2400 } });
     let session = run("floodset", super::synchronous(), json!(script), overrides);
-    assert!(session.world().frontier() == 0 && !Report::of(session.world()).violated());
+    assert!(session.world().max_delivered_index() == 0 && !Report::of(session.world()).violated());
 }
 
 /// Generates a random scenario, and may slow down its disks or its network further.
@@ -310,7 +310,7 @@ fn an_entry_of_an_older_term_waits_for_a_newer_one_and_not_for_acknowledgements(
     assert_eq!(session.world().cluster().waits(NodeId(0)), []);
 
     let command = r#""at_ms": 1501}, {"do": "propose", "node": "leader", "value": "jam", "at_ms": 9000}"#;
-    assert_eq!(run_file(&file.replace(r#""at_ms": 1501}"#, command)).world().frontier(), 2);
+    assert_eq!(run_file(&file.replace(r#""at_ms": 1501}"#, command)).world().max_delivered_index(), 2);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Defines [`Beat`], one narrated step of a simulated run, and the messages that a beat describes.
 
 use super::claim::{BeatClaim, Support};
-use super::faces::Face;
+use super::faces::Twin;
 use crate::english;
 use consensus_engine::internal::trace::{TraceEvent, TraceMessage};
 use consensus_engine::protocol::{Command, Contents, FieldValue, Fields, NodeId, NodeSet};
@@ -74,7 +74,7 @@ pub struct BeatMessage {
     /// What it says, in a few words: "votes for n1". The messages of one broadcast have the same label.
     pub label: String,
     /// If the sender is Byzantine and runs as two copies, the copy that sent the message.
-    pub(crate) face: Option<Face>,
+    pub(crate) face: Option<Twin>,
     pub(crate) fields: Fields,
 }
 
@@ -90,7 +90,7 @@ impl BeatMessage {
             contents: message.contents.clone(),
             fate: Fate::of(status),
             label: String::new(),
-            face: Face::of(message),
+            face: Twin::of(message),
             fields: message.fields.clone(),
         }
     }

@@ -74,5 +74,6 @@ pub fn has_committed_log(world: &World, node: NodeId) -> bool {
     let logs = cluster_logs(world);
     let has_committed =
         |log: &NodeLog<'_>, index| logs.entry(log, index).is_some_and(|(_, status)| status >= EntryStatus::Committed);
-    logs.log(node).is_some_and(|log| (log.committed + 1..=world.frontier()).all(|index| has_committed(log, index)))
+    logs.log(node)
+        .is_some_and(|log| (log.committed + 1..=world.max_delivered_index()).all(|index| has_committed(log, index)))
 }

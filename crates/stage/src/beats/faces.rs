@@ -6,23 +6,23 @@ use consensus_engine::internal::trace::TraceMessage;
 /// One of the two copies of a Byzantine node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[doc(hidden)]
-pub enum Face {
+pub enum Twin {
     First,
     Second,
 }
 
-impl Face {
+impl Twin {
     /// Returns the copy that sent `message`, or `None` if the sender was honest.
-    pub fn of(message: &TraceMessage) -> Option<Face> {
-        message.face.map(|face| if face == 0 { Face::First } else { Face::Second })
+    pub fn of(message: &TraceMessage) -> Option<Twin> {
+        message.face.map(|face| if face == 0 { Twin::First } else { Twin::Second })
     }
 
-    pub fn other(self) -> Face {
-        if self == Face::First { Face::Second } else { Face::First }
+    pub fn other(self) -> Twin {
+        if self == Twin::First { Twin::Second } else { Twin::First }
     }
 
     /// Returns "first" or "second".
     pub fn ordinal(self) -> &'static str {
-        if self == Face::First { "first" } else { "second" }
+        if self == Twin::First { "first" } else { "second" }
     }
 }

@@ -3,12 +3,12 @@
 //! An [`Item`] is what one event contributes to a beat. Items in the same *group*, such as the replies to one request,
 //! merge into one beat. Items in the same [`Thread`] are either narrated or summarised together.
 //!
-//! A Byzantine node runs as two copies, its *twins*, which [`Face`] identifies. A `position` is a log index.
+//! A Byzantine node runs as two copies, its *twins*. A `position` is a log index.
 
 use super::beat::BeatMessage;
 use super::claim::{BeatClaim, Reason, Support, Tally, Vote};
 use super::entry::{Entry, EntryFate};
-use super::faces::Face;
+use super::faces::Twin;
 use crate::protocols::narration::CommitRule;
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
 use indexmap::IndexMap;
@@ -22,7 +22,7 @@ pub struct Thread {
     /// The node that began it.
     pub node: NodeId,
     /// The twin that began it, if the node is Byzantine.
-    pub face: Option<Face>,
+    pub face: Option<Twin>,
 }
 
 /// What a thread is about.
@@ -60,7 +60,7 @@ pub enum Note {
     /// The item carries a command at `position` that the sender also has at the index `earlier`.
     Retry { command: Command, position: u64, earlier: u64 },
     /// The sender's other twin sent `command` for the same log index, in `thread`.
-    OtherTwin { face: Face, position: u64, command: Command, differs: bool, thread: Thread },
+    OtherTwin { face: Twin, position: u64, command: Command, differs: bool, thread: Thread },
     /// The node is Byzantine, and the item is about its first twin.
     FirstTwin,
     /// The senders so far of an all-to-all vote, as in PBFT. They include `leader` if its proposal counts as a vote.

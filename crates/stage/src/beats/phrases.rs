@@ -1,12 +1,12 @@
 //! Looks up the [`Phrase`] for a kind of message: the text templates that narrate it, and its role in the protocol.
 
-use crate::protocols::narration::{Narration, Part, Phrase, phrase};
+use crate::protocols::narration::{MessageRole, Narration, Phrase, phrase};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::Purpose;
 
 // Heartbeats are not narrated, and replies use the phrase of their request, so neither needs a sentence.
-const ROUTINE: Phrase = phrase(Part::Routine, "{kind}", "", "");
-const ANSWER: Phrase = phrase(Part::Answer, "{kind}", "", "");
+const ROUTINE: Phrase = phrase(MessageRole::Routine, "{kind}", "", "");
+const ANSWER: Phrase = phrase(MessageRole::Answer, "{kind}", "", "");
 
 /// Returns all of a protocol's text templates.
 pub fn narration(protocol: &AnyProtocol) -> &'static Narration {
@@ -36,15 +36,15 @@ pub fn of(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> Phrase {
     match purpose {
         Purpose::Alive => ROUTINE,
         Purpose::Stored | Purpose::Support | Purpose::Refuse => ANSWER,
-        Purpose::AskToLead => generic_phrase(Part::Election),
-        Purpose::Store => generic_phrase(Part::Command),
-        Purpose::Confirm | Purpose::CatchUp => generic_phrase(Part::Request),
+        Purpose::AskToLead => generic_phrase(MessageRole::Election),
+        Purpose::Store => generic_phrase(MessageRole::Command),
+        Purpose::Confirm | Purpose::CatchUp => generic_phrase(MessageRole::Request),
     }
 }
 
 /// Returns the role of a kind of message, such as election request, reply or heartbeat.
 #[doc(hidden)]
-pub fn part(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> Part {
+pub fn part(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> MessageRole {
     of(protocol, kind, purpose).part
 }
 

@@ -1,11 +1,12 @@
 //! Finds the pseudocode rules that explain what an event handler did, for use in the narration.
 //!
-//! Each protocol lists the rules worth mentioning, with a text template and a [`Use`] that says where the text appears.
+//! Each protocol lists the rules worth mentioning, with a text template and a [`RuleUsage`] that says where the text
+//! appears.
 
 use super::claim::Reason;
 use super::{phrases, template};
 use crate::english;
-use crate::protocols::narration::Use;
+use crate::protocols::narration::RuleUsage;
 use crate::state::names::name_value;
 use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::pseudocode::Operand;
@@ -16,7 +17,7 @@ use consensus_engine::simulation::World;
 pub fn applied<'a>(
     world: &'a World,
     handler: &'a TraceEvent,
-    wanted: impl Fn(Use) -> bool + 'a,
+    wanted: impl Fn(RuleUsage) -> bool + 'a,
 ) -> impl Iterator<Item = Reason> + 'a {
     let table = if handler.rules.is_empty() { &[] } else { phrases::narration(world.scenario().protocol).reasons };
     table.iter().filter(move |entry| wanted(entry.used)).flat_map(move |entry| {
@@ -33,26 +34,25 @@ pub fn applied<'a>(
     })
 }
 
-/// Returns the handler's rules that get their own beat (narrated step), apart from [estimates](Use::Estimate).
+/// Returns the handler's rules that get their own beat (narrated step), apart from [estimates](RuleUsage::Estimate).
 pub fn beats(world: &World, handler: &TraceEvent) -> Vec<Reason> {
     // An obstacle explains why the log index in its first operand is not committed. Omit it if another node has
     // committed that index.
-    let is_uncommitted =
-        |reason: &Reason| matches!(reason.values[0], Operand::Number(position) if position > world.frontier());
-    let obstacles = applied(world, handler, |used| matches!(used, Use::Obstacle(_))).filter(is_uncommitted);
-    obstacles.chain(applied(world, handler, |used| matches!(used, Use::Beat(_)))).collect()
+    let is_uncommitted = |reason: &Reason| matches!(reason.values[0], Operand::Number(position) if position > world.max_delivered_index());
+    let obstacles = applied(world, handler, |used| matches!(used, RuleUsage::Obstacle(_))).filter(is_uncommitted);
+    obstacles.chain(applied(world, handler, |used| matches!(used, RuleUsage::Beat(_)))).collect()
 }
 
 /// Returns the first of the [`applied`] rules with this use.
-pub fn first(world: &World, handler: &TraceEvent, wanted: Use) -> Option<Reason> {
+pub fn first(world: &World, handler: &TraceEvent, wanted: RuleUsage) -> Option<Reason> {
     applied(world, handler, |used| used == wanted).next()
 }
 
-/// Returns the [diagram annotation](Use::Note) for the last rule of `handler` that has one.
+/// Returns the [diagram annotation](RuleUsage::Note) for the last rule of `handler` that has one.
 pub fn note(world: &World, handler: &TraceEvent) -> Option<String> {
     let table = phrases::narration(world.scenario().protocol).reasons;
     handler.rules.iter().rev().find_map(|applied| {
-        let entry = table.iter().find(|entry| entry.used == Use::Note && entry.rule.name == applied.rule.name)?;
+        let entry = table.iter().find(|entry| entry.used == RuleUsage::Note && entry.rule.name == applied.rule.name)?;
         let fill =
             |text: String, (index, operand)| text.replace(&format!("{{{index}}}"), &format_operand(world, operand));
         Some(applied.operands.iter().enumerate().fold(entry.words.to_owned(), fill))

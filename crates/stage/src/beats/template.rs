@@ -14,7 +14,7 @@
 //! | `{with what}` | ", with" and the commands, if there are any |
 //! | `{kind}`, `{reply}` | the names of the message and of its answer |
 
-use super::faces::Face;
+use super::faces::Twin;
 use crate::english;
 use consensus_engine::protocol::{FieldValue, NodeId, NodeSet};
 
@@ -30,7 +30,7 @@ pub struct Placeholders<'a> {
     /// Whether the verbs are in the past tense.
     pub past: bool,
     /// The Byzantine nodes of which only one of the two copies acts, each with that copy.
-    pub faces: &'a [(NodeId, Face)],
+    pub faces: &'a [(NodeId, Twin)],
     pub to: String,
     pub epoch: String,
     pub number: u64,

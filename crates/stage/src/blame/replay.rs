@@ -7,7 +7,7 @@
 use super::Culprit;
 use consensus_engine::properties::Assumption::{self, *};
 use consensus_engine::protocol::SettingValue;
-use consensus_engine::protocol::liars::{LIARS, is_about_liars};
+use consensus_engine::protocol::liars::{LIARS, is_byzantine_setting};
 use consensus_engine::scenario::{Action, Disk, Model, Network, Recording, Scenario, Scheduler, Step, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
@@ -52,8 +52,8 @@ pub(super) fn start_without(original: &Recording, culprits: &[Culprit]) -> Optio
 
 /// Reduces the number of Byzantine nodes to what the protocol tolerates.
 fn limit_byzantine_nodes(scenario: &mut Scenario) {
-    let tolerated = scenario.protocol.tolerated_liars(scenario.nodes.into()) as u64;
-    scenario.settings.retain(|(name, _)| tolerated > 0 || !is_about_liars(name));
+    let tolerated = scenario.protocol.tolerated_byzantine_nodes(scenario.nodes.into()) as u64;
+    scenario.settings.retain(|(name, _)| tolerated > 0 || !is_byzantine_setting(name));
     if let Some((_, count)) = scenario.settings.iter_mut().find(|(name, _)| *name == LIARS.name) {
         *count = SettingValue::Integer(tolerated);
     }
@@ -103,7 +103,7 @@ fn restore_settings(scenario: &mut Scenario, assumption: Assumption) {
 
     match assumption {
         // Reset the protocol's timing settings to their defaults.
-        WithinItsRound => settings.retain(|(name, _)| !name.ends_with("_ms") || is_about_liars(name)),
+        WithinItsRound => settings.retain(|(name, _)| !name.ends_with("_ms") || is_byzantine_setting(name)),
         ReliableLinks => network.loss_ppm = 0,
         _ if forbids_delays(assumption) => network.scheduler = Scheduler::Random,
         _ if forbids_clock_faults(assumption) => network.drift_ppm = 0,

@@ -37,11 +37,11 @@ pub enum LiarClaim {
 impl LiarClaim {
     /// Returns all claims that are true of a run, in display order.
     pub fn about(world: &World) -> Vec<LiarClaim> {
-        let liars = world.lying();
+        let liars = world.byzantine_nodes();
         if liars.is_empty() {
             return Vec::new();
         }
-        let audiences = world.liars().audiences;
+        let audiences = world.byzantine_config().audiences;
         let quorum = world.quorum();
         let available = world.members().intersection(world.up());
         let sides = audiences.map(|audience| audience.union(liars).intersection(available));
@@ -68,10 +68,10 @@ impl LiarClaim {
 
     /// Returns [`LiarClaim::Replaced`] if the current leader is honest and a recent one was Byzantine.
     fn replaced(world: &World) -> Option<LiarClaim> {
-        let is_byzantine = |node| world.lying().contains(node);
+        let is_byzantine = |node| world.byzantine_nodes().contains(node);
         let newest = world.leaderships().last().filter(|last| last.to.is_none() && !is_byzantine(last.node))?;
         let led_while_byzantine =
-            |ended_at: Option<u64>| ended_at.is_none_or(|ended_at| ended_at >= world.liars().from_us);
+            |ended_at: Option<u64>| ended_at.is_none_or(|ended_at| ended_at >= world.byzantine_config().from_us);
         let old = run::recent_leaderships(world)
             .find(|old| is_byzantine(old.node) && old.epoch < newest.epoch && led_while_byzantine(old.to))?;
         Some(LiarClaim::Replaced { liar: old.node, by: newest.node })

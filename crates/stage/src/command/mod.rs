@@ -21,7 +21,7 @@ mod tracker;
 pub mod words;
 
 use crate::headline::Headline;
-use crate::state::origin::is_script;
+use crate::state::origin::is_javascript;
 use crate::state::run;
 use client::{Client, Sender};
 use consensus_engine::protocol::Problem;
@@ -90,7 +90,7 @@ impl CommandViewBuilder {
 /// Returns whether the headline and the playback follow a command in this run. They do not for a JavaScript protocol,
 /// whose headline reports on its code, or under manual delivery, where the user sets the pace.
 pub(crate) fn is_followed(world: &World) -> bool {
-    !is_script(world.scenario().protocol) && !world.network().manual()
+    !is_javascript(world.scenario().protocol) && !world.network().manual()
 }
 
 /// Replaces the headline with the progress of the visitor's command. A headline about a violation is kept, and so is

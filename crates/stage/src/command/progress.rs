@@ -33,7 +33,7 @@ impl CommandProgress {
     /// Computes the progress of `client`'s command. `states` is indexed by node.
     pub(super) fn of(world: &World, client: &Client, states: &[Option<NodeState>]) -> CommandProgress {
         let command = client.command;
-        let honest: NodeSet = run::nodes(world).filter(|node| !world.lying().contains(*node)).collect();
+        let honest: NodeSet = run::nodes(world).filter(|node| !world.byzantine_nodes().contains(*node)).collect();
         let applied: NodeSet = honest.iter().filter(|node| world.application(*node).knows(command)).collect();
         let has_logged = |node: &NodeId| waiting::uncommitted(world, NodeSet::of(*node)).contains(&command);
         let logged = if run::is_log(world) { honest.iter().filter(has_logged).collect() } else { NodeSet::default() };
@@ -44,7 +44,7 @@ impl CommandProgress {
         CommandProgress {
             logged,
             applied,
-            lacking: run::running(world).difference(world.lying()).difference(applied),
+            lacking: run::running(world).difference(world.byzantine_nodes()).difference(applied),
             deliveries: delivery_counts.max().unwrap_or(0),
             effects: effect_counts.max().unwrap_or(0),
             is_answered: client.reply.is_some(),

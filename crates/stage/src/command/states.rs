@@ -7,7 +7,7 @@
 use super::input;
 use crate::assignment::Assignment;
 use crate::state::names::name_commands;
-use crate::state::origin::is_script;
+use crate::state::origin::is_javascript;
 use crate::state::run;
 use consensus_engine::protocol::{Command, NodeId};
 use consensus_engine::scenario::{StateMachine, Verb};
@@ -80,7 +80,7 @@ impl AppliedCommands {
         let entries_by_node: Vec<Vec<String>> =
             run::nodes(world).map(|node| self.entries(world, node, &names)).collect();
         let mut states = vec![None; self.nodes.len()];
-        for node in world.up().difference(world.lying()).iter() {
+        for node in world.up().difference(world.byzantine_nodes()).iter() {
             states[node.index()] = Some(NodeState {
                 entries: entries_by_node[node.index()].clone(),
                 is_updated: latest_command.is_some_and(|command| world.application(node).knows(command)),
@@ -122,7 +122,7 @@ impl AppliedCommands {
             return None;
         }
 
-        world.up().difference(world.lying()).iter().find(|peer| {
+        world.up().difference(world.byzantine_nodes()).iter().find(|peer| {
             entries_by_node[peer.index()] != entries_by_node[node.index()]
                 && self.nodes[node.index()].has_same_commands(&self.nodes[peer.index()])
         })
@@ -132,7 +132,7 @@ impl AppliedCommands {
 /// Returns whether there is a state to show even if no command names a variable: a register, a key–value store, or the
 /// visitor's free text. None of these is shown for a protocol written in JavaScript.
 fn has_state_without_variables(world: &World) -> bool {
-    if is_script(world.scenario().protocol) {
+    if is_javascript(world.scenario().protocol) {
         return false;
     }
     let follows_visitor = input::sent(world).next().is_some() && super::is_followed(world);

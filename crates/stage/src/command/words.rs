@@ -178,7 +178,7 @@ fn completion(progress: &CommandProgress, client: &Client, world: &World) -> (St
         (true, false) => "Their states are equal, but this protocol does not promise total order.",
         (false, _) => "",
     };
-    let node_kind = if world.lying().is_empty() { "running node" } else { "honest running node" };
+    let node_kind = if world.byzantine_nodes().is_empty() { "running node" } else { "honest running node" };
     if client.timeouts == 0 && progress.effects <= 1 {
         return (format!("Every {node_kind} has applied your command."), states.to_owned());
     }

@@ -30,7 +30,7 @@ impl ActiveRun {
     /// Ends the interval since the last commit, at a new commit or at the end of the run. Records a long interval as a
     /// gap, and returns it as a stall if the run is drawn.
     pub fn close_interval(&mut self, now: u64) -> Option<Stall> {
-        let committed = self.world.frontier();
+        let committed = self.world.max_delivered_index();
         // The time before the first commit is start-up rather than a stall, unless the run never commits.
         let is_start_up = self.first_commit_at.is_none() && committed > 0;
         self.first_commit_at.get_or_insert(now);
@@ -52,7 +52,7 @@ impl ActiveRun {
 
     fn stall_threshold(&self) -> u64 {
         let is_slowed =
-            self.world.is_held_up() && self.world.scenario().protocol.model().leadership == LeaderModel::None;
+            self.world.has_active_adversary() && self.world.scenario().protocol.model().leadership == LeaderModel::None;
         if is_slowed { SLOWED_STALL_THRESHOLD_US } else { STALL_THRESHOLD_US }
     }
 }

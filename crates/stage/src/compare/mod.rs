@@ -125,7 +125,7 @@ impl Kind {
             return Vec::new();
         }
         // A comparison needs many long runs, which would take minutes for a protocol written in JavaScript.
-        if origin::is_script(scenario.protocol) {
+        if origin::is_javascript(scenario.protocol) {
             return Vec::new();
         }
         let rule = origin::is_broken_variant(scenario).then_some(Kind::Rule);
@@ -223,7 +223,7 @@ impl Comparing {
                 self.violations[run.bar].get_or_insert(now);
             }
             // Each commit ends an interval without progress. A long interval is recorded as a stall.
-            let has_new_commit = run.world.frontier() > run.committed;
+            let has_new_commit = run.world.max_delivered_index() > run.committed;
             if has_new_commit || has_ended {
                 let stall = run.close_interval(now);
                 self.stalls[run.bar].extend(stall);

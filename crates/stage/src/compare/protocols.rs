@@ -31,7 +31,7 @@ fn candidates(scenario: &Scenario) -> Vec<&'static AnyProtocol> {
 
 /// Returns `false` if the scenario has Byzantine nodes ("liars") and the protocol does not model them.
 fn can_run(protocol: &AnyProtocol, scenario: &Scenario) -> bool {
-    protocol.allows_liars() || byzantine::of(scenario).is_none()
+    protocol.allows_byzantine_nodes() || byzantine::of(scenario).is_none()
 }
 
 /// Returns the protocols that cannot run the scenario.

@@ -68,7 +68,7 @@ impl Reason {
         if let Some(diagnosis) = diagnose(world).filter(|cause| cause.stuck) {
             return Reason::Stuck(diagnosis.why);
         }
-        let is_adversary_active = world.is_held_up();
+        let is_adversary_active = world.has_active_adversary();
         if is_adversary_active {
             return Reason::Adversary;
         }
@@ -83,7 +83,7 @@ impl Reason {
             Reason::NoQuorum(leader)
         } else if world.is_unstable() {
             Reason::Unstable
-        } else if world.lying().contains(leader) {
+        } else if world.byzantine_nodes().contains(leader) {
             Reason::Lies(leader)
         } else if state.committed < state.last {
             Reason::Uncommitted(leader)

@@ -38,7 +38,7 @@ impl Controls {
         Controls {
             repair: remaining_repair(world, &suggestions),
             suggestions,
-            byzantine: world.lying(),
+            byzantine: world.byzantine_nodes(),
             disturbance: if is_fresh_run || !disturbing.is_empty() { disturbance(world) } else { None },
         }
     }

@@ -93,7 +93,7 @@ fn describe_step(verb: &Verb) -> String {
 
 /// Explains the button that makes the leader Byzantine.
 pub fn byzantine_note(protocol: &ProtocolInfo) -> String {
-    let outcome = if protocol.tolerates_liars() {
+    let outcome = if protocol.tolerates_byzantine_faults() {
         "tolerates that from fewer than a third of its nodes"
     } else {
         "tolerates only crashes, so its logs can diverge"

@@ -4,7 +4,7 @@
 use crate::colour;
 use crate::details::message_words as words;
 use crate::english::count;
-use crate::protocols::facts::{self, FieldKind, Place, Places, Sent};
+use crate::protocols::facts::{self, FieldKind, IndexedCommand, Places, Sent};
 use crate::protocols::{self, neutral};
 use crate::state::names::name_value;
 use crate::state::run;
@@ -129,8 +129,9 @@ fn describe_field(sent: &Sent<'_>, slot: u32, name: &str, text: String) -> Field
     let world = sent.world;
     let (label, kind) = (protocols::view(world.scenario().protocol).field)(name).unwrap_or(("", FieldKind::Plain));
     let carried = &sent.contents.commands;
-    // A `Place` is a log index with its command. Indexes start at 1, so 0 means that there is none.
-    let describe_index = |index: Place| if index.position == 0 { words::NONE.to_owned() } else { index.words(world) };
+    // Indexes start at 1, so 0 means that there is none.
+    let describe_index =
+        |index: IndexedCommand| if index.position == 0 { words::NONE.to_owned() } else { index.words(world) };
     let mut field = Field { label, value: String::new(), commands: Vec::new(), paper: format!("{name} = {text}") };
     field.value = match kind {
         FieldKind::Plain => text,

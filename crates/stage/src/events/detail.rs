@@ -49,7 +49,7 @@ impl EventDetail {
 /// when n1 sent the newest message that n0 has received from it.
 fn quorum(session: &Session, number: u32) -> Option<(NodeSet, Vec<u32>)> {
     let protocol = session.scenario().protocol;
-    if !protocol.liveness_condition.majority() || crate::state::origin::is_script(protocol) {
+    if !protocol.liveness_condition.majority() || crate::state::origin::is_javascript(protocol) {
         return None;
     }
 

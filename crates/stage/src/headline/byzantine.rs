@@ -36,7 +36,7 @@ pub(super) fn add_byzantine_cause(world: &World, summary: Summary) -> Summary {
 /// Suggests going back to the request of the earlier of two conflicting commands, but not to before a node became
 /// Byzantine. Returns `None` if no node is Byzantine.
 pub(super) fn rewind_to_equivocation(world: &World, fork: &Disagreement) -> Option<Suggestion> {
-    if world.lying().is_empty() {
+    if world.byzantine_nodes().is_empty() {
         return None;
     }
     let commands = fork.sides.iter().filter_map(|(node, _)| Some(delivery(world, *node, fork.place)?.command));

@@ -20,7 +20,7 @@ pub(crate) fn summary(situation: Situation<'_>) -> Summary {
 
 /// Returns the claim about a run in which no node knows a decision.
 pub(super) fn undecided(world: &World) -> DecisionClaim {
-    let was_ever_decided = world.frontier() > 0;
+    let was_ever_decided = world.max_delivered_index() > 0;
     if was_ever_decided { DecisionClaim::Forgotten } else { DecisionClaim::Undecided }
 }
 
@@ -70,7 +70,7 @@ pub(super) fn explain_duel(situation: Situation<'_>, diagnosis: Option<&Diagnosi
     let world = situation.world;
     let script_is_done = world.network().manual() && world.interventions().is_empty() && world.only_manual_steps_left();
     let is_over = script_is_done || world.ended().is_some();
-    let was_ever_decided = world.frontier() > 0;
+    let was_ever_decided = world.max_delivered_index() > 0;
     if !is_over || was_ever_decided || world.network().adversarial() {
         return summary;
     }
@@ -88,7 +88,7 @@ pub(super) fn without_proposers(situation: Situation<'_>) -> Option<Summary> {
     let world = situation.world;
     let proposers = proposers(world);
     let all_down = !proposers.is_empty() && proposers.is_subset(situation.cluster.crashed());
-    let was_ever_decided = world.frontier() > 0;
+    let was_ever_decided = world.max_delivered_index() > 0;
     if !all_down || was_ever_decided || world.scenario().clients.is_some() || world.in_flight().next().is_some() {
         return None;
     }

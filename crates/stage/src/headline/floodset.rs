@@ -27,7 +27,7 @@ pub(crate) fn summary(situation: Situation<'_>, knowledge: &Knowledge) -> Summar
         };
         return decided.with_emphasis(hidden).with_suggestions([suggestion]);
     }
-    if round == 0 || situation.world.frontier() > 0 {
+    if round == 0 || situation.world.max_delivered_index() > 0 {
         return decision::summary(situation).with_suggestions(suggest_hidden_value(situation));
     }
     let rule = if is_safe {

@@ -22,7 +22,7 @@ pub(super) fn summary(situation: Situation<'_>) -> Summary {
     } else if let Some(fault) = fault_claims.next() {
         fault
     } else if Faults::of(world).last().is_some() {
-        LogClaim::Committed(world.frontier()).into()
+        LogClaim::Committed(world.max_delivered_index()).into()
     } else {
         LogClaim::Opening(cluster.nodes.len()).into()
     };

@@ -11,7 +11,7 @@ use super::network;
 use super::suggestion::Suggestion;
 use super::summary::{Situation, Summary};
 use crate::claims::{LogClaim, NetworkClaim, NodeClaim, Statement};
-use crate::protocols::logs::{Logs, Look};
+use crate::protocols::logs::{EntryStyle, Logs};
 use crate::state::cluster::{Node, Status};
 use crate::state::entry_status::is_chosen;
 use crate::state::{run, waiting};
@@ -176,7 +176,7 @@ fn with_leader(situation: Situation<'_>, logs: &Logs, faults: &Faults, leader: &
     if let Some(uncommitted) = entry_of_earlier_epoch(logs, leader.id) {
         return summary.with_emphasis(discarded).with_body([uncommitted]);
     }
-    let has_commits = world.frontier() > 0;
+    let has_commits = world.max_delivered_index() > 0;
     if has_commits && nothing_lost(situation, leader.id) {
         summary = summary.with_emphasis(Some(LogClaim::NothingLost));
     }
@@ -208,7 +208,7 @@ fn consequence_of_fault(
         return Some(rival);
     }
     let mut cells = logs.lists.iter().flat_map(|list| list.cells.iter().flatten());
-    cells.any(|cell| cell.look == Look::Replaced).then_some(LogClaim::Overwrites)
+    cells.any(|cell| cell.look == EntryStyle::Replaced).then_some(LogClaim::Overwrites)
 }
 
 /// Summarises a run that has a leader and has had no fault, although messages may have been late.
@@ -292,7 +292,7 @@ fn add_quorum_status(situation: Situation<'_>, summary: Summary, leader: NodeId)
 /// Returns whether the leader has every committed command.
 fn nothing_lost(situation: Situation<'_>, leader: NodeId) -> bool {
     let world = situation.world;
-    let has_all = world.cluster().summary(leader).is_some_and(|summary| summary.last >= world.frontier());
+    let has_all = world.cluster().summary(leader).is_some_and(|summary| summary.last >= world.max_delivered_index());
     let newest = run::recent_leaderships(world).map(|leadership| leadership.epoch).max();
     let is_newest = world.leadership(leader).map(|leadership| leadership.epoch) == newest;
     has_all && is_newest && situation.is_correct_protocol() && !world.ledger().is_broken(Assumption::StableStorage)
@@ -333,7 +333,7 @@ fn discarded_commands(world: &World) -> Option<LogClaim> {
     commands.reverse();
 
     // After restarts, a command can be committed without any node knowing that.
-    let commits_are_known = all.iter().any(|node| world.application(node).position == world.frontier());
+    let commits_are_known = all.iter().any(|node| world.application(node).position == world.max_delivered_index());
     if !commits_are_known || commands.is_empty() {
         return None;
     }

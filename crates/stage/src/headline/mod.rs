@@ -137,7 +137,7 @@ impl Summary {
             let goal = if is_user_program { consensus_workbench::unmet_goal(world) } else { None };
             return Summary::titled(Verdict::Unmet).with_body([Verdict::Because(goal.unwrap_or_else(|| why.clone()))]);
         }
-        let is_javascript = origin::is_script(world.scenario().protocol);
+        let is_javascript = origin::is_javascript(world.scenario().protocol);
         if is_javascript {
             return program::summary(situation, picture);
         }
@@ -207,7 +207,7 @@ fn ongoing(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnosis: 
         Some(stall) if stall.diagnosis.stuck || !is_idle() => {
             network::add_suggestion(world, stall::summary(situation, stall))
         }
-        _ if !world.lying().is_empty() => byzantine::summary(situation, diagnosis),
+        _ if !world.byzantine_nodes().is_empty() => byzantine::summary(situation, diagnosis),
         _ => network::add_suggestion(world, progressing(situation, logs, picture, diagnosis)),
     }
 }

@@ -23,7 +23,7 @@ pub(super) fn disruption(world: &World) -> Option<NetworkClaim> {
     if world.network().manual() {
         return None;
     }
-    if world.is_held_up() {
+    if world.has_active_adversary() {
         return Some(NetworkClaim::Adversary { stalled: false });
     }
     world.is_unstable().then_some(NetworkClaim::Unstable { stalled: false })
@@ -79,7 +79,7 @@ pub(super) fn late_messages(world: &World) -> Option<NetworkClaim> {
 pub(super) fn commits_since(world: &World, at: u64) -> Option<NetworkClaim> {
     let applications = run::nodes(world).map(|node| world.application(node));
     let furthest = applications.max_by_key(|application| application.position)?;
-    if furthest.position != world.frontier() {
+    if furthest.position != world.max_delivered_index() {
         return None;
     }
     let trace = world.trace();
@@ -112,7 +112,7 @@ pub(super) fn suspicion(situation: Situation<'_>, faults: &Faults) -> Option<Net
     }
 
     let leader = leadership.node;
-    let slowest = slowest_message(world, leadership).filter(|delay| *delay > world.network().late_after());
+    let slowest = slowest_message(world, leadership).filter(|delay| *delay > world.network().max_timely_delay_us());
     let has_rival = cluster.nodes.iter().any(|node| node.id != leader && is_campaigning(node));
     let is_suspected = slowest.is_some() && has_rival;
     let own_timer_fired_at = |at: u64| last_event_at(world, leader, at) == Some(EventKind::Fire);

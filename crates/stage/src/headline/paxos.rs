@@ -46,7 +46,7 @@ pub(crate) fn summary(situation: Situation<'_>, attempts: &Attempts, faultless: 
 
     let proposer = attempt.proposer;
     let has_chosen_value = attempt.chosen && attempt.proposes.is_some();
-    let was_ever_decided = world.frontier() > 0;
+    let was_ever_decided = world.max_delivered_index() > 0;
     if cluster.crashed().contains(proposer) && !has_chosen_value && !was_ever_decided {
         return proposer_crashed(situation, proposer);
     }
@@ -69,7 +69,7 @@ fn ballot_summary(situation: Situation<'_>, attempt: &Attempt) -> Summary {
             .with_body(situation.is_safe().then_some(PaxosClaim::Binding { ballot, value }));
     }
     if let Some(wanted) = &attempt.wanted
-        && attempt.gave_up()
+        && attempt.adopted_other_value()
         && situation.is_correct_protocol()
     {
         return Summary::titled(PaxosClaim::Yields { proposer, ballot, wanted: wanted.text.to_string(), value })
@@ -129,7 +129,7 @@ fn suggest_own_value(situation: Situation<'_>, attempts: &Attempts) -> Option<Su
     if !situation.is_correct_protocol() {
         return None;
     }
-    let attempt = attempts.shown().find(|attempt| attempt.gave_up())?;
+    let attempt = attempts.shown().find(|attempt| attempt.adopted_other_value())?;
     let wanted = attempt.wanted.as_ref().map_or("its value", |value| &*value.text);
     let label = format!("Let {} insist on {wanted}", attempt.proposer);
     Some(Suggestion::new(label, Try::BreakRule(OWN_VALUE_VARIANT, attempt.began)))

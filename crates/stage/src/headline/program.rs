@@ -25,7 +25,7 @@ pub(crate) fn summary(situation: Situation<'_>, picture: &Picture) -> Summary {
             Some(decided) => Summary::titled_all(decided.title),
             None => Summary::titled(decision::undecided(world)),
         },
-        _ => Summary::titled_all(leader_claim).and_title(LogClaim::Committed(world.frontier())),
+        _ => Summary::titled_all(leader_claim).and_title(LogClaim::Committed(world.max_delivered_index())),
     };
     summary
         .with_emphasis(breach(world).or_else(|| missing_progress(world)).map(Verdict::Because))

@@ -23,9 +23,9 @@ pub(super) fn summary(situation: Situation<'_>, stall: Stall) -> Summary {
             .with_body(violation::outside_model(world).map(Verdict::OutsideModel)),
     };
     // A Byzantine root cause already names those nodes.
-    let mention_byzantine = !world.lying().is_empty() && !matches!(stall.cause, RootCause::Byzantine(_));
+    let mention_byzantine = !world.byzantine_nodes().is_empty() && !matches!(stall.cause, RootCause::Byzantine(_));
     let summary = summary
-        .with_body(mention_byzantine.then(|| LiarClaim::Lie(world.lying())))
+        .with_body(mention_byzantine.then(|| LiarClaim::Lie(world.byzantine_nodes())))
         .with_body(quote(world, &stall.explanation.ending))
         .with_suggestions(suggest_remedy(situation, &stall))
         .with_suggestions(suggest_randomised_log(world, &stall.cause));

@@ -51,7 +51,7 @@ impl Trial {
     pub fn point(self) -> Point {
         let Cell { protocol, model, crash } = self.cell;
         let promise = self.cell.promise();
-        if (self.liar && !protocol.tolerates_liars()) || promise.safety == Safety::NoAgreement {
+        if (self.liar && !protocol.tolerates_byzantine_faults()) || promise.safety == Safety::NoAgreement {
             return Point::Disagreement;
         }
         if crash && matches!(promise.needs, Needs::Sequencer | Needs::AllNodes) {

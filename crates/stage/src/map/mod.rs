@@ -160,7 +160,7 @@ impl Trial {
 
     /// Returns this trial with or without a Byzantine leader. `liar` is ignored if the protocol does not support one.
     pub fn with_liar(self, liar: bool) -> Trial {
-        Trial { liar: liar && self.cell.protocol.allows_liars(), ..self }
+        Trial { liar: liar && self.cell.protocol.allows_byzantine_nodes(), ..self }
     }
 
     /// Returns the time from which the adversary chooses the delays, µs, if there is one.
@@ -326,7 +326,7 @@ fn measure_progress(world: &World) -> u64 {
             NodeId::all(NODES.into()).filter(|node| world.application(*node).position > 0).count() as u64
         }
         Problem::Broadcast | Problem::Replication => {
-            world.up().iter().filter(|node| !world.lying().contains(*node)).map(applied).min().unwrap_or(0)
+            world.up().iter().filter(|node| !world.byzantine_nodes().contains(*node)).map(applied).min().unwrap_or(0)
         }
     }
 }
@@ -358,7 +358,7 @@ impl Map {
 
     /// Returns this map with a Byzantine leader, keeping only the protocols that support one.
     pub fn with_liar(mut self) -> Map {
-        self.cells.retain(|(cell, _)| cell.protocol.allows_liars());
+        self.cells.retain(|(cell, _)| cell.protocol.allows_byzantine_nodes());
         Map { liar: true, ..self }
     }
 

@@ -63,7 +63,7 @@ impl Row {
     pub fn protocols(self) -> impl Iterator<Item = &'static AnyProtocol> {
         let guarantees = |protocol: &AnyProtocol| {
             let promises = MODELS.map(|model| Promise::of(protocol, model));
-            (promises.map(|promise| (promise.safety, promise.progress)), protocol.allows_liars())
+            (promises.map(|promise| (promise.safety, promise.progress)), protocol.allows_byzantine_nodes())
         };
         Family::of(self.first).protocols().filter(move |other| guarantees(other) == guarantees(self.first))
     }
@@ -79,7 +79,7 @@ impl Row {
     /// Returns this row's square in `column`, or `None` in the Byzantine column if the protocol does not support that.
     pub fn square(self, column: Column, crash: bool) -> Option<Square> {
         let is_byzantine = column == Column::Liar;
-        if is_byzantine && !self.first.allows_liars() {
+        if is_byzantine && !self.first.allows_byzantine_nodes() {
             return None;
         }
         Some(Square { row: self, column, crash: crash && !is_byzantine })

@@ -47,7 +47,7 @@ pub fn assumption(row: Row) -> &'static str {
     match (promise.progress, promise.needs) {
         (Liveness::FixedRounds, _) => "needs a bound on delays",
         (Liveness::ProbabilityOne, _) => "needs a majority, and coins",
-        _ if row.first.tolerates_liars() => "needs 3f + 1 nodes, and timely messages",
+        _ if row.first.tolerates_byzantine_faults() => "needs 3f + 1 nodes, and timely messages",
         (Liveness::WithTimeouts, _) => "needs a majority, and timely messages",
         (_, Needs::SenderAndReceiver) => "needs no agreement on an order",
         _ => "needs certain nodes to stay up",
@@ -81,7 +81,7 @@ pub fn theorem(square: Square) -> &'static str {
     let protocol = square.row.first;
     let promise = square.promise();
     match (square.column, promise.safety, promise.progress) {
-        (Column::Liar, ..) if protocol.tolerates_liars() => {
+        (Column::Liar, ..) if protocol.tolerates_byzantine_faults() => {
             "With at least 3f + 1 nodes, any two quorums share an honest node, so f Byzantine nodes cannot make the logs diverge. The honest nodes \
              replace a leader that makes no progress. The paper’s signed proofs are left out: Byzantine nodes here equivocate, \
              but forge no report."

@@ -48,8 +48,11 @@ pub fn promise(info: &ProtocolInfo, promise: Promise) -> String {
             return format!("{safety} {verb} with probability 1 if fewer than half crash{proposer}.");
         }
     };
-    let condition =
-        if info.tolerates_liars() { "if more than two thirds stay up" } else { crash_condition(promise.needs) };
+    let condition = if info.tolerates_byzantine_faults() {
+        "if more than two thirds stay up"
+    } else {
+        crash_condition(promise.needs)
+    };
     format!("{safety} {verb}{when} {condition}{proposer}.")
 }
 
@@ -59,7 +62,7 @@ pub fn promise_of(trial: Trial) -> String {
     if !trial.liar {
         return promise(protocol, trial.cell.promise());
     }
-    if !protocol.tolerates_liars() {
+    if !protocol.tolerates_byzantine_faults() {
         return "Not safe: it assumes that no node is Byzantine.".to_owned();
     }
     if crash {

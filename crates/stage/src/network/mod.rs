@@ -1,8 +1,8 @@
 //! Computes what the page shows about the network: recent message delays, the nodes' clocks, and the animation of late
 //! messages. Δ is the network model's bound on delays, and a parameter `shown` is the displayed simulation time in µs.
 //!
-//! A message is *late* if it will take longer than the network's `late_after` threshold, which is Δ if the model has
-//! one. It becomes *overdue* once it has been in flight for that long.
+//! A message is *late* if it will take longer than the network's `max_timely_delay_us` threshold, which is Δ if the
+//! model has one. It becomes *overdue* once it has been in flight for that long.
 
 pub mod cuts;
 pub(crate) mod models;
@@ -75,7 +75,7 @@ impl NetworkStatus {
         let shown = shown.max(world.now());
         let bound = match config.model {
             _ if world.network().manual() => return None,
-            Model::Asynchronous if world.is_held_up() => Bound::Adversary,
+            Model::Asynchronous if world.has_active_adversary() => Bound::Adversary,
             Model::Asynchronous => Bound::None,
             _ if world.is_unstable() || world.lapse_cause(shown).is_some() => Bound::Suspended(config.delta_us),
             _ => Bound::Holds(config.delta_us),
@@ -102,7 +102,7 @@ impl NetworkStatus {
 /// Returns the delays of the last messages that have arrived or are overdue.
 fn recent_delays(world: &World, shown: u64) -> Vec<Delay> {
     let trace = world.trace();
-    let late_after = world.network().late_after();
+    let late_after = world.network().max_timely_delay_us();
     let time = |event: u32| trace.events[event as usize].at;
     let between_nodes =
         trace.messages.iter().rev().take(MAX_SEARCHED_MESSAGES).filter(|message| message.from != message.to);
@@ -120,7 +120,7 @@ fn recent_delays(world: &World, shown: u64) -> Vec<Delay> {
 /// Returns for how long a message has been in flight at the moment `shown`, µs, if that makes it late.
 pub fn overdue(world: &World, flight: &InFlight, shown: u64) -> Option<u64> {
     let age = shown.saturating_sub(flight.sent_at);
-    (world.is_late(flight) && age > world.network().late_after()).then_some(age)
+    (world.is_late(flight) && age > world.network().max_timely_delay_us()).then_some(age)
 }
 
 /// The fraction of its path that a late message approaches until just before it arrives.
@@ -133,7 +133,7 @@ pub fn progress(world: &World, flight: &InFlight, shown: u64) -> f64 {
     if flight.held || !world.is_late(flight) {
         return (age / flight.arrives_at.saturating_sub(flight.sent_at).max(1) as f64).min(1.0);
     }
-    let late_after = world.network().late_after() as f64;
+    let late_after = world.network().max_timely_delay_us() as f64;
     // This curve flattens towards the maximum, and is halfway there at the age `2 * late_after`.
     let crawled = MAX_CRAWL_FRACTION * age / (age + 2.0 * late_after);
     // The message covers the rest of its path in the last `late_after / 2` µs.
@@ -165,7 +165,7 @@ pub fn least_pace(world: &World) -> f64 {
     if has_late_delays && world.is_unstable() {
         return ALL_LATE_SPEEDUP;
     }
-    let is_adversary_active = world.is_held_up();
+    let is_adversary_active = world.has_active_adversary();
     if is_adversary_active {
         if world.scenario().protocol.is_leaderless_log() {
             return LEADERLESS_SPEEDUP;

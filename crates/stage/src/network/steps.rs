@@ -60,12 +60,12 @@ pub fn stabilize(world: &World) -> Option<Verb> {
 
 /// Returns the step that lets an adversary hold up progress in an asynchronous network.
 pub fn start_adversary(world: &World) -> Option<Verb> {
-    (can_change_delays(world, Model::Asynchronous) && !world.is_held_up()).then_some(Verb::StartAdversary)
+    (can_change_delays(world, Model::Asynchronous) && !world.has_active_adversary()).then_some(Verb::StartAdversary)
 }
 
 /// Returns the step that stops the adversary.
 pub fn stop_adversary(world: &World) -> Option<Verb> {
-    (world.is_held_up() && !world.network().manual()).then_some(Verb::StopAdversary)
+    (world.has_active_adversary() && !world.network().manual()).then_some(Verb::StopAdversary)
 }
 
 /// Returns the step that currently applies to disrupt or restore the network, if any.

@@ -80,7 +80,7 @@ impl Outlook {
     pub fn of(world: &World, timing: Timing) -> Option<Outlook> {
         let scenario = world.scenario();
         let lost = Promise::of(scenario.protocol, scenario.network.model).lost();
-        let theory_applies = scenario.nodes > 1 && !origin::is_script(scenario.protocol);
+        let theory_applies = scenario.nodes > 1 && !origin::is_javascript(scenario.protocol);
         let is_weakened = lost.is_some() || matches!(timing, Timing::Ended { .. });
         if !theory_applies || !is_weakened {
             return None;

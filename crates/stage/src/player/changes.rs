@@ -42,7 +42,10 @@ impl Player {
     /// Opens a version of the current run with other Byzantine behaviour. Unlike [`Player::try_open`], this can be
     /// undone.
     pub fn try_revise(&mut self, recording: Recording) -> Result<(), SettingsError> {
-        let description = match (self.session.scenario().setup().has_liars(), recording.scenario.setup().has_liars()) {
+        let description = match (
+            self.session.scenario().setup().has_byzantine_nodes(),
+            recording.scenario.setup().has_byzantine_nodes(),
+        ) {
             (false, true) => words::ADDED_BYZANTINE,
             (true, false) => words::REMOVED_BYZANTINE,
             _ => words::CHANGED_AUDIENCES,

@@ -295,7 +295,7 @@ impl Player {
     /// for at most a few seconds of virtual time.
     pub fn skip_beginning(&mut self) {
         let has_begun = |world: &World| match run::problem(world) {
-            Problem::Replication => world.frontier() >= BEGINNING_COMMANDS,
+            Problem::Replication => world.max_delivered_index() >= BEGINNING_COMMANDS,
             Problem::Broadcast => !world.trace().messages.is_empty(),
             Problem::Consensus => true,
         };
@@ -345,8 +345,10 @@ impl Player {
     pub fn run_until(&mut self, goal: Goal) {
         self.end_narration();
         self.play();
-        self.goal_start =
-            GoalStart { event: self.session.world().events(), last_delivered_index: self.session.world().frontier() };
+        self.goal_start = GoalStart {
+            event: self.session.world().events(),
+            last_delivered_index: self.session.world().max_delivered_index(),
+        };
         self.run_until = Some(RunUntil::Running(goal));
     }
 

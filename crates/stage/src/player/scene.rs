@@ -3,18 +3,18 @@
 use super::Player;
 use super::pace::SLOW;
 use crate::details::Details;
-use crate::stage::traffic::Telling;
+use crate::stage::traffic::FrameState;
 
 pub use crate::stage::scene::{CLIENT_MS, Scene};
 
 impl Player {
     /// Returns the scene of the current frame.
     pub fn scene(&mut self) -> Scene<'_> {
-        self.told_scene().0
+        self.narrated_scene().0
     }
 
     /// Returns the scene of the current frame, and the state of the narration that accompanies it.
-    pub fn told_scene(&mut self) -> (Scene<'_>, Telling<'_>) {
+    pub fn narrated_scene(&mut self) -> (Scene<'_>, FrameState<'_>) {
         let session = &self.session;
         let shown = self.shown as u64;
         let speed = self.speed;
@@ -50,7 +50,7 @@ impl Player {
                 _ => None,
             },
         };
-        let mut narration = Telling::new(self.beat(), self.beat_progress(), self.playing);
+        let mut narration = FrameState::new(self.beat(), self.beat_progress(), self.playing);
         narration.receiver = match self.options.details {
             Some(Details::Node(node) | Details::Algorithm(Some(node))) => Some(node),
             _ => None,

@@ -71,7 +71,7 @@ impl Player {
 
     /// Loads the caption and the stops of `slide`, if it has any. Call this just after opening the slide's run.
     #[doc(hidden)]
-    pub fn narrate_slide(&mut self, slide: &Slide) {
+    pub fn load_slide_narration(&mut self, slide: &Slide) {
         let (Run::Link(text), Some(narration)) = (&slide.run, &slide.narration) else { return };
         self.slide.narrated =
             link::try_decode(text).ok().map(|(recording, _)| (narration.clone(), recording.interventions));
@@ -125,7 +125,7 @@ impl Player {
     }
 
     /// Returns the notice that the run cannot continue by itself, or `None` if another event follows.
-    pub fn closing_sentence(&mut self) -> Option<&'static str> {
+    pub fn end_of_run_notice(&mut self) -> Option<&'static str> {
         let manual = self.session.world().network().manual();
         self.has_no_next_event().then_some(if manual { labels::AT_REST } else { labels::AT_END })
     }
@@ -194,10 +194,10 @@ mod tests {
     fn routine_commits_are_skipped_and_the_phases_of_paxos_are_not() {
         let mut raft = shipped("raft-split-brain");
         let stops = walk(&mut raft, Player::next_stop).len();
-        assert!(stops < 16 && raft.session().world().frontier() > 40, "{stops}");
+        assert!(stops < 16 && raft.session().world().max_delivered_index() > 40, "{stops}");
         let mut scripted = shipped("raft-figure-8");
         scripted.last_stop();
-        assert_eq!(scripted.closing_sentence(), Some(labels::AT_REST));
+        assert_eq!(scripted.end_of_run_notice(), Some(labels::AT_REST));
         assert!(walk(&mut shipped("paxos-one-value"), Player::next_stop).len() > 4);
     }
 
@@ -205,14 +205,14 @@ mod tests {
     fn a_click_computes_nothing_after_its_stop() {
         let mut player = shipped("raft-split-brain");
         assert!(player.next_stop() && player.session().at_head());
-        assert_eq!(player.closing_sentence(), None);
+        assert_eq!(player.end_of_run_notice(), None);
     }
 
     #[test]
     fn a_run_with_nothing_but_commits_stays_at_its_last_stop() {
         let mut player = shipped("raft-first-run");
         let stops = walk(&mut player, Player::next_stop);
-        assert_eq!((stops.last(), player.closing_sentence()), (Some(&player.session().head().events()), None));
+        assert_eq!((stops.last(), player.end_of_run_notice()), (Some(&player.session().head().events()), None));
     }
 
     #[test]
@@ -220,7 +220,7 @@ mod tests {
         let mut player = shipped("raft-split-brain");
         let opening = (player.beginning(), player.shown());
         player.last_stop();
-        assert_eq!(player.closing_sentence(), Some(labels::AT_END));
+        assert_eq!(player.end_of_run_notice(), Some(labels::AT_END));
         player.begin_slide();
         assert_eq!((player.session().world().events(), player.shown()), opening);
     }

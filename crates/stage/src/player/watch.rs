@@ -68,7 +68,7 @@ impl Watch {
     /// Returns whether an unmet condition would hold if the clock ran on from the last event to the end of the run.
     pub fn holds_at_end(&self, session: &Session) -> bool {
         let unmet = self.conditions.iter().zip(&self.held).filter(|(_, held)| !**held);
-        unmet.filter(|(condition, _)| condition.looks_back()).any(|(condition, _)| {
+        unmet.filter(|(condition, _)| condition.depends_on_history()).any(|(condition, _)| {
             let mut end = session.world().clone();
             !end.step() && holds(condition, &end)
         })

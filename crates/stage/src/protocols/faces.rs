@@ -16,7 +16,7 @@ use std::rc::Rc;
 /// The Byzantine nodes and their second twins. [`Cluster`] and [`Logs`] already describe the first twins.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct Faces {
+pub struct TwinStates {
     pub liars: NodeSet,
     /// The honest nodes that hear the first twins, and those that hear the second twins.
     pub audiences: [NodeSet; 2],
@@ -26,6 +26,9 @@ pub struct Faces {
     pub are_too_many: bool,
 }
 
+/// The released name of [`TwinStates`].
+pub use TwinStates as Faces;
+
 /// The status and the log of a Byzantine node's second twin.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
@@ -34,11 +37,11 @@ pub struct SecondFace {
     pub list: Rc<List>,
 }
 
-impl Faces {
+impl TwinStates {
     /// Collects the twins. Returns `None` if all nodes are honest, or from a single node's perspective, because a node
     /// does not know which peers are Byzantine.
-    pub fn of(world: &World, cluster: &Cluster, logs: &Logs) -> Option<Faces> {
-        let liars = world.lying();
+    pub fn of(world: &World, cluster: &Cluster, logs: &Logs) -> Option<TwinStates> {
+        let liars = world.byzantine_nodes();
         if liars.is_empty() || cluster.perspective.is_some() {
             return None;
         }
@@ -55,9 +58,9 @@ impl Faces {
             let node = Node { status, role, epoch: summary.epoch, ..first.clone() };
             Some(SecondFace { node, list: Rc::new(second_twin_log(world, id, &summary, logs)) })
         };
-        Some(Faces {
+        Some(TwinStates {
             liars,
-            audiences: world.liars().audiences,
+            audiences: world.byzantine_config().audiences,
             second: liars.iter().filter_map(second_twin).collect(),
             are_too_many: world.too_many_liars().is_some(),
         })
@@ -82,7 +85,7 @@ fn second_twin_log(world: &World, id: NodeId, twin: &NodeSummary, logs: &Logs) -
     let cell = |&index: &u64| {
         let entry = entry(index)?;
         // A Byzantine node's commit index counts only up to the last index that an honest node has delivered.
-        let is_known = index <= twin.committed.min(world.frontier());
+        let is_known = index <= twin.committed.min(world.max_delivered_index());
         let status = if is_known { EntryStatus::Known } else { all_logs.status(index, entry) };
         Some(Cell::new(index, entry, status, &names))
     };
@@ -101,7 +104,7 @@ fn second_twin_log(world: &World, id: NodeId, twin: &NodeSummary, logs: &Logs) -
 mod tests {
     use super::*;
     use crate::perspective::Perspective;
-    use crate::protocols::logs::Look;
+    use crate::protocols::logs::EntryStyle;
     use consensus_engine::scenario::library;
     use consensus_engine::session::Session;
 
@@ -116,12 +119,15 @@ mod tests {
             let perspective = Perspective::everything(session.world());
             let cluster = Cluster::of(&perspective, world.now());
             let logs = Logs::of(&perspective, &cluster, 12, None);
-            let Some(faces) = Faces::of(world, &cluster, &logs) else { continue };
+            let Some(faces) = TwinStates::of(world, &cluster, &logs) else { continue };
             let lists = logs.lists.iter().chain([&faces.second[0].list]);
             let cells = lists.flat_map(|list| list.cells.iter().flatten());
             last = cells.map(|cell| (cell.text.to_string(), cell.look)).collect();
-            assert!(last.iter().all(|(_, look)| *look != Look::Replaced), "{last:?}");
+            assert!(last.iter().all(|(_, look)| *look != EntryStyle::Replaced), "{last:?}");
         }
-        assert_eq!(last, ["red", "red", "blue", "blue", "red", "blue"].map(|name| (name.to_owned(), Look::Confirmed)));
+        assert_eq!(
+            last,
+            ["red", "red", "blue", "blue", "red", "blue"].map(|name| (name.to_owned(), EntryStyle::Confirmed))
+        );
     }
 }

@@ -13,16 +13,19 @@ use consensus_engine::simulation::{InFlight, MilestoneKind, World};
 
 /// A log index, and the command at that index if it is known.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Place {
+pub struct IndexedCommand {
     /// The index, counted from 1. Index 0 is before the first entry.
     pub position: u64,
     pub command: Option<Command>,
 }
 
-impl Place {
+/// The released name of [`IndexedCommand`].
+pub use IndexedCommand as Place;
+
+impl IndexedCommand {
     /// Looks up the index `position` in the log of `node`.
-    pub fn of(world: &World, node: NodeId, position: u64) -> Place {
-        Place { position, command: command_at(world, node, position) }
+    pub fn of(world: &World, node: NodeId, position: u64) -> IndexedCommand {
+        IndexedCommand { position, command: command_at(world, node, position) }
     }
 
     /// Formats the index in the terminology of the protocol's paper, as in "index 3 (A2)".
@@ -36,11 +39,11 @@ impl Place {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Places {
     /// The index before the first command that the message carries.
-    pub previous: Place,
+    pub previous: IndexedCommand,
     /// The last index that the sender reports as stored.
-    pub stored: Place,
+    pub stored: IndexedCommand,
     /// The last index that the sender reports as committed.
-    pub committed: Place,
+    pub committed: IndexedCommand,
 }
 
 /// A message in flight.
@@ -60,11 +63,15 @@ impl<'a> Sent<'a> {
         // restart or in a later epoch. A Byzantine sender has two logs, so neither is used.
         let mut since_sent =
             world.trace().milestones.iter().rev().take_while(|milestone| milestone.event >= flight.sent);
-        let same_log = !world.lying().contains(flight.from)
+        let same_log = !world.byzantine_nodes().contains(flight.from)
             && world.cluster().summary(flight.from).is_some_and(|sender| sender.epoch == contents.epoch)
             && !since_sent.any(|milestone| milestone.kind == MilestoneKind::Fault && milestone.node == flight.from);
         let look_up = |position| {
-            if same_log { Place::of(world, flight.from, position) } else { Place { position, command: None } }
+            if same_log {
+                IndexedCommand::of(world, flight.from, position)
+            } else {
+                IndexedCommand { position, command: None }
+            }
         };
         let first_index = contents.commands.iter().map(|(position, _)| *position).min().unwrap_or(0);
         let places = Places {
@@ -167,7 +174,7 @@ pub struct Subject<'a> {
 impl Subject<'_> {
     /// Formats an index of the node's log, as in "index 3 (A2)".
     pub fn place(&self, position: u64) -> String {
-        Place::of(self.world, self.id, position).words(self.world)
+        IndexedCommand::of(self.world, self.id, position).words(self.world)
     }
 
     /// Returns the text of a value.

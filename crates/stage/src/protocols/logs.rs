@@ -12,7 +12,10 @@ use builder::LogsBuilder;
 use consensus_engine::protocol::{LogEntry, NodeId};
 use std::rc::Rc;
 
-pub use super::style::Look;
+pub use super::style::EntryStyle;
+
+/// The released name of [`EntryStyle`].
+pub use EntryStyle as Look;
 
 /// One entry in the log of a node.
 #[derive(Clone, Debug, PartialEq)]
@@ -27,7 +30,7 @@ pub struct Cell {
     pub text: Rc<str>,
     /// The colour of its client.
     pub colour: Option<u8>,
-    pub look: Look,
+    pub look: EntryStyle,
     /// Whether another node has committed a different command at this index.
     pub differs: bool,
     /// Whether the command is also committed at an earlier index, because its client retried it. It is executed once.
@@ -39,9 +42,9 @@ impl Cell {
         let (name, colour) = names.of(entry.command);
         let text = if entry.command.is_noop() { "".into() } else { name };
         let look = match status {
-            EntryStatus::Superseded | EntryStatus::Stored => Look::Waiting,
-            EntryStatus::Chosen | EntryStatus::Committed => Look::Unheard,
-            EntryStatus::Known => Look::Confirmed,
+            EntryStatus::Superseded | EntryStatus::Stored => EntryStyle::Waiting,
+            EntryStatus::Chosen | EntryStatus::Committed => EntryStyle::Unheard,
+            EntryStatus::Known => EntryStyle::Confirmed,
         };
         Cell { position, epoch: entry.epoch, numbered: false, text, colour, look, differs: false, again: false }
     }
@@ -154,8 +157,8 @@ mod tests {
                 session.step();
                 for list in logs(&session, 16).lists {
                     let looks = list.cells.iter().flatten().map(|cell| cell.look);
-                    let mut after = looks.skip_while(|look| *look != Look::Replaced);
-                    assert!(!after.any(|look| look == Look::Unheard), "{}, healed at {heal_at}", list.node);
+                    let mut after = looks.skip_while(|look| *look != EntryStyle::Replaced);
+                    assert!(!after.any(|look| look == EntryStyle::Unheard), "{}, healed at {heal_at}", list.node);
                 }
             }
         }
@@ -170,7 +173,7 @@ mod tests {
             let [line] = &logs.lines[..] else { panic!("one line while the network is whole") };
             for cell in logs.lists.iter().flat_map(|list| list.cells.iter().flatten()) {
                 let before = logs.columns.iter().position(|position| *position == cell.position).unwrap() < line.after;
-                assert!(if before { cell.look >= Look::Unheard } else { cell.look <= Look::Unheard });
+                assert!(if before { cell.look >= EntryStyle::Unheard } else { cell.look <= EntryStyle::Unheard });
                 looks[cell.look as usize] = true;
                 assert!(!cell.differs);
             }
@@ -216,7 +219,7 @@ mod tests {
         while session.step() && session.world().now() < 6_000_000 {
             let logs = logs(&session, 5);
             assert!(logs.columns.len() <= 5 && logs.columns.is_sorted(), "{:?}", logs.columns);
-            let is_committed = |cell: &&Cell| cell.look >= Look::Unheard && !cell.text.is_empty();
+            let is_committed = |cell: &&Cell| cell.look >= EntryStyle::Unheard && !cell.text.is_empty();
             let shows = |list: &Rc<List>| list.cells.iter().flatten().any(|cell| is_committed(&cell));
             assert!(logs.lists.iter().filter(|list| list.node != leader).any(shows), "{logs:?}");
             let cell = logs.lists[leader.index()].cells.iter().flatten().rfind(is_committed).unwrap();
@@ -241,9 +244,9 @@ mod tests {
                     assert_eq!(cell.position, *position);
                     let is_original = |other: &Cell| other.text == cell.text && other.position < cell.position;
                     let mut others = logs.lists.iter().flat_map(|list| list.cells.iter().flatten());
-                    let is_committed = others.any(|other| is_original(other) && other.look >= Look::Unheard);
+                    let is_committed = others.any(|other| is_original(other) && other.look >= EntryStyle::Unheard);
                     assert!(
-                        cell.look >= Look::Unheard || cell.text.is_empty() || cell.again == is_committed,
+                        cell.look >= EntryStyle::Unheard || cell.text.is_empty() || cell.again == is_committed,
                         "{cell:?}"
                     );
                     let is_copy = |other: &&Cell| other.text == cell.text && other.position < cell.position;
@@ -253,7 +256,7 @@ mod tests {
             }
             let after = logs.lines[0].after;
             assert!(after > 0, "a committed command is in sight");
-            let next = session.world().frontier() + 1;
+            let next = session.world().max_delivered_index() + 1;
             assert!(
                 logs.columns.get(after).is_none_or(|position| *position == next),
                 "the next one is in sight: {:?}",
@@ -283,8 +286,10 @@ mod tests {
         assert!(still[0].after < moving[0].after, "the larger side goes on");
         session.perform(Verb::Heal);
         let healed = self::logs(&session, 20);
-        let replaced =
-            healed.lists.iter().filter(|list| list.cells.iter().flatten().any(|cell| cell.look == Look::Replaced));
+        let replaced = healed
+            .lists
+            .iter()
+            .filter(|list| list.cells.iter().flatten().any(|cell| cell.look == EntryStyle::Replaced));
         assert_eq!(replaced.count(), 2, "the small side has commands that were never confirmed");
     }
 
@@ -306,7 +311,7 @@ mod tests {
             let line = logs.lines.iter().find(|line| line.stands_still).unwrap();
             let cells =
                 logs.lists.iter().filter(|list| small.contains(list.node)).map(|list| &list.cells[line.after - 1]);
-            let knows = cells.flatten().any(|cell| cell.look == Look::Confirmed);
+            let knows = cells.flatten().any(|cell| cell.look == EntryStyle::Confirmed);
             let is_furthest = logs.lines.iter().all(|other| other.after <= line.after);
             assert_eq!(line.known_elsewhere, !knows && is_furthest, "{wait} µs");
             seen[usize::from(line.known_elsewhere)] = true;
@@ -326,13 +331,18 @@ mod tests {
             let (majority, minority): (Vec<_>, Vec<_>) =
                 logs.lists.iter().partition(|list| larger.nodes.contains(list.node));
             let confirmed = minority.iter().flat_map(|list| list.cells.iter().flatten());
-            for cell in confirmed.filter(|cell| cell.look == Look::Confirmed) {
+            for cell in confirmed.filter(|cell| cell.look == EntryStyle::Confirmed) {
                 let majority_cells = majority.iter().flat_map(|list| list.cells.iter().flatten());
                 let looks = majority_cells
                     .filter(|copy| (copy.position, copy.epoch) == (cell.position, cell.epoch))
                     .map(|copy| copy.look);
-                assert!(looks.clone().all(|look| look >= Look::Unheard), "{} of {}", cell.text, session.world().now());
-                late |= looks.min() == Some(Look::Unheard);
+                assert!(
+                    looks.clone().all(|look| look >= EntryStyle::Unheard),
+                    "{} of {}",
+                    cell.text,
+                    session.world().now()
+                );
+                late |= looks.min() == Some(EntryStyle::Unheard);
             }
         }
         assert!(late, "the new leader does not know yet what the old one has confirmed");

@@ -13,8 +13,8 @@ use consensus_engine::simulation::World;
 pub struct Narration {
     /// The templates for messages, by message kind. Unlisted kinds count as replies or as routine traffic.
     pub phrases: &'static [(&'static str, Phrase)],
-    /// The templates for rules. If a handler applies several rules with the same [`Use`], the first in this list is
-    /// narrated.
+    /// The templates for rules. If a handler applies several rules with the same [`RuleUsage`], the first in this list
+    /// is narrated.
     pub reasons: &'static [ToldRule],
     /// The rules by which a node commits entries when it has counted a quorum. A broken variant does not use them.
     pub commit_rules: &'static [CommitRule],
@@ -67,18 +67,18 @@ impl Narration {
     };
 
     /// Returns whether any message kind has the role `part`.
-    pub fn has(&self, part: Part) -> bool {
+    pub fn has(&self, part: MessageRole) -> bool {
         self.phrases.iter().any(|(_, phrase)| phrase.part == part)
     }
 
     /// Returns the role of a message kind, if it has a phrase.
-    pub fn part(&self, kind: &str) -> Option<Part> {
+    pub fn part(&self, kind: &str) -> Option<MessageRole> {
         self.phrases.iter().find(|(name, _)| *name == kind).map(|(_, phrase)| phrase.part)
     }
 
     /// Returns the template for the rule with this name, ignoring diagram notes.
     pub fn reason(&self, rule: &str) -> Option<&'static ToldRule> {
-        self.reasons.iter().find(|reason| reason.rule.name == rule && reason.used != Use::Note)
+        self.reasons.iter().find(|reason| reason.rule.name == rule && reason.used != RuleUsage::Note)
     }
 }
 
@@ -167,7 +167,7 @@ pub struct CoinRounds {
 
 /// The role of a message kind in the narration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part {
+pub enum MessageRole {
     /// A node campaigns for itself, as with Raft's RequestVote.
     Election,
     /// A node calls for an election, and the others join with the same kind of message, as with VR's STARTVIEWCHANGE.
@@ -188,30 +188,33 @@ pub enum Part {
     Routine,
 }
 
+/// The released name of [`MessageRole`].
+pub use MessageRole as Part;
+
 /// The narration templates for one message kind.
 #[derive(Clone, Copy, Debug)]
 pub struct Phrase {
-    pub part: Part,
+    pub part: MessageRole,
     /// The name of the beat, and the label of its messages.
     pub name: &'static str,
     /// The sentence that narrates sending the message.
     pub sentence: &'static str,
     /// What a receiver does when it agrees, as in "vote{s} for {to}". Three roles use this field differently:
     ///
-    /// - [`Part::Call`]: what the other nodes do.
-    /// - [`Part::Round`]: what a single node sends.
-    /// - [`Part::Echo`]: the message of the leader `{to}` that counts as its echo, if there is one.
+    /// - [`MessageRole::Call`]: what the other nodes do.
+    /// - [`MessageRole::Round`]: what a single node sends.
+    /// - [`MessageRole::Echo`]: the message of the leader `{to}` that counts as its echo, if there is one.
     pub reply: &'static str,
 }
 
 /// Creates a [`Phrase`] from its fields, to keep the protocols' tables short.
-pub const fn phrase(part: Part, name: &'static str, sentence: &'static str, reply: &'static str) -> Phrase {
+pub const fn phrase(part: MessageRole, name: &'static str, sentence: &'static str, reply: &'static str) -> Phrase {
     Phrase { part, name, sentence, reply }
 }
 
 /// Where the text of a rule appears in the narration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Use {
+pub enum RuleUsage {
     /// A clause that says why a node rejects a request.
     Refusal,
     /// A clause that says what else a positive reply contains.
@@ -236,11 +239,14 @@ pub enum Use {
     Estimate(&'static str),
 }
 
-impl Use {
+/// The released name of [`RuleUsage`].
+pub use RuleUsage as Use;
+
+impl RuleUsage {
     /// Returns the title of the beat, if the rule gets a separate one.
     pub fn name(self) -> Option<&'static str> {
         match self {
-            Use::Beat(name) | Use::Obstacle(name) | Use::Estimate(name) => Some(name),
+            RuleUsage::Beat(name) | RuleUsage::Obstacle(name) | RuleUsage::Estimate(name) => Some(name),
             _ => None,
         }
     }
@@ -249,13 +255,13 @@ impl Use {
 /// A pseudocode rule with the template that narrates it. In the template, `{to}` is the sender of the request.
 pub struct ToldRule {
     pub rule: &'static Rule,
-    pub used: Use,
+    pub used: RuleUsage,
     pub words: &'static str,
 }
 
 /// Pairs a rule with its template. In a constant, a template that uses an operand which the rule lacks fails to
 /// compile.
-pub const fn told<const N: usize>(rule: TypedRule<N>, used: Use, words: &'static str) -> ToldRule {
+pub const fn told<const N: usize>(rule: TypedRule<N>, used: RuleUsage, words: &'static str) -> ToldRule {
     assert!(operand_count(words) <= N, "the words name an operand that the rule lacks");
     ToldRule { rule: rule.0, used, words }
 }
@@ -265,16 +271,17 @@ pub const ACKNOWLEDGES: &str = "acknowledge{s} {what}";
 pub const PROMISES: &str = "promise{s} {epoch}";
 /// The phrase for a leader's replication message, such as AppendEntries.
 pub const LOG: Phrase =
-    phrase(Part::Command, "{from} sends {what}", "{from} sends {kind} to {to}, with {what}.", ACKNOWLEDGES);
+    phrase(MessageRole::Command, "{from} sends {what}", "{from} sends {kind} to {to}, with {what}.", ACKNOWLEDGES);
 pub const PREPARE: Phrase = phrase(
-    Part::Election,
+    MessageRole::Election,
     "{from} asks for promises",
     "{from} sends Prepare to {to}: it asks for a promise to refuse every ballot below {number}. Only {from} \
      may use that number.",
     PROMISES,
 );
-pub const BROADCAST: Phrase = phrase(Part::Command, "{from} broadcasts {what}", "{from} sends {what} to {to}.", "");
+pub const BROADCAST: Phrase =
+    phrase(MessageRole::Command, "{from} broadcasts {what}", "{from} sends {what} to {to}.", "");
 pub const HIGHER_BALLOT: &str = "{it} {has} promised the higher ballot {1}";
 pub const NO_QUORUM: &str = "no quorum has answered it in time";
-pub const HOLDS_BACK: Use = Use::Beat("{from} hold{s} {0} back");
+pub const HOLDS_BACK: RuleUsage = RuleUsage::Beat("{from} hold{s} {0} back");
 pub const WAS_PENDING: &str = "it no longer has to wait for an earlier message";

@@ -2,7 +2,7 @@
 
 /// The style of a command. In a log, it follows from the status of the entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Look {
+pub enum EntryStyle {
     /// A different entry is committed at this index, so this one will be overwritten.
     Replaced,
     /// The entry is stored, but does not yet meet the protocol's commit condition.

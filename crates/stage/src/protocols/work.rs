@@ -3,7 +3,7 @@
 //! It is drawn as *chips* (small labels for pending items), text notes, and tallies. A tally is a row of boxes
 //! (*seats*), one per sender, which fill as messages arrive.
 
-use super::style::Look;
+use super::style::EntryStyle;
 use crate::english;
 use crate::state::run;
 use consensus_engine::protocol::{NodeId, NodeSet};
@@ -18,13 +18,18 @@ pub struct Chip {
     /// The text after the name, such as a timestamp or a vote.
     pub detail: String,
     pub colour: Option<u8>,
-    pub look: Look,
+    pub look: EntryStyle,
     /// Whether `detail` is the result of a coin toss, in which case a coin is drawn before it.
     pub is_tossed: bool,
 }
 
 impl Chip {
-    pub(crate) fn new(name: impl Into<String>, detail: impl Into<String>, colour: Option<u8>, look: Look) -> Chip {
+    pub(crate) fn new(
+        name: impl Into<String>,
+        detail: impl Into<String>,
+        colour: Option<u8>,
+        look: EntryStyle,
+    ) -> Chip {
         Chip { name: name.into(), detail: detail.into(), colour, look, is_tossed: false }
     }
 
@@ -149,7 +154,7 @@ impl OpenWork {
     }
 
     /// Returns the work of twin 0 or 1 of a node. An honest node has only twin 0.
-    pub fn of_face(&self, node: NodeId, face: usize) -> Option<&Work> {
+    pub fn of_twin(&self, node: NodeId, face: usize) -> Option<&Work> {
         match face {
             0 => self.nodes.get(node.index()),
             _ => self.second_faces.iter().find(|(byzantine, _)| *byzantine == node).map(|(_, work)| work),

@@ -1,4 +1,5 @@
-//! [`Player::narrate`], which is kept for compatibility with earlier releases. The page uses [`Player::narrate_slide`].
+//! [`Player::narrate`], which is kept for compatibility with earlier releases. The page uses
+//! [`Player::load_slide_narration`].
 
 use crate::player::Player;
 use consensus_engine::learning::deck::Run;
@@ -8,6 +9,6 @@ impl Player {
     /// Loads the slide's caption and the points at which playback pauses, if it has any. Call this right after opening
     /// the slide's run.
     pub fn narrate(&mut self, slide: &Run) {
-        self.narrate_slide(&Slide::of(slide.clone()));
+        self.load_slide_narration(&Slide::of(slide.clone()));
     }
 }

@@ -2,7 +2,13 @@
 
 use crate::beats::Beat;
 use crate::player::Player;
+use crate::protocols::paxos::attempts::Attempt;
+use crate::protocols::work::{OpenWork, Work};
+use crate::stage::scene::Scene;
+use crate::stage::traffic::FrameState;
 use consensus_engine::learning::Challenge;
+use consensus_engine::learning::internal::Slide;
+use consensus_engine::protocol::NodeId;
 use std::rc::Rc;
 
 impl Player {
@@ -24,5 +30,34 @@ impl Player {
     /// The former name of [`Self::narrated_beats`].
     pub fn told(&self) -> &[Beat] {
         self.narrated_beats()
+    }
+
+    /// The released name of [`Self::end_of_run_notice`].
+    pub fn closing_sentence(&mut self) -> Option<&'static str> {
+        self.end_of_run_notice()
+    }
+
+    /// The released name of [`Self::load_slide_narration`].
+    pub fn narrate_slide(&mut self, slide: &Slide) {
+        self.load_slide_narration(slide);
+    }
+
+    /// The released name of [`Self::narrated_scene`].
+    pub fn told_scene(&mut self) -> (Scene<'_>, FrameState<'_>) {
+        self.narrated_scene()
+    }
+}
+
+impl OpenWork {
+    /// The released name of [`Self::of_twin`].
+    pub fn of_face(&self, node: NodeId, face: usize) -> Option<&Work> {
+        self.of_twin(node, face)
+    }
+}
+
+impl Attempt {
+    /// The released name of [`Self::adopted_other_value`].
+    pub fn gave_up(&self) -> bool {
+        self.adopted_other_value()
     }
 }

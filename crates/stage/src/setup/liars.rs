@@ -4,7 +4,7 @@
 //! A Byzantine node (*liar*) equivocates by running two copies of the protocol, called twins or *faces*. Each honest
 //! node hears only one twin, and the nodes that hear a twin are its *audience*.
 
-use consensus_engine::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE, is_about_liars};
+use consensus_engine::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE, is_byzantine_setting};
 use consensus_engine::protocol::{NodeId, NodeSet, ProtocolInfo, SettingValue};
 use consensus_engine::scenario::condition::NodeState;
 use consensus_engine::scenario::{LEADER, Recording, Scenario, Step, Verb};
@@ -41,7 +41,7 @@ pub fn hears(node: NodeId) -> String {
 
 /// Returns whether the scenario can have a Byzantine node. Each of its two twins needs an honest node to talk to.
 pub fn are_possible(scenario: &Scenario) -> bool {
-    scenario.protocol.allows_liars() && scenario.nodes >= 3
+    scenario.protocol.allows_byzantine_nodes() && scenario.nodes >= 3
 }
 
 /// Returns a recording of the run so far, in which the leader turns Byzantine at the next millisecond.
@@ -75,7 +75,7 @@ pub fn with_audience(session: &Session, second_audience: Option<NodeSet>) -> Rec
 /// Advances the cursor until all Byzantine nodes are active, so that they are visible even if playback is paused.
 fn advance_to_byzantine_start(recording: Recording) -> Recording {
     let Ok(mut session) = Session::try_open(recording.clone()) else { return recording };
-    while session.world().lying() != session.world().liars().nodes {
+    while session.world().byzantine_nodes() != session.world().byzantine_config().nodes {
         if session.next_at().is_none() || !session.step() {
             break;
         }
@@ -94,12 +94,12 @@ pub(crate) fn add(scenario: &mut Scenario, node: NodeId, from_ms: u64) {
 
 /// Makes all nodes honest.
 pub(crate) fn remove(scenario: &mut Scenario) {
-    scenario.settings.retain(|(name, _)| !is_about_liars(name));
+    scenario.settings.retain(|(name, _)| !is_byzantine_setting(name));
 }
 
 /// Returns the number of events so far that happened before any node turned Byzantine.
 pub(crate) fn honest_events(world: &World) -> u32 {
-    let later = world.trace().events.iter().rev().take_while(|event| event.at >= world.liars().from_us);
+    let later = world.trace().events.iter().rev().take_while(|event| event.at >= world.byzantine_config().from_us);
     world.events() - later.count() as u32
 }
 

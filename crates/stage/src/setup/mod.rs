@@ -160,7 +160,7 @@ mod tests {
         let mut session = Session::new(opening()).unwrap();
         session.advance(OPENING_US);
         assert!(session.world().leaderships().iter().any(|leadership| leadership.to.is_none()), "a node leads");
-        assert!(session.world().frontier() > 0, "an entry is delivered");
+        assert!(session.world().max_delivered_index() > 0, "an entry is delivered");
     }
 
     #[test]

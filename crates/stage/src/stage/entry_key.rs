@@ -1,7 +1,7 @@
-//! Explains the visual styles of log entries, for legends and screen readers. An entry's style ([`Look`]) shows whether
+//! Explains the visual styles of log entries, for legends and screen readers. An entry's style shows whether
 //! it is merely stored, chosen (accepted by a quorum), or known by its node to be committed.
 
-use crate::protocols::logs::Look;
+use crate::protocols::logs::EntryStyle;
 use crate::state::cluster::Cluster;
 
 pub const REPLACED: &str = "will be replaced";
@@ -40,14 +40,14 @@ impl EntryKey {
     }
 
     /// Returns the short meaning of a style.
-    pub fn meaning(self, look: Look) -> &'static str {
+    pub fn meaning(self, look: EntryStyle) -> &'static str {
         let key = if self.shows_chosen { KEY } else { KEY_WITHOUT_CHOSEN };
         let [confirmed, unheard, waiting] = key.map(|(_, meaning, _)| meaning);
         match look {
-            Look::Confirmed => confirmed,
-            Look::Unheard => unheard,
-            Look::Waiting => waiting,
-            Look::Replaced => REPLACED,
+            EntryStyle::Confirmed => confirmed,
+            EntryStyle::Unheard => unheard,
+            EntryStyle::Waiting => waiting,
+            EntryStyle::Replaced => REPLACED,
         }
     }
 

@@ -249,7 +249,7 @@ fn entry_epochs_differ(world: &World, cluster: &Cluster) -> bool {
     let leader_epoch = cluster.leaders().first().map_or(0, |leader| leader.epoch);
     logs().any(|(node, log)| {
         let oldest_recent = log.last.saturating_sub(RECENT_ENTRIES).max(log.first);
-        let last_committed = world.frontier();
+        let last_committed = world.max_delivered_index();
         let first_uncommitted = last_committed + 1;
         epoch(node, oldest_recent).is_some_and(|entry_epoch| entry_epoch < newest)
             || epoch(node, first_uncommitted).is_some_and(|entry_epoch| entry_epoch < leader_epoch)

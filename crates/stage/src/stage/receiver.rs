@@ -9,7 +9,7 @@
 
 use super::scene::Scene;
 use crate::beats::{Beat, BeatMessage, Fate};
-use crate::protocols::{self, narration::Part};
+use crate::protocols::{self, narration::MessageRole};
 use crate::state::flights::Flight;
 use crate::state::run;
 use consensus_engine::protocol::{NodeId, NodeSet};
@@ -48,7 +48,7 @@ pub(super) fn of_beat(world: &World, beat: &Beat, chosen: Option<NodeId>) -> Opt
             candidates.push(message.to);
         }
     }
-    let honest = world.up().difference(world.lying());
+    let honest = world.up().difference(world.byzantine_nodes());
     candidates.extend(honest.iter());
     candidates.extend(receivers.iter());
     candidates.into_iter().find(|node| receivers.contains(*node))
@@ -91,7 +91,7 @@ pub(super) fn in_playback(
     let is_reachable =
         |node: NodeId| participants.iter().any(|other| other != node && !world.network().blocked(other, node));
     let is_suitable = |node: &NodeId| if still { receivers.contains(*node) } else { is_reachable(*node) };
-    let honest = world.up().difference(world.lying());
+    let honest = world.up().difference(world.byzantine_nodes());
     let receiver = chosen.or_else(|| honest.iter().find(is_suitable)).unwrap_or(oldest.to);
     Some(ReceiverFilter { receiver, kinds })
 }
@@ -110,7 +110,7 @@ fn many_to_many_kinds(world: &World, moving: &[(Flight<'_>, f64)]) -> Vec<u8> {
     };
     let is_filtered = |kind: &u8| {
         // A `Call` starts an election, and the other nodes join it by broadcasting the same kind of message.
-        let is_election_call = narration.part(run::message_kind(world, *kind).name) == Some(Part::Call);
+        let is_election_call = narration.part(run::message_kind(world, *kind).name) == Some(MessageRole::Call);
         is_all_to_all(world, *kind)
             || (is_election_call && nodes * (nodes - 1) > MAX_DRAWN_MESSAGES)
             || (nodes > MAX_FULLY_DRAWN_NODES && is_many_to_many(*kind))

@@ -35,7 +35,7 @@ const BLOCKED_SEARCH_LIMIT: usize = 60;
 /// The state of playback, narration and the pointer in one frame.
 #[derive(Clone, Copy, Debug, Default)]
 #[non_exhaustive]
-pub struct Telling<'a> {
+pub struct FrameState<'a> {
     /// The beat that is being narrated.
     pub beat: Option<&'a Beat>,
     /// The progress of the beat's messages, from 0 to 1.
@@ -51,9 +51,12 @@ pub struct Telling<'a> {
     is_on_page: bool,
 }
 
-impl<'a> Telling<'a> {
-    pub fn new(beat: Option<&'a Beat>, progress: f64, playing: bool) -> Telling<'a> {
-        Telling { beat, progress, playing, pointed: None, receiver: None, is_on_page: true }
+/// The released name of [`FrameState`].
+pub use FrameState as Telling;
+
+impl<'a> FrameState<'a> {
+    pub fn new(beat: Option<&'a Beat>, progress: f64, playing: bool) -> FrameState<'a> {
+        FrameState { beat, progress, playing, pointed: None, receiver: None, is_on_page: true }
     }
 }
 
@@ -154,7 +157,7 @@ pub struct Traffic {
 
 impl Traffic {
     /// Returns the messages of a scene. A single node's perspective has none.
-    pub fn of(scene: &Scene<'_>, telling: Telling<'_>) -> Traffic {
+    pub fn of(scene: &Scene<'_>, telling: FrameState<'_>) -> Traffic {
         let mut traffic = Traffic {
             selected: scene.message,
             pointed: telling.pointed,
@@ -195,7 +198,7 @@ impl Traffic {
     fn fill_inboxes<'a>(
         &mut self,
         scene: &Scene<'a>,
-        telling: Telling<'_>,
+        telling: FrameState<'_>,
         names: &Names<'_>,
     ) -> Vec<(Flight<'a>, f64)> {
         let world = scene.session.world();
@@ -203,7 +206,7 @@ impl Traffic {
         let scripted = world.scripted() && world.interventions().is_empty();
         let by_hand = network.manual() && !network.adversarial() && !scripted;
         let has_late_messages = network.lateness().is_some();
-        let is_adversary_active = world.is_held_up();
+        let is_adversary_active = world.has_active_adversary();
         let expected = network.manual() || has_late_messages || is_adversary_active;
         self.inboxes = Inboxes { by_hand, expected, told: telling.beat.is_some(), ..Inboxes::default() };
         let is_in_beat =
@@ -248,7 +251,7 @@ impl Traffic {
     }
 
     /// Adds the messages of a beat, with one label for each broadcast.
-    fn add_beat(&mut self, world: &World, beat: &Beat, telling: Telling<'_>, names: &Names<'_>) {
+    fn add_beat(&mut self, world: &World, beat: &Beat, telling: FrameState<'_>, names: &Names<'_>) {
         let progress = telling.progress;
         self.highlighted = beat.nodes;
         self.still = true;
@@ -289,7 +292,7 @@ impl Traffic {
     }
 
     /// Leaves out the messages that many nodes send to many others, except for those to one node.
-    fn keep_one_receiver(&mut self, scene: &Scene<'_>, telling: Telling<'_>, moving: &mut Vec<(Flight<'_>, f64)>) {
+    fn keep_one_receiver(&mut self, scene: &Scene<'_>, telling: FrameState<'_>, moving: &mut Vec<(Flight<'_>, f64)>) {
         if !telling.is_on_page {
             return;
         }
@@ -311,7 +314,7 @@ impl Traffic {
         &mut self,
         scene: &Scene<'_>,
         moving: &[(Flight<'_>, f64)],
-        telling: Telling<'_>,
+        telling: FrameState<'_>,
         names: &Names<'_>,
     ) {
         let world = scene.session.world();
@@ -390,7 +393,7 @@ impl Traffic {
     fn add_requests(&mut self, scene: &Scene<'_>) {
         let travel_us = CLIENT_MS * 1000.0 * scene.speed;
         for request in scene.requests.iter().filter(|request| request.at > scene.shown) {
-            let face = liars::face_for(request.command).into();
+            let face = liars::twin_for(request.command).into();
             let part = 1.0 - (request.at - scene.shown) as f64 / travel_us;
             let name = Some(request.name.as_str().into());
             let sign = Sign { name, colour: request.colour, ..Sign::bare(Glyph::Command) };
@@ -403,7 +406,7 @@ impl Traffic {
 }
 
 /// Adds to `sign` what the message votes for, except in an exported figure.
-fn with_vote(world: &World, message: &Flight<'_>, telling: Telling<'_>, sign: Sign) -> Sign {
+fn with_vote(world: &World, message: &Flight<'_>, telling: FrameState<'_>, sign: Sign) -> Sign {
     if !telling.is_on_page {
         return sign;
     }
@@ -441,7 +444,9 @@ fn flight_progress(scene: &Scene<'_>, flight: &InFlight) -> f64 {
     match scene.on_way {
         Some((since, progress)) if flight.sent >= since => progress.clamp(0.0, 1.0),
         _ if world.network().adversarial() => 1.0,
-        _ if !flight.held && world.is_late(flight) => (age / world.network().late_after().max(1) as f64).min(1.0),
+        _ if !flight.held && world.is_late(flight) => {
+            (age / world.network().max_timely_delay_us().max(1) as f64).min(1.0)
+        }
         _ => network::progress(world, flight, scene.shown),
     }
 }

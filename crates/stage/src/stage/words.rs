@@ -6,7 +6,7 @@
 
 use crate::english;
 use crate::perspective::LastSeen;
-use crate::protocols::faces::Faces;
+use crate::protocols::faces::TwinStates;
 use crate::protocols::logs::{Holders, Line, Logs};
 use crate::protocols::work::OpenWork;
 use crate::stage::signs::Glyph;
@@ -102,7 +102,7 @@ pub fn promise(broken: &BrokenGuarantee, has_too_many_liars: bool) -> &'static s
 }
 
 /// Returns the heading for a violated property, its statement, and its source.
-pub fn broken(broken: &BrokenGuarantee, faces: Option<&Faces>) -> [String; 3] {
+pub fn broken(broken: &BrokenGuarantee, faces: Option<&TwinStates>) -> [String; 3] {
     let promise = promise(broken, faces.is_some_and(|faces| faces.are_too_many));
     [
         format!("{BROKEN}: {}", crate::details::words::guarantee(broken.name)),

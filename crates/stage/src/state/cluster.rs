@@ -220,7 +220,7 @@ fn node_snapshot(perspective: &Perspective<'_>, id: NodeId, shown: u64) -> Node 
         slow_ms: slow_us / MICROS_PER_MS,
         // A restart resets the commit index: the node has entries and no commits, although the cluster has commits.
         restarted: summary.as_ref().is_some_and(|summary| summary.last > 0 && summary.committed == 0)
-            && world.frontier() > 1
+            && world.max_delivered_index() > 1
             && run::faults(world).any(|(_, fault)| fault.node == id && fault.kind == EventKind::Crash),
         last_seen: perspective.last_seen(id, shown),
         reaches: None,
@@ -231,7 +231,7 @@ fn node_snapshot(perspective: &Perspective<'_>, id: NodeId, shown: u64) -> Node 
 pub(crate) fn quorum_size(world: &World) -> Option<usize> {
     let Scenario { protocol, settings, .. } = &**world.scenario();
     // Broadcasts have no quorums, and user-written protocols do not declare theirs.
-    if protocol.problem == Problem::Broadcast || crate::state::origin::is_script(protocol) {
+    if protocol.problem == Problem::Broadcast || crate::state::origin::is_javascript(protocol) {
         return None;
     }
     protocol.quorum(world.members().len(), settings)

@@ -4,7 +4,7 @@
 //! An entry is *chosen* as soon as it meets the protocol's commit condition, and *committed* once some node knows that.
 
 use super::node_log::NodeLog;
-use super::origin::is_script;
+use super::origin::is_javascript;
 use super::run;
 use crate::perspective::Perspective;
 use consensus_engine::protocol::{Command, LogEntry, NodeId, NodeSet};
@@ -61,7 +61,7 @@ impl<'a> ClusterLogs<'a> {
         let (committed, last_chosen) = match perspective.viewer() {
             Some(_) => (known, known),
             // An entry stays committed when the nodes that knew it have restarted.
-            None => (known.max(world.frontier()), world.last_chosen()),
+            None => (known.max(world.max_delivered_index()), world.last_chosen()),
         };
         ClusterLogs { world, identity, logs, committed, last_chosen }
     }
@@ -93,7 +93,7 @@ impl<'a> ClusterLogs<'a> {
             return if index <= self.committed { EntryStatus::Committed } else { EntryStatus::Chosen };
         }
         // A broken protocol can commit several entries at one index.
-        let is_honest = |log: &&NodeLog<'_>| !self.world.lying().contains(log.id);
+        let is_honest = |log: &&NodeLog<'_>| !self.world.byzantine_nodes().contains(log.id);
         let committed_logs = self.logs.iter().filter(|log| index <= log.committed).filter(is_honest);
         let mut committed = committed_logs.filter_map(|log| log.entry(index)).peekable();
         let is_index_decided = chosen.is_some() || committed.peek().is_some();
@@ -113,7 +113,7 @@ impl<'a> ClusterLogs<'a> {
     /// too, even though nothing is chosen at index 6 yet.
     fn has_diverged_before(&self, log: &NodeLog<'_>, index: u64) -> bool {
         let depends_on_prefix =
-            self.identity == Identity::EpochAndCommand && !is_script(self.world.scenario().protocol);
+            self.identity == Identity::EpochAndCommand && !is_javascript(self.world.scenario().protocol);
         let is_superseded = |entry| self.status(self.last_chosen, entry) == EntryStatus::Superseded;
         depends_on_prefix && index > self.last_chosen && log.entry(self.last_chosen).is_some_and(is_superseded)
     }
@@ -127,6 +127,7 @@ impl<'a> ClusterLogs<'a> {
 
 /// Returns whether an entry with this command is chosen, and no node has delivered it.
 pub fn is_chosen(world: &World, command: Command) -> bool {
-    let mut entries = (world.frontier() + 1..=world.last_chosen()).filter_map(|index| world.chosen_entry(index));
+    let mut entries =
+        (world.max_delivered_index() + 1..=world.last_chosen()).filter_map(|index| world.chosen_entry(index));
     entries.any(|entry| entry.command == command)
 }

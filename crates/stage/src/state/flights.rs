@@ -76,7 +76,8 @@ fn receiver_has(world: &World, flight: &InFlight, index: u64) -> bool {
 /// Returns the command at `position` in the log that `node` presents to `peer`. A Byzantine node runs as two twins with
 /// separate logs, and each peer hears only one of them.
 pub(crate) fn command_shown_to(world: &World, node: NodeId, peer: NodeId, position: u64) -> Option<Command> {
-    let hears_second_twin = world.lying().contains(node) && world.liars().audiences[1].contains(peer);
+    let hears_second_twin =
+        world.byzantine_nodes().contains(node) && world.byzantine_config().audiences[1].contains(peer);
     let nodes = world.cluster();
     let entry =
         if hears_second_twin { nodes.second_log_entry(node, position) } else { nodes.log_entry(node, position) };
@@ -184,7 +185,7 @@ mod tests {
         session.play(setup::OPENING_US, 100_000);
         next(&mut session);
         for _ in 0..5 {
-            let before = session.world().frontier();
+            let before = session.world().max_delivered_index();
             for seen in [true, false] {
                 let at = next(&mut session);
                 assert!(at >= session.world().now());
@@ -192,7 +193,7 @@ mod tests {
                     flights(session.world()).filter(|sent| sent.news == News::Yes && is_answer(sent.contents.purpose));
                 assert_eq!(answers.count() > 0, seen);
             }
-            assert_eq!(session.world().frontier(), before + 1);
+            assert_eq!(session.world().max_delivered_index(), before + 1);
         }
     }
 

@@ -69,9 +69,9 @@ impl<'a> NodeLog<'a> {
     fn commit_index(&self, summary: &NodeSummary) -> u64 {
         let world = self.world;
         let claimed = summary.committed.min(summary.last);
-        if world.lying().contains(self.id) {
+        if world.byzantine_nodes().contains(self.id) {
             // A Byzantine node's commit index counts only up to the last index that an honest node has delivered.
-            return claimed.min(world.frontier());
+            return claimed.min(world.max_delivered_index());
         }
         // A node counts its own copy before the disk write finishes, so a crash could still lose the entry.
         let is_single_member = is_log(world) && world.members().len() == 1;

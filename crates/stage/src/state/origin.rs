@@ -31,21 +31,21 @@ pub fn commits_all_to_all(protocol: &AnyProtocol) -> bool {
 /// Returns whether an entry is *chosen* (accepted by a quorum) in a separate step before a node learns that and commits
 /// it. Returns `false` for scripts, which do not declare when an entry is chosen.
 pub fn has_chosen_step(protocol: &AnyProtocol) -> bool {
-    protocol.problem == Problem::Replication && !protocol.is_leaderless_log() && !is_script(protocol)
+    protocol.problem == Problem::Replication && !protocol.is_leaderless_log() && !is_javascript(protocol)
 }
 
 /// Returns whether a protocol was written in JavaScript.
-pub fn is_script(protocol: &ProtocolInfo) -> bool {
+pub fn is_javascript(protocol: &ProtocolInfo) -> bool {
     protocol.id == JAVASCRIPT
 }
 
 /// Returns whether the protocol is known to be correct: it is built in, omits no rule, and runs with no more Byzantine
 /// nodes than it tolerates.
 pub fn is_correct_built_in(scenario: &Scenario) -> bool {
-    let tolerated = scenario.protocol.tolerated_liars(scenario.nodes.into());
+    let tolerated = scenario.protocol.tolerated_byzantine_nodes(scenario.nodes.into());
     let is_within_tolerance =
         ByzantineConfig::try_read(&scenario.setup()).is_ok_and(|byzantine| byzantine.nodes.len() <= tolerated);
-    !is_broken_variant(scenario) && !is_script(scenario.protocol) && is_within_tolerance
+    !is_broken_variant(scenario) && !is_javascript(scenario.protocol) && is_within_tolerance
 }
 
 /// Returns whether a chosen entry can never be lost: the protocol is correct, and no node has lost its disk.
@@ -57,5 +57,5 @@ pub fn keeps_chosen_entries(world: &World) -> bool {
 /// none of its nodes has led.
 pub fn may_be_leaderless(world: &World) -> bool {
     let protocol = world.scenario().protocol;
-    protocol.is_leaderless_log() || (is_script(protocol) && world.leaderships().is_empty())
+    protocol.is_leaderless_log() || (is_javascript(protocol) && world.leaderships().is_empty())
 }

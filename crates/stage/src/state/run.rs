@@ -18,7 +18,7 @@ pub fn is_log(world: &World) -> bool {
 
 /// Returns whether the protocol decides one value, and a node has done so.
 pub fn has_decided(world: &World) -> bool {
-    problem(world) == Problem::Consensus && world.frontier() > 0
+    problem(world) == Problem::Consensus && world.max_delivered_index() > 0
 }
 
 /// Returns the ids of all nodes, in ascending order.

@@ -13,7 +13,7 @@ pub fn is_committed(world: &World, command: Command) -> bool {
     }
     // A restart resets a state machine, so also check the entries that were applied once but are in none of them now.
     let applied_now = run::nodes(world).map(|node| world.application(node).position).max().unwrap_or(0);
-    let ever_applied = world.frontier().min(world.last_chosen());
+    let ever_applied = world.max_delivered_index().min(world.last_chosen());
     (applied_now + 1..=ever_applied).filter_map(|index| world.chosen_entry(index)).any(|entry| entry.command == command)
 }
 

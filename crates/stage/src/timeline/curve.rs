@@ -1,4 +1,4 @@
-//! Computes the timeline's progress chart ([`Story`]): the number of committed commands over time, with markers for
+//! Computes the timeline's [`ProgressChart`]: the number of committed commands over time, with markers for
 //! elections and faults, and the intervals in which the network was unstable. All times are in µs.
 //!
 //! The chart is built from the trace's *milestones*: its elections, commits, faults and violations. It extends to the
@@ -45,12 +45,15 @@ pub struct Mark {
 
 /// An interval in which the network can prevent progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stretch {
+pub struct Disruption {
     pub from: u64,
     /// The end of the interval, or the latest simulated time if it is still open.
     pub to: u64,
     pub kind: StretchKind,
 }
+
+/// The released name of [`Disruption`].
+pub use Disruption as Stretch;
 
 /// Why the network can prevent progress in an interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,7 +66,7 @@ pub enum StretchKind {
 
 /// The data of the progress chart.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Story {
+pub struct ProgressChart {
     /// The time on the right end of the curve, in µs. The left end is the start of the run.
     pub span: u64,
     /// The moment that the page shows, in µs.
@@ -73,7 +76,7 @@ pub struct Story {
     /// The points of the step curve, as (time, number of committed commands).
     pub steps: Vec<(u64, u64)>,
     pub marks: Vec<Mark>,
-    pub stretches: Vec<Stretch>,
+    pub stretches: Vec<Disruption>,
     /// The global stabilisation time: the end of the last unstable interval. It is `None` while that interval lasts,
     /// and in runs that are not about message delays.
     pub gst: Option<u64>,
@@ -84,6 +87,9 @@ pub struct Story {
     /// Determines whether the curve counts commits, deliveries or decisions.
     pub problem: Problem,
 }
+
+/// The released name of [`ProgressChart`].
+pub use ProgressChart as Story;
 
 /// The points of the curve so far, cached between frames.
 #[derive(Default)]
@@ -100,14 +106,14 @@ impl MarkKind {
     }
 }
 
-impl Story {
+impl ProgressChart {
     /// Computes the chart of the current branch up to its newest event.
     pub fn of(
         session: &Session,
         status: PlaybackStatus,
         diagnosis: Option<&Diagnosis>,
         cache: &mut StoryCache,
-    ) -> Story {
+    ) -> ProgressChart {
         let world = session.world();
         let head = session.head();
         let end = head.now().max(status.shown);
@@ -120,7 +126,7 @@ impl Story {
         let elapsed_steps = &steps[..steps.partition_point(|(at, _)| *at <= status.shown)];
         let count = elapsed_steps.last().map_or(0, |(_, count)| *count);
         let is_stalled = diagnosis.is_some_and(|diagnosis| diagnosis.stuck);
-        Story {
+        ProgressChart {
             span,
             now: status.shown,
             head: end,
@@ -190,8 +196,8 @@ fn recent_marks(world: &World) -> Vec<Mark> {
 }
 
 /// Returns the unstable intervals up to the time `end`, with overlaps merged, followed by the adversary's intervals.
-fn disrupted_intervals(world: &World, end: u64) -> Vec<Stretch> {
-    let interval = |period: Period, kind| Stretch { from: period.from, to: period.to.unwrap_or(end), kind };
+fn disrupted_intervals(world: &World, end: u64) -> Vec<Disruption> {
+    let interval = |period: Period, kind| Disruption { from: period.from, to: period.to.unwrap_or(end), kind };
 
     // A lapse is a period in which a fault suspends the delay bound.
     let mut unstable: Vec<Period> = world.unstable_periods().collect();
@@ -200,7 +206,7 @@ fn disrupted_intervals(world: &World, end: u64) -> Vec<Stretch> {
     }
     unstable.sort_by_key(|period| period.from);
 
-    let mut intervals: Vec<Stretch> = Vec::new();
+    let mut intervals: Vec<Disruption> = Vec::new();
     for period in unstable {
         let next = interval(period, StretchKind::Unstable);
         match intervals.last_mut() {
@@ -241,9 +247,9 @@ mod tests {
     use crate::setup;
     use consensus_engine::scenario::{Model, Scenario, Verb, library};
 
-    fn story(session: &Session, shown: u64, cache: &mut StoryCache) -> Story {
+    fn story(session: &Session, shown: u64, cache: &mut StoryCache) -> ProgressChart {
         let status = PlaybackStatus::paused(shown);
-        Story::of(session, status, session.diagnosis().as_ref(), cache)
+        ProgressChart::of(session, status, session.diagnosis().as_ref(), cache)
     }
 
     #[test]

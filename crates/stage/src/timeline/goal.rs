@@ -44,7 +44,7 @@ impl Goal {
     pub fn reached(self, session: &Session, frontier: u64) -> bool {
         let world = session.world();
         match self {
-            Goal::Delivered(more) => world.frontier() >= frontier + more,
+            Goal::Delivered(more) => world.max_delivered_index() >= frontier + more,
             Goal::Leader => last_event_has_milestone(world, |kind| matches!(kind, MilestoneKind::Elected { .. })),
             Goal::Violated => {
                 let check_liveness = world.events().is_multiple_of(LIVENESS_INTERVAL);
@@ -83,7 +83,7 @@ mod tests {
     use consensus_engine::scenario::library;
 
     fn until(session: &mut Session, goal: Goal) -> bool {
-        let from = session.world().frontier();
+        let from = session.world().max_delivered_index();
         while session.step() {
             if goal.reached(session, from) {
                 return true;
@@ -99,9 +99,9 @@ mod tests {
         assert!(
             session.world().leaderships().last().is_some_and(|leadership| leadership.from == session.world().now())
         );
-        let before = session.world().frontier();
+        let before = session.world().max_delivered_index();
         assert!(until(&mut session, Goal::Delivered(10)));
-        assert_eq!(session.world().frontier(), before + 10);
+        assert_eq!(session.world().max_delivered_index(), before + 10);
 
         let mut stalled = Session::new(library::shipped("raft-no-quorum").unwrap().scenario().unwrap()).unwrap();
         assert!(until(&mut stalled, Goal::Stalled));

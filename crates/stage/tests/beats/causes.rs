@@ -99,7 +99,7 @@ fn check_support(witness: &Witness, beat: &Beat, Support { node, from, need, .. 
     ensure!(from.is_subset(heard));
     if let BeatClaim::Answered { epoch, .. } = beat.claim {
         // While the node waits for votes or promises, its own tally must match the beat's.
-        for wait in world.cluster().waits(node).into_iter().filter(|_| world.lying().is_empty()) {
+        for wait in world.cluster().waits(node).into_iter().filter(|_| world.byzantine_nodes().is_empty()) {
             if let Wait::Quorum { what: what @ ("votes" | "promises"), epoch: wait_epoch, have, .. } = wait {
                 let asks = beat.sentence.contains(if what == "votes" { " vote" } else { " promise" });
                 let is_final = !beat.sentence.contains("would vote")

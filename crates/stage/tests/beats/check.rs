@@ -48,7 +48,10 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
     match &beat.claim {
         BeatClaim::Faults(faults) => faults.iter().try_for_each(|fault| check_fault(witness, fault, end))?,
         BeatClaim::Lies { nodes, audiences } => {
-            ensure!(!nodes.is_empty() && (*nodes, *audiences) == (world.lying(), world.liars().audiences));
+            ensure!(
+                !nodes.is_empty()
+                    && (*nodes, *audiences) == (world.byzantine_nodes(), world.byzantine_config().audiences)
+            );
             ensure!(nodes.contains(witness.event(last).node) || nodes.contains(witness.event(last).peer));
         }
         BeatClaim::TimedOut { node, event, silence } => check_timeout(witness, *node, *event, *silence)?,
@@ -128,13 +131,13 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
         }
         BeatClaim::Committed { node, commands, stored } => {
             let (before, after) = witness.around(last);
-            ensure!(after.frontier() > before.frontier() && !commands.is_empty());
+            ensure!(after.max_delivered_index() > before.max_delivered_index() && !commands.is_empty());
             for command in commands {
                 let mut delivered =
                     after.application(*node).delivered.iter().rev().take_while(|delivery| delivery.event == last);
                 ensure!(delivered.any(|delivery| delivery.command == *command
                     && delivery.applied
-                    && delivery.position > before.frontier()));
+                    && delivery.position > before.max_delivered_index()));
                 let holders = all_nodes(world).filter(|node| has_ever_stored(witness, *node, *command, end)).count();
                 ensure!(
                     !stored
@@ -207,7 +210,7 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
             let catches_up = |node: NodeId, number: u32| {
                 let after = witness.around(number).1;
                 let last = after.cluster().summary(node).map_or(0, |summary| summary.last);
-                witness.event(number).node == node && last >= after.frontier()
+                witness.event(number).node == node && last >= after.max_delivered_index()
             };
             ensure!(nodes.iter().all(|node| (0..end).any(|number| catches_up(node, number))));
         }
@@ -300,10 +303,12 @@ fn check_timeout(witness: &Witness, node: NodeId, number: u32, silence: Silence)
                 .any(|variable| ["pending", "accepted"].contains(&variable.name) && variable.value != "{}");
             // A command is executed only once the disk has it.
             let waits = waits || before.application(node).position < summary.committed;
-            ensure!(before.lying().contains(node) || summary.leader == Some(leader) && leader != node && waits);
+            ensure!(
+                before.byzantine_nodes().contains(node) || summary.leader == Some(leader) && leader != node && waits
+            );
         }
         Silence::Election => ensure!(before.cluster().role(node) != Some(NodeRole::Follower) && !summary.leads),
-        Silence::SecondFace => ensure!(after.lying().contains(node)),
+        Silence::SecondFace => ensure!(after.byzantine_nodes().contains(node)),
         Silence::OwnQuorum => ensure!(summary.leads),
         Silence::Unknown if before.scenario().protocol.problem == Problem::Replication => {
             ensure!(summary.leader.is_none_or(|leader| leader == node));
@@ -389,14 +394,14 @@ fn has_ever_stored(witness: &Witness, node: NodeId, command: Command, end: u32) 
         let mut log = (1..=last + 64).rev().take(144).filter_map(|at| world.cluster().log_entry(node, at));
         let mut second = (1..=last + 80).filter_map(|at| world.cluster().second_log_entry(node, at));
         log.any(|entry| entry.command == command)
-            || world.lying().contains(node) && second.any(|entry| entry.command == command)
+            || world.byzantine_nodes().contains(node) && second.any(|entry| entry.command == command)
             || world.application(node).knows(command)
     };
     // Receiving the command is enough in two cases: a broadcast keeps no log, and Byzantine nodes can elect two leaders
     // in one term, whose entries a follower cannot distinguish.
     let carries_command = |id: u32| witness.carried(id).commands.iter().any(|(_, carried)| *carried == command);
     let is_broadcast = witness.last().scenario().protocol.problem == Problem::Broadcast;
-    (is_broadcast || !witness.worlds[end as usize].lying().is_empty())
+    (is_broadcast || !witness.worlds[end as usize].byzantine_nodes().is_empty())
         && witness.arrivals(node, end).any(|event| carries_command(event.data))
         || (0..end).rev().any(|number| witness.event(number).node == node && stores_command(witness.around(number).1))
 }
@@ -428,7 +433,7 @@ fn check_fold(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
         };
         ensure!(marks().filter(applies).count() == fold.committed);
     }
-    ensure!(!beat.sentence.contains("No node has decided") || world.frontier() == 0);
+    ensure!(!beat.sentence.contains("No node has decided") || world.max_delivered_index() == 0);
     reasons::duel(witness, beat, fold)?;
     for event in &fold.failed {
         ensure!(beat.events.contains(event));

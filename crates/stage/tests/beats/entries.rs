@@ -16,7 +16,7 @@ const WITH_LEADER: [&str; 5] = ["raft", "zab", "vr", "multi-paxos", "pbft"];
 
 fn is_correct_log(world: &World) -> bool {
     let scenario = world.scenario();
-    WITH_LEADER.contains(&scenario.protocol.id) && scenario.variant == "correct" && world.lying().is_empty()
+    WITH_LEADER.contains(&scenario.protocol.id) && scenario.variant == "correct" && world.byzantine_nodes().is_empty()
 }
 
 /// Returns the commands that any node has delivered before `end`, by position.
@@ -119,7 +119,8 @@ pub fn catch_up(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
                 world.cluster().summary(node).is_some_and(|summary| summary.committed >= *position)
                     || world.cluster().log_entry(node, *position).is_some_and(|entry| entry.command == *command)
             };
-            let has_all = |world: &World| committed.range(..=after.frontier()).all(|entry| has(world, entry));
+            let has_all =
+                |world: &World| committed.range(..=after.max_delivered_index()).all(|entry| has(world, entry));
             has_all(after) && (number >= beat.events.start || !has_all(before))
         };
         // In a beat of several nodes, only the last one must catch up in its events.

@@ -21,10 +21,10 @@ const TWINS: [&str; 2] = ["first", "second"];
 /// Checks what a beat says about twins, and about the votes for a command.
 pub fn check(witness: &Witness, beat: &Beat) -> Checked {
     let world = &witness.worlds[beat.events.end as usize];
-    let audiences = world.liars().audiences;
-    for (liar, twin) in world.liars().nodes.iter().flat_map(|liar| [(liar, 0), (liar, 1)]) {
+    let audiences = world.byzantine_config().audiences;
+    for (liar, twin) in world.byzantine_config().nodes.iter().flat_map(|liar| [(liar, 0), (liar, 1)]) {
         if beat.sentence.contains(&format!("{liar}’s {} copy", TWINS[twin])) {
-            ensure!(world.lying().contains(liar));
+            ensure!(world.byzantine_nodes().contains(liar));
             ensure!(
                 beat.messages.iter().all(|message| message.from != liar || !audiences[1 - twin].contains(message.to))
             );
@@ -37,7 +37,7 @@ pub fn check(witness: &Witness, beat: &Beat) -> Checked {
                 .messages(beat.events.end)
                 .filter(|(message, contents)| (message.from, message.kind, contents.epoch) == step);
             // A twin's only listeners may be the other Byzantine nodes.
-            let hears = |node| audiences[twin].contains(node) || world.lying().contains(node) && node != liar;
+            let hears = |node| audiences[twin].contains(node) || world.byzantine_nodes().contains(node) && node != liar;
             let mut others = sent.filter(|(message, _)| hears(message.to)).flat_map(|(_, carried)| &carried.commands);
             let is_named = |at: u64| beat.sentence.contains(&format!(" {at}, its "));
             ensure!(others.any(|(at, other)| is_named(*at)

@@ -21,7 +21,10 @@ pub fn consents(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
     let request = kind(world, *request);
     let binding_requests =
         ["RequestVote", "AppendEntries", "Prepare", "Accept", "NEWEPOCH", "NEWLEADER", "PROPOSE", "PREPARE"];
-    if !binding_requests.contains(&request) || world.scenario().variant != "correct" || !world.lying().is_empty() {
+    if !binding_requests.contains(&request)
+        || world.scenario().variant != "correct"
+        || !world.byzantine_nodes().is_empty()
+    {
         return Ok(());
     }
     let has_left = |node: NodeId| world.cluster().summary(node).is_some_and(|summary| summary.epoch > *epoch);
@@ -65,7 +68,7 @@ pub fn votes(witness: &Witness, beat: &Beat, earlier: &[Beat]) -> Checked {
         BeatClaim::Voted { votes } => votes.iter().find(|vote| vote.from == follower),
         _ => None,
     });
-    let is_honest = !witness.last().lying().contains(follower);
+    let is_honest = !witness.last().byzantine_nodes().contains(follower);
     if is_honest && narrated_vote.is_some_and(|vote| !winner.contains(vote.candidate)) {
         let mut changes = beat.sentence.split(". ").filter_map(|part| part.split_once(" had voted for "));
         ensure!(changes.any(|(nodes, _)| named(nodes).contains(follower) || from.len() > 5), "the vote has changed");

@@ -144,6 +144,8 @@ pub fn duel(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
     ensure!(proposers == fold.rivals && proposers.len() != 1);
     ensure!(!beat.sentence.contains("each Accept") || fold.preempted == fold.failed);
     let then = &witness.worlds[beat.events.end as usize];
-    ensure!(!beat.sentence.contains("livelock") || then.monitor().violated().is_none() && then.frontier() == 0);
+    ensure!(
+        !beat.sentence.contains("livelock") || then.monitor().violated().is_none() && then.max_delivered_index() == 0
+    );
     Ok(())
 }

@@ -161,7 +161,7 @@ fn the_duel_ends_with_a_summary_of_its_livelock() {
     }
     assert!(!headlines[headlines.len() - 1].contains("refused"), "the last ballot is still open");
     let world = player.session().world();
-    assert!(world.frontier() == 0 && world.monitor().violated().is_none());
+    assert!(world.max_delivered_index() == 0 && world.monitor().violated().is_none());
 }
 
 #[test]

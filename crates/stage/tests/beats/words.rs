@@ -69,7 +69,7 @@ pub fn check(witness: &Witness, beat: &Beat, earlier: &[Beat]) -> Checked {
     match &beat.claim {
         BeatClaim::Sent { from, epoch, joins: true, .. } => {
             // The engine reports only the view of a Byzantine node's first twin.
-            for node in from.iter().filter(|node| !world.lying().contains(*node)) {
+            for node in from.iter().filter(|node| !world.byzantine_nodes().contains(*node)) {
                 let event = epoch_entry_event(witness, node, *epoch, end).ok_or("it has not entered the view")?;
                 ensure!(!subject(beat, " join").contains(node) || event.kind == EventKind::Arrive);
                 ensure!(!subject(beat, " act").contains(node) || event.kind == EventKind::Fire);

@@ -173,7 +173,7 @@ fn a_lasting_stall_outlasts_its_comparison() {
                 scenario.stop.at_us = Some(2 * comparing.comparison.span);
                 let mut session = Session::new(scenario).unwrap();
                 session.run();
-                assert_eq!(session.world().frontier(), bar.confirmed, "{}", bar.scenario.protocol.id);
+                assert_eq!(session.world().max_delivered_index(), bar.confirmed, "{}", bar.scenario.protocol.id);
                 lasting += 1;
             }
         }
@@ -230,8 +230,8 @@ fn a_lying_leader_forks_the_four_logs_and_not_pbft() {
         for (index, bar) in comparing.comparison.bars.iter().enumerate() {
             let mut session = Session::new((*bar.scenario).clone()).unwrap();
             session.start_nodes();
-            while session.world().lying().is_empty() && session.step() {}
-            let liar = session.world().lying().iter().next().unwrap();
+            while session.world().byzantine_nodes().is_empty() && session.step() {}
+            let liar = session.world().byzantine_nodes().iter().next().unwrap();
             assert!(session.world().leadership(liar).is_some(), "{}", bar.scenario.protocol.id);
             assert_eq!(comparing.violated_at(index).is_some(), bar.violated.is_some());
             assert!(words::bar(bar, Kind::Protocols).1.contains(&format!("{liar} is Byzantine from")));

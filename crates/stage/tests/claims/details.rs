@@ -59,7 +59,7 @@ pub fn message(moment: &Moment<'_>) -> Checked {
     let facts: Vec<String> = numeric_tokens(&facts).collect();
     ensure!(numeric_tokens(sentence).all(|token| facts.contains(&token)), "“{sentence}” has more than {facts:?}");
     // The engine reports only the role of a Byzantine node's first twin.
-    let role = if world.lying().contains(sender) { None } else { line.role };
+    let role = if world.byzantine_nodes().contains(sender) { None } else { line.role };
     let Some(role) = role else { return Ok(()) };
     // A message that waited for the disk was made by one of the handlers since the write began.
     let event = world.trace().events[flight.sent as usize];
@@ -179,7 +179,7 @@ fn last_commit(moment: &Moment<'_>) -> Checked {
     let quorum = detail.quorum.as_ref().map_or(NodeSet::default(), |(nodes, _)| *nodes);
     ensure!(quorum.iter().all(|node| has_entry(node, last)), "not all of {quorum:?} had position {last}");
     let Some(found) = Confirmation::of(moment.session, &detail) else { return Ok(()) };
-    let mut committed = before.frontier() + 1..=last;
+    let mut committed = before.max_delivered_index() + 1..=last;
     ensure!(committed.any(|position| found.acknowledged.iter().all(|node| has_entry(node, position))), "{found:?}");
     ensure!(found.have == found.acknowledged.len() + 1 && 2 * found.have > before.members().len(), "{found:?}");
     Ok(())

@@ -41,7 +41,7 @@ impl Future {
     /// Lets an unstable network stabilise, and stops an adversary.
     pub fn stabilized(mut self) -> Future {
         let world = self.session.world();
-        let (unstable, held_up) = (world.is_unstable(), world.is_held_up());
+        let (unstable, held_up) = (world.is_unstable(), world.has_active_adversary());
         if !world.network().manual() {
             _ = unstable && self.perform(Verb::Stabilize);
             _ = held_up && self.perform(Verb::StopAdversary);

@@ -97,9 +97,9 @@ fn the_tour_waits_for_a_replica_to_recover_before_it_cuts_the_network() {
         assert!(session.step() && session.world().now() < 10_000_000, "{labels:?}");
     }
     assert_eq!(labels, ["Crash the primary", "Restart n0", "Create a partition"]);
-    let before = session.world().frontier();
+    let before = session.world().max_delivered_index();
     session.advance(session.world().now() + 3_000_000);
-    assert!(session.world().frontier() > before + 2, "the larger side goes on");
+    assert!(session.world().max_delivered_index() > before + 2, "the larger side goes on");
 }
 
 #[test]

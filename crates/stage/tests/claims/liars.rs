@@ -10,11 +10,11 @@ use consensus_presentation::claims::LiarClaim;
 
 pub fn check(claim: &LiarClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
-    let (liars, n) = (world.lying(), witness.all.len());
+    let (liars, n) = (world.byzantine_nodes(), witness.all.len());
     let is_pbft = world.scenario().protocol.id == "pbft";
     let need = crate::claims::witness::quorum(world);
     match *claim {
-        LiarClaim::Lie(nodes) => ensure!(nodes == liars && world.now() >= world.liars().from_us),
+        LiarClaim::Lie(nodes) => ensure!(nodes == liars && world.now() >= world.byzantine_config().from_us),
         LiarClaim::Audiences([first, second]) => {
             ensure!(first.is_disjoint(second) && first.union(second) == witness.all.difference(liars))
         }
@@ -48,7 +48,9 @@ pub fn check(claim: &LiarClaim, moment: &Moment<'_>) -> Checked {
         LiarClaim::NeedsLiar { honest, quorum } => {
             let up = witness.up.intersection(world.members());
             ensure!(quorum == need && honest == up.difference(liars).len() && honest < need);
-            ensure!(world.liars().audiences.iter().all(|side| side.union(liars).intersection(up).len() < need))
+            ensure!(
+                world.byzantine_config().audiences.iter().all(|side| side.union(liars).intersection(up).len() < need)
+            )
         }
         LiarClaim::OutsideModel(_) | LiarClaim::Unpromised => ensure!(!is_pbft || 3 * liars.len() >= n),
         _ => panic!("{claim:?} has no check"),

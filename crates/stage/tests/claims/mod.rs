@@ -181,7 +181,7 @@ fn what_visitors_are_told_about_a_lying_leader_is_true() {
     for seed in 0..setting("MOMENTS", 4000) / 60 {
         visitor::visit_liar(seed, |moment| {
             findings.examine(moment);
-            lies += u32::from(!moment.world.lying().is_empty());
+            lies += u32::from(!moment.world.byzantine_nodes().is_empty());
             forks += u32::from(moment.world.monitor().violated().is_some());
         });
     }

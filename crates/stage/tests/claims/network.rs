@@ -12,7 +12,7 @@ use consensus_presentation::claims::NetworkClaim;
 
 pub fn check(claim: &NetworkClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
-    let (config, limit) = (world.scenario().network, world.network().late_after());
+    let (config, limit) = (world.scenario().network, world.network().max_timely_delay_us());
     let lost =
         |transmission: &Transmission| matches!(transmission.status, MessageStatus::Lost | MessageStatus::LostAtOnce);
     let late = |transmission: &Transmission| !lost(transmission) && transmission.delay > limit;

@@ -83,7 +83,7 @@ fn remains(clause: &str, future: &Future) -> bool {
     let is_message_rule = |verb: &Verb| matches!(verb, Verb::Drop { .. } | Verb::Delay { .. } | Verb::Duplicate { .. });
     let faults = [
         ("honest", lacks_honest_nodes(future)),
-        ("adversary", world.is_held_up()),
+        ("adversary", world.has_active_adversary()),
         ("unstable", world.is_unstable()),
         ("slowed", witness.all.iter().any(is_slowed)),
         ("cut", !world.network().whole()),
@@ -104,7 +104,7 @@ fn remains(clause: &str, future: &Future) -> bool {
 /// Returns whether the scenario has more Byzantine nodes than the protocol tolerates, or a quorum depends on one.
 fn lacks_honest_nodes(future: &Future) -> bool {
     let (world, witness) = (future.session.world(), &future.witness);
-    let byzantine = world.liars().nodes;
+    let byzantine = world.byzantine_config().nodes;
     let tolerated = if world.scenario().protocol.id == "pbft" { (witness.all.len() - 1) / 3 } else { 0 };
     let honest = witness.taking_part(world).difference(byzantine);
     !byzantine.is_empty() && (byzantine.len() > tolerated || honest.len() < witness::quorum(world))

@@ -59,7 +59,7 @@ fn root_cause(cause: &RootCause, moment: &Moment<'_>) -> Checked {
             ensure!(Future::of(moment).later().session.world().leaderships().len() == world.leaderships().len());
         }
         RootCause::Byzantine(liars) => {
-            ensure!(!liars.is_empty() && liars == world.lying());
+            ensure!(!liars.is_empty() && liars == world.byzantine_nodes());
             has_waited(moment)?;
         }
         RootCause::Slowed(slowed) => {
@@ -105,7 +105,7 @@ fn unavailable_primaries(skipped: &UnavailablePrimaries, moment: &Moment<'_>) ->
 /// time.
 fn has_waited(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
-    let since = world.now() - 10 * world.network().late_after();
+    let since = world.now() - 10 * world.network().max_timely_delay_us();
     let mut operations = world.clients().history().iter();
     ensure!(operations.any(|operation| operation.answered.is_none() && operation.invoked.0 < since));
     let delivered_by = |at: u64| {
@@ -113,6 +113,6 @@ fn has_waited(moment: &Moment<'_>) -> Checked {
         witness::distinct(deliveries.map(|delivery| delivery.command)).len()
     };
     // The honest nodes of a run with Byzantine ones can deliver different commands at one index.
-    ensure!(!world.lying().is_empty() || delivered_by(since) == delivered_by(world.now()));
+    ensure!(!world.byzantine_nodes().is_empty() || delivered_by(since) == delivered_by(world.now()));
     Ok(())
 }

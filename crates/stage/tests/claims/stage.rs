@@ -9,8 +9,8 @@ use consensus_engine::properties::{Assumption, Status};
 use consensus_engine::protocol::{Command, NodeId, Problem};
 use consensus_engine::simulation::EndReason;
 use consensus_presentation::claims::Verdict;
-use consensus_presentation::protocols::faces::Faces;
-use consensus_presentation::stage::logs::Look;
+use consensus_presentation::protocols::faces::TwinStates;
+use consensus_presentation::stage::logs::EntryStyle;
 use consensus_presentation::stage::sides::{Ability, SideNote};
 
 /// Checks the note beside each side of a partition.
@@ -47,7 +47,7 @@ pub fn logs(moment: &Moment<'_>) -> Checked {
     let committed = |position| {
         witness.deliveries.iter().find(|delivery| delivery.position == position).map(|delivery| delivery.command)
     };
-    let faces = Faces::of(world, &view.cluster, &view.logs);
+    let faces = TwinStates::of(world, &view.cluster, &view.logs);
     let lists = view.logs.lists.iter().chain(faces.iter().flat_map(|faces| &faces.second).map(|twin| &twin.list));
     for (node, cell) in lists.flat_map(|log| log.cells.iter().flatten().map(|cell| (log.node, cell))) {
         let matches_cell = |command: Command| {
@@ -60,21 +60,23 @@ pub fn logs(moment: &Moment<'_>) -> Checked {
         let is_after_line = view.logs.columns[view.logs.lines[side].after..].contains(&cell.position);
         let is_true = match cell.look {
             // The tests in `entries` check when an entry is chosen.
-            Look::Unheard if is_after_line => committed(cell.position).is_none_or(matches_cell),
-            Look::Confirmed | Look::Unheard => {
+            EntryStyle::Unheard if is_after_line => committed(cell.position).is_none_or(matches_cell),
+            EntryStyle::Confirmed | EntryStyle::Unheard => {
                 committed(cell.position).map_or(witness.all.iter().any(has_committed), matches_cell)
             }
-            Look::Replaced => committed(cell.position).is_some(),
+            EntryStyle::Replaced => committed(cell.position).is_some(),
             // The twins of a Byzantine node may disagree on what is committed, and a lone leader counts its copy before
             // it is durable.
-            Look::Waiting => !has_committed(node) || world.lying().contains(node) || world.writing(node),
+            EntryStyle::Waiting => {
+                !has_committed(node) || world.byzantine_nodes().contains(node) || world.writing(node)
+            }
         };
         ensure!(is_true, "{node}: {cell:?}");
     }
     for (side, line) in view.cluster.sides.iter().zip(&view.logs.lines).filter(|(_, line)| line.stands_still) {
         // An entry does not count as waiting if another one is committed at its index.
         let summaries = || witness.up.iter().filter_map(|node| world.cluster().summary(node));
-        let settled = summaries().map(|summary| summary.committed).max().unwrap_or(0).max(world.frontier());
+        let settled = summaries().map(|summary| summary.committed).max().unwrap_or(0).max(world.max_delivered_index());
         let undelivered = |commands: Vec<Command>| {
             witness::distinct(commands).iter().filter(|command| !witness.has_delivered(**command)).count()
         };
@@ -97,7 +99,7 @@ pub fn logs(moment: &Moment<'_>) -> Checked {
 pub fn guarantees(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, view, .. } = *moment;
     let problem = world.scenario().protocol.problem;
-    let honest = || witness.up.iter().filter(|node| !world.lying().contains(*node));
+    let honest = || witness.up.iter().filter(|node| !world.byzantine_nodes().contains(*node));
     let correct = || honest().filter(|node| !witness.crashed.contains(*node) && world.members().contains(*node));
     for line in view.properties.lines.iter().filter(|line| line.status == "holds") {
         let holds = match (line.name, problem) {

@@ -63,7 +63,7 @@ impl Sample {
             || world.scenario().protocol.problem == Problem::Consensus && !witness.deliveries.is_empty();
         let asked_at = pending.filter(|_| !is_over).map_or(world.now(), |operation| operation.invoked.0);
         let summary = moment.summary();
-        let lying_since = if world.lying().is_empty() { 0 } else { world.liars().from_us };
+        let lying_since = if world.byzantine_nodes().is_empty() { 0 } else { world.byzantine_config().from_us };
         let fault_at = world.stable_since().max(lying_since);
         Sample {
             progress_at,
@@ -196,7 +196,7 @@ fn short_timeouts_have_one_explanation_and_one_remedy() {
     let Try::RestartWith(setting) = remedy.what else { panic!("{remedy:?}") };
     let mut repaired = Session::new(with_longer_timeouts(session.scenario(), setting)).unwrap();
     repaired.advance(60_000_000);
-    assert!(repaired.world().frontier() > 0, "{:?}", repaired.scenario().settings);
+    assert!(repaired.world().max_delivered_index() > 0, "{:?}", repaired.scenario().settings);
 }
 
 /// Returns a run of Raft in which one follower hears the old leader, and reaches two nodes that do not.

@@ -43,7 +43,9 @@ fn check_cells(panel: &Panel) -> Checked {
                 let entry = row.get(&position);
                 entry.map(|entry| entry.name.to_string()) == logged(world, node, position)
                     && entry.is_none_or(|entry| {
-                        !entry.is_committed() || position <= world.frontier() || is_known_committed(world, position)
+                        !entry.is_committed()
+                            || position <= world.max_delivered_index()
+                            || is_known_committed(world, position)
                     })
             }),
             Problem::Broadcast => {
@@ -77,15 +79,15 @@ fn is_true(change: &Change, before: &World, after: &World) -> bool {
         Change::NoWinner(epochs) => {
             epochs.iter().all(|epoch| after.leaderships().iter().all(|leadership| leadership.epoch != *epoch))
         }
-        Change::Stale { entries, .. } => {
-            entries.iter().all(|(position, _)| *position <= after.frontier() || is_known_committed(after, *position))
-        }
+        Change::Stale { entries, .. } => entries
+            .iter()
+            .all(|(position, _)| *position <= after.max_delivered_index() || is_known_committed(after, *position)),
         Change::Undelivered(names) => {
             names.iter().all(|name| nodes(after).all(|node| !has_delivered(after, node, name)))
         }
         Change::Committed(positions) => {
-            before.frontier() < *positions.start()
-                && (*positions.end() <= after.frontier() || is_known_committed(after, *positions.end()))
+            before.max_delivered_index() < *positions.start()
+                && (*positions.end() <= after.max_delivered_index() || is_known_committed(after, *positions.end()))
         }
         Change::Among { nodes, values } => nodes.iter().all(|node| {
             let restarts =
@@ -98,7 +100,7 @@ fn is_true(change: &Change, before: &World, after: &World) -> bool {
         }
         Change::Open { nodes: holders, entries, .. } => entries.iter().all(|(position, name)| {
             let has = |node| logged(after, node, *position).is_some_and(|stored| stored == **name);
-            *position > after.frontier() && after.up().iter().all(|node| has(node) == holders.contains(node))
+            *position > after.max_delivered_index() && after.up().iter().all(|node| has(node) == holders.contains(node))
         }),
         Change::Lack { nodes: lacking, values } => values.iter().all(|name| {
             lacking.iter().all(|node| !has_delivered(after, node, name))
@@ -110,10 +112,10 @@ fn is_true(change: &Change, before: &World, after: &World) -> bool {
             let crashed =
                 |node| after.trace().events.iter().any(|event| event.kind == EventKind::Crash && event.node == node);
             !was_final
-                || after.scenario().protocol.tolerates_liars()
+                || after.scenario().protocol.tolerates_byzantine_faults()
                 || nodes.iter().any(crashed)
                 || after.monitor().violated().is_some()
-                || !after.lying().is_empty()
+                || !after.byzantine_nodes().is_empty()
         }
         Change::Decide { nodes, value } => nodes.iter().filter(|node| after.up().contains(*node)).all(|node| {
             let variables = after.cluster().variables(node, &|value| after.values().show(value));

@@ -130,7 +130,7 @@ pub fn visit_liar(seed: u64, examine: impl FnMut(&Moment<'_>)) {
     let protocol = registry::find(["pbft", "raft", "zab", "pbft", "vr", "multi-paxos"][seed as usize % 6]).unwrap();
     let scenario = setup::run_of(protocol, MODELS[(seed / 6 % 3) as usize], random.within(3, 7) as u8, seed);
     let mut session = Session::new(scenario).unwrap();
-    while setup::liars::with_lying_leader(&session).is_err() || session.world().frontier() == 0 {
+    while setup::liars::with_lying_leader(&session).is_err() || session.world().max_delivered_index() == 0 {
         assert!(session.step());
     }
     play_visit(seed, random, setup::liars::with_lying_leader(&session).unwrap().scenario, examine);

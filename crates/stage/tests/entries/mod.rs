@@ -12,7 +12,7 @@ use consensus_engine::simulation::World;
 use consensus_presentation::internal::EntryStatus;
 use consensus_presentation::internal::storyboard::Storyboard;
 use consensus_presentation::perspective::Perspective;
-use consensus_presentation::protocols::logs::{Logs, Look};
+use consensus_presentation::protocols::logs::{EntryStyle, Logs};
 use consensus_presentation::stage::cluster::Cluster;
 use oracle::{EntryId, Oracle};
 use std::collections::BTreeMap;
@@ -37,10 +37,10 @@ fn on_stage(world: &World, columns: u64) -> Vec<(EntryId, Shown)> {
         for (column, cell) in list.cells.iter().enumerate() {
             let Some(cell) = cell else { continue };
             let shown = match cell.look {
-                Look::Replaced => Shown::Doomed,
-                Look::Waiting => Shown::Losable,
-                Look::Unheard if column >= logs.lines[side].after => Shown::Final,
-                Look::Unheard | Look::Confirmed => Shown::Committed,
+                EntryStyle::Replaced => Shown::Doomed,
+                EntryStyle::Waiting => Shown::Losable,
+                EntryStyle::Unheard if column >= logs.lines[side].after => Shown::Final,
+                EntryStyle::Unheard | EntryStyle::Confirmed => Shown::Committed,
             };
             entries.push((EntryId::new(world, cell.position, cell.epoch, &cell.text), shown));
         }

@@ -47,7 +47,7 @@ impl Oracle {
     pub fn observe(&mut self, world: &World) {
         let Some(node) = world.trace().events.last().map(|event| event.node) else { return };
         let Some(summary) = world.cluster().summary(node) else { return };
-        if world.liars().nodes.contains(node) {
+        if world.byzantine_config().nodes.contains(node) {
             return;
         }
         let read_up_to = self.read_up_to.insert(node, summary.committed).unwrap_or(0);
@@ -91,7 +91,7 @@ fn acceptances(world: &World, node: NodeId) -> Vec<(EntryId, u64)> {
     if world.scenario().protocol.id == "pbft" {
         return prepared(world, node);
     }
-    let undelivered = world.frontier() + 1..=summary.last;
+    let undelivered = world.max_delivered_index() + 1..=summary.last;
     undelivered.filter_map(|index| Some((EntryId::in_log(world, node, index)?, epoch_of_acceptance(index)?))).collect()
 }
 

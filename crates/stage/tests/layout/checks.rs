@@ -10,7 +10,7 @@ use consensus_presentation::geometry::{Point, Rect};
 use consensus_presentation::network;
 use consensus_presentation::protocols::picture::Picture;
 use consensus_presentation::stage::layout::{Arc, End, Layout, NoteKind, RoleKind, Row, Sample, WayKind, text_width};
-use consensus_presentation::stage::logs::Look;
+use consensus_presentation::stage::logs::EntryStyle;
 use consensus_presentation::stage::signs::Glyph;
 use std::collections::BTreeSet;
 
@@ -265,7 +265,7 @@ fn is_all_to_all(moment: &Moment<'_>, kind: u8) -> bool {
 fn rounds_are_uncluttered(moment: &Moment<'_>) -> Checked {
     let (world, Layout { board, flow, .. }) = (moment.world, &moment.layout);
     for placed in board.work.iter().filter(|placed| !placed.tallies.is_empty()) {
-        let work = moment.content.work.and_then(|open| open.of_face(placed.node, placed.face)).unwrap();
+        let work = moment.content.work.and_then(|open| open.of_twin(placed.node, placed.face)).unwrap();
         for (shown, tally) in placed.tallies.iter().zip(&work.tallies).filter(|(shown, _)| shown.count.is_none()) {
             let seats = world.scenario().nodes.into();
             let heard: Vec<bool> = NodeId::all(seats).map(|node| tally.heard.contains(node)).collect();
@@ -288,8 +288,8 @@ fn rounds_are_uncluttered(moment: &Moment<'_>) -> Checked {
 fn faces(moment: &Moment<'_>) -> Checked {
     let (world, Layout { board, flow, .. }) = (moment.world, &moment.layout);
     let split: NodeSet = board.second_faces.iter().map(|row| row.node).collect();
-    ensure(split == world.lying().intersection(world.up()), || format!("{split:?} have two rows"))?;
-    let heard = |row: &Row| world.liars().audiences.iter().position(|audience| audience.contains(row.node));
+    ensure(split == world.byzantine_nodes().intersection(world.up()), || format!("{split:?} have two rows"))?;
+    let heard = |row: &Row| world.byzantine_config().audiences.iter().position(|audience| audience.contains(row.node));
     for frame in &board.audiences {
         let inside = rows(moment).filter(|row| frame.contains(row.disc));
         let faces: BTreeSet<usize> = inside.map(|row| heard(row).unwrap_or(row.face)).collect();
@@ -300,9 +300,11 @@ fn faces(moment: &Moment<'_>) -> Checked {
     for face in moment.content.faces.iter().filter(|faces| faces.are_too_many).flat_map(|faces| &faces.second) {
         let row = board.second_faces.iter().find(|row| row.node == face.node.id).unwrap();
         let line = board.commit_lines.iter().find(|line| (line.area.y..line.area.bottom()).contains(&row.disc.y));
-        let hearers = moment.content.logs.lists.iter().filter(|list| world.liars().audiences[1].contains(list.node));
+        let hearers =
+            moment.content.logs.lists.iter().filter(|list| world.byzantine_config().audiences[1].contains(list.node));
         let lists = hearers.chain(moment.content.faces.iter().flat_map(|faces| &faces.second).map(|face| &face.list));
-        let has_committed = lists.flat_map(|list| list.cells.iter().flatten()).any(|cell| cell.look >= Look::Unheard);
+        let has_committed =
+            lists.flat_map(|list| list.cells.iter().flatten()).any(|cell| cell.look >= EntryStyle::Unheard);
         ensure(has_committed || line.is_none_or(|line| line.area.x < board.sizes.list()), || format!("{line:?}"))?;
     }
     let row_at = |at: Point| rows(moment).find(|row| (row.disc.y..row.disc.bottom()).contains(&at.y));
@@ -408,8 +410,11 @@ fn legend(moment: &Moment<'_>) -> Checked {
     let explains = |sample: Sample| board.legend.entries.iter().any(|(_, entry)| entry.sample == sample);
     let second = || content.faces.iter().flat_map(|faces| &faces.second).map(|face| &face.list);
     let cells = || content.logs.lists.iter().chain(second()).flat_map(|list| list.cells.iter().flatten());
-    let styles =
-        [(Look::Confirmed, Sample::Committed), (Look::Unheard, Sample::Unheard), (Look::Waiting, Sample::Uncommitted)];
+    let styles = [
+        (EntryStyle::Confirmed, Sample::Committed),
+        (EntryStyle::Unheard, Sample::Unheard),
+        (EntryStyle::Waiting, Sample::Uncommitted),
+    ];
     if *content.picture == Picture::Lists {
         for (style, sample) in styles {
             ensure(explains(sample) == cells().any(|cell| cell.look == style), || format!("{sample:?}"))?;

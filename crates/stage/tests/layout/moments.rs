@@ -10,7 +10,7 @@ use consensus_engine::simulation::{Random, World};
 use consensus_presentation::beats::{self, Beat};
 use consensus_presentation::perspective::Perspective;
 use consensus_presentation::player::scene::Scene;
-use consensus_presentation::protocols::faces::Faces;
+use consensus_presentation::protocols::faces::TwinStates;
 use consensus_presentation::protocols::past::Past;
 use consensus_presentation::protocols::picture::Picture;
 use consensus_presentation::protocols::work::OpenWork;
@@ -19,7 +19,7 @@ use consensus_presentation::stage::cluster::Cluster;
 use consensus_presentation::stage::evidence::Evidence;
 use consensus_presentation::stage::layout::{Board, Content, Layout, Room, layout};
 use consensus_presentation::stage::logs::Logs;
-use consensus_presentation::stage::traffic::{Telling, Traffic};
+use consensus_presentation::stage::traffic::{FrameState, Traffic};
 use consensus_presentation::stage::violation::BrokenGuarantee;
 use std::collections::BTreeSet;
 
@@ -50,7 +50,7 @@ pub struct Moment<'a> {
     pub shown: u64,
     pub room: Room,
     pub content: Content<'a>,
-    pub telling: Telling<'a>,
+    pub telling: FrameState<'a>,
     /// Whether a lesson asks what the moving messages will do.
     pub question: bool,
     pub layout: Layout,
@@ -99,7 +99,7 @@ impl Moment<'_> {
             ("walls", board.walls.len()),
             ("moving messages", flow.marks.len()),
             ("labels", flow.labels.len()),
-            ("adversaries", usize::from(self.world.network().adversarial() || self.world.is_held_up())),
+            ("adversaries", usize::from(self.world.network().adversarial() || self.world.has_active_adversary())),
             ("broken guarantees", self.content.broken.iter().count()),
             ("labels that a beat on a wide stage has", labels.len()),
             ("labels that it shows", shown.count()),
@@ -214,7 +214,7 @@ fn lay_out(
         named,
         ..Scene::paused(session, shown)
     };
-    let telling = Telling::new(beat, (random.below(400) as f64 / 100.0).min(1.0), random.below(3) == 0);
+    let telling = FrameState::new(beat, (random.below(400) as f64 / 100.0).min(1.0), random.below(3) == 0);
     let (traffic, perspective) = (Traffic::of(&scene, telling), Perspective::everything(world));
     let (cluster, broken) = (Cluster::of(&perspective, shown), BrokenGuarantee::of(world));
     let opened = traffic.inboxes().waiting.first().and_then(|message| (random.below(6) == 0).then_some(message.to));
@@ -225,7 +225,7 @@ fn lay_out(
     loop {
         let logs = Logs::of(&perspective, &cluster, columns, fork_index);
         let picture = Picture::of(&perspective, &cluster, past, columns);
-        let faces = Faces::of(world, &cluster, &logs);
+        let faces = TwinStates::of(world, &cluster, &logs);
         let mut content = Content::new(&cluster, &logs, &picture, world.scenario().protocol.problem, traffic.inboxes());
         (content.broken, content.opened, content.numbered) = (broken.as_ref(), opened, named);
         (content.earlier_name, content.work, content.faces) = (earlier_name, work.as_ref(), faces.as_ref());

@@ -65,8 +65,8 @@ fn with_faults(protocol: &'static AnyProtocol, seed: u64, injected: &[FaultKind]
         scenario = accepted(Scenario { variant: variant.id, ..scenario.clone() }, scenario);
     }
     let nodes = usize::from(scenario.nodes);
-    let liars = if has(FaultKind::Liars) { nodes / 2 } else { protocol.tolerated_liars(nodes) };
-    if liars > 0 && protocol.allows_liars() {
+    let liars = if has(FaultKind::Liars) { nodes / 2 } else { protocol.tolerated_byzantine_nodes(nodes) };
+    if liars > 0 && protocol.allows_byzantine_nodes() {
         let mut lying = scenario.clone();
         lying.settings.retain(|(name, _)| *name != "liars");
         lying.settings.push(("liars", SettingValue::Integer(liars as u64)));

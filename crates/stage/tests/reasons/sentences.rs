@@ -49,7 +49,11 @@ fn check_missing_commands(world: &World, case: &str) -> usize {
             }
         } else if let Some(rest) = why.strip_prefix("no node has delivered ") {
             let value = unquoted(rest.split(", requested").next().unwrap());
-            world.up().difference(world.liars().nodes).iter().all(|node| count(node, value) < requests(value))
+            world
+                .up()
+                .difference(world.byzantine_config().nodes)
+                .iter()
+                .all(|node| count(node, value) < requests(value))
         } else {
             continue;
         };
@@ -93,7 +97,7 @@ fn rounds_without_a_fault_are_no_stall() {
                     assert_eq!(diagnose(&world), None, "{} with {nodes} nodes at {} µs", protocol.id, world.now());
                 }
             }
-            assert!(world.frontier() > 0, "{}", protocol.id);
+            assert!(world.max_delivered_index() > 0, "{}", protocol.id);
         }
     }
 }

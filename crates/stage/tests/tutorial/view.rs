@@ -20,9 +20,9 @@ pub const VIEW: ProtocolView = ProtocolView {
     narration: Narration {
         phrases: &[(
             "Append",
-            phrase(Part::Command, "{from} sends {what}", "{from} sends {what} to {to}.", "store{s} {what}"),
+            phrase(MessageRole::Command, "{from} sends {what}", "{from} sends {what} to {to}.", "store{s} {what}"),
         )],
-        reasons: &[told(rule::APPEND, Use::Remark, "It has position {1}.")],
+        reasons: &[told(rule::APPEND, RuleUsage::Remark, "It has position {1}.")],
         commit: Some("Every node has stored {what}, so {from} commits it."),
         ..Narration::NEUTRAL
     },

@@ -78,7 +78,7 @@ impl AbstractState {
         let mut node_states: Vec<AbstractNode> = views().map(abstract_node).collect();
         node_states.sort_unstable();
         node_states.dedup();
-        let last_delivered_index = world.frontier();
+        let last_delivered_index = world.max_delivered_index();
         let operations = world.clients().history();
         AbstractState {
             nodes: members.len(),

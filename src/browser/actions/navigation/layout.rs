@@ -46,7 +46,7 @@ impl Actions {
                 Details::Node(node) => node_exists(node),
                 Details::Message(id) => (*id as usize) < message_count,
                 Details::Algorithm(node) => {
-                    node.iter().all(node_exists) && !workbench::is_script(state.scenario.protocol)
+                    node.iter().all(node_exists) && !workbench::is_javascript(state.scenario.protocol)
                 }
                 _ => true,
             });

@@ -121,7 +121,7 @@ impl Actions {
     pub fn show_run_on(&self, screen: Screen) {
         let scenario = Rc::new(self.playback.scenario());
         // An iframe shows the run of a JavaScript protocol without the editor.
-        let needs_workbench = workbench::is_script(scenario.protocol) && !address::embedded();
+        let needs_workbench = workbench::is_javascript(scenario.protocol) && !address::embedded();
         let screen = match screen {
             Screen::Slide(_) => screen,
             Screen::Workbench(_) if needs_workbench => screen,

@@ -114,7 +114,7 @@ fn Screen(ScreenProps { text, is_question, overlay }: &ScreenProps) -> Html {
             if let Some((position, answer)) = answered {
                 <answer::Storyboard position={position.clone()} answer={answer.clone()} />
                 if let Some(overlay) = overlay {
-                    { dialogs::dialog(overlay, position, answer.with_reading(&assumed), &editor.text_for_address()) }
+                    { dialogs::dialog(overlay, position, answer.with_parser_assumptions(&assumed), &editor.text_for_address()) }
                 }
             }
         </section>

@@ -97,7 +97,7 @@ pub fn protocol_panel(actions: &Actions, scenario: &Scenario) -> Html {
                     <h3>{ workbench::words::YOURS }</h3>
                     <div class="cards">
                         <button type="button" class="card" id="protocol-own"
-                            aria-pressed={workbench::is_script(scenario.protocol).to_string()}
+                            aria-pressed={workbench::is_javascript(scenario.protocol).to_string()}
                             onclick={actions.on(|actions| actions.navigate(workbench_destination(actions)))}>
                             <b>{ workbench::words::WRITE }</b><span>{ workbench::words::ABOUT }</span>
                         </button>

@@ -3,7 +3,7 @@
 
 use super::positioning::Placed;
 use crate::components::symbols::quorum_dots;
-use consensus_presentation::protocols::faces::Faces;
+use consensus_presentation::protocols::faces::TwinStates;
 use consensus_presentation::stage::layout::{Board, Note, NoteKind};
 use consensus_presentation::stage::violation::BrokenGuarantee;
 use consensus_presentation::stage::words;
@@ -59,7 +59,7 @@ fn note(note: &Note) -> Html {
 }
 
 /// Renders the name, statement and citation of the violated property.
-pub fn broken_guarantee(guarantee: &BrokenGuarantee, twins: Option<&Faces>) -> Html {
+pub fn broken_guarantee(guarantee: &BrokenGuarantee, twins: Option<&TwinStates>) -> Html {
     let [title, statement, citation] = words::broken(guarantee, twins);
     html! {
         <aside class="broken-guarantee" aria-label={words::BROKEN}>

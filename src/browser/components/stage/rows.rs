@@ -1,5 +1,5 @@
 //! Renders the rows of all nodes, each with its inbox and its log. A Byzantine node is simulated by two twins
-//! (`Faces`), and has a row for each.
+//! (`TwinStates`), and has a row for each.
 
 use super::inbox::{Inbox, Tray};
 use super::row::{Row, TwinRow};
@@ -7,7 +7,7 @@ use crate::components::logs::List;
 use crate::state::Tool;
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::internal::EntryKey;
-use consensus_presentation::protocols::faces::Faces;
+use consensus_presentation::protocols::faces::TwinStates;
 use consensus_presentation::stage::cluster::{Cluster, Status};
 use consensus_presentation::stage::evidence::Evidence;
 use consensus_presentation::stage::inboxes::Inboxes;
@@ -22,7 +22,7 @@ pub struct RowsProps {
     pub board: Rc<Board>,
     pub cluster: Rc<Cluster>,
     pub logs: Rc<Logs>,
-    pub twins: Option<Faces>,
+    pub twins: Option<TwinStates>,
     pub evidence: Option<Rc<Evidence>>,
     pub inboxes: Inboxes,
     /// Protocol-specific content for each row, indexed by node. `None` if the rows show logs.

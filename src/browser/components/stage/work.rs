@@ -3,7 +3,7 @@
 
 use super::positioning::Placed;
 use consensus_presentation::geometry::Rect;
-use consensus_presentation::protocols::logs::Look;
+use consensus_presentation::protocols::logs::EntryStyle;
 use consensus_presentation::protocols::work::{Chip, OpenWork, Work};
 use consensus_presentation::stage::layout::{Board, PlacedTally, WorkArea};
 use consensus_presentation::stage::words;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// Renders the open work of all nodes. Screen readers get a full description, including what does not fit on screen.
 pub fn render(board: &Board, work: &OpenWork) -> Html {
     let node_work = |layout: &WorkArea| {
-        let description = work.of_face(layout.node, layout.face).map(Work::words).unwrap_or_default();
+        let description = work.of_twin(layout.node, layout.face).map(Work::words).unwrap_or_default();
         // A Byzantine node is simulated by two twins (faces), each with its own work.
         let twin_suffix = if layout.face > 0 { format!(", {}", words::face(layout.face)) } else { String::new() };
         html! {
@@ -53,10 +53,10 @@ fn tally(tally: &PlacedTally) -> Html {
 
 fn chip((area, chip): &(Rect, Chip)) -> Html {
     let style = match chip.look {
-        Look::Replaced => "out",
-        Look::Waiting => "open",
-        Look::Unheard => "plain",
-        Look::Confirmed => "firm",
+        EntryStyle::Replaced => "out",
+        EntryStyle::Waiting => "open",
+        EntryStyle::Unheard => "plain",
+        EntryStyle::Confirmed => "firm",
     };
     let coin = chip.is_tossed.then(|| html! { <i class="tossed"></i> });
     html! {

@@ -32,7 +32,7 @@ pub fn attempt(attempt: &Attempt, attempts: &Attempts) -> (String, String) {
     let Attempt { proposer, wanted, proposes, .. } = attempt;
     let quorum_text = format!("{} of the {}", number(attempts.need), number(attempt.acceptors.len()));
     match (wanted, proposes) {
-        (Some(wanted), Some(value)) if attempt.gave_up() => {
+        (Some(wanted), Some(value)) if attempt.adopted_other_value() => {
             let (wanted, value) = (&wanted.text, &value.text);
             let before = attempt.because_of().map(|node| format!("{node} had already accepted {value}. "));
             (
@@ -69,7 +69,7 @@ pub fn reason(chosen: &Attempt, quorum: usize) -> String {
     let proposer = chosen.proposer;
     let Some(Label { text, .. }) = &chosen.proposes else { return String::new() };
     if let Some(wanted) = &chosen.wanted
-        && chosen.gave_up()
+        && chosen.adopted_other_value()
     {
         return format!(
             "{proposer} wanted {}, but had to repeat {text}, the newest value that it heard of.",

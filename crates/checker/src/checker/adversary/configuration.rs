@@ -67,7 +67,7 @@ impl Configuration {
     pub fn fingerprint(&self, cache: &TransitionCache) -> u64 {
         // The cache holds a fingerprint for each permutation of the nodes. The first permutation is the identity.
         let members = self.members.iter().map(|member| cache.member_prints(*member)[0]);
-        let envelopes = self.in_flight.iter().map(|message| cache.envelope_print(message.envelope, 0));
+        let envelopes = self.in_flight.iter().map(|message| cache.envelope_fingerprint(message.envelope, 0));
         members.chain(envelopes.map(fingerprint::scramble)).fold(0, u64::wrapping_add)
     }
 }

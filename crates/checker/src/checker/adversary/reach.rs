@@ -33,7 +33,7 @@ impl ReachByMajorities {
     pub fn of(scenario: &Scenario, world: &World) -> Option<ReachByMajorities> {
         let mut cache = FlpAdversary::new(scenario).fresh_cache()?;
         let config = Configuration::from_world(&mut cache, world)?;
-        Some(ReachByMajorities { cache, config, last_decided_index: world.frontier() })
+        Some(ReachByMajorities { cache, config, last_decided_index: world.max_delivered_index() })
     }
 
     /// Returns up to two decisions that can be reached now.

@@ -57,7 +57,7 @@ impl Default for ClusterBounds {
 
 impl ClusterBounds {
     /// Returns how often a timer of this kind may fire at `node`; for `None`, at a node without a bound of its own.
-    pub fn of_timer(&self, timer: u8, node: Option<NodeId>) -> u8 {
+    pub fn max_timeouts(&self, timer: u8, node: Option<NodeId>) -> u8 {
         let node_override =
             self.timeouts_at.iter().rev().find(|(kind, limited_node, _)| *kind == timer && Some(*limited_node) == node);
         let limit = node_override.map(|(.., limit)| *limit).or(self.timeouts_of[usize::from(timer)]);
@@ -81,7 +81,7 @@ impl ClusterBounds {
 
     /// Returns whether some timer of `node` may fire.
     pub fn fires_at(&self, node: NodeId) -> bool {
-        (0..TIMER_KINDS).any(|timer| self.of_timer(timer, Some(node)) > 0)
+        (0..TIMER_KINDS).any(|timer| self.max_timeouts(timer, Some(node)) > 0)
     }
 
     /// Returns whether neither the bounds nor the goals distinguish the two nodes.
@@ -89,7 +89,7 @@ impl ClusterBounds {
         if one == other {
             return true;
         }
-        let same_limit = |timer| self.of_timer(timer, Some(one)) == self.of_timer(timer, Some(other));
+        let same_limit = |timer| self.max_timeouts(timer, Some(one)) == self.max_timeouts(timer, Some(other));
         let named_by_goal = self.goals.iter().any(|goal| goal.names(one) || goal.names(other));
         (0..TIMER_KINDS).all(same_limit) && self.crashes_at(one) == self.crashes_at(other) && !named_by_goal
     }

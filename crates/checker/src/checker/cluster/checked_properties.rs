@@ -29,13 +29,13 @@ pub struct CheckedProperties {
 
 impl CheckedProperties {
     /// Returns whether the property `name` is checked.
-    pub fn judges(&self, name: Name) -> bool {
+    pub fn includes(&self, name: Name) -> bool {
         self.judged.contains(&name)
     }
 
     /// Returns whether any of `names` is checked.
-    pub fn judges_any(&self, names: &[Name]) -> bool {
-        names.iter().any(|name| self.judges(*name))
+    pub fn includes_any(&self, names: &[Name]) -> bool {
+        names.iter().any(|name| self.includes(*name))
     }
 
     /// Returns the bit mask of the property `name`, or 0 if it is not checked.

@@ -55,8 +55,10 @@ impl<'a> EnabledStep<'a> {
             NodeEvent::Ask(command) => used.ask(command),
             NodeEvent::Wipe => used.lose_disk(),
             // In a `Set` network, a delivered message stays in flight so that it can arrive again. The exception
-            // (`is_own`) is a self-addressed message that has priority over all other events.
-            NodeEvent::Deliver(envelope) if cache.channels != Channels::Set || cache.is_own(envelope) => {
+            // is a self-addressed message that has priority over all other events.
+            NodeEvent::Deliver(envelope)
+                if cache.channels != Channels::Set || cache.must_be_delivered_first(envelope) =>
+            {
                 consumed = before.in_flight.iter().position(|other| *other == envelope);
             }
             _ => {}

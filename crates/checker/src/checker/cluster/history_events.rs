@@ -4,8 +4,8 @@
 //! Each recording method returns *marks*: a bit mask of the properties that the event violates. A `position` is a log
 //! index.
 //!
-//! `checked.judges(name)` says whether the search checks a property. `checked.marks_if(violated, names)` returns the
-//! bits of the checked properties among `names` if `violated` is true, and otherwise 0.
+//! `checked.marks_if(violated, names)` returns the bits of the checked properties among `names` if `violated` is true,
+//! and otherwise 0.
 
 use super::checked_properties::{CheckedProperties, PRIMARY_ORDER};
 use super::history_variables::{Acceptance, BroadcastVariables, HistoryVariables, Leader};
@@ -147,7 +147,7 @@ impl HistoryVariables {
     fn lead(&mut self, checked: &CheckedProperties, node: NodeId, epoch: u64, log: &[Entry]) -> u64 {
         let history = self.view(checked);
         let second_leader = election_safety::violation(&history, node, epoch).is_some();
-        let incomplete = checked.judges_any(leader_completeness::NAMES)
+        let incomplete = checked.includes_any(leader_completeness::NAMES)
             && leader_completeness::violation_by_election(&history, epoch, log).is_some();
         let index = self.leaders.partition_point(|leader| leader.epoch < epoch);
         if self.leaders.get(index).is_none_or(|leader| leader.epoch != epoch) {
@@ -161,10 +161,10 @@ impl HistoryVariables {
     fn commit(&mut self, checked: &CheckedProperties, node: NodeId, epoch: u64, log: &[Entry]) -> u64 {
         let differs = prefix_consistency::violation(&self.view(checked), log).is_some();
         let mut marks = checked.marks_if(differs, &[Name::PrefixConsistency]);
-        if checked.judges_any(PRIMARY_ORDER) {
+        if checked.includes_any(PRIMARY_ORDER) {
             marks |= self.deliver_transactions(checked, node, log);
         }
-        let checks_completeness = checked.judges_any(leader_completeness::NAMES);
+        let checks_completeness = checked.includes_any(leader_completeness::NAMES);
         let committed_len = self.committed.len();
         if log.len() <= committed_len {
             return marks;
@@ -188,10 +188,10 @@ impl HistoryVariables {
         (epoch, command): Entry,
         log: &[Entry],
     ) -> u64 {
-        if checked.judges(Name::LocalPrimaryOrder) {
+        if checked.includes(Name::LocalPrimaryOrder) {
             self.append_transaction(epoch, command);
         }
-        if !checked.judges(Name::PrimaryIntegrity) {
+        if !checked.includes(Name::PrimaryIntegrity) {
             return 0;
         }
 
@@ -260,7 +260,7 @@ impl HistoryVariables {
             self.proposed.insert(index, proposal);
         }
         let Proposal { position, ballot, command } = proposal;
-        let violates_p2c = checked.judges(Name::P2c)
+        let violates_p2c = checked.includes(Name::P2c)
             && p2c::violation_by_proposal(&self.view(checked), position, ballot, command).is_some();
         marks | checked.marks_if(violates_p2c, &[Name::P2c])
     }
@@ -271,8 +271,8 @@ impl HistoryVariables {
         if let Err(index) = self.accepted.binary_search(&acceptance) {
             self.accepted.insert(index, acceptance);
         }
-        let violates_p2c =
-            checked.judges(Name::P2c) && p2c::violation_by_acceptance(&self.view(checked), position, ballot).is_some();
+        let violates_p2c = checked.includes(Name::P2c)
+            && p2c::violation_by_acceptance(&self.view(checked), position, ballot).is_some();
         let acceptors = self.accepted.iter().filter(|other| other.proposal() == proposal);
         // With `checked.chosen`, the search omits messages to learners, so a majority's acceptance counts as a
         // decision.

@@ -81,10 +81,10 @@ impl HistoryVariables {
             Problem::Broadcast => history.delivered = vec![Vec::new(); node_count],
             Problem::Replication => history.last_delivered = vec![0; node_count],
         }
-        if checked.judges(Name::PromisesNeverDecrease) {
+        if checked.includes(Name::PromisesNeverDecrease) {
             history.promised = vec![0; node_count];
         }
-        if checked.judges_any(PRIMARY_ORDER) {
+        if checked.includes_any(PRIMARY_ORDER) {
             history.primaries.delivered = vec![(0, Vec::new()); node_count];
         }
         history
@@ -157,7 +157,7 @@ impl HistoryVariables {
     /// Sets the log that was committed before the search, each entry with the epoch in which it was committed.
     pub fn set_committed(&mut self, checked: &CheckedProperties, committed: Vec<(Entry, u64)>) {
         (self.committed, self.committed_in) = committed.into_iter().unzip();
-        if !checked.judges_any(leader_completeness::NAMES) {
+        if !checked.includes_any(leader_completeness::NAMES) {
             self.committed_in.fill(0);
         }
     }
@@ -165,13 +165,13 @@ impl HistoryVariables {
     /// Sets the transactions from before the search, and drops the parts that no checked property reads.
     pub fn set_primaries(&mut self, checked: &CheckedProperties, primaries: PrimaryVariables) {
         self.primaries = primaries;
-        if !checked.judges_any(PRIMARY_ORDER) {
+        if !checked.includes_any(PRIMARY_ORDER) {
             self.primaries.delivered.clear();
         }
-        if !checked.judges(Name::LocalPrimaryOrder) {
+        if !checked.includes(Name::LocalPrimaryOrder) {
             self.primaries.broadcasts.clear();
         }
-        if !checked.judges(Name::PrimaryIntegrity) {
+        if !checked.includes(Name::PrimaryIntegrity) {
             self.primaries.first_broadcasts.clear();
         }
     }

@@ -130,18 +130,18 @@ pub struct RecordedFacts {
 impl RecordedFacts {
     /// Selects the facts that the checked properties need.
     pub(crate) fn of(checked: &CheckedProperties) -> RecordedFacts {
-        let ballots = checked.judges(Name::P2c) || checked.judges_any(one_value_per_ballot::NAMES);
+        let ballots = checked.includes(Name::P2c) || checked.includes_any(one_value_per_ballot::NAMES);
         RecordedFacts {
             requests: checked.problem == Problem::Broadcast,
-            commits: checked.judges_any(leader_completeness::NAMES)
-                || checked.judges_any(PRIMARY_ORDER)
-                || checked.judges(Name::PrefixConsistency),
-            leader_logs: checked.judges_any(leader_completeness::NAMES),
+            commits: checked.includes_any(leader_completeness::NAMES)
+                || checked.includes_any(PRIMARY_ORDER)
+                || checked.includes(Name::PrefixConsistency),
+            leader_logs: checked.includes_any(leader_completeness::NAMES),
             proposals: ballots,
             acceptances: ballots || checked.chosen,
-            promises: checked.judges(Name::PromisesNeverDecrease),
-            deletions: checked.judges(Name::LeaderAppendOnly),
-            broadcasts: checked.judges_any(PRIMARY_ORDER),
+            promises: checked.includes(Name::PromisesNeverDecrease),
+            deletions: checked.includes(Name::LeaderAppendOnly),
+            broadcasts: checked.includes_any(PRIMARY_ORDER),
         }
     }
 }

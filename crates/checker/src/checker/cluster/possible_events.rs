@@ -28,7 +28,7 @@ impl PossibleEvent {
 #[inline]
 pub(super) fn list(cache: &TransitionCache, state: &State, timer_kinds: u8, out: &mut Vec<PossibleEvent>) {
     if cache.begins_with_own_message
-        && let Some(&envelope) = state.in_flight.iter().find(|envelope| cache.is_own(**envelope))
+        && let Some(&envelope) = state.in_flight.iter().find(|envelope| cache.must_be_delivered_first(**envelope))
     {
         // This self-addressed message must be delivered before anything else happens.
         let member = state.members[cache.envelope(envelope).to.index()];

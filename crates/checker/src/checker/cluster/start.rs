@@ -210,8 +210,8 @@ pub(crate) fn prepare(
     world: Option<&World>,
 ) -> Result<TransitionCache, ModelError> {
     let info = scenario.protocol;
-    // The model's Byzantine nodes are fixed, so all that are configured (`liars`) must already be active (`lying`).
-    if world.is_some_and(|world| world.lying() != world.liars().nodes) {
+    // The model's Byzantine nodes are fixed, so all that are configured must already be active.
+    if world.is_some_and(|world| world.byzantine_nodes() != world.byzantine_config().nodes) {
         return Err(ModelError::ByzantineFaultsPending);
     }
     let handlers = info.try_handlers(&scenario.setup())?;
@@ -286,8 +286,11 @@ pub(crate) fn properties_to_check(
 ) -> Result<Vec<Name>, ModelError> {
     let info = scenario.protocol;
     // The properties that the simulator monitors for this protocol.
-    let watched =
-        if scenario.setup().has_liars() { NameSet::watched_with_byzantine_nodes(info) } else { NameSet::watched(info) };
+    let watched = if scenario.setup().has_byzantine_nodes() {
+        NameSet::watched_with_byzantine_nodes(info)
+    } else {
+        NameSet::watched(info)
+    };
     if let Some(name) = only.iter().find(|name| judges(info, **name) && !watched.has(**name)) {
         return Err(ModelError::NeedsHonestNodes { property: *name });
     }

@@ -90,7 +90,7 @@ fn queues_fingerprint(cache: &TransitionCache, in_flight: &[u32], permutation: u
     for queue in in_flight.chunk_by(|one, next| cache.link(*one) == cache.link(*next)) {
         let mut hasher = Fingerprinter::default();
         for &envelope in queue {
-            hasher.write_u64(cache.envelope_print(envelope, permutation));
+            hasher.write_u64(cache.envelope_fingerprint(envelope, permutation));
         }
         sum = sum.wrapping_add(hasher.finish());
     }
@@ -104,12 +104,12 @@ pub fn send(cache: &TransitionCache, in_flight: &mut InFlight, envelope: u32) {
         let index = in_flight.partition_point(|earlier| cache.link(*earlier) <= cache.link(envelope));
         return in_flight.insert(index, envelope);
     }
-    let fingerprint = cache.envelope_print(envelope, 0);
+    let fingerprint = cache.envelope_fingerprint(envelope, 0);
     // The list is short, so one step of insertion sort is faster than a binary search and a move.
     in_flight.push(envelope);
     let in_flight = in_flight.as_mut_slice();
     let mut index = in_flight.len() - 1;
-    while index > 0 && cache.envelope_print(in_flight[index - 1], 0) > fingerprint {
+    while index > 0 && cache.envelope_fingerprint(in_flight[index - 1], 0) > fingerprint {
         in_flight[index] = in_flight[index - 1];
         index -= 1;
     }

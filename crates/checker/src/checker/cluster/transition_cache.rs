@@ -187,7 +187,7 @@ impl TransitionCache {
 
     /// Returns whether a message from a node to itself must be delivered before anything else happens.
     #[inline]
-    pub fn is_own(&self, envelope: u32) -> bool {
+    pub fn must_be_delivered_first(&self, envelope: u32) -> bool {
         let Envelope { from, to, .. } = *self.envelope(envelope);
         self.begins_with_own_message && from == to
     }
@@ -251,7 +251,7 @@ impl TransitionCache {
         let is_new = self.envelope_prints.len() == id as usize * self.permutations.len();
         if is_new {
             for index in 0..self.permutations.len() {
-                let print = self.envelope_fingerprint(envelope, index);
+                let print = self.compute_envelope_fingerprint(envelope, index);
                 self.envelope_prints.push(print);
             }
         }

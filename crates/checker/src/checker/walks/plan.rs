@@ -82,7 +82,7 @@ impl Plan {
     /// Returns the local rules that apply to the protocol of `scenario` in these walks.
     fn local_rules(&self, scenario: &Scenario) -> &'static [Rule] {
         // The rules assume that every node is honest.
-        if scenario.setup().has_liars() {
+        if scenario.setup().has_byzantine_nodes() {
             return &[];
         }
         let protocol = scenario.protocol;
@@ -196,7 +196,7 @@ fn valid_sizes(scenario: &Scenario, plan: &Plan) -> Result<Vec<u8>, PlanError> {
 
     // Skip sizes that are too small to tolerate the scenario's Byzantine nodes, since a violation is expected there.
     let byzantine_count = ByzantineConfig::try_read(&scenario.setup())?.nodes.len();
-    let tolerates = |nodes: u8| byzantine_count <= scenario.protocol.tolerated_liars(nodes.into());
+    let tolerates = |nodes: u8| byzantine_count <= scenario.protocol.tolerated_byzantine_nodes(nodes.into());
     if tolerates(scenario.nodes) && !sizes.is_empty() {
         sizes.retain(|nodes| tolerates(*nodes));
         if sizes.is_empty() {

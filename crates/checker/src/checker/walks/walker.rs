@@ -291,7 +291,7 @@ impl Walker {
         for event in events {
             violated_mask |= self.history.record(&self.checked, node, event);
         }
-        if log_changed && self.checked.judges(Name::LogMatching) && !self.log_matches(node) {
+        if log_changed && self.checked.includes(Name::LogMatching) && !self.log_matches(node) {
             violated_mask |= self.checked.mark(Name::LogMatching);
         }
 

@@ -70,7 +70,7 @@ fn assert_correct_protocols_pass(walks: u64) {
             assert!(outcome.finding.is_none(), "{}", outcome.text());
             // A Byzantine node's deliveries do not count, and neither twin of a Byzantine primary need find a quorum.
             // So about a quarter of the walks with such a node deliver, and over two fifths of those without one.
-            let threshold = if scenario.setup().has_liars() { walks / 8 } else { walks / 4 };
+            let threshold = if scenario.setup().has_byzantine_nodes() { walks / 8 } else { walks / 4 };
             assert!(outcome.progress.with_delivery > threshold, "{}", outcome.text());
             done.push(key);
         }

@@ -88,7 +88,7 @@ impl Table {
     /// Guesses the ID column again, this time using the IDs recorded in the students' links, and makes the result
     /// final. Does nothing if the column has already been chosen.
     pub fn find_ids(&mut self, fits: Fits<'_>) {
-        if self.ids_are_open() {
+        if self.is_id_column_provisional() {
             self.selections[Role::Id as usize] =
                 Selection { is_fixed: true, ..id_column::find(&self.file_columns, &self.rows, fits) };
             self.assign_roles();
@@ -96,7 +96,7 @@ impl Table {
     }
 
     /// Returns whether the ID column is still a provisional guess, made without looking at the links.
-    pub fn ids_are_open(&self) -> bool {
+    pub fn is_id_column_provisional(&self) -> bool {
         !self.selection(Role::Id).is_fixed
     }
 
@@ -129,7 +129,7 @@ impl Table {
         }
         self.fill_answers();
         self.fill_names();
-        if self.ids_are_open() {
+        if self.is_id_column_provisional() {
             // The links are not decoded yet, so no cell matches the ID in a link.
             self.selections[Role::Id as usize] = id_column::find(&self.file_columns, &self.rows, &|_, _| None);
         }

@@ -9,7 +9,7 @@ use crate::figure::symbol::{Cell, Symbol};
 use crate::figure::words;
 use consensus_engine::protocol::{NodeId, Problem, ProtocolInfo};
 use consensus_stage::english::upper;
-use consensus_stage::protocols::logs::{self, List, Logs, Look};
+use consensus_stage::protocols::logs::{self, EntryStyle, List, Logs};
 use consensus_stage::stage::entry_key::EntryKey;
 use consensus_stage::stage::words as stage;
 use consensus_stage::state::cluster::Cluster;
@@ -62,11 +62,11 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
 /// Adds a legend entry for each cell style and corner mark that occurs in `logs`.
 fn add_legend(sheet: &mut Sheet, logs: &Logs, cluster: &Cluster, key: EntryKey) {
     let cells = || logs.lists.iter().flat_map(|list| list.cells.iter().flatten());
-    let styles = [Look::Confirmed, Look::Unheard, Look::Waiting, Look::Replaced];
+    let styles = [EntryStyle::Confirmed, EntryStyle::Unheard, EntryStyle::Waiting, EntryStyle::Replaced];
     for style in styles.into_iter().filter(|style| cells().any(|cell| cell.look == *style)) {
         sheet.explain(Symbol::Cell(Cell::sample(style)), key.meaning(style));
     }
-    let sample = Cell::sample(Look::Confirmed);
+    let sample = Cell::sample(EntryStyle::Confirmed);
     if cells().any(|cell| cell.differs) {
         sheet.explain(Symbol::Cell(Cell { frame: Some(Ink::Alarm), ..sample.clone() }), words::DIFFERS);
     }

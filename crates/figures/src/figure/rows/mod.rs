@@ -27,8 +27,8 @@ use crate::drawing::{Drawing, Ink, Segment, Stroke, Style};
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::session::Session;
 use consensus_stage::perspective::{KnownWorlds, Perspective};
-use consensus_stage::protocols::faces::Faces;
-use consensus_stage::protocols::logs::{Cell, Logs, Look};
+use consensus_stage::protocols::faces::TwinStates;
+use consensus_stage::protocols::logs::{Cell, EntryStyle, Logs};
 use consensus_stage::protocols::past::Past;
 use consensus_stage::protocols::picture::Picture;
 use consensus_stage::protocols::work::OpenWork;
@@ -36,7 +36,7 @@ use consensus_stage::protocols::{ben_or, paxos};
 use consensus_stage::stage::evidence::Evidence;
 use consensus_stage::stage::layout::{self, Board, Content, Layout, Room, Row, Sizes};
 use consensus_stage::stage::scene::Scene;
-use consensus_stage::stage::traffic::{Telling, Traffic};
+use consensus_stage::stage::traffic::{FrameState, Traffic};
 use consensus_stage::stage::words as stage;
 use consensus_stage::state::cluster::{Cluster, Node, Status};
 use consensus_stage::state::sides::SideNote;
@@ -114,7 +114,7 @@ impl Run<'_> {
         // is not disputed.
         let committed = &all.columns[..all.lines.iter().map(|line| line.after).max().unwrap_or(0)];
         let may_be_hidden =
-            |cell: &Cell| committed.contains(&cell.position) && cell.look >= Look::Unheard && !cell.differs;
+            |cell: &Cell| committed.contains(&cell.position) && cell.look >= EntryStyle::Unheard && !cell.differs;
         let mut cells = all.lists.iter().flat_map(|list| list.cells.iter().flatten());
         self.picture(columns) == Picture::Lists
             && cells.all(|cell| kept.contains(&cell.position) || may_be_hidden(cell))
@@ -137,7 +137,7 @@ struct Rows {
     cluster: Cluster,
     logs: Logs,
     picture: Picture,
-    faces: Option<Faces>,
+    faces: Option<TwinStates>,
     table: Table,
     /// Each node's pending items, such as queued messages, and what it waits for.
     work: Option<OpenWork>,
@@ -199,7 +199,7 @@ fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
     }
 
     let picture = run.picture(columns);
-    let faces = Faces::of(world, cluster, &logs);
+    let faces = TwinStates::of(world, cluster, &logs);
     let second_twins = faces.as_ref().map_or(&[][..], |faces| &faces.second);
     // In the table, the second twins follow the nodes.
     let mut table = Table::new(cluster.nodes.len() + second_twins.len());
@@ -222,7 +222,7 @@ fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
         // One commit line cannot represent two conflicting logs.
         table.has_commit_lines = false;
     } else if let Some(mut work) = work.clone() {
-        let work_of_twins: Vec<_> = second_twins.iter().map(|twin| work.of_face(twin.node.id, 1).cloned()).collect();
+        let work_of_twins: Vec<_> = second_twins.iter().map(|twin| work.of_twin(twin.node.id, 1).cloned()).collect();
         work.nodes.extend(work_of_twins.into_iter().map(Option::unwrap_or_default));
         pictures::add_pending_work(&mut table, &mut sheet, &work);
     }
@@ -243,7 +243,7 @@ fn draw_with(run: &Run<'_>, Fit { columns, gutter, is_tight }: Fit) -> Sheet {
     let flights = if viewer.is_none() { flights::groups(world) } else { Vec::new() };
     let scene = Scene::paused(session, now_us.max(world.now()));
     let draws_flights = !flights.is_empty() && gutter != Gutter::None;
-    let traffic = if draws_flights { Traffic::of(&scene, Telling::default()) } else { Traffic::default() };
+    let traffic = if draws_flights { Traffic::of(&scene, FrameState::default()) } else { Traffic::default() };
     let mut content = Content::new(cluster, logs, picture, protocol.problem, traffic.inboxes());
     content.faces = faces.as_ref();
     content.evidence = if gutter == Gutter::None { None } else { Some(evidence) };
@@ -379,7 +379,7 @@ fn lay_out(content: &Content<'_>, traffic: &Traffic, row_height: f64, wanted: Gu
 }
 
 /// Says which twin of a Byzantine node a row shows, or which twin an honest node receives messages from.
-fn twin_label(faces: &Faces, node: NodeId, face: usize) -> String {
+fn twin_label(faces: &TwinStates, node: NodeId, face: usize) -> String {
     faces.second_of(node).map_or_else(|| stage::hears(faces.heard_by(node), false), |_| stage::face(face))
 }
 

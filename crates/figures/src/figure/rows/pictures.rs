@@ -3,8 +3,8 @@
 //! The [`Table`] has one row per node, and its columns form titled groups. Legend entries and notes go to the
 //! [`Sheet`].
 //!
-//! A cell's [`Look`] shows the status of its value: merely accepted (`Waiting`), chosen without this node knowing it
-//! (`Unheard`), or known to be final (`Confirmed`).
+//! A cell's [`EntryStyle`] shows the status of its value: merely accepted (`Waiting`), chosen without this node knowing
+//! it (`Unheard`), or known to be final (`Confirmed`).
 
 use super::table::{Link, Table};
 use crate::drawing::Ink;
@@ -17,7 +17,7 @@ use consensus_stage::english::{joined, thousands};
 use consensus_stage::protocols::ben_or::votes::{Reason, Votes};
 use consensus_stage::protocols::broadcast::orders::Orders;
 use consensus_stage::protocols::floodset::known_values::Knowledge;
-use consensus_stage::protocols::logs::Look;
+use consensus_stage::protocols::logs::EntryStyle;
 use consensus_stage::protocols::paxos::attempts::internal::{has_missed_accept, shows_decision};
 use consensus_stage::protocols::paxos::attempts::{Attempt, Attempts, Column};
 use consensus_stage::protocols::words::DECIDES;
@@ -29,7 +29,7 @@ use consensus_stage::text::shortened;
 use indexmap::IndexMap;
 
 fn value_cell(label: Option<&Label>) -> Symbol {
-    label.map_or(Symbol::Empty, |label| Symbol::Cell(Cell::value(label, Look::Confirmed)))
+    label.map_or(Symbol::Empty, |label| Symbol::Cell(Cell::value(label, EntryStyle::Confirmed)))
 }
 
 fn add_decisions(table: &mut Table, decisions: &[Option<Label>]) {
@@ -80,9 +80,9 @@ fn add_to_legend(sheet: &mut Sheet, acceptance: &Symbol) {
         Symbol::No => sheet.explain(Symbol::No, paxos::words::TOO_LATE),
         Symbol::Cell(cell) => {
             let meaning = match cell.look {
-                Look::Confirmed => words::DECIDED,
-                Look::Unheard => words::ACCEPTED_AND_CHOSEN,
-                Look::Waiting | Look::Replaced => words::ACCEPTED,
+                EntryStyle::Confirmed => words::DECIDED,
+                EntryStyle::Unheard => words::ACCEPTED_AND_CHOSEN,
+                EntryStyle::Waiting | EntryStyle::Replaced => words::ACCEPTED,
             };
             sheet.explain(Symbol::Cell(Cell::sample(cell.look)), meaning);
             if cell.frame.is_some() {
@@ -110,8 +110,8 @@ fn acceptance(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Symbol {
     let decided = shows_decision(acceptor, attempt, attempts);
     match &acceptor.accepted {
         Some(value) => {
-            let undecided = if attempt.chosen { Look::Unheard } else { Look::Waiting };
-            let cell = Cell::value(value, if decided { Look::Confirmed } else { undecided });
+            let undecided = if attempt.chosen { EntryStyle::Unheard } else { EntryStyle::Waiting };
+            let cell = Cell::value(value, if decided { EntryStyle::Confirmed } else { undecided });
             Symbol::Cell(Cell { frame: acceptor.frame.map(|_| Ink::Text), ..cell })
         }
         // The node has not accepted. Show that it learned the decision anyway, that it has promised a higher ballot, or

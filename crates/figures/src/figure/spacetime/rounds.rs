@@ -135,7 +135,7 @@ fn draw_exchange(
 ) -> Option<Drawn> {
     let description = words::spacetime(exchange.messages.len()) + description;
     let protocol = world.scenario().protocol;
-    if exchange.has_replies_to_clients() && protocol.tolerates_liars() {
+    if exchange.has_replies_to_clients() && protocol.tolerates_byzantine_faults() {
         excerpt.notes.push(words::CLIENT_REPLIES_NOTE.to_owned());
     }
     excerpt.notes.extend(protocols::view(protocol).narration.premise.map(str::to_owned));

@@ -67,9 +67,9 @@ pub fn suits(world: &World) -> bool {
     // Faults that a script injects into a log before the first message are setup, not turning points.
     let is_scripted_log = run::is_log(world) && world.interventions().is_empty();
     let start = if is_scripted_log { world.trace().messages.get(0).map_or(0, |first| first.sent) } else { 0 };
-    let has_faults = !world.lying().is_empty()
+    let has_faults = !world.byzantine_nodes().is_empty()
         || run::faults(world).any(|(event, fault)| event >= start && turning_points::is_shown(&fault));
-    has_faults && world.scenario().nodes <= MAX_NODES && world.frontier() <= MAX_ENTRIES
+    has_faults && world.scenario().nodes <= MAX_NODES && world.max_delivered_index() <= MAX_ENTRIES
 }
 
 impl Storyboard {
@@ -78,7 +78,11 @@ impl Storyboard {
     ///
     /// Fails if a log is too long, or if the two runs do not share a beginning and then diverge.
     pub fn of(session: &Session, from: u32, other_ending: Option<&Session>) -> Result<Storyboard, FigureError> {
-        if [Some(session), other_ending].into_iter().flatten().any(|run| run.world().frontier() > MAX_ENTRIES) {
+        if [Some(session), other_ending]
+            .into_iter()
+            .flatten()
+            .any(|run| run.world().max_delivered_index() > MAX_ENTRIES)
+        {
             return Err(FigureError::LogTooLong { max_entries: MAX_ENTRIES });
         }
         let fork = other_ending.map(|other| turning_points::fork(session.world(), other.world(), from)).transpose()?;

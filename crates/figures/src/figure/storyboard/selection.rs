@@ -112,7 +112,7 @@ impl Summary {
         match picture {
             // A replicated log.
             Picture::Lists => {
-                let honest = snapshot.entries().filter(|(node, ..)| !world.lying().contains(*node));
+                let honest = snapshot.entries().filter(|(node, ..)| !world.byzantine_nodes().contains(*node));
                 commands.extend(honest.map(|(_, index, entry)| (index, entry.name.clone())));
             }
             // A broadcast.

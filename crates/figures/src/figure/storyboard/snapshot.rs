@@ -137,15 +137,16 @@ impl Snapshot {
 
     /// Returns the highest committed log index.
     pub(super) fn committed(&self) -> u64 {
-        let honest =
-            self.entries().filter(|(node, _, entry)| entry.is_committed() && !self.world.lying().contains(*node));
-        honest.map(|(_, index, _)| index).fold(self.world.frontier(), u64::max)
+        let honest = self
+            .entries()
+            .filter(|(node, _, entry)| entry.is_committed() && !self.world.byzantine_nodes().contains(*node));
+        honest.map(|(_, index, _)| index).fold(self.world.max_delivered_index(), u64::max)
     }
 
     /// Returns the first index at which a Byzantine node has given two honest nodes different commands in one epoch.
     /// Returns `None` once honest nodes have committed conflicting commands.
     pub(super) fn equivocation(&self) -> Option<u64> {
-        let byzantine = self.world.lying();
+        let byzantine = self.world.byzantine_nodes();
         if byzantine.is_empty() || self.picture != Picture::Lists {
             return None;
         }

@@ -112,8 +112,8 @@ struct Equivocation {
 /// the most honest nodes.
 fn byzantine_moments(session: &Session, from: u32) -> Vec<u32> {
     let mut world = session.at(from);
-    while world.lying().is_empty() {
-        if session.world().lying().is_empty() || !world.step() {
+    while world.byzantine_nodes().is_empty() {
+        if session.world().byzantine_nodes().is_empty() || !world.step() {
             return Vec::new();
         }
     }
@@ -125,7 +125,7 @@ fn byzantine_moments(session: &Session, from: u32) -> Vec<u32> {
         let actor = world.trace().events.last().and_then(|event| world.cluster().summary(event.node));
         let last_index = actor.map_or(0, |summary| summary.last);
         let index = found.map_or(last_index, |equivocation| equivocation.index);
-        let honest = world.up().difference(world.lying());
+        let honest = world.up().difference(world.byzantine_nodes());
         let entries: Vec<_> = honest.iter().filter_map(|node| world.cluster().log_entry(node, index)).collect();
         let differ = entries.iter().any(|entry| entry.epoch == entries[0].epoch && entry.command != entries[0].command);
         if found.is_some() && !differ {

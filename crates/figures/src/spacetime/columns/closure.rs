@@ -9,7 +9,7 @@ use crate::spacetime::content::Message;
 use crate::spacetime::transcript::NodeActionKind;
 use consensus_engine::protocol::Purpose;
 use consensus_engine::simulation::MessageStatus;
-use consensus_stage::protocols::narration::Part;
+use consensus_stage::protocols::narration::MessageRole;
 use std::collections::BTreeSet;
 
 /// Returns the messages with the `chosen` ids, the rest of their rounds, the replies, and recursively all their causes.
@@ -63,9 +63,9 @@ fn cause(source: &Source<'_>, message: &Message) -> Option<usize> {
     let is_relevant = match message.part {
         _ if cause.heartbeat => false,
         // In a round-based protocol, messages carry all that their senders know, so earlier epochs are not needed.
-        Part::Round => cause.traced.contents.epoch == contents.epoch,
+        MessageRole::Round => cause.traced.contents.epoch == contents.epoch,
         // The acknowledgement of an earlier command only tells the leader when to go on.
-        Part::Command => cause.purpose != Purpose::Stored,
+        MessageRole::Command => cause.purpose != Purpose::Stored,
         _ => true,
     };
     is_relevant.then_some(index)

@@ -1,15 +1,15 @@
 //! Groups messages into *rounds*, which become the columns of a space–time diagram. A round is a broadcast, the replies
 //! to a broadcast, or what all nodes send in one phase of a protocol.
 //!
-//! A message's [`Part`] is its role in the protocol. Four roles are sent by many nodes in the same phase: `Round`
+//! Messages of four [`MessageRole`]s are sent by many nodes in the same phase: `Round`
 //! (every node's message in each round), `Echo` (an all-to-all vote on a leader's command), `Call` (a call for an
 //! election, which others join) and `Report` (a message to the prospective leader).
 
 use super::source::Source;
 use crate::spacetime::content::Message;
 use consensus_engine::protocol::{Command, NodeId};
-use consensus_stage::beats::faces::Face;
-use consensus_stage::protocols::narration::Part;
+use consensus_stage::beats::faces::Twin;
+use consensus_stage::protocols::narration::MessageRole;
 use consensus_stage::state::run;
 use indexmap::{IndexMap, IndexSet};
 
@@ -35,9 +35,9 @@ pub struct Round {
     pub messages: Vec<usize>,
     /// The rounds that respond to this one, with replies or with all-to-all votes.
     pub responses: IndexSet<usize>,
-    /// The sender, receiver and Byzantine twin (`Face`) of each message. A second message on one link starts a new
+    /// The sender, receiver and Byzantine twin of each message. A second message on one link starts a new
     /// round.
-    links: IndexSet<(NodeId, NodeId, Option<Face>)>,
+    links: IndexSet<(NodeId, NodeId, Option<Twin>)>,
 }
 
 pub struct Grouping {
@@ -71,7 +71,7 @@ impl Grouping {
             }
 
             let echoed_round = match message.traced.cause {
-                Some((cause, _)) if message.part == Part::Echo => known_round(source.index_of(cause)),
+                Some((cause, _)) if message.part == MessageRole::Echo => known_round(source.index_of(cause)),
                 _ => None,
             };
             if let Some(answered) = request_round.or(echoed_round) {
@@ -91,7 +91,7 @@ fn contents_key(source: &Source<'_>, message: &Message) -> RoundKey {
     let contents = &message.traced.contents;
     // In these phases each node sends its own values or log, so differing commands must not split the round.
     let last_entry = match message.part {
-        Part::Round | Part::Call | Part::Report => None,
+        MessageRole::Round | MessageRole::Call | MessageRole::Report => None,
         _ => contents.commands.last(),
     };
     let position = last_entry.map_or(0, |(position, _)| *position);
@@ -117,7 +117,8 @@ impl Round {
         if self.links.contains(&(record.from, record.to, message.twin)) {
             return false;
         }
-        let is_sent_by_all = matches!(message.part, Part::Round | Part::Echo | Part::Call | Part::Report);
+        let is_sent_by_all =
+            matches!(message.part, MessageRole::Round | MessageRole::Echo | MessageRole::Call | MessageRole::Report);
         if is_sent_by_all {
             return true;
         }

@@ -8,7 +8,7 @@ use crate::spacetime::content::Message;
 use consensus_engine::protocol::{Command, Purpose};
 use consensus_engine::simulation::MessageStatus;
 use consensus_stage::command::input;
-use consensus_stage::protocols::narration::Part;
+use consensus_stage::protocols::narration::MessageRole;
 use consensus_stage::state::run;
 use indexmap::{IndexMap, IndexSet};
 use std::ops::Range;
@@ -69,8 +69,8 @@ fn replications(source: &Source<'_>) -> Vec<Option<Replication>> {
         let inherited = || *replications.get(source.index_of(message.traced.cause?.0)?)?;
         let replication = match (message.part, message.purpose) {
             _ if !is_log || message.heartbeat => None,
-            (Part::Round, _) => None,
-            (Part::Command | Part::Echo, _) | (_, Purpose::Store) => carried,
+            (MessageRole::Round, _) => None,
+            (MessageRole::Command | MessageRole::Echo, _) | (_, Purpose::Store) => carried,
             (_, Purpose::Stored | Purpose::Confirm) => inherited(),
             _ => None,
         };

@@ -3,15 +3,15 @@
 //!
 //! For example, if n0 and n1 split the vote in term 2 and n1 wins term 3, there are three threads with one
 //! `Topic::Election`. Heartbeats belong to no thread. A message's `handler` is the event in which its node decided to
-//! send it, and its [`Part`] is its role in the protocol.
+//! send it.
 
 use crate::spacetime::columns::Source;
 use crate::spacetime::content::{MarkKind, Message};
 use crate::spacetime::transcript::NodeActionKind;
 use consensus_engine::protocol::{Command, NodeId, Problem, Purpose};
 use consensus_engine::simulation::{MessageStatus, MilestoneKind};
-use consensus_stage::beats::faces::Face;
-use consensus_stage::protocols::narration::{Narration, Part, Succession};
+use consensus_stage::beats::faces::Twin;
+use consensus_stage::protocols::narration::{MessageRole, Narration, Succession};
 use consensus_stage::state::run;
 use indexmap::IndexMap;
 use std::collections::BTreeSet;
@@ -202,14 +202,18 @@ impl<'a> Threads<'a> {
         let contents = &message.traced.contents;
         let is_commit_notice = message.purpose == Purpose::Confirm;
         // These are candidacies, calls for a view change, reports to the next leader, and other requests to all nodes.
-        let is_about_election = matches!(message.part, Part::Election | Part::Call | Part::Report | Part::Request);
+        let is_about_election = matches!(
+            message.part,
+            MessageRole::Election | MessageRole::Call | MessageRole::Report | MessageRole::Request
+        );
         if is_about_election && !is_commit_notice {
             return Vec::from_iter(self.assign_election_thread(message, inherited.first()));
         }
         if message.kind.reply || (is_commit_notice && contents.commands.is_empty()) {
             return inherited;
         }
-        let is_bulk_transfer = contents.commands.len() > 1 && !matches!(message.part, Part::Command | Part::Echo);
+        let is_bulk_transfer =
+            contents.commands.len() > 1 && !matches!(message.part, MessageRole::Command | MessageRole::Echo);
         if is_bulk_transfer {
             return Vec::new();
         }
@@ -220,7 +224,7 @@ impl<'a> Threads<'a> {
             let commit = self.deliveries.get(command).and_then(|deliveries| deliveries.first());
             let is_uncommitted = commit.is_none_or(|(event, _)| message.handler <= *event);
             // All-to-all votes continue after the first node has committed.
-            let is_vote_in_known_thread = message.part == Part::Echo && self.all.contains_key(&key);
+            let is_vote_in_known_thread = message.part == MessageRole::Echo && self.all.contains_key(&key);
             if is_uncommitted || is_vote_in_known_thread {
                 keys.push(key);
             }
@@ -313,7 +317,7 @@ struct MessageIdentity<'a> {
     to: NodeId,
     kind: u8,
     purpose: u8,
-    twin: Option<Face>,
+    twin: Option<Twin>,
     payload: &'a str,
     round: u64,
     /// Set for a copy of another message, so that the copy does not count as a retransmission.

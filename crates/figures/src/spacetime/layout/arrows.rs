@@ -9,7 +9,7 @@ use crate::drawing::{Drawing, Form, Stroke, Style};
 use crate::spacetime::content::{Message, Weight};
 use crate::spacetime::markers::{self, HEAD, Marker};
 use consensus_engine::simulation::MessageStatus;
-use consensus_stage::beats::faces::Face;
+use consensus_stage::beats::faces::Twin;
 use consensus_stage::geometry::{Point, Rect, point};
 
 /// The width in pixels of a stub: a short arrow that shows only the departure or only the arrival of a message.
@@ -153,7 +153,7 @@ impl LayoutBuilder<'_> {
                 continue;
             }
             let mut symbols = Drawing::default();
-            if message.twin == Some(Face::Second) {
+            if message.twin == Some(Twin::Second) {
                 Marker::SecondFace.draw(&mut symbols, start.towards(end, TWIN_MARKER_FRACTION));
                 self.layout.markers.insert(Marker::SecondFace);
             }

@@ -137,8 +137,8 @@ impl Activity {
     }
 
     /// Returns whether the page shows a lesson's summary instead of a run.
-    pub fn sums_up(&self) -> bool {
-        matches!(self, Activity::Lesson(progress) if progress.sums_up())
+    pub fn shows_summary(&self) -> bool {
+        matches!(self, Activity::Lesson(progress) if progress.shows_summary())
     }
 
     /// Returns the link to submit for a solved challenge.
@@ -165,8 +165,8 @@ impl Activity {
     }
 
     /// Returns whether the run is paused until the learner answers a question.
-    pub fn asks(&self) -> bool {
-        matches!(self, Activity::Lesson(progress) if progress.asks())
+    pub fn awaits_answer(&self) -> bool {
+        matches!(self, Activity::Lesson(progress) if progress.awaits_answer())
     }
 
     /// Returns what the learner must select in the run to answer the pending question. Returns `None` for multiple
@@ -268,7 +268,7 @@ impl LessonProgress {
     }
 
     /// Returns whether this page shows the lesson's summary.
-    pub fn sums_up(&self) -> bool {
+    pub fn shows_summary(&self) -> bool {
         self.is_last() && !self.lesson.remember.is_empty()
     }
 
@@ -319,7 +319,7 @@ impl LessonProgress {
     }
 
     /// Returns whether the run is paused until the learner answers. A question about a moment lets the run play.
-    pub fn asks(&self) -> bool {
+    pub fn awaits_answer(&self) -> bool {
         self.question().is_some() && !self.answered() && self.wanted() != Some(Wanted::Moment)
     }
 

@@ -100,7 +100,8 @@ pub fn question(table: &Table) -> Option<(Role, String)> {
 
 /// Finds the column that matches the student IDs in the links, if the assignment is personal.
 pub(super) fn find_ids(table: &mut Table, assignment: &Assignment) {
-    if !table.ids_are_open() || assignment.challenge().is_some_and(|challenge| challenge.personal.is_none()) {
+    if !table.is_id_column_provisional() || assignment.challenge().is_some_and(|challenge| challenge.personal.is_none())
+    {
         return;
     }
     let with_links: Vec<usize> =

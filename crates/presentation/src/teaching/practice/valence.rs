@@ -54,7 +54,7 @@ fn try_random_run(random: &mut Random, case: Case) -> Option<Posed> {
     let mut session = run::session(random, "paxos", NODES as u8, fields);
     while session.step() {
         let world = session.world();
-        let has_decided = world.frontier() > 0;
+        let has_decided = world.max_delivered_index() > 0;
         if has_decided || world.events() >= MAX_EVENTS {
             break;
         }

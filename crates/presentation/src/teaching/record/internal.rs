@@ -45,7 +45,7 @@ pub fn enter(record: &mut Record, id: &str, page: usize) {
 
 /// Records that the learner has passed `pages`, by reading them, answering their questions or completing their tasks.
 pub fn pass(record: &mut Record, id: &str, pages: &[usize]) {
-    if record.has_lesson(id) {
+    if record.has_finished_lesson(id) {
         return;
     }
     let passed = passed_mut(record, id);
@@ -60,7 +60,7 @@ pub fn pass(record: &mut Record, id: &str, pages: &[usize]) {
 pub fn open_steps(record: &Record, lesson: &Lesson) -> Vec<usize> {
     let is_open = |step: &usize| {
         matches!(lesson.steps[*step].exercise, Exercise::Question(_) | Exercise::Tasks { .. })
-            && !record.has_lesson(&lesson.id)
+            && !record.has_finished_lesson(&lesson.id)
             && !has_passed(record, lesson, *step)
     };
     (0..lesson.steps.len()).filter(is_open).collect()
@@ -96,7 +96,7 @@ pub fn to_retry(record: &Record, lesson: &Lesson) -> Vec<usize> {
 /// Returns the lesson to take next. Within each group, new lessons come before those with steps to try again.
 pub fn next_lesson<'a>(record: &Record, groups: &'a [(String, Vec<Rc<Lesson>>)]) -> Option<&'a Rc<Lesson>> {
     groups.iter().find_map(|(_, lessons)| {
-        let mut unfinished = lessons.iter().filter(|lesson| !record.has_lesson(&lesson.id));
+        let mut unfinished = lessons.iter().filter(|lesson| !record.has_finished_lesson(&lesson.id));
         let first_new = unfinished.clone().find(|lesson| to_retry(record, lesson).is_empty());
         first_new.or_else(|| unfinished.next())
     })

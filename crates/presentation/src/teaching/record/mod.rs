@@ -92,7 +92,7 @@ pub struct Added {
 
 impl Record {
     /// Returns whether the lesson is finished.
-    pub fn has_lesson(&self, id: &str) -> bool {
+    pub fn has_finished_lesson(&self, id: &str) -> bool {
         self.lessons.iter().any(|finished| finished == id)
     }
 
@@ -105,7 +105,7 @@ impl Record {
     pub fn finish_lesson(&mut self, id: &str) {
         self.last_opened_pages.retain(|(lesson_id, _)| lesson_id != id);
         self.passed.retain(|(lesson_id, _)| lesson_id != id);
-        if !self.has_lesson(id) {
+        if !self.has_finished_lesson(id) {
             self.lessons.push(id.to_owned());
         }
     }
@@ -119,7 +119,7 @@ impl Record {
 
     /// Records that the learner has opened a page of a lesson, counting from 0. A finished lesson stays finished.
     pub fn visit(&mut self, id: &str, page: usize) {
-        if !self.has_lesson(id) {
+        if !self.has_finished_lesson(id) {
             self.last_opened_pages.retain(|(lesson_id, _)| lesson_id != id);
             self.last_opened_pages.push((id.to_owned(), page));
         }
@@ -241,7 +241,7 @@ impl Record {
 
     /// Keeps the later page of each lesson that was unfinished `before` the merge.
     fn merge_last_opened_pages(&mut self, other: &Record, before: &Record) {
-        for (id, page) in other.last_opened_pages.iter().rev().filter(|(id, _)| !before.has_lesson(id)) {
+        for (id, page) in other.last_opened_pages.iter().rev().filter(|(id, _)| !before.has_finished_lesson(id)) {
             match self.last_opened_pages.iter_mut().find(|(lesson_id, _)| lesson_id == id) {
                 Some((_, own_page)) => *own_page = (*own_page).max(*page),
                 None => self.last_opened_pages.insert(0, (id.clone(), *page)),

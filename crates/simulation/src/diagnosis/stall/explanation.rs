@@ -229,7 +229,12 @@ fn unstable(world: &World) -> Explanation {
     let exceeded_timeout = timeouts::longest(world).filter(|timeout| timeout.high_ms * 1000 < lateness.min_us);
     let timeout = match exceeded_timeout {
         Some(timeout) if uses_timeouts(protocol) => format_range_ms(timeout.low_ms, timeout.high_ms),
-        _ => return with_reason(format!("Messages take {delays}, although Δ is {} ms.", network.late_after() / 1000)),
+        _ => {
+            return with_reason(format!(
+                "Messages take {delays}, although Δ is {} ms.",
+                network.max_timely_delay_us() / 1000
+            ));
+        }
     };
 
     // Raft's election timeout never grows, so none of its elections can succeed.

@@ -56,7 +56,7 @@ impl Stall {
 /// `diagnosis` is the result of [`diagnose`](super::diagnose) for `world`.
 #[doc(hidden)]
 pub fn reported(world: &World, diagnosis: Option<Diagnosis>) -> Option<Diagnosis> {
-    let patience = REPORTED_STEPS * world.network().late_after();
+    let patience = REPORTED_STEPS * world.network().max_timely_delay_us();
     let has_waited = world.clients().waiting_since().is_some_and(|since| world.now() - since > patience);
     // Root causes rely on the rules of the built-in protocols, which a user's program need not follow.
     let is_user_program = world.scenario().protocol.source().is_some();
@@ -74,7 +74,7 @@ pub fn reported(world: &World, diagnosis: Option<Diagnosis>) -> Option<Diagnosis
 fn root_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause> {
     let protocol = world.scenario().protocol;
     let is_starting = world.events() < u32::from(world.scenario().nodes);
-    let has_decided = protocol.problem == Problem::Consensus && world.frontier() > 0;
+    let has_decided = protocol.problem == Problem::Consensus && world.max_delivered_index() > 0;
     if is_starting || has_decided {
         return None;
     }
@@ -95,7 +95,7 @@ fn root_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause>
 
     // These causes are certain enough to be reported before a client has waited long.
     let uses_network = world.scenario().nodes > 1;
-    let adversary_is_active = world.is_held_up();
+    let adversary_is_active = world.has_active_adversary();
     if uses_network && adversary_is_active {
         return Some(RootCause::Adversary);
     }
@@ -151,7 +151,7 @@ fn short_timeouts(world: &World) -> Option<RootCause> {
 /// Returns the time for which a client has waited since the last fault and the last new delivery, µs.
 fn client_wait_us(world: &World) -> u64 {
     let Some(requested_at) = world.clients().waiting_since() else { return 0 };
-    world.now().saturating_sub(requested_at.max(world.advanced_at()).max(world.stable_since()))
+    world.now().saturating_sub(requested_at.max(world.last_new_delivery_at()).max(world.stable_since()))
 }
 
 /// Returns the longest timeout of the protocol, µs, or 0 if it has none.
@@ -161,13 +161,13 @@ fn longest_timeout_us(world: &World) -> u64 {
 
 /// Returns the longest time for a message and a write, µs.
 fn longest_step_us(world: &World) -> u64 {
-    world.network().late_after() + world.scenario().disk.max_us
+    world.network().max_timely_delay_us() + world.scenario().disk.max_us
 }
 
 /// Finds a fault or a setting that explains a long wait.
 fn persistent_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause> {
-    if !world.lying().is_empty() && !world.can_progress() {
-        return Some(RootCause::Byzantine(world.lying()));
+    if !world.byzantine_nodes().is_empty() && !world.can_progress() {
+        return Some(RootCause::Byzantine(world.byzantine_nodes()));
     }
     if let Some(diagnosis) = lasting_diagnosis(world, diagnosis) {
         return Some(RootCause::Diagnosed(diagnosis));

@@ -40,7 +40,7 @@ impl RemainingFault {
             return Some(RemainingFault::TooFewVoters);
         }
         // This is a prediction, so a Byzantine node counts even if it has not misbehaved yet.
-        let honest_voters = voters.difference(world.liars().nodes);
+        let honest_voters = voters.difference(world.byzantine_config().nodes);
         if TooManyLiars::of(world.scenario()).is_some() || honest_voters.len() < world.quorum() {
             return Some(RemainingFault::TooFewHonest);
         }
@@ -97,7 +97,7 @@ fn remaining_delay(world: &World, remedy: &[Verb], running: NodeSet) -> Option<R
     if world.network().manual() || world.scenario().nodes == 1 {
         return None;
     }
-    if world.is_held_up() && !remedy.contains(&Verb::StopAdversary) {
+    if world.has_active_adversary() && !remedy.contains(&Verb::StopAdversary) {
         return Some(RemainingFault::Adversary);
     }
     if world.is_unstable() && !remedy.contains(&Verb::Stabilize) {

@@ -34,10 +34,10 @@ impl TooManyLiars {
 
     fn check(scenario: &Scenario, count: usize, at_us: u64) -> Option<TooManyLiars> {
         let nodes = usize::from(scenario.nodes);
-        if count <= scenario.protocol.tolerated_liars(nodes) {
+        if count <= scenario.protocol.tolerated_byzantine_nodes(nodes) {
             return None;
         }
-        let (sentence, breach, in_report) = if scenario.protocol.tolerates_liars() {
+        let (sentence, breach, in_report) = if scenario.protocol.tolerates_byzantine_faults() {
             (
                 "Fewer than a third of the nodes are Byzantine.",
                 "at least a third of the nodes are Byzantine",
@@ -105,12 +105,12 @@ impl ByzantineNodes {
 
 impl World {
     /// Returns the scenario's configuration of Byzantine nodes, even before it takes effect.
-    pub fn liars(&self) -> &ByzantineConfig {
+    pub fn byzantine_config(&self) -> &ByzantineConfig {
         &self.byzantine.config
     }
 
     /// Returns the nodes that are currently Byzantine.
-    pub fn lying(&self) -> NodeSet {
+    pub fn byzantine_nodes(&self) -> NodeSet {
         self.byzantine.nodes
     }
 

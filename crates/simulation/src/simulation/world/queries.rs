@@ -92,7 +92,7 @@ impl World {
         let delivered = || application.delivered.iter().map(|delivery| delivery.command);
         // A Byzantine node can make `node` skip a command. `knows` compares serial numbers, and would miss that gap.
         let exact_set: Option<BTreeSet<Command>> =
-            if self.lying().is_empty() { None } else { Some(delivered().collect()) };
+            if self.byzantine_nodes().is_empty() { None } else { Some(delivered().collect()) };
         let has_delivered = |command: Command| match &exact_set {
             Some(commands) => commands.contains(&command),
             None => application.knows(command),
@@ -322,7 +322,7 @@ impl World {
     /// Returns when a new command was last delivered, in µs. For a replicated log, only a command's first delivery
     /// counts.
     #[doc(hidden)]
-    pub fn advanced_at(&self) -> u64 {
+    pub fn last_new_delivery_at(&self) -> u64 {
         self.progress.advanced_at
     }
 
@@ -342,7 +342,7 @@ impl World {
     }
 
     /// Returns the highest log index that any node has delivered.
-    pub fn frontier(&self) -> u64 {
+    pub fn max_delivered_index(&self) -> u64 {
         self.progress.frontier
     }
 

@@ -137,16 +137,17 @@ impl World {
         (gst != UNKNOWN_TIME).then_some(gst)
     }
 
-    /// Returns whether a message in flight is due later than [`late_after`](crate::simulation::Network::late_after)
-    /// allows. It may not have been in flight for that long yet. Under a manual scheduler no message is late.
+    /// Returns whether a message in flight is due later than
+    /// [`max_timely_delay_us`](crate::simulation::Network::max_timely_delay_us) allows. It may not have been in flight
+    /// for that long yet. Under a manual scheduler no message is late.
     pub fn is_late(&self, flight: &InFlight) -> bool {
         let arrives_at = if flight.held { self.now } else { flight.arrives_at };
-        !self.network.manual() && arrives_at.saturating_sub(flight.sent_at) > self.network.late_after()
+        !self.network.manual() && arrives_at.saturating_sub(flight.sent_at) > self.network.max_timely_delay_us()
     }
 
     /// Returns whether message `id` took, or has so far taken, longer than
-    /// [`late_after`](crate::simulation::Network::late_after). Time spent waiting for a paused node counts. Returns
-    /// false if the run records no trace.
+    /// [`max_timely_delay_us`](crate::simulation::Network::max_timely_delay_us). Time spent waiting for a paused node
+    /// counts. Returns false if the run records no trace.
     pub fn was_late(&self, id: u32) -> bool {
         let Some(message) = self.trace.messages.get(id as usize) else { return false };
         let time = |event: u32| self.trace.events[event as usize].at;
@@ -155,7 +156,9 @@ impl World {
             MessageStatus::Arrived => time(message.ended),
             MessageStatus::Lost | MessageStatus::LostAtOnce => return false,
         };
-        !self.network.manual() && message.from != message.to && until - time(message.sent) > self.network.late_after()
+        !self.network.manual()
+            && message.from != message.to
+            && until - time(message.sent) > self.network.max_timely_delay_us()
     }
 
     /// Returns the clock reading of `node` at the time `at`, both in µs, and its drift in parts per million. Returns

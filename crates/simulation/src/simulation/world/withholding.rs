@@ -81,7 +81,7 @@ impl Withholding {
 
 impl World {
     /// Returns whether an adversary is active, either from a `start-adversary` step or as the scheduler.
-    pub fn is_held_up(&self) -> bool {
+    pub fn has_active_adversary(&self) -> bool {
         self.withholding.active || self.network.adversarial()
     }
 

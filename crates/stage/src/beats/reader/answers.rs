@@ -12,7 +12,7 @@ use crate::beats::beat::{BeatMessage, Fate};
 use crate::beats::claim::{Answer, BeatClaim, Support};
 use crate::beats::item::{Item, Note, ThreadKind};
 use crate::beats::reasons;
-use crate::protocols::narration::{Part, Use};
+use crate::protocols::narration::{MessageRole, RuleUsage};
 use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::{Command, Problem, Purpose};
 
@@ -31,7 +31,7 @@ impl Reader {
         // Only the reply to the requester is narrated. Its copies for other learners add nothing.
         let Some(reply) = sent.into_iter().find(|message| message.to == asker) else { return };
         let granted = reply.contents.purpose != Purpose::Refuse;
-        if granted && !self.world().lying().contains(asker) {
+        if granted && !self.world().byzantine_nodes().contains(asker) {
             notes.extend(self.acted_in(handler_call, round.thread, round.epoch));
         }
 
@@ -41,7 +41,7 @@ impl Reader {
         let acknowledges_older_index = (1..last_index).contains(&reply.contents.stored);
         let acknowledges_heartbeat = commands.is_empty() && self.replicates_log();
         let lacks_entries = acknowledges_older_index || acknowledges_heartbeat;
-        let is_partial = granted && round.part == Part::Command && lacks_entries;
+        let is_partial = granted && round.part == MessageRole::Command && lacks_entries;
         if is_partial || !self.handles_request(handler_call, round) {
             return;
         }
@@ -66,7 +66,8 @@ impl Reader {
             notes.push(Note::Support(Support { node: asker, from: round.received, need: tally.need }));
         }
         // Find the pseudocode rule that says what else a grant reports, or why the request is rejected.
-        let reason = reasons::first(self.world(), handler_call, if granted { Use::Addition } else { Use::Refusal });
+        let reason =
+            reasons::first(self.world(), handler_call, if granted { RuleUsage::Addition } else { RuleUsage::Refusal });
         let claim = BeatClaim::Answered {
             kind: round.kind,
             asker,
@@ -122,12 +123,12 @@ impl Reader {
     /// Returns whether what the round proposes is already committed, delivered or decided.
     fn is_round_decided(&self, round: &Round, commands: &[(u64, Command)]) -> bool {
         if self.replicates_log() {
-            round.part == Part::Command && self.is_last_committed(commands)
+            round.part == MessageRole::Command && self.is_last_committed(commands)
         } else if self.is_built_in_broadcast() {
             round.commands.iter().all(|(_, command)| self.world().application(round.from).knows(*command))
         } else {
             // In single-value consensus, the first delivery at any node is the decision.
-            self.world().frontier() > 0
+            self.world().max_delivered_index() > 0
         }
     }
 

@@ -1,11 +1,11 @@
 //! Tracks Byzantine nodes for the narration: when they start to equivocate, and which conflicting commands they send.
 //!
-//! A Byzantine node (a "liar" in the engine's API) runs as two copies, its *twins*, which [`Face`] identifies.
+//! A Byzantine node runs as two copies, its *twins*.
 
 use super::Reader;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::BeatClaim;
-use crate::beats::faces::Face;
+use crate::beats::faces::Twin;
 use crate::beats::item::{Item, Note, Thread};
 use crate::state::run;
 use consensus_engine::protocol::{Command, LogEntry, NodeId};
@@ -17,7 +17,7 @@ pub struct Equivocations {
     /// Whether the start of the equivocation already has an item, or happened before the reader started.
     pub has_begun: bool,
     /// The commands sent and their threads (causal chains), keyed by node, twin, epoch and log index.
-    pub sent: IndexMap<(NodeId, Face, u64, u64), (Command, Thread)>,
+    pub sent: IndexMap<(NodeId, Twin, u64, u64), (Command, Thread)>,
 }
 
 impl Reader {
@@ -28,7 +28,7 @@ impl Reader {
         let Some(&BeatMessage { from: sender, .. }) = messages.find(|message| message.face.is_some()) else { return };
         if !self.equivocations.has_begun {
             self.equivocations.has_begun = true;
-            let liars = self.world().liars();
+            let liars = self.world().byzantine_config();
             let claim = BeatClaim::Lies { nodes: liars.nodes, audiences: liars.audiences };
             self.items.insert(first_new_item, Item::new(event, sender, claim));
         }
@@ -47,7 +47,7 @@ impl Reader {
     /// Returns the entry at `position` in the log of the node or twin that sent `message`.
     pub(super) fn entry_of_sender(&self, message: &BeatMessage, position: u64) -> Option<LogEntry> {
         match message.face {
-            Some(Face::Second) => self.world().cluster().second_log_entry(message.from, position),
+            Some(Twin::Second) => self.world().cluster().second_log_entry(message.from, position),
             _ => self.world().cluster().log_entry(message.from, position),
         }
     }
@@ -61,6 +61,7 @@ impl Reader {
             world.application(node).position >= position
                 && world.cluster().log_entry(node, position).is_some_and(|entry| entry.command == command)
         };
-        position <= world.frontier() && (world.lying().is_empty() || run::nodes(world).any(has_applied))
+        position <= world.max_delivered_index()
+            && (world.byzantine_nodes().is_empty() || run::nodes(world).any(has_applied))
     }
 }

@@ -11,7 +11,7 @@ use crate::beats::claim::BeatClaim;
 use crate::beats::entry::{Entry, fates, has_committed_log};
 use crate::beats::item::{Item, Note, Thread};
 use crate::beats::reasons;
-use crate::protocols::narration::Use;
+use crate::protocols::narration::RuleUsage;
 use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::{NodeRole, NodeSet};
 
@@ -21,13 +21,13 @@ impl Reader {
         let node = handler_call.event.node;
         let catches_up = self.track_catch_up(handler_call);
         let Some(summary) = self.world().cluster().summary(node) else { return };
-        let was_leader = handler_call.has_led();
+        let was_leader = handler_call.was_leader();
         if self.replicates_log() && was_leader && !summary.leads {
             self.add_step_down(handler_call, summary.epoch);
         }
 
         // Removing entries and recovering often make a node catch up as well. Report only the most specific change.
-        let is_honest_replica = self.replicates_log() && !self.world().lying().contains(node);
+        let is_honest_replica = self.replicates_log() && !self.world().byzantine_nodes().contains(node);
         let removed = self.removed_entries(handler_call, summary.first);
         let was_recovering = handler_call.before.as_deref().is_some_and(|before| before.role == NodeRole::Recovering);
         if is_honest_replica && !removed.is_empty() {
@@ -46,11 +46,11 @@ impl Reader {
     fn add_step_down(&mut self, handler_call: &TraceEvent, new_epoch: u64) {
         let node = handler_call.event.node;
         // Look for an executed pseudocode rule that explains the step-down, such as "no quorum has answered".
-        let reason = reasons::first(self.world(), handler_call, Use::StepDown);
+        let reason = reasons::first(self.world(), handler_call, RuleUsage::StepDown);
         let mut item = self.change_item(handler_call, BeatClaim::StepsDown { node, reason });
 
         let epoch_has_risen = handler_call.before.as_deref().is_some_and(|before| before.summary.epoch < new_epoch);
-        if self.world().lying().contains(node) {
+        if self.world().byzantine_nodes().contains(node) {
             // A Byzantine node runs as two twins, and the trace records the state of the first.
             item.notes.push(Note::FirstTwin);
         } else if epoch_has_risen && handler_call.received().is_some() {
@@ -150,7 +150,7 @@ impl Reader {
         if handler_call.received().is_none() || !self.results.lagging.contains(node) {
             return false;
         }
-        let last_committed_index = self.world().frontier();
+        let last_committed_index = self.world().max_delivered_index();
         let old_last_index = handler_call.before.as_deref().map_or(0, |before| before.summary.last);
         let was_behind = old_last_index < last_committed_index || self.results.lagging_with_gaps.contains(node);
         if !was_behind || summary.last < last_committed_index {

@@ -38,14 +38,15 @@ impl Reader {
 
         let mut notes = self.completed_threads(node, &commands);
         // The text may claim that a quorum stores the entry only where a commit guarantees that.
-        let quorum_has_stored = self.is_correct_protocol() && !is_leaderless && self.world().lying().is_empty();
+        let quorum_has_stored =
+            self.is_correct_protocol() && !is_leaderless && self.world().byzantine_nodes().is_empty();
         // With Byzantine nodes, a quorum is meaningful only in a protocol that tolerates them, such as PBFT.
         if quorum_has_stored || (self.is_correct_protocol() && self.votes_all_to_all()) {
             notes.extend(self.commit_notes(handler_call, new_commits).into_iter().flatten());
         }
         // A follower commits on its leader's word. If that leader is Byzantine, show the message.
         let is_from_byzantine_leader =
-            |message: &BeatMessage| message.face.is_some() && !handler_call.has_led() && !self.votes_all_to_all();
+            |message: &BeatMessage| message.face.is_some() && !handler_call.was_leader() && !self.votes_all_to_all();
         let messages = Vec::from_iter(BeatMessage::about(handler_call).filter(is_from_byzantine_leader));
         let item = Item::new(traced.number, node, BeatClaim::Committed { node, commands, stored: quorum_has_stored });
         self.items.push(Item { thread, position: Some(last.position), messages, notes, ..item });

@@ -13,7 +13,7 @@ use crate::beats::beat::BeatMessage;
 use crate::beats::claim::{BeatClaim, Reason};
 use crate::beats::item::{Item, Note};
 use crate::beats::reasons;
-use crate::protocols::narration::Use;
+use crate::protocols::narration::RuleUsage;
 use crate::state::deliveries::is_first;
 use crate::state::run;
 use consensus_engine::internal::trace::TraceEvent;
@@ -26,7 +26,7 @@ impl Reader {
     pub(super) fn read_deliveries(&mut self, traced: &Rc<TraceEvent>) {
         // Ignore a restarting node that only replays what is on its disk.
         let replays_disk = traced.event.kind == EventKind::Start
-            && self.world().frontier() > 0
+            && self.world().max_delivered_index() > 0
             && traced.milestones.iter().all(|kind| !matches!(kind, MilestoneKind::Delivered { .. }));
         let deliveries = &traced.delivered;
         if deliveries.is_empty() || replays_disk {
@@ -37,7 +37,8 @@ impl Reader {
             return self.read_commit(traced, &first.collect::<Vec<_>>());
         }
         let handler_call = &*self.acting_call(traced);
-        let causes: Vec<Reason> = reasons::applied(self.world(), handler_call, |used| used == Use::Delivery).collect();
+        let causes: Vec<Reason> =
+            reasons::applied(self.world(), handler_call, |used| used == RuleUsage::Delivery).collect();
         if self.protocol().problem == Problem::Consensus {
             self.read_decisions(traced, handler_call, causes.first());
         } else {

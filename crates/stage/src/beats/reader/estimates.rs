@@ -6,7 +6,7 @@ use super::{GroupKey, Reader};
 use crate::beats::claim::BeatClaim;
 use crate::beats::item::Item;
 use crate::beats::reasons;
-use crate::protocols::narration::Use;
+use crate::protocols::narration::RuleUsage;
 use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::{Effect, NodeSet};
 use consensus_engine::simulation::EventKind;
@@ -29,7 +29,7 @@ impl Reader {
             }
             _ => {}
         }
-        let reason = reasons::applied(self.world(), handler_call, |used| matches!(used, Use::Estimate(_))).next();
+        let reason = reasons::applied(self.world(), handler_call, |used| matches!(used, RuleUsage::Estimate(_))).next();
         if let Some(reason) = reason {
             let thread = self.causing_round(handler_call).map(|round| self.rounds[round].thread);
             let group = Some(self.groups.of(GroupKey::applied(&reason, thread)));

@@ -11,7 +11,7 @@ use super::rounds::Round;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::BeatClaim;
 use crate::beats::item::{Item, Note};
-use crate::protocols::narration::Part;
+use crate::protocols::narration::MessageRole;
 use crate::state::run;
 use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::{Effect, NodeId, NodeSet, Problem};
@@ -60,7 +60,7 @@ impl Reader {
     fn can_reach_quorum(&self, round: &Round) -> bool {
         let quorum = match round.tally {
             Some(tally) => tally.need,
-            None if self.replicates_log() && round.part != Part::Round => self.world().quorum(),
+            None if self.replicates_log() && round.part != MessageRole::Round => self.world().quorum(),
             None => return false,
         };
         let missed: NodeSet = round.lost.iter().map(|lost| lost.to).filter(|node| *node != round.from).collect();
@@ -114,8 +114,9 @@ impl Reader {
                 .any(|effect| matches!(effect, Effect::Send { kind: queued, .. } if *queued == kind))
         };
         let Some(last) = traced.sent.last().filter(|last| last.record.from == node) else { return };
-        let is_broadcast = |part: Part| {
-            part == Part::Round || (part == Part::Command && self.protocol().problem == Problem::Broadcast)
+        let is_broadcast = |part: MessageRole| {
+            part == MessageRole::Round
+                || (part == MessageRole::Command && self.protocol().problem == Problem::Broadcast)
         };
         if let Some(&round_index) = self.index.by_message.get(&last.id)
             && is_broadcast(self.rounds[round_index].part)

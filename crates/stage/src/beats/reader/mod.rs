@@ -34,7 +34,7 @@ use super::claim::Reason;
 use super::epochs::EpochHistory;
 use super::item::{Item, Note, Thread, VoteRecord};
 use super::phrases;
-use crate::protocols::narration::{Narration, Part};
+use crate::protocols::narration::{MessageRole, Narration};
 use crate::state::run;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::internal::trace::{TraceEvent, Tracer};
@@ -105,7 +105,8 @@ pub struct Reader {
 impl Reader {
     /// Prepares to read the events that follow in `world`.
     pub fn new(world: World) -> Reader {
-        let equivocations = byzantine::Equivocations { has_begun: !world.lying().is_empty(), ..Default::default() };
+        let equivocations =
+            byzantine::Equivocations { has_begun: !world.byzantine_nodes().is_empty(), ..Default::default() };
         let results = results::Results { lagging: results::lagging(&world), ..Default::default() };
         Reader {
             tracer: Tracer::new(world),
@@ -204,10 +205,10 @@ impl Reader {
         phrases::are_defined(self.protocol())
     }
 
-    /// Returns whether the nodes vote all-to-all on each command ([`Part::Echo`]), as in PBFT. A command that a new
-    /// leader proposes again then gets a new round.
+    /// Returns whether the nodes vote all-to-all on each command ([`MessageRole::Echo`]), as in PBFT. A command that a
+    /// new leader proposes again then gets a new round.
     fn votes_all_to_all(&self) -> bool {
-        self.narration().has(Part::Echo)
+        self.narration().has(MessageRole::Echo)
     }
 
     /// Returns whether the protocol replicates a log.

@@ -80,7 +80,10 @@ impl Reader {
         {
             for index in preceding_indices(last_index) {
                 if let Some(entry) = self.entry_of_sender(first, index) {
-                    notes.push(Note::PrecededBy { command: entry.command, is_uncommitted: index > world.frontier() });
+                    notes.push(Note::PrecededBy {
+                        command: entry.command,
+                        is_uncommitted: index > world.max_delivered_index(),
+                    });
                 }
             }
         }
@@ -113,7 +116,8 @@ impl Reader {
         let has_binding_epoch = self.is_built_in()
             && self.protocol().epoch_word.is_some()
             && !matches!(thread.kind, ThreadKind::Round | ThreadKind::Other);
-        let is_in_epoch = handler_call.after.as_ref()?.summary.epoch == epoch && !self.world().lying().contains(node);
+        let is_in_epoch =
+            handler_call.after.as_ref()?.summary.epoch == epoch && !self.world().byzantine_nodes().contains(node);
         (has_binding_epoch && is_in_epoch).then_some(Note::ActedIn { node, epoch })
     }
 

@@ -2,7 +2,7 @@
 //! trigger them.
 //!
 //! Each request is assigned to a *round* (one request sent to several nodes) within a *thread* (a chain of causally
-//! related rounds, such as an election). [`Part`] is the role of a kind of message in its protocol.
+//! related rounds, such as an election).
 //!
 //! The parts that need special handling are:
 //!
@@ -17,10 +17,10 @@ use super::retransmissions::RETRANSMISSION_LOOKBACK;
 use super::rounds::RoundKey;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::{BeatClaim, Silence, Vote};
-use crate::beats::faces::Face;
+use crate::beats::faces::Twin;
 use crate::beats::item::{Item, Note, Thread, ThreadKind};
 use crate::beats::reasons;
-use crate::protocols::narration::{Part, Use};
+use crate::protocols::narration::{MessageRole, RuleUsage};
 use crate::state::run;
 use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::{NodeId, NodeRole, NodeSet, Problem, Wait};
@@ -30,7 +30,7 @@ struct Request<'a> {
     /// The event in which the messages left. It is later than `handler_call` if they waited for a disk write.
     event: u32,
     handler_call: &'a TraceEvent,
-    part: Part,
+    part: MessageRole,
     /// The first message, which represents all of them.
     first: BeatMessage,
     /// The vote that the messages carry, in an election in which votes can change.
@@ -51,7 +51,7 @@ impl Reader {
         &mut self,
         event: u32,
         handler_call: &TraceEvent,
-        part: Part,
+        part: MessageRole,
         sent: Vec<BeatMessage>,
         announces_leader: bool,
         vote: Option<Vote>,
@@ -60,27 +60,27 @@ impl Reader {
         let probes_logs = announces_leader && self.is_manually_scheduled();
         let (mut sent, repeated): (Vec<_>, Vec<_>) =
             sent.into_iter().partition(|message| probes_logs || self.is_new_request(handler_call, part, message));
-        if part == Part::Command {
+        if part == MessageRole::Command {
             for message in &repeated {
                 self.read_retransmission(event, message);
             }
         }
         let Some(request) = self.assign_round(event, handler_call, part, &sent, vote) else { return };
         let mut other_twin = None;
-        if part == Part::Command {
+        if part == MessageRole::Command {
             self.open_poll(&request.first, request.thread);
             other_twin = self.compare_twins(&request.first, request.thread);
         }
         self.select_messages(&request, &mut sent);
 
         // All-to-all votes on a committed command change nothing.
-        let is_redundant = part == Part::Echo
+        let is_redundant = part == MessageRole::Echo
             && request.first.contents.commands.iter().all(|command| self.is_already_committed(command));
         let is_late = self.rounds[request.round_index].settled || is_redundant;
         // Messages after the first decision only spread that decision, so they are not narrated.
         let is_decided = run::has_decided(self.world());
         // A slow node's message in an all-to-all phase is kept, since it can be shown with those of the others.
-        let is_obsolete = is_late && part != Part::Round;
+        let is_obsolete = is_late && part != MessageRole::Round;
         if is_obsolete || announces_leader || sent.is_empty() || is_decided {
             return;
         }
@@ -92,7 +92,7 @@ impl Reader {
         &mut self,
         event: u32,
         handler_call: &'a TraceEvent,
-        part: Part,
+        part: MessageRole,
         sent: &[BeatMessage],
         vote: Option<Vote>,
     ) -> Option<Request<'a>> {
@@ -122,7 +122,7 @@ impl Reader {
             _ => is_new_round && thread.number == event && thread.node == first.from && parent.is_none(),
         };
         let parent_group = parent.filter(|parent| *parent != round_index).map(|parent| self.rounds[parent].reply_group);
-        let joins = part == Part::Call && !is_new_round && self.narration().voting.is_none();
+        let joins = part == MessageRole::Call && !is_new_round && self.narration().voting.is_none();
         Some(Request {
             event,
             handler_call,
@@ -137,18 +137,18 @@ impl Reader {
         })
     }
 
-    fn round_key(&self, thread: Thread, part: Part, message: &BeatMessage, depth: u32) -> RoundKey {
+    fn round_key(&self, thread: Thread, part: MessageRole, message: &BeatMessage, depth: u32) -> RoundKey {
         // A round belongs to the node that sends or collects its messages. An all-to-all round has no owner.
         let owner = match part {
-            Part::Call | Part::Round | Part::Echo => None,
-            Part::Report => Some(message.to),
+            MessageRole::Call | MessageRole::Round | MessageRole::Echo => None,
+            MessageRole::Report => Some(message.to),
             _ => Some(message.from),
         };
         let has_round_per_command = self.has_round_per_command(message.from);
         let last_command = message.commands().next_back();
         let command = match part {
-            Part::Command if has_round_per_command => last_command.map(|command| (command, message.face)),
-            Part::Echo if has_round_per_command => last_command.map(|command| (command, None)),
+            MessageRole::Command if has_round_per_command => last_command.map(|command| (command, message.face)),
+            MessageRole::Echo if has_round_per_command => last_command.map(|command| (command, None)),
             _ => None,
         };
         RoundKey {
@@ -167,14 +167,14 @@ impl Reader {
     /// imply the earlier ones, which requires an honest leader.
     fn has_round_per_command(&self, sender: NodeId) -> bool {
         self.votes_all_to_all()
-            || self.world().lying().contains(sender)
+            || self.world().byzantine_nodes().contains(sender)
             || self.protocol().problem == Problem::Broadcast
     }
 
     /// Reduces `sent` to the messages that the narration shows, and records those in their round.
     fn select_messages(&mut self, request: &Request<'_>, sent: &mut Vec<BeatMessage>) {
         let node = request.first.from;
-        let is_vote = request.part == Part::Call && self.narration().voting.is_some();
+        let is_vote = request.part == MessageRole::Call && self.narration().voting.is_some();
         let round = &mut self.rounds[request.round_index];
         sent.retain(|message| message.from != message.to);
         if let Some(receiver) = only_shown_receiver(request, round.from) {
@@ -185,8 +185,8 @@ impl Reader {
         let is_new = |to: NodeId| match request.part {
             _ if is_vote => request.vote.is_some(),
             // Some messages of a round may leave before a disk write, and the rest after it.
-            Part::Round => !round.links.contains(&(node, to)),
-            Part::Call | Part::Report | Part::Echo => !round.senders.contains(node),
+            MessageRole::Round => !round.links.contains(&(node, to)),
+            MessageRole::Call | MessageRole::Report | MessageRole::Echo => !round.senders.contains(node),
             _ => !round.receivers.contains(to),
         };
         sent.retain(|message| is_new(message.to));
@@ -216,12 +216,12 @@ impl Reader {
         let times_out = starts_thread && thread.kind == ThreadKind::Attempt && handler_call.times_out();
         if times_out {
             let silence =
-                if first.face == Some(Face::Second) { Silence::SecondFace } else { self.timeout_cause(handler_call) };
+                if first.face == Some(Twin::Second) { Silence::SecondFace } else { self.timeout_cause(handler_call) };
             let claim = BeatClaim::TimedOut { node, event: handler_call.number, silence };
             self.items.push(Item { thread: Some(thread), starts_thread, ..Item::new(event, node, claim) });
         }
         let to: NodeSet = messages.iter().map(|message| message.to).collect();
-        let reason = reasons::first(self.world(), handler_call, Use::Remark);
+        let reason = reasons::first(self.world(), handler_call, RuleUsage::Remark);
         let claim = match request.vote {
             Some(vote) => BeatClaim::Voted { votes: vec![vote] },
             None => BeatClaim::Sent {
@@ -253,11 +253,12 @@ impl Reader {
         let Request { handler_call, part, ref first, thread, joins, .. } = *request;
         let node = first.from;
         let mut notes = match part {
-            Part::Echo => Vec::from_iter(self.echoes(first)),
+            MessageRole::Echo => Vec::from_iter(self.echoes(first)),
             _ => self.request_notes(handler_call, thread.kind, joins, first),
         };
         notes.extend(other_twin);
-        let is_next_phase = matches!(part, Part::Election | Part::Request) && request.parent_group.is_some();
+        let is_next_phase =
+            matches!(part, MessageRole::Election | MessageRole::Request) && request.parent_group.is_some();
         if is_next_phase && (!self.replicates_log() || self.is_unelected(node)) {
             notes.extend(self.completed_quorum(handler_call));
         }
@@ -268,7 +269,7 @@ impl Reader {
         }
         if request.vote.is_some() {
             notes.extend(self.votes.get(&node).cloned().map(Note::CurrentVote));
-        } else if part == Part::Report {
+        } else if part == MessageRole::Report {
             let supporters = self.votes.values().filter(|record| record.vote.candidate == first.to);
             notes.extend(supporters.cloned().map(Note::CurrentVote));
         }
@@ -278,12 +279,16 @@ impl Reader {
     /// Returns a number that distinguishes successive rounds of one kind in a thread. For example, a leader's first
     /// attempt to repair a follower's log has depth 1, and its next attempt has depth 2. Each call counts as an
     /// attempt.
-    fn assign_depth(&mut self, thread: Thread, part: Part, sent: &[BeatMessage], parent: Option<usize>) -> u32 {
-        if part == Part::Round {
+    fn assign_depth(&mut self, thread: Thread, part: MessageRole, sent: &[BeatMessage], parent: Option<usize>) -> u32 {
+        if part == MessageRole::Round {
             return sent[0].round() as u32;
         }
         if thread.kind != ThreadKind::Repair {
-            return if part == Part::Command { parent.map_or(0, |parent| self.rounds[parent].depth + 1) } else { 0 };
+            return if part == MessageRole::Command {
+                parent.map_or(0, |parent| self.rounds[parent].depth + 1)
+            } else {
+                0
+            };
         }
 
         let mut depth = 0;

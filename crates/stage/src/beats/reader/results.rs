@@ -1,7 +1,7 @@
 //! Creates the narration items for faults, won elections and violated properties.
 //!
 //! A *round* is one request sent to several nodes, and a *thread* is a chain of causally related rounds. Items in the
-//! same *group* merge into one narrated step. `World::frontier` is the highest log index that any node has applied.
+//! same *group* merge into one narrated step.
 
 use super::{GroupKey, Reader};
 use crate::beats::beat::BeatMessage;
@@ -10,7 +10,7 @@ use crate::beats::entry::Entry;
 use crate::beats::item::{Item, Note, ThreadKind};
 use crate::beats::reasons;
 use crate::perspective::Perspective;
-use crate::protocols::narration::Use;
+use crate::protocols::narration::RuleUsage;
 use crate::state::cluster::Cluster;
 use crate::state::origin::is_broken_variant;
 use crate::state::run;
@@ -65,14 +65,16 @@ pub struct Violation {
 
 /// Returns the nodes that are behind the others.
 pub fn lagging(world: &World) -> NodeSet {
-    run::nodes(world).filter(|node| world.application(*node).position + MAX_NORMAL_LAG < world.frontier()).collect()
+    run::nodes(world)
+        .filter(|node| world.application(*node).position + MAX_NORMAL_LAG < world.max_delivered_index())
+        .collect()
 }
 
 impl Reader {
     /// Adds an item if the event injects or repairs a fault.
     pub(super) fn read_fault(&mut self, traced: &TraceEvent) {
         let TraceEvent { number, event, .. } = traced;
-        let mut fault = Fault { number: *number, event: *event, led: traced.has_led(), sides: Vec::new() };
+        let mut fault = Fault { number: *number, event: *event, led: traced.was_leader(), sides: Vec::new() };
         let mut messages = Vec::new();
         let group_key = match event.kind {
             EventKind::Drop | EventKind::Duplicate | EventKind::Delay => {
@@ -135,7 +137,7 @@ impl Reader {
             elected: handler_call.event.kind == EventKind::Arrive && self.is_correct_protocol(),
             // An election takes effect after its disk write, by which time the node may have been deposed.
             ended: traced.event.kind == EventKind::Write && (has_stepped_down || world.leadership(node).is_none()),
-            reason: reasons::first(world, handler_call, Use::Remark),
+            reason: reasons::first(world, handler_call, RuleUsage::Remark),
         };
         let notes = Vec::from_iter(self.election_quorum(handler_call));
         self.results.removed.clear();
@@ -164,11 +166,13 @@ impl Reader {
         }
         // In PBFT, the rule that starts a view has the quorum as its second operand.
         let world = self.world();
-        reasons::applied(world, handler_call, |used| used == Use::Remark).find_map(|reason| match reason.values[..] {
-            [_, Operand::Nodes(from)] => {
-                Some(Note::Support(Support { node: handler_call.event.node, from, need: world.quorum() }))
+        reasons::applied(world, handler_call, |used| used == RuleUsage::Remark).find_map(|reason| {
+            match reason.values[..] {
+                [_, Operand::Nodes(from)] => {
+                    Some(Note::Support(Support { node: handler_call.event.node, from, need: world.quorum() }))
+                }
+                _ => None,
             }
-            _ => None,
         })
     }
 

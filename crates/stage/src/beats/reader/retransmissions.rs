@@ -12,7 +12,7 @@ use super::rounds::Round;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::BeatClaim;
 use crate::beats::item::{Item, ThreadKind};
-use crate::protocols::narration::Part;
+use crate::protocols::narration::MessageRole;
 use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::{Contents, LeaderModel, NodeSet, Problem, Purpose};
 use consensus_engine::simulation::{EventKind, MessageStatus};
@@ -76,7 +76,7 @@ impl Reader {
 
     /// Returns `false` for a heartbeat or a retransmission. Messages are not marked as retransmissions, so this is
     /// inferred from `part`, the role of the message, and from what triggered the `handler_call` that sent it.
-    pub(super) fn is_new_request(&self, handler_call: &TraceEvent, part: Part, message: &BeatMessage) -> bool {
+    pub(super) fn is_new_request(&self, handler_call: &TraceEvent, part: MessageRole, message: &BeatMessage) -> bool {
         // In leaderless protocols and in PBFT, a reply to the `Status` heartbeat is always a retransmission.
         let answers_heartbeat = BeatMessage::about(handler_call).is_some_and(|trigger| is_heartbeat(&trigger));
         if answers_heartbeat && self.is_built_in() && self.protocol().model().leadership == LeaderModel::None {
@@ -88,8 +88,8 @@ impl Reader {
 
         match part {
             // A call for an election, such as Zab's Notification, can also serve as a heartbeat.
-            Part::Call => !is_heartbeat(message),
-            Part::Command => self.sends_new_command(handler_call, message),
+            MessageRole::Call => !is_heartbeat(message),
+            MessageRole::Command => self.sends_new_command(handler_call, message),
             _ => true,
         }
     }

@@ -11,10 +11,10 @@ use super::Reader;
 use super::results::Election;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::Tally;
-use crate::beats::faces::Face;
+use crate::beats::faces::Twin;
 use crate::beats::item::{Thread, ThreadKind};
 use crate::beats::phrases;
-use crate::protocols::narration::Part;
+use crate::protocols::narration::MessageRole;
 use crate::state::origin::is_broken_variant;
 use crate::state::run;
 use consensus_engine::internal::trace::{TraceEvent, TraceMessage};
@@ -35,7 +35,7 @@ pub struct RoundKey {
     /// Their distance from the beginning of the thread.
     pub depth: u32,
     /// Their last command, if each command has its own round, and which copy of a Byzantine node sent it.
-    pub command: Option<(Command, Option<Face>)>,
+    pub command: Option<(Command, Option<Twin>)>,
 }
 
 /// Lookup tables for the indices of rounds, and for the threads of commands.
@@ -58,13 +58,13 @@ pub struct Index {
 pub struct Round {
     pub thread: Thread,
     /// The role of the request in its protocol, such as campaigning or replicating commands.
-    pub part: Part,
+    pub part: MessageRole,
     pub kind: u8,
     /// The first sender, which collects the replies.
     pub from: NodeId,
     pub senders: NodeSet,
     /// Which of its two copies sent the first message, if the sender is Byzantine.
-    pub face: Option<Face>,
+    pub face: Option<Twin>,
     pub receivers: NodeSet,
     /// The sender and the receiver of each of its messages.
     pub links: IndexSet<(NodeId, NodeId)>,
@@ -110,7 +110,7 @@ impl Reader {
         if let Some(round) = self.causing_round(traced).filter(|round| self.is_election(*round)) {
             self.index.by_node.insert(traced.event.node, round);
         }
-        let lying = self.world().lying();
+        let lying = self.world().byzantine_nodes();
         let votes_all_to_all = self.votes_all_to_all();
         // The two copies of a Byzantine node share a timer, but can be in different epochs. With all-to-all voting
         // (echoes), each command has its own round.
@@ -139,13 +139,13 @@ impl Reader {
         }
 
         let part = phrases::of(self.protocol(), messages[0].kind, messages[0].contents.purpose).part;
-        let announces_leader = part != Part::Answer && self.attach_to_election(event, handler_call, &messages);
-        if part == Part::Echo {
+        let announces_leader = part != MessageRole::Answer && self.attach_to_election(event, handler_call, &messages);
+        if part == MessageRole::Echo {
             messages.iter().for_each(|message| self.count_echo(message));
         }
         match part {
-            Part::Routine => {}
-            Part::Answer => self.read_answers(event, handler_call, messages),
+            MessageRole::Routine => {}
+            MessageRole::Answer => self.read_answers(event, handler_call, messages),
             _ => self.read_request(event, handler_call, part, messages, announces_leader, vote),
         }
     }
@@ -173,7 +173,8 @@ impl Reader {
     /// reach other nodes.
     pub(super) fn forget_requests(&mut self) {
         // Rounds in which every node sends have no single requester, and are kept.
-        let is_request = |round: &Round| !matches!(round.part, Part::Call | Part::Round | Part::Echo);
+        let is_request =
+            |round: &Round| !matches!(round.part, MessageRole::Call | MessageRole::Round | MessageRole::Echo);
         let rounds = &mut self.rounds;
         self.index.by_key.retain(|_, round_index| {
             let round = &mut rounds[*round_index];
@@ -205,7 +206,7 @@ impl Reader {
     pub(super) fn open_round(
         &mut self,
         thread: Thread,
-        part: Part,
+        part: MessageRole,
         sent: &[BeatMessage],
         depth: u32,
         parent: Option<usize>,
@@ -215,14 +216,14 @@ impl Reader {
             if let Some(parent) = parent {
                 self.rounds[parent].settled = true;
             }
-            if part == Part::Election
+            if part == MessageRole::Election
                 && let Some(previous) = self.last_round(*from)
                 && self.rounds[previous].from == *from
             {
                 self.rounds[previous].settled = true;
             }
         }
-        for command in sent[0].commands().filter(|command| part == Part::Command && !command.is_noop()) {
+        for command in sent[0].commands().filter(|command| part == MessageRole::Command && !command.is_noop()) {
             // A command stays in the thread that first sent it, except in PBFT, where each new proposal is voted on
             // anew.
             if self.votes_all_to_all() || !self.index.by_command.contains_key(&command) {
@@ -263,17 +264,17 @@ impl Reader {
 }
 
 /// Returns the tally of a request before any reply, if the engine reports how many replies the sender needs.
-fn initial_tally(world: &World, part: Part, sent: &[BeatMessage]) -> Option<Tally> {
+fn initial_tally(world: &World, part: MessageRole, sent: &[BeatMessage]) -> Option<Tally> {
     let cluster = world.cluster();
     let node = sent[0].from;
     // A node that sends the request to itself is counted only when it replies.
     let counts_itself =
         sent.iter().all(|message| message.to != node) && !cluster.recovering(node) && world.members().contains(node);
     let own_vote = NodeSet::from_iter(counts_itself.then_some(node));
-    if part == Part::Command {
+    if part == MessageRole::Command {
         return replication_tally(world, sent, own_vote);
     }
-    if part == Part::Echo {
+    if part == MessageRole::Echo {
         return None;
     }
     let is_leader = run::is_log(world) && world.leadership(node).is_some();

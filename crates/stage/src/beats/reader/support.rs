@@ -20,7 +20,7 @@ impl Reader {
     pub(super) fn completed_quorum(&self, handler_call: &TraceEvent) -> Option<Note> {
         // A deliberately broken protocol may count invalid replies. For a Byzantine node, the engine exposes only one
         // of the two copies that it runs.
-        if !self.is_correct_protocol() || self.world().lying().contains(handler_call.event.node) {
+        if !self.is_correct_protocol() || self.world().byzantine_nodes().contains(handler_call.event.node) {
             return None;
         }
         Support::completed(handler_call).map(Note::Support)

@@ -1,8 +1,8 @@
 //! Assigns each request to a *thread*: a chain of causally related messages that is narrated as a whole, such as an
 //! election or the replication of a command.
 //!
-//! A thread consists of *rounds*, each of which is one request sent to several nodes. [`Part`] is the role of a kind of
-//! message in its protocol, and an *epoch* is a term, view or ballot.
+//! A thread consists of *rounds*, each of which is one request sent to several nodes.
+//! An *epoch* is a term, view or ballot.
 //!
 //! In general, a timeout or a client's command starts a thread, and a request that is triggered by a message continues
 //! that message's thread. In Paxos, Prepare starts a thread, and the Accept that the last Promise triggers continues
@@ -12,7 +12,7 @@ use super::Reader;
 use super::rounds::Round;
 use crate::beats::beat::BeatMessage;
 use crate::beats::item::{Thread, ThreadKind};
-use crate::protocols::narration::Part;
+use crate::protocols::narration::MessageRole;
 use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::EventKind;
@@ -40,7 +40,7 @@ impl Reader {
         &self,
         event: u32,
         handler_call: &TraceEvent,
-        part: Part,
+        part: MessageRole,
         first: &BeatMessage,
     ) -> Option<(Thread, Option<usize>)> {
         Some(match self.origin(handler_call, part, first)? {
@@ -50,27 +50,29 @@ impl Reader {
         })
     }
 
-    fn origin(&self, handler_call: &TraceEvent, part: Part, first: &BeatMessage) -> Option<Origin> {
+    fn origin(&self, handler_call: &TraceEvent, part: MessageRole, first: &BeatMessage) -> Option<Origin> {
         let node = first.from;
         let cause = self.causing_round(handler_call);
         // A timer that fires without being a timeout only sends messages again.
         let is_retransmission = handler_call.event.kind == EventKind::Fire && !handler_call.times_out();
         match part {
-            Part::Round => {
+            MessageRole::Round => {
                 // All nodes share this thread, so its `node` is only a placeholder.
                 let number = first.contents.epoch as u32;
                 let thread = Thread { kind: ThreadKind::Round, number, node: NodeId(0), face: first.face };
                 Some(Origin::Joins { thread, parent: self.last_round(node) })
             }
-            Part::Echo => Some(Origin::Joins { thread: self.proposal_thread(first)?, parent: cause }),
-            Part::Command => Some(self.command_origin(handler_call, first)),
+            MessageRole::Echo => Some(Origin::Joins { thread: self.proposal_thread(first)?, parent: cause }),
+            MessageRole::Command => Some(self.command_origin(handler_call, first)),
             // All nodes that call for the same election, as with VR's STARTVIEWCHANGE, share a thread.
-            Part::Call => match self.election_to_join(handler_call, first, is_retransmission) {
+            MessageRole::Call => match self.election_to_join(handler_call, first, is_retransmission) {
                 None if is_retransmission => None,
                 election => Some(Origin::follow_or_start(election, ThreadKind::Attempt)),
             },
-            Part::Election | Part::Request if is_retransmission => self.last_round_like(first).map(Origin::Follows),
-            Part::Election => {
+            MessageRole::Election | MessageRole::Request if is_retransmission => {
+                self.last_round_like(first).map(Origin::Follows)
+            }
+            MessageRole::Election => {
                 // RequestVote after a successful pre-vote continues that attempt. Any other campaign is a new attempt.
                 let won_round = cause.filter(|round| self.has_won_round(*round, node));
                 Some(Origin::follow_or_start(won_round, ThreadKind::Attempt))
@@ -140,8 +142,9 @@ impl Reader {
         call: &BeatMessage,
         is_retransmission: bool,
     ) -> Option<usize> {
-        let is_same_call =
-            |round: &Round| round.part == Part::Call && round.kind == call.kind && round.epoch == call.contents.epoch;
+        let is_same_call = |round: &Round| {
+            round.part == MessageRole::Call && round.kind == call.kind && round.epoch == call.contents.epoch
+        };
         let index = self.rounds.iter().rposition(is_same_call)?;
         let round = &self.rounds[index];
         let has_epoch = round.epoch > 0;
@@ -156,8 +159,8 @@ impl Reader {
 
     /// Returns the last round in which the sender of `message` made the same request in the same epoch. A leader
     /// repeats a request when a follower starts over.
-    pub(super) fn earlier_request(&self, part: Part, message: &BeatMessage) -> Option<usize> {
-        let is_repeatable = part == Part::Request && message.contents.epoch > 0 && self.is_built_in();
+    pub(super) fn earlier_request(&self, part: MessageRole, message: &BeatMessage) -> Option<usize> {
+        let is_repeatable = part == MessageRole::Request && message.contents.epoch > 0 && self.is_built_in();
         if is_repeatable { self.last_round_like(message) } else { None }
     }
 

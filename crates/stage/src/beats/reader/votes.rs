@@ -5,7 +5,7 @@ use super::Reader;
 use crate::beats::claim::{Merit, Vote};
 use crate::beats::item::VoteRecord;
 use crate::beats::reasons;
-use crate::protocols::narration::Use;
+use crate::protocols::narration::RuleUsage;
 use consensus_engine::internal::trace::{TraceEvent, TraceMessage};
 use indexmap::IndexMap;
 use std::cmp::Ordering;
@@ -20,7 +20,7 @@ impl Reader {
         let from = handler_call.event.node;
         let (candidate, candidate_history) = (voting.candidate)(last)?;
         // A Byzantine node runs as two copies, so it has no single history to compare.
-        let is_honest = [from, candidate].iter().all(|node| !self.world().lying().contains(*node));
+        let is_honest = [from, candidate].iter().all(|node| !self.world().byzantine_nodes().contains(*node));
         let voter_history = if candidate != from && is_honest { (voting.history)(self.world(), from) } else { None };
         // A history is the node's epoch, followed by the two parts of its last transaction id (zxid).
         let merit =
@@ -36,11 +36,11 @@ impl Reader {
     /// Records the vote that a handler has cast, and why it has withdrawn the previous one.
     pub(super) fn record_vote(&mut self, handler_call: &TraceEvent, vote: Vote) {
         // The two copies of a Byzantine node vote independently, so their votes are not tracked.
-        if self.world().lying().contains(vote.from) {
+        if self.world().byzantine_nodes().contains(vote.from) {
             self.votes.swap_remove(&vote.from);
             return;
         }
-        let reason = reasons::first(self.world(), handler_call, Use::VoteChange);
+        let reason = reasons::first(self.world(), handler_call, RuleUsage::VoteChange);
         let record = self.votes.entry(vote.from).or_insert_with(|| VoteRecord { vote, withdrawn: IndexMap::new() });
         let former = std::mem::replace(&mut record.vote, vote).candidate;
         if former != vote.candidate {

@@ -6,7 +6,7 @@
 
 use crate::beats::beat::Beat;
 use crate::beats::epochs::EpochHistory;
-use crate::beats::faces::Face;
+use crate::beats::faces::Twin;
 use crate::beats::item::{Item, Thread, ThreadKind};
 use consensus_engine::protocol::{Command, NodeId, Problem};
 use consensus_engine::simulation::{FIRST_ONE_SHOT, World};
@@ -17,7 +17,7 @@ pub(super) enum Category {
     FailedAttempt,
     SuccessfulAttempt,
     /// The commands of one leader or twin, or all broadcasts.
-    Command(Option<(NodeId, Option<Face>)>),
+    Command(Option<(NodeId, Option<Twin>)>),
     /// Two twins send different commands for one log index.
     Conflict,
     Repair,

@@ -1,8 +1,8 @@
-//! Writes the narration for Byzantine nodes. Such a node equivocates by running as two copies, its *twins*, which
-//! [`Face`] identifies. Each twin is heard by a different set of honest nodes, its *audience*.
+//! Writes the narration for Byzantine nodes. Such a node equivocates by running as two copies, its *twins*.
+//! Each twin is heard by a different set of honest nodes, its *audience*.
 
 use super::Narrator;
-use crate::beats::faces::Face;
+use crate::beats::faces::Twin;
 use crate::beats::item::Note;
 use crate::beats::template::{Placeholders, nodes};
 use consensus_engine::protocol::{NodeId, NodeSet};
@@ -26,9 +26,9 @@ pub(super) fn introduction(byzantine: NodeSet, audiences: [NodeSet; 2]) -> (Stri
 /// Returns the Byzantine senders whose messages all came from the same twin. `messages` yields the sender and the twin
 /// of each message.
 pub(super) fn single_twin_senders(
-    messages: impl Iterator<Item = (NodeId, Option<Face>)> + Clone,
-) -> Vec<(NodeId, Face)> {
-    let is_only_twin = |(node, face): &(NodeId, Face)| {
+    messages: impl Iterator<Item = (NodeId, Option<Twin>)> + Clone,
+) -> Vec<(NodeId, Twin)> {
+    let is_only_twin = |(node, face): &(NodeId, Twin)| {
         messages.clone().all(|(from, sender_face)| from != *node || sender_face == Some(*face))
     };
     messages.clone().filter_map(|(node, face)| Some((node, face?))).filter(is_only_twin).collect()

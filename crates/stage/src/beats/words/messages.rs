@@ -8,7 +8,7 @@ use crate::beats::item::Note;
 use crate::beats::phrases;
 use crate::beats::template::{Placeholders, nodes};
 use crate::english::{joined, number, upper};
-use crate::protocols::narration::{Part, Phrase};
+use crate::protocols::narration::{MessageRole, Phrase};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem, Purpose};
 use indexmap::IndexMap;
 
@@ -28,7 +28,7 @@ impl Narrator<'_> {
         let last = first.commands.last();
         let node_count = u64::from(self.world.scenario().nodes);
         let others = usize::from(self.world.scenario().nodes) - 1;
-        let is_to_all = to.len() == others && others > 1 && phrase.part != Part::Report && !joins;
+        let is_to_all = to.len() == others && others > 1 && phrase.part != MessageRole::Report && !joins;
         let placeholders = Placeholders {
             from,
             faces: self.faces,
@@ -45,7 +45,7 @@ impl Narrator<'_> {
         if joins {
             return self.joined_election(&placeholders, phrase.reply);
         }
-        if phrase.part != Part::Round {
+        if phrase.part != MessageRole::Round {
             return (placeholders.fill(phrase.name), placeholders.fill(phrase.sentence));
         }
         (placeholders.fill(phrase.name), self.round_sentence(phrase, &placeholders))
@@ -119,8 +119,8 @@ impl Narrator<'_> {
     /// Returns a warning if the voters in `have` form a quorum only with a Byzantine vote that some do not receive.
     fn byzantine_caveat(&self, have: NodeSet, need: usize) -> &'static str {
         // A Byzantine node runs as two copies, each of which is heard only by its own audience.
-        let byzantine = self.world.lying();
-        let audiences = self.world.liars().audiences;
+        let byzantine = self.world.byzantine_nodes();
+        let audiences = self.world.byzantine_config().audiences;
         let needs_byzantine_vote = have.len() >= need && have.difference(byzantine).len() < need;
         let spans_both_audiences = audiences.iter().all(|audience| !audience.is_disjoint(have));
         if needs_byzantine_vote && spans_both_audiences {

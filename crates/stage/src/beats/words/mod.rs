@@ -1,8 +1,7 @@
 //! Writes the title (`name`) and the text (`sentence`) of each beat, one narrated step of a run, from the facts in its
 //! [`BeatClaim`]. Also holds the labels of the controls that step through the beats.
 //!
-//! The *stage* is the picture of the cluster. A Byzantine node runs as two copies, its *twins*, which `Face`
-//! identifies.
+//! The *stage* is the picture of the cluster. A Byzantine node runs as two copies, its *twins*.
 
 mod byzantine;
 mod entries;
@@ -16,13 +15,13 @@ mod votes;
 
 use super::beat::{Beat, BeatMessage};
 use super::claim::{BeatClaim, Reason};
-use super::faces::Face;
+use super::faces::Twin;
 use super::item::Note;
 use super::phrases;
 use super::template::{self, Placeholders};
 use crate::colour;
 use crate::english::{self, count, joined, number, upper};
-use crate::protocols::narration::{Narration, Use};
+use crate::protocols::narration::{Narration, RuleUsage};
 use crate::state::origin::is_broken_variant;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose};
@@ -131,7 +130,7 @@ struct Narrator<'a> {
     all_messages: &'a [BeatMessage],
     notes: &'a [Note],
     /// The Byzantine senders whose messages all came from one twin.
-    faces: &'a [(NodeId, Face)],
+    faces: &'a [(NodeId, Twin)],
     /// Whether the text appears beside the stage rather than below a diagram.
     on_stage: bool,
 }
@@ -282,7 +281,7 @@ impl Narrator<'_> {
         let Some(Reason { rule, operands, .. }) = reason else { return String::new() };
         let Some(entry) = self.narration().reason(rule) else { return String::new() };
         let to = to.map(|to| to.to_string()).unwrap_or_default();
-        let past = entry.used == Use::Addition && self.has_moved_on();
+        let past = entry.used == RuleUsage::Addition && self.has_moved_on();
         Placeholders { from, past, to, operands, ..Placeholders::default() }.fill(entry.words)
     }
 

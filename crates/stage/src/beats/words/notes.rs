@@ -9,7 +9,7 @@ use crate::beats::phrases;
 use crate::beats::template::{Placeholders, nodes, nodes_with};
 use crate::english::{count, number, upper};
 use crate::protocols;
-use crate::protocols::narration::Part;
+use crate::protocols::narration::MessageRole;
 use crate::state::origin::is_broken_variant;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose};
 use consensus_engine::simulation::World;
@@ -125,7 +125,7 @@ impl Narrator<'_> {
         }
         let epoch = self.epoch(*epoch)?;
         let sentence = match phrases::part(self.protocol, *kind, Purpose::Store) {
-            Part::Command => format!("But {asker} no longer leads {epoch}."),
+            MessageRole::Command => format!("But {asker} no longer leads {epoch}."),
             _ => format!("{asker} has already given up on {epoch}."),
         };
         // A quorum of acceptances chooses a value, whether or not its proposer still counts them.

@@ -7,8 +7,8 @@
 use crate::protocols::narration::*;
 use consensus_engine::protocols::ben_or::pseudocode as rule;
 
-const LOCAL_COIN_STEP: Use = Use::Estimate("{from} toss{es} a coin");
-const SHARED_COIN_STEP: Use = Use::Estimate("the shared coin shows {0}");
+const LOCAL_COIN_STEP: RuleUsage = RuleUsage::Estimate("{from} toss{es} a coin");
+const SHARED_COIN_STEP: RuleUsage = RuleUsage::Estimate("the shared coin shows {0}");
 const SHARED_COIN_TEXT: &str =
     "{from} {has} seen no value among the proposals. So {it} take{s} {0} from the coin that all nodes share.";
 
@@ -16,12 +16,17 @@ pub const NARRATION: Narration = Narration {
     phrases: &[
         (
             "Report",
-            phrase(Part::Round, "the reports of {epoch}", "Each node tells the others its value.", "report{s} {what}"),
+            phrase(
+                MessageRole::Round,
+                "the reports of {epoch}",
+                "Each node tells the others its value.",
+                "report{s} {what}",
+            ),
         ),
         (
             "Proposal",
             phrase(
-                Part::Round,
+                MessageRole::Round,
                 "the proposals of {epoch}",
                 "The rule is to propose only a value heard from more than half of all nodes.",
                 "propose{s} {what}",
@@ -31,7 +36,7 @@ pub const NARRATION: Narration = Narration {
     reasons: &[
         told(
             rule::ADOPT,
-            Use::Estimate("{from} adopt{s} {0}"),
+            RuleUsage::Estimate("{from} adopt{s} {0}"),
             "{from} know{s} that {1} proposed {0}. That is too few for a decision, but another node may have decided \
              {0}. So {it} take{s} {0} into the next round, and toss{es} no coin.",
         ),
@@ -43,7 +48,7 @@ pub const NARRATION: Narration = Narration {
         ),
         told(
             rule::JOIN,
-            Use::Estimate("{from} skip{s} to round {1}"),
+            RuleUsage::Estimate("{from} skip{s} to round {1}"),
             "{from} {is} behind when a report of round {1} arrives. So {each} joins that round with the value of the \
              report. That rule is not in the paper.",
         ),
@@ -54,8 +59,8 @@ pub const NARRATION: Narration = Narration {
             LOCAL_COIN_STEP,
             "{from} {has} seen no value among the proposals. So {each} tosses a coin of its own for the next round.",
         ),
-        told(rule::DECIDE, Use::Delivery, "{it} {has} received proposals for that value from {1}"),
-        told(rule::LEARN, Use::Delivery, "{1} has told {them} the decision"),
+        told(rule::DECIDE, RuleUsage::Delivery, "{it} {has} received proposals for that value from {1}"),
+        told(rule::LEARN, RuleUsage::Delivery, "{1} has told {them} the decision"),
     ],
     coin_rounds: Some(CoinRounds {
         counts: &[rule::COUNT_REPORT.0, rule::COUNT_PROPOSAL.0, rule::LEARN.0],

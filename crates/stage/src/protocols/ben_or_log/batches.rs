@@ -6,7 +6,7 @@
 
 use crate::colour::Names;
 use crate::protocols::facts::state_of;
-use crate::protocols::logs::Look;
+use crate::protocols::logs::EntryStyle;
 use crate::protocols::work::{Chip, OpenWork, Tally, Work};
 use crate::state::run;
 use consensus_engine::protocol::{NodeId, Wait};
@@ -61,7 +61,7 @@ fn chips(world: &World, state: &BenOrLog) -> Vec<Chip> {
     let is_undecided = |owner: &NodeId| matches!(state.standing(*owner), Standing::Voting(_));
     let undecided = run::nodes(world).filter(is_empty).filter(is_undecided).count();
     if undecided > 0 {
-        chips.push(Chip::new(format!("+{undecided}"), "undecided", None, Look::Waiting));
+        chips.push(Chip::new(format!("+{undecided}"), "undecided", None, EntryStyle::Waiting));
     }
     // Put coin tosses first, so that they stay visible if not all chips fit.
     chips.sort_by_key(|chip| !chip.is_tossed);
@@ -74,12 +74,12 @@ fn batch_chip(state: &BenOrLog, owner: NodeId, names: &Names<'_>, show_owner: bo
     let standing = state.standing(owner);
     let vote = |is_in| if is_in { "in" } else { "out" };
     let (detail, look) = match standing {
-        Standing::Tossed(is_in) => (format!("coin: {}", vote(is_in)), Look::Waiting),
+        Standing::Tossed(is_in) => (format!("coin: {}", vote(is_in)), EntryStyle::Waiting),
         _ if batch.is_empty() => return None,
-        Standing::Gathering(true) => (String::new(), Look::Waiting),
-        Standing::Voting(is_in) => (vote(is_in).to_owned(), Look::Waiting),
-        Standing::Decided(true) => (vote(true).to_owned(), Look::Confirmed),
-        Standing::Decided(false) => (vote(false).to_owned(), Look::Replaced),
+        Standing::Gathering(true) => (String::new(), EntryStyle::Waiting),
+        Standing::Voting(is_in) => (vote(is_in).to_owned(), EntryStyle::Waiting),
+        Standing::Decided(true) => (vote(true).to_owned(), EntryStyle::Confirmed),
+        Standing::Decided(false) => (vote(false).to_owned(), EntryStyle::Replaced),
         _ => return None,
     };
     let ellipsis = if batch.len() > 1 { "…" } else { "" };

@@ -41,7 +41,7 @@ pub const NARRATION: Narration = Narration {
     ],
     reasons: &[told(
         rule::TOSS,
-        Use::Beat("{from} toss{es} a coin"),
+        RuleUsage::Beat("{from} toss{es} a coin"),
         "{from} {has} seen no proposal on the batch of {0}. So a coin chooses {its} vote on it for the next round.",
     )],
     commit: Some("The vote on every batch is decided, and {from} is the first to commit {what}."),
@@ -54,7 +54,7 @@ pub const NARRATION: Narration = Narration {
 
 /// Creates the phrase for an all-to-all round that is narrated as a whole, not message by message.
 const fn round_phrase(name: &'static str, sentence: &'static str) -> Phrase {
-    phrase(Part::Round, name, sentence, "")
+    phrase(MessageRole::Round, name, sentence, "")
 }
 
 /// Returns the key fields for a message's label. `Batch` lists its commands, and later messages identify each batch by

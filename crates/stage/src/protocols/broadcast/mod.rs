@@ -56,7 +56,7 @@ pub(super) const VIEWS: [ProtocolView; 4] = [
                     HOLDS_BACK,
                     "{from} {has} received {0}, message {1} of {2}, but must deliver message {3} first.",
                 ),
-                told(fifo::pseudocode::DELIVER_PENDING, Use::Delivery, WAS_PENDING),
+                told(fifo::pseudocode::DELIVER_PENDING, RuleUsage::Delivery, WAS_PENDING),
             ],
             ..Narration::NEUTRAL
         },
@@ -81,7 +81,7 @@ pub(super) const VIEWS: [ProtocolView; 4] = [
                     "{from} {has} received {0}. By its vector clock, a message of {3} comes first, and that one is \
                      still missing.",
                 ),
-                told(causal::pseudocode::DELIVER_PENDING, Use::Delivery, WAS_PENDING),
+                told(causal::pseudocode::DELIVER_PENDING, RuleUsage::Delivery, WAS_PENDING),
             ],
             ..Narration::NEUTRAL
         },

@@ -13,7 +13,7 @@ pub const NARRATION: Narration = Narration {
     phrases: &[(
         "Flood",
         phrase(
-            Part::Round,
+            MessageRole::Round,
             "the messages of {epoch}",
             "Each node sends all the values that it knows.",
             "send{s} {what}",
@@ -22,15 +22,15 @@ pub const NARRATION: Narration = Narration {
     reasons: &[
         told(
             rule::LATE,
-            Use::Beat("a message comes too late"),
+            RuleUsage::Beat("a message comes too late"),
             "{from} ignore{s} the set that {1} sent in round {0}, because that round is over.",
         ),
         told(
             rule::DECIDE,
-            Use::Delivery,
+            RuleUsage::Delivery,
             "{it} know{s} {1}, and take{s} the first of these in an order that all nodes share",
         ),
-        told(rule::DECIDE, Use::Note, "first in its set"),
+        told(rule::DECIDE, RuleUsage::Note, "first in its set"),
     ],
     decision: Some("After the last round, {each} takes the first of the values that it knows."),
     premise: Some(

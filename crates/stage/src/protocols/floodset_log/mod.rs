@@ -7,7 +7,7 @@
 mod narration;
 
 use super::facts::{FieldKind, Sent, Speech, Subject, state_of};
-use super::logs::Look;
+use super::logs::EntryStyle;
 use super::work::{Chip, OpenWork, Tally, Work};
 use super::{Presenter, ProtocolView, neutral};
 use crate::claims::OrderClaim;
@@ -50,7 +50,7 @@ const PAGE_LEGEND: &str = "Each node floods the commands after the line, and app
 fn claims(world: &World) -> Vec<OrderClaim> {
     let assumptions_hold =
         world.ledger().is_clean() && world.network().is_fully_connected() && world.lapses(world.now()).is_empty();
-    let is_live = assumptions_hold && !world.is_held_up();
+    let is_live = assumptions_hold && !world.has_active_adversary();
     let rounds_per_epoch = world.tolerated_faults().unwrap_or(0) + 1;
     OrderClaim::of_log(world, OrderClaim::Flooding(rounds_per_epoch), is_live)
 }
@@ -96,10 +96,10 @@ fn node_progress(world: &World, node: NodeId) -> Option<Work> {
         let (name, colour) = names.of(*command);
         Chip::new(&*name, detail, colour, look)
     };
-    let flooded = state.flooded().iter().map(|command| chip(command, "", Look::Waiting));
+    let flooded = state.flooded().iter().map(|command| chip(command, "", EntryStyle::Waiting));
     let unflooded = state.pending().iter().filter(|command| !state.flooded().contains(command));
     let next = unflooded.filter(|command| !world.application(node).knows(**command));
-    let chips = flooded.chain(next.map(|command| chip(command, "next", Look::Waiting))).collect();
+    let chips = flooded.chain(next.map(|command| chip(command, "next", EntryStyle::Waiting))).collect();
     let note = match state.round() {
         0 => "before round 1".to_owned(),
         round => format!("round {round} of {}", state.rounds()),

@@ -13,7 +13,7 @@ pub const NARRATION: Narration = Narration {
     phrases: &[(
         "Flood",
         phrase(
-            Part::Round,
+            MessageRole::Round,
             "round {#round} of {epoch}",
             "Each node sends all the commands that it knows.",
             "flood{s} {what}",
@@ -21,7 +21,7 @@ pub const NARRATION: Narration = Narration {
     )],
     reasons: &[told(
         rule::LATE,
-        Use::Beat("a message comes too late"),
+        RuleUsage::Beat("a message comes too late"),
         "{from} ignore{s} the set that {1} sent in round {0} of epoch {2}, because that round is over.",
     )],
     commit: Some("The last of the f + 1 rounds is over, so {from} commits what it has collected in them: {what}."),

@@ -13,35 +13,35 @@ pub const NARRATION: Narration = Narration {
     phrases: &[(
         "Data",
         phrase(
-            Part::Command,
+            MessageRole::Command,
             "{from} broadcasts {what}",
             "{from} stamps {what} with its logical time {#t}, and sends it to {to}.",
             "acknowledge{s} {what}",
         ),
     )],
     reasons: &[
-        told(rule::ACKNOWLEDGE, Use::Addition, "send{s} the timestamp {1}"),
+        told(rule::ACKNOWLEDGE, RuleUsage::Addition, "send{s} the timestamp {1}"),
         told(
             rule::DELIVER,
-            Use::Delivery,
+            RuleUsage::Delivery,
             "that message is now first in the queue, and every other node has sent a timestamp of at least {1}",
         ),
-        told(rule::DELIVER, Use::Note, "heard t ≥ {1} from all"),
+        told(rule::DELIVER, RuleUsage::Note, "heard t ≥ {1} from all"),
         told(
             rule::TIE,
-            Use::Beat("two timestamps are equal"),
+            RuleUsage::Beat("two timestamps are equal"),
             "{from} {has} {0} and {1}, both with the timestamp {2}. {0} comes first, because its sender {3} has the \
              lower number.",
         ),
         told(
             rule::TIE_BY_ARRIVAL,
-            Use::Beat("two timestamps are equal"),
+            RuleUsage::Beat("two timestamps are equal"),
             "{from} {has} {0} and {1}, both with the timestamp {2}. Without a rule for ties, {0} stays first because \
              it came first.",
         ),
         told(
             rule::OVERTAKE,
-            Use::Beat("a message overtakes another"),
+            RuleUsage::Beat("a message overtakes another"),
             "{from} process{es} message {0} of {1}, although message {2} of {1} has not arrived.",
         ),
     ],

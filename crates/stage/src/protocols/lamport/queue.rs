@@ -4,7 +4,7 @@
 use crate::colour::Names;
 use crate::english::{count, nodes};
 use crate::protocols::facts::state_of;
-use crate::protocols::logs::Look;
+use crate::protocols::logs::EntryStyle;
 use crate::protocols::work::{Chip, OpenWork, Tally, Work};
 use crate::state::origin::is_broken_variant;
 use crate::state::run;
@@ -34,7 +34,7 @@ fn node_queue(world: &World, node: NodeId) -> Option<Work> {
     let names = Names::new(world.values());
     let chip = |queued: &Queued| {
         let (name, colour) = names.of(queued.command);
-        Chip::new(&*name, format!("({}, {})", queued.time, queued.origin), colour, Look::Waiting)
+        Chip::new(&*name, format!("({}, {})", queued.time, queued.origin), colour, EntryStyle::Waiting)
     };
     let awaited = state.awaited();
     let min_timestamp = awaited.iter().map(|other| state.heard(other)).min();

@@ -2,7 +2,7 @@
 //! partitioned network.
 
 use super::columns::Window;
-use super::{Cell, Holders, Line, List, Logs, Look};
+use super::{Cell, EntryStyle, Holders, Line, List, Logs};
 use crate::colour::Names;
 use crate::perspective::Perspective;
 use crate::protocols;
@@ -58,7 +58,7 @@ impl<'a> LogsBuilder<'a> {
             committed_by_side: cluster.sides.iter().map(committed_on).collect(),
             cluster_logs,
             names: Names::new(world.values()),
-            byzantine: if perspective.viewer().is_none() { world.lying() } else { NodeSet::default() },
+            byzantine: if perspective.viewer().is_none() { world.byzantine_nodes() } else { NodeSet::default() },
             is_safe: keeps_chosen_entries(world),
         }
     }
@@ -200,7 +200,7 @@ impl<'a> LogsBuilder<'a> {
         let mut cell = Cell::new(index, entry, status, &self.names);
         // An entry is struck through once its side has the entry that will replace it.
         if status == EntryStatus::Superseded && index <= committed && self.is_safe && !self.byzantine.contains(log.id) {
-            cell.look = Look::Replaced;
+            cell.look = EntryStyle::Replaced;
         }
         cell.numbered =
             self.world.scenario().network.scheduler == Scheduler::Manual && !self.cluster.epoch_word.is_empty();
@@ -250,5 +250,5 @@ fn committed_prefix(cluster_logs: &ClusterLogs<'_>, side: &Side) -> u64 {
 
 /// Returns whether the entry meets the commit condition, whether or not its node has heard of that.
 fn is_drawn_as_committed(cell: &Cell) -> bool {
-    cell.look >= Look::Unheard
+    cell.look >= EntryStyle::Unheard
 }

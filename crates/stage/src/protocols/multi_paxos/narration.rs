@@ -11,22 +11,22 @@ use consensus_engine::protocols::multi_paxos::pseudocode as rule;
 pub const NARRATION: Narration = Narration {
     phrases: &[("Prepare", PREPARE), ("Accept", Phrase { reply: "accept{s} {what}", ..LOG })],
     reasons: &[
-        told(rule::REFUSE_PREPARE, Use::Refusal, HIGHER_BALLOT),
-        told(rule::REFUSE_LEADER, Use::Refusal, HIGHER_BALLOT),
-        told(rule::GIVE_UP, Use::StepDown, "it has heard of the higher ballot {1}"),
+        told(rule::REFUSE_PREPARE, RuleUsage::Refusal, HIGHER_BALLOT),
+        told(rule::REFUSE_LEADER, RuleUsage::Refusal, HIGHER_BALLOT),
+        told(rule::GIVE_UP, RuleUsage::StepDown, "it has heard of the higher ballot {1}"),
         told(
             rule::QUORUM_SILENT,
-            Use::StepDown,
+            RuleUsage::StepDown,
             "no quorum has answered it in time (a rule that is not in the papers)",
         ),
         told(
             rule::FILL_GAP,
-            Use::Remark,
+            RuleUsage::Remark,
             "The promises that it has received report no command for slot {0}, so that slot gets a no-op.",
         ),
         told(
             rule::PROPOSE_AGAIN,
-            Use::Remark,
+            RuleUsage::Remark,
             "It proposes the reported values again, beginning with the one for slot {0} from ballot {2}.",
         ),
     ],

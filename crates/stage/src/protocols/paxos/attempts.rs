@@ -73,7 +73,7 @@ pub struct Attempt {
 
 impl Attempt {
     /// Returns whether the proposer had to give up its own value.
-    pub fn gave_up(&self) -> bool {
+    pub fn adopted_other_value(&self) -> bool {
         self.proposes.is_some() && self.wanted.is_some() && self.wanted != self.proposes
     }
 
@@ -341,7 +341,7 @@ mod tests {
         assert_eq!(first.proposes, Label::of("red"));
         assert_eq!((second.proposer, second.accepted, second.chosen), (NodeId(4), 3, true));
         assert_eq!((&second.wanted, &second.proposes), (&Label::of("blue"), &Label::of("red")));
-        assert!(second.gave_up() && second.because_of() == Some(NodeId(2)));
+        assert!(second.adopted_other_value() && second.because_of() == Some(NodeId(2)));
         let frames: Vec<_> = second.acceptors.iter().map(|acceptor| acceptor.frame).collect();
         assert_eq!(frames, [None, None, Some((true, false)), Some((false, false)), Some((false, true))]);
         assert!(attempts.know.is_empty(), "no node knows it yet");

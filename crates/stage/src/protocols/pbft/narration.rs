@@ -15,7 +15,7 @@ pub const NARRATION: Narration = Narration {
         (
             "PRE-PREPARE",
             phrase(
-                Part::Command,
+                MessageRole::Command,
                 "{from} assigns number {position} to {what}",
                 "{from} gives {what} sequence number {position}, and sends PRE-PREPARE to {to}.",
                 "",
@@ -24,17 +24,20 @@ pub const NARRATION: Narration = Narration {
         (
             "PREPARE",
             phrase(
-                Part::Echo,
+                MessageRole::Echo,
                 "PREPARE for {what}",
                 "{from} accept{s} {what} as number {position}, and send{s} PREPARE.",
                 "the PRE-PREPARE of {to}",
             ),
         ),
-        ("COMMIT", phrase(Part::Echo, "COMMIT for {what}", "{from} {is} prepared for {what}, and send{s} COMMIT.", "")),
+        (
+            "COMMIT",
+            phrase(MessageRole::Echo, "COMMIT for {what}", "{from} {is} prepared for {what}, and send{s} COMMIT.", ""),
+        ),
         (
             "VIEW-CHANGE",
             phrase(
-                Part::Call,
+                MessageRole::Call,
                 "{from} calls for {epoch}",
                 "{from} leaves its view, and sends VIEW-CHANGE for {epoch} to {to}. It carries the prepared commands, \
              which keep their numbers. The next primary is {turn}.",
@@ -43,15 +46,15 @@ pub const NARRATION: Narration = Narration {
         ),
     ],
     reasons: &[
-        told(rule::LEAVE, Use::StepDown, "it changes to view {0}"),
+        told(rule::LEAVE, RuleUsage::StepDown, "it changes to view {0}"),
         told(
             rule::REPEAT_PREPARED,
-            Use::Remark,
+            RuleUsage::Remark,
             "A VIEW-CHANGE reports {0} as prepared in view {2}, so it keeps number {1}.",
         ),
-        told(rule::PREPARED, Use::Note, "prepared"),
-        told(rule::JOIN, Use::Note, "{1} ask, so it joins"),
-        told(rule::ANNOUNCE, Use::Remark, "It begins the view with the VIEW-CHANGE messages of {1}."),
+        told(rule::PREPARED, RuleUsage::Note, "prepared"),
+        told(rule::JOIN, RuleUsage::Note, "{1} ask, so it joins"),
+        told(rule::ANNOUNCE, RuleUsage::Remark, "It begins the view with the VIEW-CHANGE messages of {1}."),
     ],
     commit_rules: &[CommitRule {
         rule: rule::COMMITTED.0,

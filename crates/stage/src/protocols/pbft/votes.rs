@@ -38,7 +38,7 @@ pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
         |node| if is_visible(node) { replica_progress(world, &config, node, min_pending) } else { Work::default() };
 
     let second_twin_progress = |node| Some((node, collected_votes(world, &config, node, SECOND_TWIN)?));
-    let byzantine = if viewer.is_none() { world.lying() } else { NodeSet::default() };
+    let byzantine = if viewer.is_none() { world.byzantine_nodes() } else { NodeSet::default() };
     Some(OpenWork {
         title: TITLE,
         key: if config.has_commit_round() { FIGURE_LEGEND } else { FIGURE_LEGEND_WITHOUT_COMMIT },

@@ -14,12 +14,17 @@ pub const NARRATION: Narration = Narration {
     phrases: &[
         (
             "Request",
-            phrase(Part::Command, "{from} broadcasts {what}", "{from} sends {what} to the sequencer {to} first.", ""),
+            phrase(
+                MessageRole::Command,
+                "{from} broadcasts {what}",
+                "{from} sends {what} to the sequencer {to} first.",
+                "",
+            ),
         ),
         (
             "Order",
             phrase(
-                Part::Command,
+                MessageRole::Command,
                 "{from} assigns a number to {what}",
                 "The sequencer {from} gives {what} the next number, and sends it to {to}.",
                 "",
@@ -32,7 +37,7 @@ pub const NARRATION: Narration = Narration {
             HOLDS_BACK,
             "{from} {has} received {0} as number {1}, but must deliver number {2} first.",
         ),
-        told(rule::DELIVER_PENDING, Use::Delivery, WAS_PENDING),
+        told(rule::DELIVER_PENDING, RuleUsage::Delivery, WAS_PENDING),
     ],
     ..Narration::NEUTRAL
 };

@@ -13,7 +13,7 @@ pub const NARRATION: Narration = Narration {
         (
             "STARTVIEWCHANGE",
             phrase(
-                Part::Call,
+                MessageRole::Call,
                 "{from} calls for {epoch}",
                 "{from} leaves its view, and sends STARTVIEWCHANGE for {epoch} to {to}. The next primary is {turn}.",
                 "join{s} the view change",
@@ -22,7 +22,7 @@ pub const NARRATION: Narration = Narration {
         (
             "DOVIEWCHANGE",
             phrase(
-                Part::Report,
+                MessageRole::Report,
                 "{from} send{s} {its} log{plural} to {to}",
                 "The primary of {epoch} is {turn}. It needs the logs of a quorum, and {from} send{s} DOVIEWCHANGE.",
                 "",
@@ -32,7 +32,7 @@ pub const NARRATION: Narration = Narration {
         (
             "RECOVERY",
             phrase(
-                Part::Request,
+                MessageRole::Request,
                 "{from} asks for the log",
                 "{from} has lost its log in the crash, and sends RECOVERY to {to}.",
                 "answer{s} {to}",
@@ -42,11 +42,11 @@ pub const NARRATION: Narration = Narration {
     reasons: &[
         told(
             rule::PRIMARY_STALLED,
-            Use::StepDown,
+            RuleUsage::StepDown,
             "it has been unable to commit for {1} ms (a rule that is not in the paper)",
         ),
-        told(rule::START_VIEW_CHANGE, Use::StepDown, "it changes to view {1}"),
-        told(rule::START_VIEW, Use::Remark, "The view starts with the log of {1}."),
+        told(rule::START_VIEW_CHANGE, RuleUsage::StepDown, "it changes to view {1}"),
+        told(rule::START_VIEW, RuleUsage::Remark, "The view starts with the log of {1}."),
     ],
     commit_rules: &[CommitRule {
         rule: rule::MAJORITY_PREPARED.0,

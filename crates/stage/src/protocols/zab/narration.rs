@@ -16,11 +16,11 @@ use consensus_engine::simulation::World;
 pub const NARRATION: Narration = Narration {
     phrases: &[
         // Notifications are narrated through `voting` below, so they need no sentence.
-        ("Notification", phrase(Part::Call, "{kind}", "", "")),
+        ("Notification", phrase(MessageRole::Call, "{kind}", "", "")),
         (
             "CEPOCH",
             phrase(
-                Part::Report,
+                MessageRole::Report,
                 "{from} follow{s} {to}",
                 "{from} believe{s} that {to} has won, and tell{s} it with CEPOCH which epoch {it} last promised.",
                 "",
@@ -29,7 +29,7 @@ pub const NARRATION: Narration = Narration {
         (
             "NEWEPOCH",
             phrase(
-                Part::Request,
+                MessageRole::Request,
                 "{from} asks for promises",
                 "{from} sends NEWEPOCH to {to}: it asks for a promise for {epoch}, and for each receiver’s history.",
                 PROMISES,
@@ -38,7 +38,7 @@ pub const NARRATION: Narration = Narration {
         (
             "NEWLEADER",
             phrase(
-                Part::Request,
+                MessageRole::Request,
                 "{from} sends its history",
                 "{from} sends NEWLEADER to {to}, with the history to adopt in {epoch}.",
                 "adopt{s} the history",
@@ -47,26 +47,30 @@ pub const NARRATION: Narration = Narration {
         ("PROPOSE", LOG),
     ],
     reasons: &[
-        told(rule::PROMISED_ELSEWHERE, Use::Refusal, "{it} {has} promised epoch {0} to {1 or itself}"),
-        told(rule::QUORUM_SILENT, Use::StepDown, NO_QUORUM),
+        told(rule::PROMISED_ELSEWHERE, RuleUsage::Refusal, "{it} {has} promised epoch {0} to {1 or itself}"),
+        told(rule::QUORUM_SILENT, RuleUsage::StepDown, NO_QUORUM),
         told(
             rule::LATER_PROMISE,
-            Use::StepDown,
+            RuleUsage::StepDown,
             "{0} has promised the later epoch {1} (a rule that is not in the paper)",
         ),
-        told(rule::ELECTED, Use::Remark, "A quorum now votes for {2}."),
-        told(rule::LEADER_EXISTS, Use::Remark, "{0} has announced that it has won an election."),
-        told(rule::CHOOSE_HISTORY, Use::Remark, "That history comes from {0}."),
-        told(rule::GIVE_UP_VOTE, Use::VoteChange, "{0} did not win in time, so {from} began a new round of voting"),
+        told(rule::ELECTED, RuleUsage::Remark, "A quorum now votes for {2}."),
+        told(rule::LEADER_EXISTS, RuleUsage::Remark, "{0} has announced that it has won an election."),
+        told(rule::CHOOSE_HISTORY, RuleUsage::Remark, "That history comes from {0}."),
+        told(
+            rule::GIVE_UP_VOTE,
+            RuleUsage::VoteChange,
+            "{0} did not win in time, so {from} began a new round of voting",
+        ),
         told(
             rule::LEADER_SILENT,
-            Use::VoteChange,
+            RuleUsage::VoteChange,
             "then heard nothing from the node that {it} followed, and began a new round of voting",
         ),
-        told(rule::LEADER_LOOKING, Use::VoteChange, "{0} gave up leading, so {from} began a new round of voting"),
-        told(rule::START, Use::VoteChange, "then restarted"),
-        told(rule::LOOK, Use::VoteChange, "a new round of voting began, in which earlier votes do not count"),
-        told(rule::BETTER_VOTE, Use::VoteChange, "then heard of a better candidate"),
+        told(rule::LEADER_LOOKING, RuleUsage::VoteChange, "{0} gave up leading, so {from} began a new round of voting"),
+        told(rule::START, RuleUsage::VoteChange, "then restarted"),
+        told(rule::LOOK, RuleUsage::VoteChange, "a new round of voting began, in which earlier votes do not count"),
+        told(rule::BETTER_VOTE, RuleUsage::VoteChange, "then heard of a better candidate"),
     ],
     commit_rules: &[
         CommitRule {

@@ -2,7 +2,7 @@
 //!
 //! The page shows these descriptions when the user inspects a message or a node.
 
-use crate::protocols::facts::{self, FieldKind, Place, Sent, Speech, Subject};
+use crate::protocols::facts::{self, FieldKind, IndexedCommand, Sent, Speech, Subject};
 use crate::protocols::neutral;
 use consensus_engine::protocol::{Datum, NodeRole};
 use consensus_engine::protocols::zab::{Body, Mode, Sync, Zab, ZabMessage, Zxid};
@@ -21,7 +21,7 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
         ZabMessage::Notification { .. } => return None,
         ZabMessage::Channel { body, .. } => body,
     };
-    let transaction = |zxid: &Zxid, entry: Place| match entry.command {
+    let transaction = |zxid: &Zxid, entry: IndexedCommand| match entry.command {
         Some(command) => format!("transaction {zxid} ({})", facts::name(sent.world, command)),
         None => format!("transaction {zxid}"),
     };

@@ -12,7 +12,7 @@ use super::row::Row;
 use super::sizes::{Room, Sizes, WorkLocation};
 use super::twins;
 use crate::geometry::{Point, Rect};
-use crate::protocols::logs::{Holders, Line, Look};
+use crate::protocols::logs::{EntryStyle, Holders, Line};
 use crate::protocols::picture::Picture;
 use crate::stage::evidence::Fact;
 use crate::stage::words;
@@ -322,7 +322,7 @@ impl<'a> Bands<'a> {
     fn shows_retries(&self) -> bool {
         self.content.logs.lists.iter().any(|list| {
             let waiting =
-                || list.cells.iter().flatten().filter(|cell| cell.look == Look::Waiting && !cell.text.is_empty());
+                || list.cells.iter().flatten().filter(|cell| cell.look == EntryStyle::Waiting && !cell.text.is_empty());
             waiting().any(|cell| waiting().any(|other| other.position < cell.position && other.text == cell.text))
         })
     }

@@ -46,7 +46,7 @@ const NAME_PADDING: f64 = 4.0;
 /// What is written on a card.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct Face {
+pub struct CardLabel {
     /// The sign of a single message.
     pub sign: Option<Sign>,
     /// The text beside the sign, or the count on a summary card.
@@ -57,12 +57,15 @@ pub struct Face {
     pub sender: String,
 }
 
+/// The released name of [`CardLabel`].
+pub use CardLabel as Face;
+
 /// A card for one waiting message, or a summary card for several.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Card {
     pub area: Rect,
-    pub face: Face,
+    pub face: CardLabel,
     /// The areas of its sign, title, kinds and sender.
     #[doc(hidden)]
     pub parts: [Rect; 4],
@@ -248,7 +251,11 @@ impl CardBuilder {
             Some(node) => words::route(from, node),
             None => words::sender(from),
         };
-        self.card(Face { sign: Some(sign), title: title.join(" "), kinds: String::new(), sender }, &[message], detail)
+        self.card(
+            CardLabel { sign: Some(sign), title: title.join(" "), kinds: String::new(), sender },
+            &[message],
+            detail,
+        )
     }
 
     /// Returns a card that counts `messages`. `has_other_cards` is set if other messages have cards of their own.
@@ -261,7 +268,8 @@ impl CardBuilder {
         let short_sender = words::short_sender(senders);
         let widest = text::regular(self.font).width(&short_sender).max(text::regular(self.font).width(state));
         if detail == Detail::CountOnly && senders.len() == 1 && widest + self.padding(detail) <= self.kinds_width {
-            let face = Face { sign: None, title: count.to_string(), kinds: state.to_owned(), sender: short_sender };
+            let face =
+                CardLabel { sign: None, title: count.to_string(), kinds: state.to_owned(), sender: short_sender };
             return self.card(face, messages, detail);
         }
 
@@ -274,7 +282,7 @@ impl CardBuilder {
         };
         // List the kinds only if no other card needs the space.
         let kinds = if has_other_cards { String::new() } else { self.list_kinds(messages, detail) };
-        self.card(Face { sign: None, title, kinds, sender }, messages, detail)
+        self.card(CardLabel { sign: None, title, kinds, sender }, messages, detail)
     }
 
     /// Returns the text that names the senders or the receiver on a summary card, or `None` if `detail` omits it.
@@ -305,7 +313,7 @@ impl CardBuilder {
     }
 
     /// Returns a card at the origin that is just wide enough for its contents.
-    fn card(&self, face: Face, messages: &[&Waiting], detail: Detail) -> Card {
+    fn card(&self, face: CardLabel, messages: &[&Waiting], detail: Detail) -> Card {
         let font = self.font;
         let two_lines = self.height >= TWO_LINE_HEIGHT * font;
         let sign_width = face.sign.as_ref().map_or(0.0, |sign| match (sign.glyph, &sign.name) {

@@ -5,7 +5,7 @@
 
 use super::legend_entry::Entry;
 use crate::command::CommandView;
-use crate::protocols::faces::Faces;
+use crate::protocols::faces::TwinStates;
 use crate::protocols::logs::{Cell, Logs};
 use crate::protocols::picture::Picture;
 use crate::protocols::work::OpenWork;
@@ -39,7 +39,7 @@ pub struct Content<'a> {
     /// What the nodes have not delivered yet, if the protocol shows that.
     pub work: Option<&'a OpenWork>,
     /// The twins of the Byzantine nodes, and which nodes hear them.
-    pub faces: Option<&'a Faces>,
+    pub faces: Option<&'a TwinStates>,
     /// The nodes' states, and the client that is drawn.
     pub commands: Option<&'a CommandView>,
     /// The node whose inbox is open.
@@ -108,13 +108,13 @@ impl<'a> Content<'a> {
     }
 
     /// Returns the twins if they get separate rows. They do not in the space–time diagram, which has one line per node.
-    pub(super) fn twins_with_rows(&self) -> Option<&'a Faces> {
+    pub(super) fn twins_with_rows(&self) -> Option<&'a TwinStates> {
         if self.shows_spacetime_diagram() { None } else { self.faces }
     }
 
     /// Returns the twins if each is drawn in a frame with the nodes that hear it. This needs a single Byzantine node,
     /// because the rows of several would alternate between first and second twins.
-    pub(super) fn framed_twins(&self) -> Option<&'a Faces> {
+    pub(super) fn framed_twins(&self) -> Option<&'a TwinStates> {
         self.twins_with_rows().filter(|faces| faces.second.len() == 1)
     }
 
@@ -243,7 +243,7 @@ enum TwinOrder {
     HearsSecondTwin,
 }
 
-fn twin_order(twins: &Faces, node: NodeId) -> TwinOrder {
+fn twin_order(twins: &TwinStates, node: NodeId) -> TwinOrder {
     match twins.heard_by(node) {
         Some(0) => TwinOrder::HearsFirstTwin,
         None => TwinOrder::Byzantine,

@@ -8,7 +8,7 @@ use super::row::Row;
 use super::sizes::Room;
 use crate::english::NO_OP;
 use crate::geometry::Rect;
-use crate::protocols::logs::{Cell, List, Look};
+use crate::protocols::logs::{Cell, EntryStyle, List};
 use crate::stage::entry_key::EntryKey;
 use crate::stage::inboxes::Inboxes;
 use crate::stage::signs::Glyph;
@@ -52,11 +52,11 @@ impl Entry {
         // be overwritten. `Again` marks a retried command that is also committed at an earlier index.
         let key = EntryKey::of(cluster);
         let has_style =
-            |look: Look| content.problem == Problem::Replication && content.cells().any(|cell| cell.look == look);
-        add_if(has_style(Look::Confirmed), Sample::Committed, key.meaning(Look::Confirmed));
-        add_if(has_style(Look::Unheard), Sample::Unheard, key.meaning(Look::Unheard));
-        add_if(has_style(Look::Waiting), Sample::Uncommitted, key.meaning(Look::Waiting));
-        add_if(has_style(Look::Replaced), Sample::Replaced, key.meaning(Look::Replaced));
+            |look: EntryStyle| content.problem == Problem::Replication && content.cells().any(|cell| cell.look == look);
+        add_if(has_style(EntryStyle::Confirmed), Sample::Committed, key.meaning(EntryStyle::Confirmed));
+        add_if(has_style(EntryStyle::Unheard), Sample::Unheard, key.meaning(EntryStyle::Unheard));
+        add_if(has_style(EntryStyle::Waiting), Sample::Uncommitted, key.meaning(EntryStyle::Waiting));
+        add_if(has_style(EntryStyle::Replaced), Sample::Replaced, key.meaning(EntryStyle::Replaced));
         add_if(content.cells().any(|cell| cell.text.is_empty()), Sample::NoOp, NO_OP);
         add_if(content.cells().any(|cell| cell.again), Sample::Again, words::AGAIN);
 
@@ -81,7 +81,8 @@ impl Entry {
         add_if(inboxes.tally.is_some(), Sample::Hint, words::TALLY);
         add_if(content.framed_twins().is_some(), Sample::Hint, words::AUDIENCE);
         add_if(content.cells().any(|cell| words::is_of_client(&cell.text)), Sample::Hint, words::OF_CLIENT);
-        let shows_retry = has_style(Look::Waiting) && content.logs.lists.iter().any(|log| has_retried_command(log));
+        let shows_retry =
+            has_style(EntryStyle::Waiting) && content.logs.lists.iter().any(|log| has_retried_command(log));
         add_if(shows_retry, Sample::Hint, words::RESENT);
         let has_open_button = inboxes.by_hand && rows.iter().any(|row| row.inbox.has_opener());
         add_if(has_open_button, Sample::Hint, words::OPENER);

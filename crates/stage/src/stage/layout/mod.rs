@@ -37,7 +37,7 @@ pub use crate::text::{LINE, width as text_width};
 pub use arc::Arc;
 pub use bands::{CommitLine, Note, NoteKind};
 pub use board::Board;
-pub use cards::{Card, Face, Inbox};
+pub use cards::{Card, CardLabel, Face, Inbox};
 pub use commands::{ClientBox, StateBox};
 pub use content::Content;
 #[doc(hidden)]

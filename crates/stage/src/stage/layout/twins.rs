@@ -7,8 +7,8 @@ use super::content::Content;
 use super::row::Row;
 use super::sizes::{Room, Sizes};
 use crate::geometry::Rect;
-use crate::protocols::faces::Faces;
-use crate::protocols::logs::{Cell, Look};
+use crate::protocols::faces::TwinStates;
+use crate::protocols::logs::{Cell, EntryStyle};
 
 /// The horizontal gap between a frame and its contents, px.
 const MARGIN: f64 = 4.0;
@@ -62,12 +62,12 @@ pub(super) fn commit_lines<'r>(
 }
 
 /// Returns the number of columns up to the last chosen or committed entry in a row's log.
-fn committed_columns(content: &Content<'_>, twins: &Faces, row: &Row) -> usize {
+fn committed_columns(content: &Content<'_>, twins: &TwinStates, row: &Row) -> usize {
     let log = match twins.second_of(row.node) {
         Some(second_twin) if row.face > 0 => &second_twin.list,
         _ => &content.logs.lists[row.node.index()],
     };
-    let is_chosen_or_committed = |cell: &Cell| cell.look >= Look::Unheard;
+    let is_chosen_or_committed = |cell: &Cell| cell.look >= EntryStyle::Unheard;
     let last = log.cells.iter().rposition(|cell| cell.as_ref().is_some_and(is_chosen_or_committed));
     last.map_or(0, |column| column + 1)
 }

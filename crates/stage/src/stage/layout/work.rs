@@ -8,7 +8,7 @@ use super::row::Row;
 use super::sizes::{Room, Sizes, WorkLocation};
 use super::tallies::{PlacedTally, TallyLayout};
 use crate::geometry::Rect;
-use crate::protocols::logs::Look;
+use crate::protocols::logs::EntryStyle;
 use crate::protocols::work::{Chip, Work};
 use crate::text;
 use consensus_engine::protocol::NodeId;
@@ -48,7 +48,7 @@ impl WorkArea {
     pub(super) fn of(content: &Content<'_>, row: &Row, sizes: &Sizes, room: Room) -> Option<WorkArea> {
         let open = content.open_work()?;
         let idle = Work::default();
-        let work = open.of_face(row.node, row.face).unwrap_or(&idle);
+        let work = open.of_twin(row.node, row.face).unwrap_or(&idle);
         let tally_layout = TallyLayout { work, nodes: content.cluster.nodes.len(), font: room.font };
         let left = if sizes.compact { sizes.list() - COMPACT_OUTDENT } else { sizes.list() };
         let area = match WorkLocation::of(content, room)? {
@@ -125,7 +125,7 @@ fn fitting_chips(chips: &[Chip], width: f64, font: f64) -> Vec<Chip> {
         let mut visible: Vec<Chip> = chips[..count].iter().map(truncate).collect();
         let omitted = chips.len() - count;
         if omitted > 0 {
-            visible.push(Chip::new(format!("+{omitted}"), "", None, Look::Unheard));
+            visible.push(Chip::new(format!("+{omitted}"), "", None, EntryStyle::Unheard));
         }
         let width_with_gaps: f64 = visible.iter().map(|chip| chip_width(chip, font) + GAP).sum();
         if width_with_gaps <= width + GAP {

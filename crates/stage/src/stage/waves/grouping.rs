@@ -7,11 +7,11 @@
 use super::{Priority, Wave};
 use crate::beats::BeatMessage;
 use crate::colour::Names;
-use crate::protocols::narration::Part;
+use crate::protocols::narration::MessageRole;
 use crate::protocols::{self, payload};
 use crate::stage::scene::Scene;
 use crate::stage::signs::{Glyph, Sign};
-use crate::stage::traffic::{Telling, Traffic, recently_blocked};
+use crate::stage::traffic::{FrameState, Traffic, recently_blocked};
 use crate::stage::words;
 use crate::state::flights::{Flight, News, flights, matters};
 use crate::state::run;
@@ -136,7 +136,7 @@ impl Message<'_> {
 
 /// Returns the messages of the beat that is being narrated, or else those in flight and those that a cut has just
 /// blocked.
-pub(super) fn messages<'a>(scene: &Scene<'a>, telling: Telling<'a>, traffic: &Traffic) -> Vec<Message<'a>> {
+pub(super) fn messages<'a>(scene: &Scene<'a>, telling: FrameState<'a>, traffic: &Traffic) -> Vec<Message<'a>> {
     let world = scene.session.world();
     if let Some(beat) = telling.beat {
         let from_beat = |message: &'a BeatMessage| {
@@ -172,7 +172,8 @@ fn group_by_key<'a>(scene: &Scene<'_>, messages: Vec<Message<'a>>) -> Vec<(Key, 
     let protocol = scene.session.scenario().protocol;
     let narration = &protocols::view(protocol).narration;
     let kinds = protocol.message_kinds().iter();
-    let is_all_to_all_round: Vec<bool> = kinds.map(|kind| narration.part(kind.name) == Some(Part::Round)).collect();
+    let is_all_to_all_round: Vec<bool> =
+        kinds.map(|kind| narration.part(kind.name) == Some(MessageRole::Round)).collect();
     let mut groups: Vec<(Key, Vec<Message<'_>>)> = Vec::new();
     // A node sends the same message of a round to all others, so its fields are read once for each broadcast.
     let mut round_keys: BTreeMap<(u32, u8, Option<u64>), Key> = BTreeMap::new();

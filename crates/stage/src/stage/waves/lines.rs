@@ -10,7 +10,7 @@
 use super::labels::{KindLabel, WaveLabels, WaveLine};
 use super::{Priority, Wave};
 use crate::stage::scene::Scene;
-use crate::stage::traffic::{Telling, Traffic};
+use crate::stage::traffic::{FrameState, Traffic};
 
 /// The minimum time for which a line keeps a wave during playback, ms.
 const READING_MS: f64 = 1200.0;
@@ -113,7 +113,7 @@ pub struct WaveLines {
 impl WaveLines {
     /// Returns the labels at the real time `now`, ms. While the run is paused or narrated, they depend only on the
     /// scene.
-    pub fn update(&mut self, scene: &Scene<'_>, telling: Telling<'_>, traffic: &Traffic, now: f64) -> WaveLabels {
+    pub fn update(&mut self, scene: &Scene<'_>, telling: FrameState<'_>, traffic: &Traffic, now: f64) -> WaveLabels {
         let scenario = scene.session.scenario();
         let events = scene.session.world().events();
         let run = (scenario.protocol.id, scenario.nodes, scene.session.branch());

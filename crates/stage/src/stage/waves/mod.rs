@@ -12,7 +12,7 @@ pub use lines::WaveLines;
 
 use super::scene::Scene;
 use super::signs::Sign;
-use super::traffic::{Telling, Traffic};
+use super::traffic::{FrameState, Traffic};
 use crate::state::names::name_value;
 use consensus_engine::protocol::{MessageKind, NodeId, NodeSet};
 use grouping::{Key, Message};
@@ -53,7 +53,7 @@ pub struct Wave {
 
 impl Wave {
     /// Returns the most important visible waves, in order of importance.
-    pub fn all(scene: &Scene<'_>, telling: Telling<'_>, traffic: &Traffic) -> Vec<Wave> {
+    pub fn all(scene: &Scene<'_>, telling: FrameState<'_>, traffic: &Traffic) -> Vec<Wave> {
         if scene.perspective.is_some() {
             return Vec::new();
         }
@@ -61,7 +61,7 @@ impl Wave {
     }
 
     /// Returns the message under the pointer as a wave of its own, with all its fields under their names in the paper.
-    pub fn pointed(scene: &Scene<'_>, telling: Telling<'_>, traffic: &Traffic) -> Option<Wave> {
+    pub fn pointed(scene: &Scene<'_>, telling: FrameState<'_>, traffic: &Traffic) -> Option<Wave> {
         let id = telling.pointed?;
         let world = scene.session.world();
         let message: Message<'_> =

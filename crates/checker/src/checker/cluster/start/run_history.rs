@@ -39,9 +39,9 @@ pub(super) fn reconstruct(cache: &TransitionCache, world: &World, members: &[u32
         }
     }
 
-    let needs_leader_logs = checked.judges_any(leader_completeness::NAMES);
+    let needs_leader_logs = checked.includes_any(leader_completeness::NAMES);
     let needs_commits =
-        needs_leader_logs || checked.judges_any(PRIMARY_ORDER) || checked.judges(Name::PrefixConsistency);
+        needs_leader_logs || checked.includes_any(PRIMARY_ORDER) || checked.includes(Name::PrefixConsistency);
     let mut elections = past_elections(&snapshot);
     elections.extend(pending_elections(cache, world, members));
     for Election { node, epoch, log } in elections {

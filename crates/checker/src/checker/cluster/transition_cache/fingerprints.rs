@@ -22,7 +22,7 @@ impl TransitionCache {
 
     /// Returns the fingerprint of a message under a permutation.
     #[inline]
-    pub fn envelope_print(&self, id: u32, permutation: usize) -> u64 {
+    pub fn envelope_fingerprint(&self, id: u32, permutation: usize) -> u64 {
         self.envelope_prints[id as usize * self.permutations.len() + permutation]
     }
 
@@ -76,7 +76,7 @@ impl TransitionCache {
     }
 
     /// Hashes `envelope` under the permutation with this index.
-    pub(super) fn envelope_fingerprint(&self, envelope: Envelope, index: usize) -> u64 {
+    pub(super) fn compute_envelope_fingerprint(&self, envelope: Envelope, index: usize) -> u64 {
         let nodes = &self.permutations[index].nodes;
         let permutation = (index > 0).then_some(nodes);
         let content = self.handlers.message_print(envelope.message, permutation);

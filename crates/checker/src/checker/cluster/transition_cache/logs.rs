@@ -11,7 +11,7 @@ impl TransitionCache {
     /// Returns the log to compare, with `None` for compacted entries. It is empty unless Log Matching is checked.
     pub(super) fn log(&self, member: &Member) -> Vec<Option<Entry>> {
         let Some(state) = member.state else { return Vec::new() };
-        if !self.checked.judges(Name::LogMatching) {
+        if !self.checked.includes(Name::LogMatching) {
             return Vec::new();
         }
         let entry = |position| self.handlers.log_entry(state, position).map(|row| (row.epoch, row.command));

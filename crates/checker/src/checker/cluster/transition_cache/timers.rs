@@ -13,7 +13,7 @@ impl TransitionCache {
     /// Returns one more than the highest timer kind that may fire, or 0 if none may.
     pub fn timers(&self) -> u8 {
         for timer in (0..TIMER_KINDS).rev() {
-            if NodeId::all(self.checked.nodes).any(|node| self.bounds.of_timer(timer, Some(node)) > 0) {
+            if NodeId::all(self.checked.nodes).any(|node| self.bounds.max_timeouts(timer, Some(node)) > 0) {
                 return timer + 1;
             }
         }
@@ -38,7 +38,7 @@ impl TransitionCache {
     /// Returns whether the bound lets the timer fire again.
     fn has_timeouts_left(&self, member: &Member, timer: u8) -> bool {
         let fired = (member.fired >> (FIRED_BITS * u32::from(timer))) & FIRED_MASK;
-        fired < u32::from(self.bounds.of_timer(timer, Some(member.node)))
+        fired < u32::from(self.bounds.max_timeouts(timer, Some(member.node)))
     }
 
     /// Returns whether some timer has fired as often as the bound allows.
@@ -57,7 +57,7 @@ impl TransitionCache {
     /// Disarms `timer`, which has fired, and counts the timeout unless its bound is unlimited.
     pub(super) fn record_timeout(&self, member: &mut Member, timer: u8) {
         member.timers.retain(|armed| armed.timer != timer);
-        if self.bounds.of_timer(timer, Some(member.node)) < UNCOUNTED {
+        if self.bounds.max_timeouts(timer, Some(member.node)) < UNCOUNTED {
             member.fired += 1 << (FIRED_BITS * u32::from(timer));
         }
     }

@@ -139,8 +139,8 @@ impl TransitionCache {
                 envelopes.push(envelope);
                 continue;
             }
-            let print = self.envelope_print(envelope, 0);
-            if let Err(index) = envelopes.binary_search_by_key(&print, |other| self.envelope_print(*other, 0)) {
+            let print = self.envelope_fingerprint(envelope, 0);
+            if let Err(index) = envelopes.binary_search_by_key(&print, |other| self.envelope_fingerprint(*other, 0)) {
                 envelopes.insert(index, envelope);
             }
         }

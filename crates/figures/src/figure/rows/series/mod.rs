@@ -23,7 +23,7 @@ use consensus_stage::beats::{Beat, BeatMessage, Fate};
 use consensus_stage::stage::inboxes::Inboxes;
 use consensus_stage::stage::layout::{Board, Content, Flow, NAMED, Places, Room};
 use consensus_stage::stage::scene::Scene;
-use consensus_stage::stage::traffic::{Telling, Traffic};
+use consensus_stage::stage::traffic::{FrameState, Traffic};
 use consensus_stage::stage::words as stage;
 use consensus_stage::state::sides::SideNote;
 use consensus_stage::text::BODY;
@@ -72,7 +72,7 @@ impl Still {
             // Freeze the beat's animation at its end.
             let progress = 1.0;
             let is_playing = false;
-            traffic = Traffic::of(&scene, Telling::new(Some(&drawn), progress, is_playing));
+            traffic = Traffic::of(&scene, FrameState::new(Some(&drawn), progress, is_playing));
             let narrated_count = beat.messages.iter().filter(|message| message.from != message.to).count();
             // If only some of the narrated messages are drawn, name their receivers.
             if traffic.moving.len() < narrated_count || beat.sentence != beat.sentence_for_diagrams() {
@@ -82,7 +82,7 @@ impl Still {
         } else if viewer.is_none() {
             let groups = flights::groups(world);
             if !groups.is_empty() {
-                traffic = Traffic::of(&scene, Telling::default());
+                traffic = Traffic::of(&scene, FrameState::default());
                 flights::list(&mut sheet, &groups);
             }
         }

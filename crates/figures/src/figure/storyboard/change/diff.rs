@@ -44,7 +44,7 @@ pub fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     let world = &after.world;
     let events = before.world.events()..world.events();
     let mut changes = Vec::new();
-    let newly_byzantine = world.lying().difference(before.world.lying());
+    let newly_byzantine = world.byzantine_nodes().difference(before.world.byzantine_nodes());
     if !newly_byzantine.is_empty() {
         changes.push(Change::Lie(newly_byzantine));
     }
@@ -202,7 +202,7 @@ fn reproposals(before: &Snapshot, after: &Snapshot, leader: NodeId, epoch: u64) 
 /// Returns which entries were lost, which nodes have caught up, and which indices are newly committed.
 fn log_changes(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     // The log of a Byzantine node is meaningless.
-    let is_honest = |node: NodeId| !after.world.lying().contains(node);
+    let is_honest = |node: NodeId| !after.world.byzantine_nodes().contains(node);
     let gone =
         || before.entries().filter(|(node, index, entry)| is_honest(*node) && !after.has_entry(*node, *index, entry));
     // A protocol that needs a recovered majority keeps no log on disk.
@@ -259,7 +259,7 @@ fn ballot_changes(before: &Attempts, attempt: &Attempt) -> Vec<Change> {
     }
     let Some(value) = attempt.proposes.as_ref().map(|label| label.text.clone()) else { return changes };
     // Report once that a promise forced the proposer to replace its own value.
-    if attempt.gave_up() && earlier.is_none_or(|earlier| earlier.proposes.is_none()) {
+    if attempt.adopted_other_value() && earlier.is_none_or(|earlier| earlier.proposes.is_none()) {
         let adopts = |wanted: Rc<str>| Change::Adopts { proposer, value: value.clone(), wanted };
         changes.extend(attempt.wanted.as_ref().map(|wanted| adopts(wanted.text.clone())));
     }

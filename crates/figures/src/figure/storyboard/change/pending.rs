@@ -50,8 +50,9 @@ pub fn at_end(previous: &Snapshot, current: &Snapshot, is_last_panel: bool) -> V
 
 /// Returns the conflicting commands that honest nodes hold at the log index `position`.
 fn equivocation(current: &Snapshot, position: u64) -> Change {
-    let honest =
-        current.entries().filter(|(node, index, _)| *index == position && !current.world.lying().contains(*node));
+    let honest = current
+        .entries()
+        .filter(|(node, index, _)| *index == position && !current.world.byzantine_nodes().contains(*node));
     let groups = group_by_holders(honest.map(|(node, _, entry)| (entry.name.clone(), node)));
     Change::Equivocation {
         position,
@@ -93,7 +94,7 @@ fn is_unchanged(previous: &Snapshot, current: &Snapshot, node: NodeId, index: u6
 /// Returns entries of honest nodes that conflict with the chosen log.
 fn stale(current: &Snapshot) -> Option<Change> {
     let is_stale = |(node, _, entry): &(NodeId, u64, &Entry)| {
-        entry.status == EntryStatus::Superseded && !current.world.lying().contains(*node)
+        entry.status == EntryStatus::Superseded && !current.world.byzantine_nodes().contains(*node)
     };
     let (nodes, entries) = group_by_holders(current.entries().filter(is_stale).map(with_holder)).into_iter().next()?;
     Some(Change::Stale { nodes, entries })

@@ -118,7 +118,7 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
         // In a view change, a replica keeps only what it is prepared for. The new view restores a chosen entry from
         // those.
         Change::Lose { nodes, entries: lost, was_final: true }
-            if protocol.tolerates_liars() && keeps_chosen_entries(world) =>
+            if protocol.tolerates_byzantine_faults() && keeps_chosen_entries(world) =>
         {
             let verb = ["drops its unprepared copy", "drop their unprepared copies"];
             format!("{} of {}", with_verb(nodes, verb), entries(lost))
@@ -234,7 +234,7 @@ fn uncommitted_status(is_chosen: bool, holders: NodeSet, count: usize, snapshot:
     let epoch = cluster.epoch_word;
     let (them, their) = if count == 1 { ("it", "its") } else { ("them", "their") };
     let durably = if holders.iter().any(|node| world.writing(node)) { "durably " } else { "" };
-    let reason = if protocol.tolerates_liars() {
+    let reason = if protocol.tolerates_byzantine_faults() {
         format!("too few replicas are {durably}prepared")
     } else if matches!(snapshot.election(), Some(Election::Votes { .. })) {
         format!("no majority has {durably}stored {them} in {their} own {epoch}")

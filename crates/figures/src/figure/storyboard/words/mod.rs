@@ -141,7 +141,7 @@ pub fn reading_hint(snapshot: &Snapshot, shows_epochs: bool, has_epoch_tags: boo
 pub fn remark(snapshot: &Snapshot, node: NodeId) -> String {
     let state = &snapshot.cluster.nodes[node.index()];
     let mut remarks = Vec::new();
-    if snapshot.world.lying().contains(node) {
+    if snapshot.world.byzantine_nodes().contains(node) {
         remarks.push("Byzantine".to_owned());
     }
     if state.status == Status::Recovers {

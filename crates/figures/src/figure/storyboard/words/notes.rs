@@ -35,10 +35,10 @@ fn violation_note(Snapshot { world, .. }: &Snapshot) -> Option<String> {
 
 fn byzantine_note(snapshot: &Snapshot) -> Option<String> {
     let world = &snapshot.world;
-    if world.lying().is_empty() {
+    if world.byzantine_nodes().is_empty() {
         return None;
     }
-    let [one, other] = world.liars().audiences.map(english::nodes);
+    let [one, other] = world.byzantine_config().audiences.map(english::nodes);
     let agree = world.monitor().violated().is_none() && snapshot.entries().all(|(.., entry)| !entry.differs);
     let outcome = if agree && snapshot.picture == Picture::Lists {
         " The honest nodes agree on all that they have committed."

@@ -129,10 +129,12 @@ fn summarise_state(snapshot: &Snapshot) -> String {
                 lacking => upper(&with_verb(lacking, ["lacks deliveries", "lack deliveries"], world)),
             }
         }
-        _ if cluster.has_no_roles() || world.scenario().protocol.is_leaderless_log() => match world.frontier() {
-            0 => "Nothing is committed".to_owned(),
-            last => format!("{} committed", upper(&count(last as usize, "entry is", "entries are"))),
-        },
+        _ if cluster.has_no_roles() || world.scenario().protocol.is_leaderless_log() => {
+            match world.max_delivered_index() {
+                0 => "Nothing is committed".to_owned(),
+                last => format!("{} committed", upper(&count(last as usize, "entry is", "entries are"))),
+            }
+        }
         _ if leaders.is_empty() => format!("No {}", world.scenario().protocol.leader_word()),
         _ => leaders.iter().map(leads).collect::<Vec<_>>().join(", "),
     }

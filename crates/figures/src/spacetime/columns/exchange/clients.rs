@@ -95,7 +95,7 @@ impl Exchange {
 /// Returns the commands whose clients get a reply through `action`.
 fn answered_commands<'a>(world: &World, action: &'a NodeAction) -> &'a [Command] {
     // With Byzantine nodes, a client cannot trust a single reply, so every node replies when it executes a command.
-    let all_reply = world.scenario().protocol.tolerates_liars();
+    let all_reply = world.scenario().protocol.tolerates_byzantine_faults();
     match &action.kind {
         NodeActionKind::Reply(command) if !all_reply => std::slice::from_ref(command),
         NodeActionKind::Delivery { commands, .. } if all_reply => commands.as_slice(),

@@ -102,7 +102,7 @@ impl Exchange {
 
     pub(super) fn add_faults(&mut self, source: &Source<'_>) {
         let events = self.events.clone();
-        let is_undecided = run::problem(source.world) == Problem::Consensus && source.world.frontier() == 0;
+        let is_undecided = run::problem(source.world) == Problem::Consensus && source.world.max_delivered_index() == 0;
         for mark in source.marks.iter().filter(|mark| events.contains(&mark.event)) {
             let name = || words::fault(&source.world.trace().events[mark.event as usize]);
             let (kind, text) = match mark.kind {

@@ -147,7 +147,7 @@ fn max_reached(goal: &Goal, world: &World) -> u64 {
         Goal::NoDelivery(_) => ms_without_delivery(world),
         _ if goal.lasts() => {
             let lasting = parse_condition(scenario, goal.with_number(1).condition(scenario));
-            let longest = lasting.and_then(|condition| evaluation::longest_stretch(&condition, world));
+            let longest = lasting.and_then(|condition| evaluation::longest_interval(&condition, world));
             longest.map_or(0, |interval| interval.length_us() / 1000)
         }
         // Once true, these conditions stay true, so checking the final state is enough.

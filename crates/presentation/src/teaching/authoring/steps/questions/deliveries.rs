@@ -39,7 +39,7 @@ fn shows_chosen_value(now: &World) -> bool {
 }
 
 fn has_any_decision(world: &World) -> bool {
-    let highest_delivered_index = world.frontier();
+    let highest_delivered_index = world.max_delivered_index();
     highest_delivered_index > 0
 }
 
@@ -232,7 +232,7 @@ pub(super) fn applied(run: &Continuation<'_>) -> Option<Candidate> {
     // Log indexes also count no-ops and duplicates, so use the command count of the node that is furthest ahead.
     let applied_count = |world: &World| {
         let mut applications = nodes(world).map(|node| world.application(node));
-        Some(applications.find(|application| application.position == world.frontier())?.applied)
+        Some(applications.find(|application| application.position == world.max_delivered_index())?.applied)
     };
     let period = run.settling_period();
     let before = applied_count(run.start())?;
