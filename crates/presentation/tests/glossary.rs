@@ -28,11 +28,18 @@ fn the_glossary_page_is_up_to_date() {
 
 #[test]
 fn the_table_of_question_kinds_is_up_to_date() {
-    let (path, header) = ("../../docs/file-formats.md", "| kind | topic | what it practises |\n|---|---|---|\n");
+    let (path, header) =
+        ("../../docs/file-formats.md", "| kind | topic | what the student works out |\n|---|---|---|\n");
     let page = std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap();
     let (before, rest) = page.split_once(header).unwrap();
-    let (_, after) = rest.split_once("\n\n").unwrap();
+    let (table, after) = rest.split_once("\n\n").unwrap();
+    // The last column is written in the page itself, and is preserved.
+    let description = |id: &str| {
+        let row = table.lines().find(|row| row.starts_with(&format!("| `{id}` |")));
+        let row = row.unwrap_or_else(|| panic!("add a row for `{id}` to {path}"));
+        row.trim_end_matches(" |").rsplit(" | ").next().unwrap()
+    };
     let rows: String =
-        KINDS.iter().map(|kind| format!("| `{}` | {} | {} |\n", kind.id, kind.topic, kind.about)).collect();
+        KINDS.iter().map(|kind| format!("| `{}` | {} | {} |\n", kind.id, kind.topic, description(kind.id))).collect();
     generated::compare_or_update(path, &format!("{before}{header}{rows}\n{after}"));
 }

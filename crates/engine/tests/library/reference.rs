@@ -9,6 +9,10 @@ use serde_json::Value;
 
 const START: &str = "<!-- schema ";
 const END: &str = "<!-- end -->";
+/// The fields of a condition's time window, which the page describes once, below the table of conditions.
+const WINDOW_FIELDS: [&str; 3] = ["from_ms", "to_ms", "for_ms"];
+/// The settings that the page explains under "Settings by example".
+const SETTINGS_WITH_EXAMPLES: [&str; 4] = ["`preset`", "`ballots`", "`proposers`", "`second_face`"];
 
 /// A part of a schema, with its address.
 struct Subschema {
@@ -110,17 +114,18 @@ impl Sections {
         }
         let bound = |keyword: &str| schema.get(keyword).map(literal);
         let describe_max =
-            |keyword, unit| bound(keyword).map(|max| format!(", up to {max} {unit}")).unwrap_or_default();
+            |keyword, unit| bound(keyword).map(|max| format!(" (up to {max} {unit})")).unwrap_or_default();
         let describe_type = |name: &Value| match (name.as_str().expect("a type"), bound("minimum"), bound("maximum")) {
             ("integer" | "number", Some(low), Some(high)) => format!("{low} to {high}"),
             ("string", ..) => format!("string{}", describe_max("maxLength", "characters")),
+            ("array", ..) if schema["items"]["type"] == "array" => "array of arrays".to_owned(),
             ("array", ..) => {
-                let items = part.child("items").map(|items| format!(" ({})", self.type_text(&items)));
+                let items = part.child("items").map(|items| format!(", each item: {}", self.type_text(&items)));
                 let length = match bound("minItems") {
-                    Some(length) if schema["minItems"] == schema["maxItems"] => format!(", {length} items"),
+                    Some(length) if schema["minItems"] == schema["maxItems"] => format!(" ({length} items)"),
                     _ => describe_max("maxItems", "items"),
                 };
-                format!("array{}{length}", items.unwrap_or_default())
+                format!("array{length}{}", items.unwrap_or_default())
             }
             (name, ..) => name.to_owned(),
         };
@@ -129,6 +134,10 @@ impl Sections {
             Value::Array(names) => names.iter().map(describe_type).collect(),
             name => vec![describe_type(name)],
         };
+        let has_compound_kind = kinds.iter().any(|kind| kind.contains(", "));
+        if kinds.len() > 1 && has_compound_kind {
+            return format!("one of:<br>• {}", kinds.join("<br>• "));
+        }
         kinds.join(" or ")
     }
 
@@ -143,7 +152,7 @@ impl Sections {
         for (name, field) in part.fields() {
             let is_required =
                 part.schema["required"].as_array().is_some_and(|names| names.contains(&name.as_str().into()));
-            let kind = self.type_text_with_default(&field) + if is_required { "; required" } else { "" };
+            let kind = self.type_text_with_default(&field) + if is_required { " <br>(required)" } else { "" };
             let mut meaning = field.description();
             if self.link(&field).is_some() || field.schema["description"].is_null() {
                 meaning.truncate(meaning.find(". ").map_or(meaning.len(), |end| end + 1));
@@ -181,7 +190,8 @@ impl Sections {
                 continue;
             }
             let description = field.description();
-            if field.schema["enum"].is_array() || field.target().is_none() && !description.is_empty() {
+            let has_details = field.schema["enum"].is_array() || field.target().is_none() && !description.is_empty();
+            if has_details && !WINDOW_FIELDS.contains(&field_name.as_str()) {
                 let kind = self.type_text_with_default(&field);
                 meaning.push(format!("<br>`{field_name}`: {kind}. {description}").trim_end().to_owned());
             }
@@ -199,6 +209,9 @@ impl Sections {
         for case in (0..).map_while(|index| protocols.child(&format!("allOf/{index}"))) {
             let id = literal(&case.schema["if"]["properties"]["protocol"]["const"]);
             for mut row in self.field_rows(&case.child("then/properties/settings").expect("settings"), "") {
+                if SETTINGS_WITH_EXAMPLES.contains(&row[0].as_str()) {
+                    row[2] = format!("{} See [Settings by example](#settings-by-example).", row[2]).trim().to_owned();
+                }
                 match rows.iter_mut().find(|earlier| earlier[1..] == row) {
                     Some(earlier) => earlier[0] += &format!(", {id}"),
                     None => {
