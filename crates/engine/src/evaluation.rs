@@ -181,14 +181,9 @@ impl Evaluation {
     }
 }
 
-/// Returns whether `condition` only tests that the clock has reached some time.
-pub(crate) fn is_at_ms(condition: &Condition) -> bool {
-    condition.moment().is_some()
-}
-
 /// Returns whether `condition` itself, regardless of its operands, needs a [`WindowHistory`].
 fn is_temporal(condition: &Condition) -> bool {
-    matches!(condition, Condition::Over { .. } | Condition::Lasting { .. }) && !is_at_ms(condition)
+    matches!(condition, Condition::Over { .. } | Condition::Lasting { .. }) && !condition.is_at_ms()
 }
 
 /// Returns the time of each `at_ms` nested in a temporal condition, in µs and in ascending order.
@@ -254,7 +249,7 @@ impl<'a> Evaluator<'a> {
             Condition::All(parts) => parts.iter().filter(|part| !self.evaluate(part)).count() == 0,
             Condition::Any(parts) => parts.iter().filter(|part| self.evaluate(part)).count() > 0,
             Condition::Not(part) => !self.evaluate_under_negation(part),
-            Condition::Over { from_us, .. } if is_at_ms(condition) => self.evaluate_at_ms(*from_us),
+            Condition::Over { from_us, .. } if condition.is_at_ms() => self.evaluate_at_ms(*from_us),
             Condition::Lasting { condition, held: required_value, for_us, from_us, to_us, .. } => {
                 let window_index = self.advance_to_next_window();
                 let has_required_value = self.evaluate_temporal_operand(condition, !*required_value) == *required_value;

@@ -3,7 +3,7 @@
 //! For the goal "n0 is the leader", the description might be "n1 leads in term 2". Where possible, this module builds
 //! the condition that does hold, and reuses its wording through `Condition::in_words`.
 
-use super::{Evaluator, applied_commands, describe_temporal, holds, is_at_ms, searched};
+use super::{Evaluator, applied_commands, describe_temporal, holds, searched};
 use consensus_protocols::protocol::{NodeId, NodeSet};
 use consensus_simulation::diagnosis::{diagnose, names};
 use consensus_simulation::scenario::condition::{Condition, List, Lists, NodeState, Which};
@@ -23,7 +23,7 @@ pub fn actual(condition: &Condition, world: &World) -> String {
         Condition::Over { .. } | Condition::Lasting { .. } if super::is_unknown(condition, world) => {
             "that is not known, because a search gave up".to_owned()
         }
-        Condition::Over { .. } if is_at_ms(condition) => format!("the run is at {}", measured(world.now())),
+        Condition::Over { .. } if condition.is_at_ms() => format!("the run is at {}", measured(world.now())),
         // For "never", "always" and the like, describe the state that settled the result.
         Condition::Over { time, condition, from_us, to_us } => {
             match describe_temporal::decisive_moment(*time, condition, *from_us, *to_us, world) {

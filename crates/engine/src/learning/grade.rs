@@ -5,7 +5,7 @@ use super::challenge::{Challenge, Solution, Twin};
 use super::claim::{Claim, ClaimVerdict, INCONCLUSIVE};
 use super::error::ClaimError;
 use crate::comparison::{self, ComparisonError};
-use crate::evaluation::{Evaluation, actual, is_at_ms, is_unknown};
+use crate::evaluation::{Evaluation, actual, is_unknown};
 use crate::session::{Session, describe};
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::NodeId;
@@ -134,7 +134,7 @@ pub fn shortfall(goal: &Condition, world: &World) -> String {
     match goal {
         // This description already states the goal, so it only needs a capital letter and a full stop.
         Condition::Lasting { .. } if !is_unknown(goal, world) => instead[..1].to_uppercase() + &instead[1..] + ".",
-        _ if goal.depends_on_history() || is_at_ms(goal) => format!("It requires that {wanted}, but {instead}."),
+        _ if goal.depends_on_history() || goal.is_at_ms() => format!("It requires that {wanted}, but {instead}."),
         _ => format!("It requires that {wanted}. When the run stops at {} ms, {instead}.", world.now() / 1000),
     }
 }

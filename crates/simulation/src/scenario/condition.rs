@@ -175,7 +175,8 @@ impl Condition {
     }
 
     /// Returns whether this is an `at_ms` condition, which depends only on the current time.
-    fn is_at_ms(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_at_ms(&self) -> bool {
         self.moment().is_some()
     }
 

@@ -133,6 +133,6 @@ fn has_faults(recording: &Recording) -> bool {
     let scenario = &recording.scenario;
     !recording.interventions.is_empty()
         || !faults::of_script(scenario).is_empty()
-        || !faults::of_network(scenario, faults::NEVER).is_empty()
+        || !faults::of_network(scenario, super::NEVER).is_empty()
         || byzantine::of(scenario).is_some()
 }

@@ -1,14 +1,11 @@
 //! Extracts from a scenario when each fault begins and ends, and lays the faults out along the time axis of the
 //! comparison chart. Times are in µs.
 
-use super::{Fault, words};
+use super::{Fault, NEVER, words};
 use crate::setup::steps_with_times;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{LEADER, Lateness, Model, Network, Scenario, Step, Verb};
 use consensus_engine::simulation::{EventKind, World};
-
-/// The end time of a fault that is never repaired.
-pub(super) const NEVER: u64 = u64::MAX;
 
 /// Returns the periods in which the network is unstable or an adversary is active, cut off at `end`.
 pub(super) fn of_network(scenario: &Scenario, end: u64) -> Vec<Fault> {

@@ -58,6 +58,9 @@ use consensus_engine::simulation::Options;
 use stalls::StallObserver;
 use std::rc::Rc;
 
+/// The end time of a fault that is never repaired.
+const NEVER: u64 = u64::MAX;
+
 /// What the runs differ in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {

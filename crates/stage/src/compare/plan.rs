@@ -51,7 +51,7 @@ pub(super) fn time_span(scenario: &Scenario, script_faults: &[Fault], kind: Kind
     }
 
     let network_ends = network_faults.iter().map(|fault| if fault.to < MAX_SPAN_US { fault.to } else { fault.from });
-    let script_ends = script_faults.iter().map(|fault| if fault.to == faults::NEVER { fault.from } else { fault.to });
+    let script_ends = script_faults.iter().map(|fault| if fault.to == super::NEVER { fault.from } else { fault.to });
     let byzantine_start = byzantine::of(scenario).map(|byzantine| byzantine.from_us);
     let last_end = script_ends.chain(network_ends).chain(byzantine_start).max();
 

@@ -2,8 +2,7 @@
 //! faults. Each run is drawn as a *bar* that shows when it commits and when it stalls. Times are in µs, and `span` is
 //! the length of the time axis.
 
-use crate::compare::faults::NEVER;
-use crate::compare::{Bar, Comparison, Fault, FaultChoice, Kind, Reason, Stall, byzantine};
+use crate::compare::{Bar, Comparison, Fault, FaultChoice, Kind, NEVER, Reason, Stall, byzantine};
 use crate::details::words::guarantee;
 use crate::english::{are, count, joined, nodes, number, upper};
 use crate::state::origin::missing_rule;

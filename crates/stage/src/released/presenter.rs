@@ -10,7 +10,7 @@ use crate::state::cluster::Cluster;
 use consensus_engine::protocol::Datum;
 use consensus_engine::scenario::Scenario;
 
-/// How one protocol is described and drawn. Each field is a copy of the [`ProtocolView`] field with the same name.
+/// How one protocol is described and drawn. Each field is a copy of the `ProtocolView` field with the same name.
 #[derive(Clone, Copy)]
 pub struct Presenter {
     pub id: &'static str,
