@@ -42,7 +42,7 @@ pub enum CaptureError {
 }
 
 impl Position {
-    /// Returns whether `of_run` supports the protocol with this id.
+    /// Returns whether `capture` supports the protocol with this id.
     pub fn supports_protocol(protocol: &str) -> bool {
         [Raft::INFO.id, Paxos::INFO.id].contains(&protocol)
     }

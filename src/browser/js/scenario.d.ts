@@ -3,7 +3,7 @@
 export interface Scenario {
   /** The URL of this schema, for editors. */
   $schema?: Field<string>;
-  /** Simulated clients, each of which sends one operation at a time. There is no network delay between a client and a node. After a timeout, a client of a replicated log sends the same operation to another node; the state machine applies it once. Give `count` and `operations` together. Without them there are no clients, and `state_machine` applies to `propose` steps. */
+  /** The `clients` object adds simulated clients, each of which sends one operation at a time. Give `count` and `operations` together. */
   clients?: Fields<{
     /** Whether a client tries every node before it tries one again. Otherwise it can bounce between an old leader and a follower that are cut off together. */
     asks_all?: Field<boolean>;
@@ -20,31 +20,31 @@ export interface Scenario {
     /** The time in milliseconds after which a client tries another node. */
     timeout_ms?: Field<number>;
   }>;
-  /** Only with the protocol `javascript`: the program, of at most 100,000 bytes. Every link to the run contains it. The page asks before it runs the code, the JavaScript interface needs `allowCode`, and the command line rejects it. An exception, an endless loop or an invalid effect ends the run and violates the property “No failure”. */
+  /** The source code of your own protocol, at most 100,000 bytes. Requires the protocol `javascript`. */
   code?: Field<string>;
-  /** The problem that a JavaScript program solves, the properties that it promises, and its assumptions. They replace those that the program declares. */
+  /** A contract states the problem that a JavaScript program solves, the properties that it promises, and its assumptions. It overrides the program's own declarations. */
   contract?: Fields<{
     /** The time after the last fault, or after a later request, within which progress is required. */
     deadline_ms?: Field<number>;
     /** The nodes that must be up and connected for progress: by default `majority`, and `any` in broadcast. */
     needs?: Field<"all" | "any" | "majority">;
-    /** The problem. */
+    /** The problem to solve: deciding one value, broadcasting messages or replicating a log. */
     problem?: Field<"broadcast" | "consensus" | "replication">;
-    /** The properties that must hold. Consensus promises Validity, Integrity, Agreement and Termination by default, and can add P2c, One value per ballot, Promises never decrease and Raft's four properties. Broadcast promises Validity, No duplication and No creation, and can add Agreement, FIFO order, Causal order and Total order. Replication promises Validity, No duplication, No creation, Agreement, Total order, State Machine Safety and Linearizability, and can add Raft's four: Election Safety, Leader Append-Only, Log Matching and Leader Completeness. Liveness is checked at the end of a run, except in the asynchronous model and under the manual scheduler. A program that hides its leaders from `show` trivially satisfies Election Safety, so add a goal that requires a leader. */
+    /** The properties that must hold. The default depends on `problem`. */
     promises?: Field<readonly Field<"Agreement" | "Causal order" | "Election Safety" | "FIFO order" | "Integrity" | "Leader Append-Only" | "Leader Completeness" | "Linearizability" | "Log Matching" | "No creation" | "No duplication" | "One value per ballot" | "P2c" | "Promises never decrease" | "State Machine Safety" | "Termination" | "Total order" | "Validity">[]>;
     /** Whether crashed nodes restart. By default they do, except in broadcast. */
     restarts?: Field<boolean>;
-    /** Local rules: checks that fail at the faulty step, before a property is violated. Runs check them until a node loses its disk, random walks check only the first six in this list, and searches check none. The rules use only `show` and `ctx.observe`, so messages can have any fields. List a rule only if your task requires it. */
+    /** The local rules to check. A local rule detects a faulty step when it happens, before it leads to a property violation. */
     rules?: Field<readonly Field<"Backups keep what the primary delivers" | "Chosen values stay" | "Commits are confirmed" | "Commits are durable" | "Commits are of the leader's term" | "Commits have a majority" | "Committed entries stay" | "Decisions are chosen" | "Leaders have a majority" | "Reads are confirmed">[]>;
   }>;
-  /** The duration of a disk write. All data that is waiting when a write starts is written together. If only one bound is given, the default of the other is adjusted to fit it. */
+  /** The `disk` object sets how long a disk write takes. All data that is waiting when a write starts is written together. */
   disk?: Fields<{
     /** The maximum duration in microseconds, at least `min_us`. */
     max_us?: Field<number>;
     /** The minimum duration in microseconds. */
     min_us?: Field<number>;
   }>;
-  /** Only with the protocol `javascript`: the version of the interface that the program uses. */
+  /** The version of the programming interface that `code` uses. Requires the protocol `javascript`. */
   interface?: Field<1>;
   network?: Fields<{
     /** Δ, the maximum delay of a message in milliseconds. Not for the asynchronous model. */
@@ -55,15 +55,15 @@ export interface Scenario {
     duplication?: Field<number>;
     /** GST, the global stabilisation time, in milliseconds. Partially synchronous model only. */
     gst_ms?: Field<number>;
-    /** With `any-order`, messages are independent and can be reordered. With `in-order`, each pair of nodes has a TCP-like connection. A lost packet, including one lost by a `drop` step, is retransmitted after twice the usual delay and blocks later messages until then. A `cut` step blocks both directions. A crash, or one second in which no packet gets through, breaks the connection and loses its messages; the next message opens a new connection. `in-order` requires the `random` scheduler and no `duplication`. */
+    /** Whether messages can be reordered (`any-order`), or each pair of nodes has a TCP-like connection (`in-order`). */
     links?: Field<"any-order" | "in-order">;
     /** The probability that a message is lost, with at most six decimal places. Not for the synchronous model. */
     loss?: Field<number>;
     /** The minimum delay of a message in milliseconds, at most `delta_ms`. In the synchronous model, the default is 1. */
     min_ms?: Field<number>;
-    /** The timing guarantees of the network, in terms of Δ (`delta_ms`) and GST (`gst_ms`). `synchronous`: delays are at most Δ, protocols know Δ, and clocks are perfect. `partially-synchronous`: before GST, messages can be lost or duplicated, and delays have a heavy tail; no message arrives later than GST + Δ, and afterwards delays are at most Δ. Protocols know neither Δ nor GST. `asynchronous`: delays are finite but unbounded, and a timer takes between an eighth and sixteen times its nominal duration. */
+    /** The network model, which determines the timing guarantees. */
     model?: Field<"asynchronous" | "partially-synchronous" | "synchronous">;
-    /** How the next message to deliver is chosen. `random`: at random, from the seed. `manual` (not in the synchronous model): by the script or the user; timers do not fire automatically. `adversary` (asynchronous model only): by the adversary of the FLP impossibility proof, which delivers every message but prevents a decision for as long as it can. */
+    /** How the next message to deliver is chosen. */
     scheduler?: Field<"adversary" | "manual" | "random">;
   }>;
   /** The number of nodes. They are numbered from 0. */
@@ -120,7 +120,7 @@ export interface Scenario {
     no_op?: Field<boolean>;
     /** Before an election, a node asks the others whether it could win. It starts the election only if a majority agrees. */
     pre_vote?: Field<boolean>;
-    /** The name of a group of settings. Settings that you give explicitly override the preset. Raft's `figure-2` turns off `pre_vote`, `check_quorum` and `no_op`. With only `pre_vote` off, a node that hears from a leader still rejects a newer term. */
+    /** The name of a predefined group of settings, such as Raft's `figure-2`. Settings that you give explicitly override it. */
     preset?: Field<"figure-2">;
     /** The node that owns each of these ballots, in the same order. */
     proposers?: Field<readonly Field<number>[]>;
@@ -148,7 +148,7 @@ export interface Scenario {
     /** Maximum number of slots, counted from the first undecided one, in which a leader proposes commands. Further commands wait. */
     window?: Field<number>;
   }>;
-  /** The end of the run. Give at least one field; the run ends at whichever comes first. */
+  /** The `stop` object says when the run ends. Give at least one field; the run ends at whichever limit it reaches first. */
   stop?: Fields<{
     /** The virtual time at which the run ends, in milliseconds. */
     at_ms?: Field<number>;
@@ -159,11 +159,11 @@ export interface Scenario {
   }>;
   /** The title. */
   title?: Field<string>;
-  /** `correct`, or the id of a broken variant of the protocol. */
+  /** `correct`, or the id of a broken variant: a version of the protocol with a deliberate bug. */
   variant?: Field<"accept-leaves-promise" | "accept-without-persist" | "ack-ld-before-fsync" | "acknowledge-before-fsync" | "adopt-late" | "answers-old-primary" | "any-nonce" | "any-value" | "as-published" | "broadcast-unsynced" | "change-before-commit" | "commit-ld-echoes" | "commit-older-term" | "commit-to-log-length" | "correct" | "count-messages" | "count-old-answers" | "count-per-value" | "decide-on-one" | "entries-before-term" | "epoch-before-history" | "executes-twice" | "fall-silent" | "first-quiet-round" | "gap-not-filled" | "gap-skipped" | "global-coin" | "half-may-fail" | "history-by-zxid" | "hole-in-diff" | "id-first" | "ignore-certificates" | "keep-tail" | "lease-ignores-drift" | "longest-log" | "majority-of-received" | "majority-quorum" | "no-acknowledgements" | "no-backoff" | "no-commit-round" | "no-fifo" | "no-gap-check" | "no-pre-vote" | "no-relay" | "no-tie-break" | "no-vote" | "one-exchange" | "one-round-less" | "order-of-arrival" | "own-only" | "own-value" | "promise-omits-chosen" | "promise-twice" | "promise-without-persist" | "propose-to-synced" | "quorum-of-2f" | "restart-numbers" | "sender-entry-only" | "sequenced-twice" | "tick-on-delivery" | "truncate-on-get-state" | "truncate-unconditionally" | "volatile-promise" | "volatile-round" | "volatile-term-and-vote" | "vote-ignores-log" | "wait-for-all" | "wiped-votes">;
   /** The version of the format. */
   version?: Field<1>;
-  /** Two or three sentences: what to watch in the run, and why it matters. */
+  /** Two or three sentences that tell the viewer what to watch in the run, and why it matters. */
   watch?: Field<string>;
 }
 
@@ -176,7 +176,7 @@ export interface Step {
   do?: Field<"crash" | "cut" | "delay" | "deliver" | "destabilize" | "drop" | "duplicate" | "expect" | "fire" | "heal" | "join" | "partition" | "pause" | "propose" | "restart" | "resume" | "settle" | "skew" | "slow" | "stabilize" | "start-adversary" | "stop-adversary">;
   /** The sender. */
   from?: Field<"follower" | "leader" | number>;
-  /** The groups. Any nodes that are not listed form one additional group. */
+  /** One array of node numbers or roles per group, as in `[[0, 1], [2]]`. Unlisted nodes form one additional group. */
   groups?: Field<readonly Field<readonly Field<"follower" | "leader" | number>[]>[]>;
   match?: Fields<{
     /** The sender. */
@@ -207,7 +207,7 @@ export interface Step {
   timer?: Field<string>;
   /** The receiver. */
   to?: Field<"follower" | "leader" | number>;
-  /** Any string of at most 256 bytes, or a command. A register or a key–value store understands `read`, `write x`, `cas a b`, `get k`, `put k v` and `cas k a b`, and writes any other string to the register. A log appends the string. Raft changes its members on `add n3` and `remove n3`. `ben-or` takes only `0` and `1`. */
+  /** The value or command to send, at most 256 bytes. */
   value?: Field<string>;
 }
 

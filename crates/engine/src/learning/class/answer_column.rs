@@ -140,7 +140,7 @@ fn drop_unlikely(candidates: &mut Vec<&Column>) {
         retain_if_any_match(candidates, |column| !is_mostly_remarks(column));
     }
 
-    // Of two headings such as "Run" and "Run from last week", retain_if_any_match the shorter one.
+    // Of two headings such as "Run" and "Run from last week", prefer the shorter one.
     let extends_another_heading = |column: &Column| original.iter().any(|other| column.extends_heading_of(other));
     retain_if_any_match(candidates, |column| has_answer_heading(column) || !extends_another_heading(column));
 }

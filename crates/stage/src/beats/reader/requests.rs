@@ -4,7 +4,7 @@
 //! Each request is assigned to a *round* (one request sent to several nodes) within a *thread* (a chain of causally
 //! related rounds, such as an election).
 //!
-//! The parts that need special handling are:
+//! The message roles that need special handling are:
 //!
 //! - `Command`: replicates commands, like AppendEntries.
 //! - `Call`: calls for an election that the others join with the same message, like VR's STARTVIEWCHANGE.
