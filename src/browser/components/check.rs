@@ -2,11 +2,13 @@
 //! state, and offers random walks if the state space is too large. A counterexample can be opened as a run.
 
 mod results;
+mod search;
 
-use self::results::{Results, SearchEvent, WALKS, results_view};
+use self::results::results_view;
+use self::search::{Search, SearchKind, use_search};
 use super::dialog::Dialog;
-use crate::actions::use_actions;
-use crate::checker::{Checker, Job, Question};
+use crate::actions::{Actions, use_actions};
+use crate::checker::{Job, Question};
 use consensus_engine::checker::request::CheckRequest;
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Model, Network, Scenario, Scheduler};
@@ -28,12 +30,15 @@ const MAX_TIMEOUTS: u32 = 99;
 /// The largest cluster that a search can usually exhaust.
 const MAX_EXHAUSTIVE_NODES: u8 = 3;
 
-/// The state from which a search starts.
+/// What the user wants to find out.
 #[derive(Clone, Copy)]
-enum Origin {
-    CurrentState,
-    /// The current state if the user has ticked the checkbox, and otherwise the start of the scenario.
-    UserChoice,
+enum Goal {
+    /// Whether a property can be violated.
+    Violation,
+    /// Which values can still be decided from the current state.
+    Valence,
+    /// How many rounds a randomised protocol needs.
+    Rounds,
 }
 
 /// The dialog's input elements.
@@ -57,11 +62,25 @@ impl Inputs {
         json!({ "crashes": crashes, "timeouts": timeouts, "states": self.max_states() }).to_string()
     }
 
-    fn starts_at_current_state(&self, origin: Origin) -> bool {
-        match origin {
-            Origin::CurrentState => true,
-            Origin::UserChoice => self.from_here.cast::<HtmlInputElement>().is_some_and(|input| input.checked()),
-        }
+    /// Builds the checker's job for `goal` from the values entered.
+    fn job(&self, actions: &Actions, goal: Goal) -> Job {
+        let starts_at_current_state = match goal {
+            Goal::Valence => true,
+            Goal::Violation | Goal::Rounds => {
+                self.from_here.cast::<HtmlInputElement>().is_some_and(|input| input.checked())
+            }
+        };
+        let source = if starts_at_current_state {
+            actions.playback.query(Player::source)
+        } else {
+            actions.playback.scenario().to_json()
+        };
+        let question = match goal {
+            Goal::Violation => Question::Check { request: self.request() },
+            Goal::Valence => Question::Valence { request: self.request() },
+            Goal::Rounds => Question::Rounds { seeds: SEEDS },
+        };
+        Job { source, question }
     }
 }
 
@@ -76,89 +95,8 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
     let actions = use_actions();
     let inputs =
         Inputs { crashes: use_node_ref(), timeouts: use_node_ref(), states: use_node_ref(), from_here: use_node_ref() };
-    let results = use_reducer(Results::default);
-    let checker = use_state(|| None::<Rc<Checker>>);
-    let paused = use_state(|| false);
-    // The bound on states; none while the results are those of random walks.
-    let max_states = use_state(|| Some(0));
-    let walk_seed = use_mut_ref(|| 0_u32);
-    let running = checker.is_some() && results.verdict.is_none();
-    // Drop the worker when the search ends. That is the only way to free its WebAssembly memory.
-    use_effect_with(results.verdict.is_some(), {
-        let checker = checker.setter();
-        move |ended| {
-            if *ended {
-                checker.set(None);
-            }
-        }
-    });
-
-    let launch = {
-        let (results, checker, paused) = (results.dispatcher(), checker.setter(), paused.setter());
-        let scenario = scenario.clone();
-        Callback::from(move |job: Job| {
-            results.dispatch(SearchEvent::Started);
-            paused.set(false);
-            let results = results.clone();
-            let scenario = scenario.clone();
-            let on_update = move |update| results.dispatch(SearchEvent::Updated(scenario.clone(), update));
-            let search = Checker::new(Callback::from(on_update));
-            search.start(job);
-            checker.set(Some(Rc::new(search)));
-        })
-    };
-    let search_handler = |origin: Origin, question: fn(request: String) -> Question| {
-        let (playback, launch, inputs) = (actions.playback.clone(), launch.clone(), inputs.clone());
-        let max_states = max_states.setter();
-        move |_: MouseEvent| {
-            max_states.set(Some(inputs.max_states()));
-            let source = if inputs.starts_at_current_state(origin) {
-                playback.query(Player::source)
-            } else {
-                playback.scenario().to_json()
-            };
-            launch.emit(Job { source, question: question(inputs.request()) });
-        }
-    };
-    let check = search_handler(Origin::UserChoice, |request| Question::Check { request });
-    // The valence of a state is the set of values that can still be decided.
-    let find_valence = search_handler(Origin::CurrentState, |request| Question::Valence { request });
-    let count_rounds = search_handler(Origin::UserChoice, |_| Question::Rounds { seeds: SEEDS });
-
-    let walk = {
-        let (scenario, launch, max_states) = (scenario.clone(), launch.clone(), max_states.setter());
-        move |_: MouseEvent| {
-            *walk_seed.borrow_mut() += 1;
-            let request = json!({ "walks": WALKS, "seed": *walk_seed.borrow() }).to_string();
-            max_states.set(None);
-            launch.emit(Job { source: scenario.to_json(), question: Question::Check { request } });
-        }
-    };
-    let shows_walks = max_states.is_none();
-    let is_too_large = scenario.nodes > MAX_EXHAUSTIVE_NODES || results.inconclusive || shows_walks;
-    let offers_walks = !running && is_too_large && scenario.network.model != Model::Synchronous;
-
-    let stop = {
-        let (results, checker) = (results.dispatcher(), checker.clone());
-        move |_: MouseEvent| {
-            checker.set(None);
-            results.dispatch(SearchEvent::Stopped);
-        }
-    };
-    let pause = {
-        let (checker, paused) = (checker.clone(), paused.clone());
-        move |_: MouseEvent| {
-            if let Some(checker) = &*checker {
-                checker.set_paused(!*paused);
-            }
-            paused.set(!*paused);
-        }
-    };
-    let adversary = actions.on_with(scenario.clone(), |actions, scenario| {
-        let network = Network::asynchronous(scenario.network.min_us, Scheduler::Adversary);
-        actions.close();
-        actions.start_or_report(Scenario { network, ..(*scenario).clone() });
-    });
+    let search = use_search(scenario.clone());
+    let running = search.is_running();
 
     let default_timeouts = CheckRequest::usual_timeouts(scenario).to_string();
     let input = |label: &'static str, id: &'static str, value: &str, node: &NodeRef| {
@@ -181,38 +119,87 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
                 <span>{ words::HERE }</span>
                 <input id="check-here" type="checkbox" disabled={running} ref={&inputs.from_here} />
             </label>
-            if running || results.verdict.is_some() {
-                { results_view(&actions, &results, *max_states) }
+            if running || search.results.verdict.is_some() {
+                { results_view(&actions, &search.results, search.kind.max_states()) }
             }
-            if offers_walks {
+            if offers_walks(scenario, &search) {
                 <p class="soft" id="check-walks-note">{ words::WALKS_NOTE }</p>
             }
             <div class="foot">
                 if running {
-                    <button type="button" class="button" id="check-start" onclick={stop}>{ words::STOP }</button>
-                    <button type="button" id="check-pause" onclick={pause}>
-                        { if *paused { words::RESUME } else { words::PAUSE } }
-                    </button>
+                    { stop_and_pause_buttons(&search) }
                 } else {
-                    <button type="button" class="button" id="check-start" onclick={check}>{ words::START }</button>
-                    if offers_walks {
-                        <button type="button" id="check-walks" aria-describedby="check-walks-note" onclick={walk}>
-                            { words::WALKS }
-                        </button>
-                    }
-                    if scenario.protocol.problem == Problem::Consensus {
-                        <button type="button" id="check-valence" onclick={find_valence}>{ words::VALENCE }</button>
-                    }
-                    if scenario.protocol.problem == Problem::Consensus && scenario.protocol.model().randomised {
-                        <button type="button" id="check-rounds" onclick={count_rounds}>{ words::ROUNDS }</button>
-                    }
-                    if scenario.protocol.problem != Problem::Broadcast {
-                        <button type="button" id="check-adversary" onclick={adversary}>{ words::ADVERSARY }</button>
-                    }
+                    { start_buttons(&actions, scenario, &inputs, &search) }
                 }
             </div>
         </Dialog>
     }
+}
+
+/// Returns whether to offer random walks, the fallback for a state space that is too large to exhaust.
+fn offers_walks(scenario: &Scenario, search: &Search) -> bool {
+    if search.is_running() || scenario.network.model == Model::Synchronous {
+        return false;
+    }
+    scenario.nodes > MAX_EXHAUSTIVE_NODES || search.results.inconclusive || *search.kind == SearchKind::RandomWalks
+}
+
+fn stop_and_pause_buttons(search: &Search) -> Html {
+    let stop = search.on_click(Search::stop);
+    let toggle_pause = search.on_click(Search::toggle_pause);
+    html! {
+        <>
+            <button type="button" class="button" id="check-start" onclick={stop}>{ words::STOP }</button>
+            <button type="button" id="check-pause" onclick={toggle_pause}>
+                { if *search.paused { words::RESUME } else { words::PAUSE } }
+            </button>
+        </>
+    }
+}
+
+/// Renders a button for each way of exploring the scenario that applies to its protocol.
+fn start_buttons(actions: &Actions, scenario: &Rc<Scenario>, inputs: &Inputs, search: &Search) -> Html {
+    let find = |goal| start_on_click(actions, inputs, search, goal);
+    let walk = search.on_click(Search::start_random_walks);
+    let adversary = actions.on_with(scenario.clone(), restart_with_adversary);
+    html! {
+        <>
+            <button type="button" class="button" id="check-start" onclick={find(Goal::Violation)}>
+                { words::START }
+            </button>
+            if offers_walks(scenario, search) {
+                <button type="button" id="check-walks" aria-describedby="check-walks-note" onclick={walk}>
+                    { words::WALKS }
+                </button>
+            }
+            if scenario.protocol.problem == Problem::Consensus {
+                <button type="button" id="check-valence" onclick={find(Goal::Valence)}>{ words::VALENCE }</button>
+            }
+            if scenario.protocol.problem == Problem::Consensus && scenario.protocol.model().randomised {
+                <button type="button" id="check-rounds" onclick={find(Goal::Rounds)}>{ words::ROUNDS }</button>
+            }
+            if scenario.protocol.problem != Problem::Broadcast {
+                <button type="button" id="check-adversary" onclick={adversary}>{ words::ADVERSARY }</button>
+            }
+        </>
+    }
+}
+
+/// Returns a click handler that reads the inputs and starts a search for `goal`.
+fn start_on_click(actions: &Actions, inputs: &Inputs, search: &Search, goal: Goal) -> Callback<MouseEvent> {
+    let actions = actions.clone();
+    let inputs = inputs.clone();
+    search.on_click(move |search| {
+        let kind = SearchKind::Bounded { max_states: inputs.max_states() };
+        search.start(kind, inputs.job(&actions, goal));
+    })
+}
+
+/// Closes the dialog, and restarts the scenario on an asynchronous network whose messages an adversary schedules.
+fn restart_with_adversary(actions: &Actions, scenario: Rc<Scenario>) {
+    let network = Network::asynchronous(scenario.network.min_us, Scheduler::Adversary);
+    actions.close();
+    actions.start_or_report(Scenario { network, ..(*scenario).clone() });
 }
 
 /// Returns the number in `input`, clamped to `min..=max`. Invalid text counts as `min`.

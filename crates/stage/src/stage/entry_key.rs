@@ -1,61 +1,98 @@
-//! Explains the visual styles of log entries, for legends and screen readers. An entry's style shows whether
-//! it is merely stored, chosen (accepted by a quorum), or known by its node to be committed.
+//! The legend ("key") for the styles of log entries. Screen readers use the same labels.
+//!
+//! | [`EntryStyle`] | state of the entry |
+//! |---|---|
+//! | `Confirmed` | committed, and this node knows it |
+//! | `Unheard` | chosen (accepted by a quorum) or committed, but this node has not heard so yet |
+//! | `Waiting` | only stored in the log |
+//! | `Replaced` | going to be overwritten |
 
 use crate::protocols::logs::EntryStyle;
 use crate::state::cluster::Cluster;
 
 pub const REPLACED: &str = "will be replaced";
 
-const COMMITTED: (&str, &str, &str) = ("confirmed", "committed", "The entry is committed, and this node knows that.");
+/// The legend's explanation of one style.
+struct LegendItem {
+    css_class: &'static str,
+    /// The short label.
+    meaning: &'static str,
+    /// The exact condition under which an entry has the style.
+    condition: &'static str,
+}
+
+const CONFIRMED: LegendItem = LegendItem {
+    css_class: "confirmed",
+    meaning: "committed",
+    condition: "The entry is committed, and this node knows that.",
+};
+
+const UNHEARD: LegendItem = LegendItem {
+    css_class: "unheard",
+    meaning: "chosen, or committed elsewhere",
+    condition: "A quorum has accepted the entry, and this node does not know that yet. It is committed \
+                once some node knows.",
+};
+
+const WAITING: LegendItem = LegendItem {
+    css_class: "waiting",
+    meaning: "stored, not chosen",
+    condition: "The entry is in the log, and is not chosen. Another entry may replace it.",
+};
+
+/// Replaces [`UNHEARD`] in views that cannot tell whether a quorum has accepted an entry.
+const UNHEARD_WITHOUT_QUORUM: LegendItem = LegendItem {
+    css_class: "unheard",
+    meaning: "committed elsewhere",
+    condition: "The entry is committed, and this node’s commit index is lower.",
+};
+
+/// Replaces [`WAITING`] in views that cannot tell whether a quorum has accepted an entry.
+const WAITING_WITHOUT_QUORUM: LegendItem = LegendItem {
+    css_class: "waiting",
+    meaning: "not known to be committed",
+    condition: "The entry is in the log, and no node is known to have committed it.",
+};
 
 /// For each style: its CSS class, a short meaning, and the exact condition under which an entry has it.
 pub const KEY: [(&str, &str, &str); 3] = [
-    COMMITTED,
-    (
-        "unheard",
-        "chosen, or committed elsewhere",
-        "A quorum has accepted the entry, and this node does not know that yet. It is committed once some node knows.",
-    ),
-    ("waiting", "stored, not chosen", "The entry is in the log, and is not chosen. Another entry may replace it."),
+    (CONFIRMED.css_class, CONFIRMED.meaning, CONFIRMED.condition),
+    (UNHEARD.css_class, UNHEARD.meaning, UNHEARD.condition),
+    (WAITING.css_class, WAITING.meaning, WAITING.condition),
 ];
 
-/// Replaces [`KEY`] in views that cannot tell whether an entry is chosen.
-const KEY_WITHOUT_CHOSEN: [(&str, &str, &str); 3] = [
-    COMMITTED,
-    ("unheard", "committed elsewhere", "The entry is committed, and this node’s commit index is lower."),
-    ("waiting", "not known to be committed", "The entry is in the log, and no node is known to have committed it."),
-];
-
-/// The meanings of the styles in one view.
+/// The legend of one view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EntryKey {
+    /// Whether the view can tell that a quorum has accepted an entry.
     shows_chosen: bool,
 }
 
 impl EntryKey {
-    /// Returns the key for a view of the cluster. Chosen entries cannot be identified from a single node's perspective,
-    /// or if the protocol reports no quorum size.
+    /// Returns the legend for a view of the cluster. Chosen entries are shown only in a view of all nodes' knowledge,
+    /// and only for a leader-based protocol with a fixed quorum size.
     pub fn of(cluster: &Cluster) -> EntryKey {
-        EntryKey { shows_chosen: cluster.perspective.is_none() && cluster.need.is_some() && !cluster.has_no_roles() }
+        let sees_all_nodes = cluster.perspective.is_none();
+        let quorum_size = cluster.need;
+        let is_leaderless = cluster.has_no_roles();
+        EntryKey { shows_chosen: sees_all_nodes && quorum_size.is_some() && !is_leaderless }
     }
 
     /// Returns the short meaning of a style.
-    pub fn meaning(self, look: EntryStyle) -> &'static str {
-        let key = if self.shows_chosen { KEY } else { KEY_WITHOUT_CHOSEN };
-        let [confirmed, unheard, waiting] = key.map(|(_, meaning, _)| meaning);
-        match look {
-            EntryStyle::Confirmed => confirmed,
-            EntryStyle::Unheard => unheard,
-            EntryStyle::Waiting => waiting,
+    pub fn meaning(self, style: EntryStyle) -> &'static str {
+        match style {
+            EntryStyle::Confirmed => CONFIRMED.meaning,
+            EntryStyle::Unheard if self.shows_chosen => UNHEARD.meaning,
+            EntryStyle::Unheard => UNHEARD_WITHOUT_QUORUM.meaning,
+            EntryStyle::Waiting if self.shows_chosen => WAITING.meaning,
+            EntryStyle::Waiting => WAITING_WITHOUT_QUORUM.meaning,
             EntryStyle::Replaced => REPLACED,
         }
     }
 
     /// Returns the exact condition that a short [meaning](EntryKey::meaning) summarises.
     pub fn condition(meaning: &str) -> Option<&'static str> {
-        KEY.iter()
-            .chain(&KEY_WITHOUT_CHOSEN)
-            .find(|(_, candidate, _)| *candidate == meaning)
-            .map(|(.., condition)| *condition)
+        let items = [CONFIRMED, UNHEARD, WAITING, UNHEARD_WITHOUT_QUORUM, WAITING_WITHOUT_QUORUM];
+        items.iter().find(|item| item.meaning == meaning).map(|item| item.condition)
     }
 }

@@ -38,6 +38,9 @@ const NODES: usize = 3;
 const BROADCASTS_PER_RUN: u32 = 10;
 /// The maximum number of held-back messages in a question.
 const MAX_WAITING: usize = 3;
+const MAX_DELAY_MS: u64 = 100;
+/// The message types whose arrival can become a question.
+const MESSAGE_TYPES: &[&str] = &["Data", "Relay"];
 
 /// Reliable broadcast that delivers in the order `R`.
 type OrderedBroadcast<R> = Broadcast<R, true>;
@@ -93,13 +96,31 @@ enum Case {
     ReleasesAll,
 }
 
+/// The messages that a node knows when a new message arrives.
+struct Inbox<'a, R: Order> {
+    arriving: &'a Envelope<R::Stamp>,
+    /// The messages that were delivered before this arrival.
+    delivered: Vec<&'a Envelope<R::Stamp>>,
+    /// The held-back messages, followed by the arriving message.
+    pending: Vec<&'a Envelope<R::Stamp>>,
+    /// The commands of the pending messages that the correct protocol delivers now, in delivery order.
+    released: Vec<Command>,
+}
+
 fn generate<R: Order>(random: &mut Random) -> Option<Posed> {
-    find_question(random, &[Case::Waits, Case::Alone, Case::ReleasesSome, Case::ReleasesAll], |random, case| {
-        let script = run::requests(random, (0..BROADCASTS_PER_RUN).map(letters), R::MAX_GAP_MS);
-        let fields = json!({"network": run::network(100), "script": script});
-        let session = run::session(random, R::INFO.id, NODES as u8, fields);
-        Run::new(session, &["Data", "Relay"], |moment: &Moment<'_, _>| question_at::<R>(moment, case)).play_script()
-    })
+    let cases = [Case::Waits, Case::Alone, Case::ReleasesSome, Case::ReleasesAll];
+    find_question(random, &cases, search_random_run::<R>)
+}
+
+/// Simulates random broadcasts, and returns a question if some arrival matches the `wanted` case.
+fn search_random_run<R: Order>(random: &mut Random, wanted: Case) -> Option<Posed> {
+    let message_names = (0..BROADCASTS_PER_RUN).map(letters);
+    let script = run::requests(random, message_names, R::MAX_GAP_MS);
+    let scenario_fields = json!({"network": run::network(MAX_DELAY_MS), "script": script});
+    let session = run::session(random, R::INFO.id, NODES as u8, scenario_fields);
+
+    let on_arrival = |moment: &Moment<'_, OrderedBroadcast<R>>| question_at::<R>(moment, wanted);
+    Run::new(session, MESSAGE_TYPES, on_arrival).play_script()
 }
 
 /// Returns how many messages from `node` must be delivered before `envelope`.
@@ -116,55 +137,72 @@ fn precedes<R: Order>(earlier: &Envelope<R::Stamp>, later: &Envelope<R::Stamp>) 
 
 /// Builds the question if the arriving message is new to its receiver and matches the `wanted` case.
 fn question_at<R: Order>(moment: &Moment<'_, OrderedBroadcast<R>>, wanted: Case) -> Option<Posed> {
+    let inbox = inbox_at(moment)?;
+    if classify(moment, &inbox)? != wanted {
+        return None;
+    }
+    Some(build_question(moment, &inbox).with_position(diagram(moment, &inbox)))
+}
+
+/// Returns the receiver's messages, or `None` if the arrival is unsuitable for a question.
+fn inbox_at<'a, R: Order>(moment: &'a Moment<'_, OrderedBroadcast<R>>) -> Option<Inbox<'a, R>> {
     let (Message::Data { envelope: arriving, .. } | Message::Relay { envelope: arriving, .. }) = moment.message else {
         return None;
     };
-    let to = moment.to;
     let known = &moment.receiver_disk_if_synced()?.envelopes;
-    let is_delivered = |envelope: &&Envelope<_>| moment.world.application(to).knows(envelope.command);
+    let is_delivered = |envelope: &&Envelope<_>| moment.world.application(moment.to).knows(envelope.command);
     let (delivered, mut pending): (Vec<_>, Vec<_>) = known.iter().partition(is_delivered);
-    if known.iter().any(|envelope| envelope == arriving) || !(1..=MAX_WAITING).contains(&pending.len()) {
+    let is_duplicate = known.iter().any(|envelope| envelope == arriving);
+    if is_duplicate || !(1..=MAX_WAITING).contains(&pending.len()) {
         return None;
     }
     pending.push(arriving);
     let released = moment.handle_arrival("correct").delivered;
-    let case = match released.len() {
-        0 if !moment.handle_arrival(R::BROKEN_VARIANT).delivered.is_empty() => Case::Waits,
-        0 => return None,
-        1 => Case::Alone,
-        count if count == pending.len() => Case::ReleasesAll,
-        _ => Case::ReleasesSome,
-    };
-    if case != wanted {
-        return None;
-    }
+    Some(Inbox { arriving, delivered, pending, released })
+}
 
-    let why = explain(moment, &delivered, &pending, &released);
-    let mut rows = vec![delivered_row::<R>(to, &delivered)];
-    for envelope in &pending {
-        let status = if *envelope == arriving { "arrives now" } else { "is waiting" };
-        rows.push(message_row::<R>(format!("{} {status}", moment.text(envelope.command)), envelope));
+/// Returns the case of an arrival, or `None` if even the broken variant holds the message back.
+fn classify<R: Order>(moment: &Moment<'_, OrderedBroadcast<R>>, inbox: &Inbox<'_, R>) -> Option<Case> {
+    match inbox.released.len() {
+        0 if moment.handle_arrival(R::BROKEN_VARIANT).delivered.is_empty() => None,
+        0 => Some(Case::Waits),
+        1 => Some(Case::Alone),
+        count if count == inbox.pending.len() => Some(Case::ReleasesAll),
+        _ => Some(Case::ReleasesSome),
     }
+}
 
+/// Builds the question's text, choices and answers.
+fn build_question<R: Order>(moment: &Moment<'_, OrderedBroadcast<R>>, inbox: &Inbox<'_, R>) -> Question {
+    let receiver = moment.to;
     let question = Question {
-        ask: format!("Which messages does {to} deliver now?"),
+        ask: format!("Which messages does {receiver} deliver now?"),
         given: format!(
-            "You are {to} in {}. The first row says how many messages of each sender you have delivered. {}",
+            "You are {receiver} in {}. The first row says how many messages of each sender you have delivered. {}",
             R::INFO.title.replace("Causal", "causal"),
             R::LEGEND
         ),
-        table: Table { counts: "sender", columns: labels(NodeId::all(NODES)), rows },
-        choices: labels(pending.iter().map(|envelope| moment.text(envelope.command))),
+        table: counter_table(moment, inbox),
+        choices: labels(inbox.pending.iter().map(|envelope| moment.text(envelope.command))),
         several: true,
-        why,
+        why: explain(moment, inbox),
         handled: true,
         ..Question::default()
     };
-    let question = question.with_answers(OrderedBroadcast::<R>::INFO.variants, &[R::BROKEN_VARIANT], |variant| {
-        let delivered = moment.handle_arrival(variant).delivered;
-        indexes_where(&pending, |envelope| delivered.contains(&envelope.command))
-    });
-    Some(question.with_position(diagram(moment, &delivered, &pending, &released)))
+    question.with_answers(OrderedBroadcast::<R>::INFO.variants, &[R::BROKEN_VARIANT], |variant| {
+        let released_by_variant = moment.handle_arrival(variant).delivered;
+        indexes_where(&inbox.pending, |envelope| released_by_variant.contains(&envelope.command))
+    })
+}
+
+/// Returns the table with the receiver's delivery counts and the counters of each pending message.
+fn counter_table<R: Order>(moment: &Moment<'_, OrderedBroadcast<R>>, inbox: &Inbox<'_, R>) -> Table {
+    let mut rows = vec![delivered_row::<R>(moment.to, &inbox.delivered)];
+    for envelope in &inbox.pending {
+        let status = if *envelope == inbox.arriving { "arrives now" } else { "is waiting" };
+        rows.push(message_row::<R>(format!("{} {status}", moment.text(envelope.command)), envelope));
+    }
+    Table { counts: "sender", columns: labels(NodeId::all(NODES)), rows }
 }
 
 /// Returns the table row with the number of messages that `receiver` has delivered from each sender.
@@ -185,20 +223,16 @@ fn count_from<R: Order>(envelopes: &[&Envelope<R::Stamp>], sender: NodeId) -> u6
 }
 
 /// Explains which of the `pending` messages are `released` for delivery, and what each of the others waits for.
-fn explain<R: Order>(
-    moment: &Moment<'_, OrderedBroadcast<R>>,
-    delivered: &[&Envelope<R::Stamp>],
-    pending: &[&Envelope<R::Stamp>],
-    released: &[Command],
-) -> String {
+fn explain<R: Order>(moment: &Moment<'_, OrderedBroadcast<R>>, inbox: &Inbox<'_, R>) -> String {
+    let Inbox { delivered, pending, released, .. } = inbox;
     let mut why = R::RULE.to_owned();
     if !released.is_empty() {
         let names = words::join_with_then(released.iter().map(|command| moment.text(*command)));
         why += &format!(" {} delivers {names}.", moment.to);
     }
-    let mut all_delivered = delivered.to_vec();
-    all_delivered.extend(pending.iter().copied().filter(|envelope| released.contains(&envelope.command)));
-    let delivered_from = |node: NodeId| count_from::<R>(&all_delivered, node);
+    let mut delivered_or_released = delivered.to_vec();
+    delivered_or_released.extend(pending.iter().copied().filter(|envelope| released.contains(&envelope.command)));
+    let delivered_from = |node: NodeId| count_from::<R>(&delivered_or_released, node);
     for envelope in pending {
         let is_awaited = |node: &NodeId| required_deliveries::<R>(envelope, *node) > delivered_from(*node);
         if let Some(sender) = NodeId::all(NODES).find(is_awaited) {
@@ -213,24 +247,9 @@ fn explain<R: Order>(
 ///
 /// The receiver has `delivered` some messages, receives the `pending` ones, and then delivers the `released` ones.
 /// Apart from that, a node delivers only the messages that its own broadcasts depend on.
-fn diagram<R: Order>(
-    moment: &Moment<'_, OrderedBroadcast<R>>,
-    delivered: &[&Envelope<R::Stamp>],
-    pending: &[&Envelope<R::Stamp>],
-    released: &[Command],
-) -> Position {
-    // Draw the messages that the receiver knows, and the messages that they depend on.
-    let mut messages: Vec<&Envelope<R::Stamp>> = Vec::new();
-    for (node, member) in NodeId::all(NODES).zip(&nodes::<OrderedBroadcast<R>>(moment.world).members) {
-        messages.extend(member.disk.envelopes.iter().filter(|envelope| envelope.origin == node));
-    }
-    messages.retain(|envelope| {
-        delivered.iter().chain(pending).any(|known| known == envelope || precedes::<R>(envelope, known))
-    });
-    // Sorting by the number of dependencies respects the causal order.
-    messages
-        .sort_by_key(|envelope| NodeId::all(NODES).map(|node| required_deliveries::<R>(envelope, node)).sum::<u64>());
-
+fn diagram<R: Order>(moment: &Moment<'_, OrderedBroadcast<R>>, inbox: &Inbox<'_, R>) -> Position {
+    let Inbox { delivered, pending, released, .. } = inbox;
+    let messages = messages_to_draw(moment, inbox);
     let name = |envelope: &Envelope<_>| moment.text(envelope.command);
     let mut events_by_node = Vec::new();
     for node in NodeId::all(NODES) {
@@ -250,4 +269,23 @@ fn diagram<R: Order>(
         events_by_node.push(events);
     }
     positions::diagram(events_by_node.into_iter())
+}
+
+/// Returns the messages that the receiver knows and the messages that they depend on, in causal order.
+fn messages_to_draw<'a, R: Order>(
+    moment: &'a Moment<'_, OrderedBroadcast<R>>,
+    inbox: &Inbox<'_, R>,
+) -> Vec<&'a Envelope<R::Stamp>> {
+    let Inbox { delivered, pending, .. } = inbox;
+    let mut messages: Vec<&Envelope<R::Stamp>> = Vec::new();
+    for (node, member) in NodeId::all(NODES).zip(&nodes::<OrderedBroadcast<R>>(moment.world).members) {
+        messages.extend(member.disk.envelopes.iter().filter(|envelope| envelope.origin == node));
+    }
+    messages.retain(|envelope| {
+        delivered.iter().chain(pending).any(|known| known == envelope || precedes::<R>(envelope, known))
+    });
+    // Sorting by the number of dependencies respects the causal order.
+    messages
+        .sort_by_key(|envelope| NodeId::all(NODES).map(|node| required_deliveries::<R>(envelope, node)).sum::<u64>());
+    messages
 }

@@ -1,4 +1,12 @@
-//! Ben-Or as pseudocode, with the rules that the handlers report.
+//! Pseudocode for Ben-Or's randomised binary consensus. In each round, nodes exchange their values and propose one that
+//! has a majority. They then decide, adopt a proposed value or toss a coin.
+//!
+//! `k` is the round, and `?` means that the node saw no majority. `reported 0`, `proposed ?` and the like are variable
+//! names. `stop` ends the handler.
+//!
+//! Each `NAME: "…"` is the explanation that a node ("I") reports when it executes the line above. `NAME in "id"`
+//! applies to a variant of the protocol that deliberately skips or alters the line. See
+//! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
     source: "Ben-Or, Another advantage of free choice, 1983, in the notation of Aguilera and Toueg, 2012";

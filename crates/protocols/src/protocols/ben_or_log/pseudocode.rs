@@ -1,4 +1,13 @@
-//! The randomised log as pseudocode, with the rules that the handlers report.
+//! Pseudocode for a leaderless replicated log. In each epoch, nodes exchange batches of commands, and run Ben-Or's
+//! randomised consensus on whether to append each batch.
+//!
+//! `in` and `out` are votes to include and exclude a batch. Up to `f` of the `n` nodes may be down. `after` is a log
+//! index, and "less" is set difference. `asks` requests a status message in reply. "Ours" marks a departure from the
+//! cited source. `stop` ends the handler.
+//!
+//! Each `NAME: "…"` is the explanation that a node ("I") reports when it executes the line above. `NAME in "id"`
+//! applies to a variant of the protocol that deliberately skips or alters the line. See
+//! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
     source: "Ben-Or, Another Advantage of Free Choice, 1983; Attiya and Welch, Distributed Computing, 2004";

@@ -1,4 +1,13 @@
-//! The pseudocode that all broadcasts without total order share, with the rules that the handlers report.
+//! Pseudocode for the layer that best-effort, reliable, FIFO and causal broadcast share. It numbers, stores and sends
+//! messages, and drops duplicates.
+//!
+//! `origin` is the node that broadcast the payload `m`, and `number` is the origin's sequence number for it. `lsn` is
+//! the local sequence number. "The links repeat" means that the link layer retransmits the messages in its set
+//! `unacked`. "Ours" marks a departure from the cited source. `stop` ends the handler.
+//!
+//! Each `NAME: "…"` is the explanation that a node ("I") reports when it executes the line above. `NAME in "id"`
+//! applies to a variant of the protocol that deliberately skips or alters the line. See
+//! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
     source: "Cachin, Guerraoui and Rodrigues, Introduction to Reliable and Secure Distributed Programming, 2011",

@@ -1,4 +1,13 @@
-//! FIFO broadcast as pseudocode, with the rules that the handlers report.
+//! Pseudocode for FIFO broadcast. A node delivers each sender's messages in the order of sending, and holds back those
+//! that arrive early.
+//!
+//! `origin` is the node that broadcast the payload `m`, and `number` is the origin's sequence number for it. `link` is
+//! a separate sequence number, which the link layer uses for acknowledgements. `delivered` counts deliveries. `stop`
+//! ends the handler.
+//!
+//! Each `NAME: "…"` is the explanation that a node ("I") reports when it executes the line above. `NAME in "id"`
+//! applies to a variant of the protocol that deliberately skips or alters the line. See
+//! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
     source: "Cachin, Guerraoui and Rodrigues, Introduction to Reliable and Secure Distributed Programming, 2011",

@@ -1,4 +1,12 @@
-//! FloodSet as pseudocode, with the rules that the handlers report.
+//! Pseudocode for FloodSet, consensus in a synchronous network with up to `f` crashes. For `f + 1` rounds, each node
+//! sends all values that it knows; then it decides the smallest.
+//!
+//! `W` is the set of known values. "Outside the model" marks a case that synchrony rules out. "Ours" marks a departure
+//! from the cited source. `stop` ends the handler.
+//!
+//! Each `NAME: "…"` is the explanation that a node ("I") reports when it executes the line above. `NAME in "id"`
+//! applies to a variant of the protocol that deliberately skips or alters the line. See
+//! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
     source: "Lynch, Distributed Algorithms, 1996";

@@ -1,4 +1,12 @@
-//! The FloodSet log as pseudocode, with the rules that the handlers report.
+//! Pseudocode for a replicated log in a synchronous network with up to `f` crashes. In each epoch, nodes exchange all
+//! commands that they know for `f + 1` rounds (FloodSet), then append them in sorted order.
+//!
+//! `W` is the set of known commands, and "less" is set difference. "Outside the model" marks a case that synchrony
+//! rules out. "Ours" marks a departure from the cited source. `stop` ends the handler.
+//!
+//! Each `NAME: "…"` is the explanation that a node ("I") reports when it executes the line above. `NAME in "id"`
+//! applies to a variant of the protocol that deliberately skips or alters the line. See
+//! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
     source: "Lynch, Distributed Algorithms, 1996, and Chandra and Toueg, Unreliable Failure Detectors, 1996";

@@ -1,4 +1,13 @@
-//! Lamport's total order as pseudocode, with the rules that the handlers report.
+//! Pseudocode for Lamport's total order broadcast. Messages are delivered in the order of their logical timestamps,
+//! once every other node has been heard from with a timestamp at least as high.
+//!
+//! `number` is a per-sender sequence number, and to "take" a message is to process it in that order. `of` is the
+//! acknowledged sequence number. `asks` requests a status message in reply. "Ours" marks a departure from the cited
+//! source. `stop` ends the handler.
+//!
+//! Each `NAME: "…"` is the explanation that a node ("I") reports when it executes the line above. `NAME in "id"`
+//! applies to a variant of the protocol that deliberately skips or alters the line. See
+//! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
     source: "Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, 1978";

@@ -1,4 +1,10 @@
-//! The links as pseudocode, with the rules that they report.
+//! Pseudocode for the point-to-point links below the broadcast protocols. With the setting `retransmit`, a message is
+//! resent until it is acknowledged.
+//!
+//! `link` is the sequence number that the sender gave the message `m`, and `p` is the peer. `–` means empty.
+//!
+//! Each `NAME: "…"` is the explanation that a node ("I") reports when it executes the line above. See
+//! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
     source: "Cachin, Guerraoui and Rodrigues, Introduction to Reliable and Secure Distributed Programming, 2011";

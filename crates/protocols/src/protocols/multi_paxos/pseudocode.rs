@@ -1,4 +1,13 @@
-//! Multi-Paxos as pseudocode, with the rules that the handlers report.
+//! Pseudocode for Multi-Paxos. A node becomes leader by running phase 1 of Paxos once for all log slots, and then runs
+//! phase 2 for each command.
+//!
+//! `b` and `bal` are ballots, `s` is a slot, `c` a command and `E` a set of entries. `chosen` is the sender's last
+//! executed slot. The "window" limits how many slots are in progress. "Ours" marks a departure from the cited source.
+//! `stop` ends the handler.
+//!
+//! Each `NAME: "…"` is the explanation that a node ("I") reports when it executes the line above. `NAME in "id"`
+//! applies to a variant of the protocol that deliberately skips or alters the line. See
+//! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
     source: "Lamport, Paxos Made Simple, 2001; van Renesse and Altinbuken, Paxos Made Moderately Complex (PMMC), 2015";

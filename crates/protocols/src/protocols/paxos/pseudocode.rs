@@ -1,4 +1,12 @@
-//! Paxos as pseudocode, with the rules that the handlers report.
+//! Pseudocode for single-decree Paxos. A proposer collects promises from a majority, then proposes the reported value
+//! with the highest ballot, or else its own. A value is chosen once a majority accepts it in one ballot.
+//!
+//! `b` and `bal` are ballots, and `v` and `val` are values. The three roles are proposer, acceptor and learner. "Ours"
+//! marks a departure from the cited source. `stop` ends the handler.
+//!
+//! Each `NAME: "…"` is the explanation that a node ("I") reports when it executes the line above. `NAME in "id"`
+//! applies to a variant of the protocol that deliberately skips or alters the line. See
+//! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
     source: "Lamport, Paxos Made Simple, 2001; the variables have the names of his specification Paxos.tla";

@@ -1,4 +1,13 @@
-//! PBFT as pseudocode, with the rules that the handlers report.
+//! Pseudocode for PBFT, which replicates a log despite Byzantine nodes. The primary numbers each command, and replicas
+//! execute it after two rounds of votes. A view change replaces the primary.
+//!
+//! `v` is a view, `n` a sequence number, `m` a command and `q` the quorum size. `P` holds a replica's prepared
+//! commands, `V` a quorum's VIEW-CHANGE messages, and `O` the commands carried into the new view. `asks` requests a
+//! status message in reply. "Ours" marks a departure from the cited source. `stop` ends the handler.
+//!
+//! Each `NAME: "…"` is the explanation that a node ("I") reports when it executes the line above. `NAME in "id"`
+//! applies to a variant of the protocol that deliberately skips or alters the line. See
+//! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
     source: "Castro and Liskov, Practical Byzantine Fault Tolerance, 1999";

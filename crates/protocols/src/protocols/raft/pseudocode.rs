@@ -1,4 +1,13 @@
-//! Raft as pseudocode, with the rules that the handlers report.
+//! Pseudocode for Raft. A majority elects a leader for a term. The leader replicates its log, and commits an entry of
+//! its term once a majority stores it.
+//!
+//! Names follow Figure 2 of the paper. `c` is a candidate and `f` a follower. A follower is "in step" while the leader
+//! pipelines entries to it; a "repetition" is a retransmission. "Ours" marks a departure from the cited source. `stop`
+//! ends the handler.
+//!
+//! Each `NAME: "…"` is the explanation that a node ("I") reports when it executes the line above. `NAME in "id"`
+//! applies to a variant of the protocol that deliberately skips or alters the line. See
+//! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
     source: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (extended version), 2014; \

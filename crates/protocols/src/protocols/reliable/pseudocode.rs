@@ -1,4 +1,11 @@
-//! Reliable broadcast as pseudocode, with the rules that the handlers report.
+//! Pseudocode for reliable broadcast. Each node delivers and relays every new message, so all correct nodes receive it
+//! if one does, even if the sender crashes.
+//!
+//! `origin` is the node that broadcast the payload `m`, and `number` is the origin's sequence number for it. `link` is
+//! a separate sequence number, which the link layer uses for acknowledgements. `delivered` counts deliveries.
+//!
+//! Each `NAME: "…"` is the explanation that a node ("I") reports when it executes the line above. See
+//! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
     source: "Cachin, Guerraoui and Rodrigues, Introduction to Reliable and Secure Distributed Programming, 2011",

@@ -1,4 +1,14 @@
-//! The fixed sequencer as pseudocode, with the rules that the handlers report.
+//! Pseudocode for total order broadcast with a fixed sequencer: one node numbers all messages, and every node delivers
+//! them in that order.
+//!
+//! "UB" is the survey's unicast-broadcast variant: a sender unicasts to the sequencer, which broadcasts. `origin` is
+//! the node that broadcast the payload `m`, and `number` is the origin's sequence number for it. `lsn` is the local
+//! sequence number, and `seqnum` the global one. "The links repeat" means that the link layer retransmits the messages
+//! in its set `unacked`. "Ours" marks a departure from the cited source. `stop` ends the handler.
+//!
+//! Each `NAME: "…"` is the explanation that a node ("I") reports when it executes the line above. `NAME in "id"`
+//! applies to a variant of the protocol that deliberately skips or alters the line. See
+//! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
     source: "Défago, Schiper and Urbán, Total Order Broadcast and Multicast Algorithms: Taxonomy and Survey, 2004",

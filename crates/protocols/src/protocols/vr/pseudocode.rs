@@ -1,4 +1,13 @@
-//! Viewstamped Replication as pseudocode, with the rules that the handlers report.
+//! Pseudocode for Viewstamped Replication. The primary of a view orders requests, and commits them once a majority has
+//! them. A view change replaces the primary; a restarted replica recovers its log from the others.
+//!
+//! `v` is a view, `m` a request, `l` a log, `n` an op-number (log index), `k` a commit-number and `x` a nonce; `i` and
+//! `j` are replicas. `DOVIEWCHANGE from` and the like are variable names. "Ours" marks a departure from the cited
+//! source. `stop` ends the handler.
+//!
+//! Each `NAME: "…"` is the explanation that a node ("I") reports when it executes the line above. `NAME in "id"`
+//! applies to a variant of the protocol that deliberately skips or alters the line. See
+//! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
     source: "Liskov and Cowling, Viewstamped Replication Revisited, 2012; with 2f + 1 replicas, a majority is f + 1";

@@ -1,4 +1,13 @@
-//! Zab as pseudocode, with the rules that the handlers report.
+//! Pseudocode for Zab, ZooKeeper's atomic broadcast. An elected leader establishes a new epoch, synchronises a quorum
+//! with the latest history (log), and then broadcasts transactions.
+//!
+//! `ℓ` is the leader, `f` a follower, `e′` the new epoch and `z` a zxid (transaction id). `f.p` and `f.a` are the
+//! paper's names for `acceptedEpoch` and `currentEpoch`. `ACK-E of`, `NEWLEADER sent to` and the like are variables
+//! that hold sets of nodes. "Ours" marks a departure from the cited source. `stop` ends the handler.
+//!
+//! Each `NAME: "…"` is the explanation that a node ("I") reports when it executes the line above. `NAME in "id"`
+//! applies to a variant of the protocol that deliberately skips or alters the line. See
+//! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
     source: "Junqueira, Reed and Serafini, Zab: High-performance broadcast for primary-backup systems, 2011; f.p is the \
