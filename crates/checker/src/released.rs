@@ -81,31 +81,31 @@ impl Plan {
 }
 
 impl CheckedProperties {
-    /// The released name of [`Self::includes`].
+    /// The former name of [`Self::includes`].
     pub fn judges(&self, name: Name) -> bool {
         self.includes(name)
     }
 
-    /// The released name of [`Self::includes_any`].
+    /// The former name of [`Self::includes_any`].
     pub fn judges_any(&self, names: &[Name]) -> bool {
         self.includes_any(names)
     }
 }
 
 impl TransitionCache {
-    /// The released name of [`Self::must_be_delivered_first`].
+    /// The former name of [`Self::must_be_delivered_first`].
     pub fn is_own(&self, envelope: u32) -> bool {
         self.must_be_delivered_first(envelope)
     }
 
-    /// The released name of [`Self::envelope_fingerprint`].
+    /// The former name of [`Self::envelope_fingerprint`].
     pub fn envelope_print(&self, id: u32, permutation: usize) -> u64 {
         self.envelope_fingerprint(id, permutation)
     }
 }
 
 impl ClusterBounds {
-    /// The released name of [`Self::max_timeouts`].
+    /// The former name of [`Self::max_timeouts`].
     pub fn of_timer(&self, timer: u8, node: Option<NodeId>) -> u8 {
         self.max_timeouts(timer, node)
     }

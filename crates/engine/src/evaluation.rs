@@ -23,7 +23,7 @@ mod searched;
 pub use describe::actual;
 pub use interval::{Interval, Stretches};
 
-/// The released name of [`Interval`].
+/// The former name of [`Interval`].
 pub use Interval as Stretch;
 
 use consensus_protocols::protocol::{Command, NodeId, NodeSet};
@@ -65,7 +65,7 @@ pub fn longest_interval(condition: &Condition, world: &World) -> Option<Interval
     evaluation.windows[0].stretches.longest
 }
 
-/// The released name of [`longest_interval`].
+/// The former name of [`longest_interval`].
 pub use longest_interval as longest_stretch;
 
 /// Executes events until `condition` holds, or none if it already does. Returns false if the run ends first.

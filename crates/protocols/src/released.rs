@@ -23,12 +23,12 @@ impl AnyProtocol {
         self.try_handlers(setup).map_err(|error| error.to_string())
     }
 
-    /// The released name of [`Self::tolerates_byzantine_faults`].
+    /// The former name of [`Self::tolerates_byzantine_faults`].
     pub fn tolerates_liars(&self) -> bool {
         self.tolerates_byzantine_faults()
     }
 
-    /// The released name of [`Self::tolerated_byzantine_nodes`].
+    /// The former name of [`Self::tolerated_byzantine_nodes`].
     pub fn tolerated_liars(&self, nodes: usize) -> usize {
         self.tolerated_byzantine_nodes(nodes)
     }
@@ -42,41 +42,41 @@ impl ByzantineConfig {
 }
 
 impl History {
-    /// The released name of [`Self::last_index_up_to`].
+    /// The former name of [`Self::last_index_up_to`].
     pub fn place_of(&self, zxid: Zxid) -> Index {
         self.last_index_up_to(zxid)
     }
 
-    /// The released name of [`Self::after`].
+    /// The former name of [`Self::after`].
     pub fn behind(&self, index: Index) -> Txns {
         self.after(index)
     }
 
-    /// The released name of [`Self::replace_after`].
+    /// The former name of [`Self::replace_after`].
     pub fn replace_behind(&mut self, index: Index, txns: &[Txn]) {
         self.replace_after(index, txns);
     }
 }
 
 impl ProtocolInfo {
-    /// The released name of [`Self::tolerates_byzantine_faults`].
+    /// The former name of [`Self::tolerates_byzantine_faults`].
     pub fn tolerates_liars(&self) -> bool {
         self.tolerates_byzantine_faults()
     }
 
-    /// The released name of [`Self::tolerated_byzantine_nodes`].
+    /// The former name of [`Self::tolerated_byzantine_nodes`].
     pub fn tolerated_liars(&self, nodes: usize) -> usize {
         self.tolerated_byzantine_nodes(nodes)
     }
 
-    /// The released name of [`Self::allows_byzantine_nodes`].
+    /// The former name of [`Self::allows_byzantine_nodes`].
     pub const fn allows_liars(&self) -> bool {
         self.allows_byzantine_nodes()
     }
 }
 
 impl Setup<'_> {
-    /// The released name of [`Self::has_byzantine_nodes`].
+    /// The former name of [`Self::has_byzantine_nodes`].
     pub fn has_liars(&self) -> bool {
         self.has_byzantine_nodes()
     }

@@ -355,7 +355,7 @@ pub fn status_parts(status: Status) -> (&'static str, Option<u32>, Option<String
     }
 }
 
-/// The released name of [`status_parts`].
+/// The former name of [`status_parts`].
 pub fn words(status: Status) -> (&'static str, Option<u32>, Option<String>) {
     status_parts(status)
 }

@@ -38,7 +38,7 @@ struct Suite {
 
 const SHORT: Suite = Suite {
     parallel: [
-        &[Stage { name: "native", duration: "11 minutes", needs: &[], run: || run(&mut cargo(NATIVE_TEST_ARGS)) }],
+        &[Stage { name: "native", duration: "10 minutes", needs: &[], run: || run(&mut cargo(NATIVE_TEST_ARGS)) }],
         &[
             Stage {
                 name: "tour",
@@ -102,11 +102,11 @@ const SLOW: Suite = Suite {
     afterwards: &[
         Stage {
             name: "usual-commands",
-            duration: "30 minutes",
+            duration: "25 minutes",
             needs: usual_commands::NEEDS,
             run: usual_commands::check,
         },
-        Stage { name: "packages", duration: "10 minutes", needs: &[], run: packages::check },
+        Stage { name: "packages", duration: "3 minutes", needs: &[], run: packages::check },
         Stage {
             name: "other-browsers",
             duration: "some minutes",

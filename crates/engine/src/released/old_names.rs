@@ -16,7 +16,7 @@ impl Table {
         self.ambiguous_columns(role)
     }
 
-    /// The released name of [`Self::is_id_column_provisional`].
+    /// The former name of [`Self::is_id_column_provisional`].
     pub fn ids_are_open(&self) -> bool {
         self.is_id_column_provisional()
     }

@@ -13,7 +13,7 @@ use consensus_workbench::unmet_goal;
 
 pub use consensus_stage::state::origin::{is_correct_built_in as is_proven, is_javascript, may_be_leaderless};
 
-/// The released name of [`is_javascript`].
+/// The former name of [`is_javascript`].
 pub use is_javascript as is_script;
 
 /// Describes the guarantee or rule that a run has violated, or the progress or goal that it has missed. Returns `None`

@@ -111,7 +111,7 @@ impl<T> Table<T> {
         self.fingerprints[id as usize]
     }
 
-    /// The released name of [`Self::fingerprint`].
+    /// The former name of [`Self::fingerprint`].
     #[inline]
     pub fn print(&self, id: u32) -> u64 {
         self.fingerprint(id)

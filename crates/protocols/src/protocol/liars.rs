@@ -36,7 +36,7 @@ pub fn is_byzantine_setting(name: &str) -> bool {
     [LIARS, FIRST_LIAR, SECOND_FACE, LIE_FROM_MS].iter().any(|setting| setting.name == name)
 }
 
-/// The released name of [`is_byzantine_setting`].
+/// The former name of [`is_byzantine_setting`].
 pub use is_byzantine_setting as is_about_liars;
 
 /// Returns `given` without [`LIE_FROM_MS`], so that equivocation starts immediately. The checker needs this because it
@@ -104,7 +104,7 @@ pub fn twin_for(command: Command) -> u8 {
     u8::from(command.client.0 % 2 == 1)
 }
 
-/// The released name of [`twin_for`].
+/// The former name of [`twin_for`].
 pub use twin_for as face_for;
 
 impl Setup<'_> {
@@ -147,5 +147,5 @@ impl ProtocolInfo {
     }
 }
 
-/// The released name of [`ByzantineConfig`].
+/// The former name of [`ByzantineConfig`].
 pub use ByzantineConfig as Liars;

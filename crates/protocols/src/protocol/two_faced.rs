@@ -336,5 +336,5 @@ impl<P: Reductions> Reductions for Twins<P> {
     }
 }
 
-/// The released name of [`Twins`].
+/// The former name of [`Twins`].
 pub use Twins as TwoFaced;

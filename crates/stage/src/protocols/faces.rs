@@ -26,7 +26,7 @@ pub struct TwinStates {
     pub are_too_many: bool,
 }
 
-/// The released name of [`TwinStates`].
+/// The former name of [`TwinStates`].
 pub use TwinStates as Faces;
 
 /// The status and the log of a Byzantine node's second twin.

@@ -19,7 +19,7 @@ pub struct IndexedCommand {
     pub command: Option<Command>,
 }
 
-/// The released name of [`IndexedCommand`].
+/// The former name of [`IndexedCommand`].
 pub use IndexedCommand as Place;
 
 impl IndexedCommand {

@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 pub use super::style::EntryStyle;
 
-/// The released name of [`EntryStyle`].
+/// The former name of [`EntryStyle`].
 pub use EntryStyle as Look;
 
 /// One entry in the log of a node.

@@ -188,7 +188,7 @@ pub enum MessageRole {
     Routine,
 }
 
-/// The released name of [`MessageRole`].
+/// The former name of [`MessageRole`].
 pub use MessageRole as Part;
 
 /// The narration templates for one message kind.
@@ -239,7 +239,7 @@ pub enum RuleUsage {
     Estimate(&'static str),
 }
 
-/// The released name of [`RuleUsage`].
+/// The former name of [`RuleUsage`].
 pub use RuleUsage as Use;
 
 impl RuleUsage {

@@ -32,31 +32,32 @@ impl Player {
         self.narrated_beats()
     }
 
-    /// The released name of [`Self::end_of_run_notice`].
+    /// The former name of [`Self::end_of_run_notice`].
     pub fn closing_sentence(&mut self) -> Option<&'static str> {
         self.end_of_run_notice()
     }
 
-    /// The released name of [`Self::load_slide_narration`].
+    /// The former name of [`Self::load_slide_narration`].
+    #[doc(hidden)]
     pub fn narrate_slide(&mut self, slide: &Slide) {
         self.load_slide_narration(slide);
     }
 
-    /// The released name of [`Self::narrated_scene`].
+    /// The former name of [`Self::narrated_scene`].
     pub fn told_scene(&mut self) -> (Scene<'_>, FrameState<'_>) {
         self.narrated_scene()
     }
 }
 
 impl OpenWork {
-    /// The released name of [`Self::of_twin`].
+    /// The former name of [`Self::of_twin`].
     pub fn of_face(&self, node: NodeId, face: usize) -> Option<&Work> {
         self.of_twin(node, face)
     }
 }
 
 impl Attempt {
-    /// The released name of [`Self::adopted_other_value`].
+    /// The former name of [`Self::adopted_other_value`].
     pub fn gave_up(&self) -> bool {
         self.adopted_other_value()
     }

@@ -51,7 +51,7 @@ pub struct FrameState<'a> {
     is_on_page: bool,
 }
 
-/// The released name of [`FrameState`].
+/// The former name of [`FrameState`].
 pub use FrameState as Telling;
 
 impl<'a> FrameState<'a> {

@@ -52,7 +52,7 @@ pub struct Disruption {
     pub kind: StretchKind,
 }
 
-/// The released name of [`Disruption`].
+/// The former name of [`Disruption`].
 pub use Disruption as Stretch;
 
 /// Why the network can prevent progress in an interval.
@@ -88,7 +88,7 @@ pub struct ProgressChart {
     pub problem: Problem,
 }
 
-/// The released name of [`ProgressChart`].
+/// The former name of [`ProgressChart`].
 pub use ProgressChart as Story;
 
 /// The points of the curve so far, cached between frames.

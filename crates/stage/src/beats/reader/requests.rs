@@ -277,8 +277,8 @@ impl Reader {
     }
 
     /// Returns a number that distinguishes successive rounds of one kind in a thread. For example, a leader's first
-    /// attempt to repair a follower's log has depth 1, and its next attempt has depth 2. Each call counts as an
-    /// attempt.
+    /// attempt to repair a follower's log has depth 1, and its next attempt has depth 2. During log repair, each
+    /// call counts as an attempt.
     fn assign_depth(&mut self, thread: Thread, part: MessageRole, sent: &[BeatMessage], parent: Option<usize>) -> u32 {
         if part == MessageRole::Round {
             return sent[0].round() as u32;

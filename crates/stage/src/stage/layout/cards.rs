@@ -57,7 +57,7 @@ pub struct CardLabel {
     pub sender: String,
 }
 
-/// The released name of [`CardLabel`].
+/// The former name of [`CardLabel`].
 pub use CardLabel as Face;
 
 /// A card for one waiting message, or a summary card for several.
