@@ -29,10 +29,10 @@ fn worksheet(rows: &[(&str, &str, &str)]) -> String {
     HEADING.to_owned() + &(1..).zip(rows).map(row).collect::<String>()
 }
 
-/// Writes `table` to a file named after the running test, and grades it. Returns the output and the notices.
+/// Writes `table` to a file, and grades it. Returns the output and the notices.
 fn grade(task: &str, table: &str, options: &[&str]) -> (String, String) {
-    let name = format!("{}.csv", std::thread::current().name().unwrap().replace(':', "-"));
-    let (code, output, notices) = outcome(&[&["grade", task, "--submissions", &file(&name, table)], options].concat());
+    let path = file("table.csv", table);
+    let (code, output, notices) = outcome(&[&["grade", task, "--submissions", &path], options].concat());
     assert_eq!(code, 0, "{notices}");
     (output, notices)
 }
