@@ -17,7 +17,7 @@ use consensus_engine::properties::Assumption::{self, CrashStop, DeltaIsTold, Wit
 use consensus_engine::properties::{Property, Status};
 use consensus_engine::scenario::Recording;
 use consensus_engine::simulation::{TimingBreach, TooManyLiars, World};
-use std::cell::OnceCell;
+use std::cell::{LazyCell, OnceCell};
 
 /// A cause of a violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -174,6 +174,13 @@ fn suspects(world: &World, properties: &[&str]) -> Vec<Culprit> {
     suspects.extend(origin::missing_rule(world.scenario()).map(Culprit::MissingRule));
     suspects.extend(world.too_many_liars().map(Culprit::Liars));
 
+    // The simulation does not record every fault that suspends the timing bounds.
+    let first_breach = LazyCell::new(|| safety::first_breach(world));
+    let unrecorded_fault = |assumption: Assumption| {
+        let (lapse, breached) = (*first_breach)?;
+        if breached == assumption { Some(lapse_label(lapse.cause)) } else { None }
+    };
+
     // The broad assumptions come last, because they subsume others: any timing fault breaks synchrony and can make a
     // message late, and losing a disk involves a restart.
     // In order, they say that the network is synchronous, that no node restarts, and that no message misses its round.
@@ -181,7 +188,7 @@ fn suspects(world: &World, properties: &[&str]) -> Vec<Culprit> {
     let specific = Assumption::names().map(|(assumption, _)| assumption).filter(|other| !broad.contains(other));
     for assumption in specific.chain(broad) {
         let is_relevant = properties.iter().any(|property| depends_on(world, property, assumption));
-        if is_relevant && let Some(fault) = breaking_fault(world, assumption) {
+        if is_relevant && let Some(fault) = recorded_fault(world, assumption).or_else(|| unrecorded_fault(assumption)) {
             suspects.push(Culprit::Broken(assumption, fault));
         }
     }
@@ -198,12 +205,8 @@ fn depends_on(world: &World, property: &str, assumption: Assumption) -> bool {
     safety::depends_on(protocol, Some(property), assumption)
 }
 
-/// Names the fault that broke `assumption`, or returns `None` if the assumption holds.
-fn breaking_fault(world: &World, assumption: Assumption) -> Option<String> {
-    if let Some(recorded) = world.ledger().broken().iter().find(|broken| broken.assumption == assumption) {
-        return Some(recorded.by.clone());
-    }
-    // The simulation does not record every fault that suspends the timing bounds.
-    let (lapse, breached) = safety::first_breach(world)?;
-    if breached == assumption { Some(lapse_label(lapse.cause)) } else { None }
+/// Names the fault that broke `assumption`, or returns `None` if the simulation has recorded none.
+fn recorded_fault(world: &World, assumption: Assumption) -> Option<String> {
+    let recorded = world.ledger().broken().iter().find(|broken| broken.assumption == assumption)?;
+    Some(recorded.by.clone())
 }

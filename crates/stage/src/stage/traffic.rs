@@ -192,25 +192,16 @@ impl Traffic {
     }
 
     /// Puts the waiting messages into the inboxes. Returns the other messages, each with its progress from 0 to 1.
-    ///
-    /// A message waits if it is *held* until the user, a script or an adversary delivers it, if it is overdue, or if it
-    /// has reached a paused node.
     fn fill_inboxes<'a>(
         &mut self,
         scene: &Scene<'a>,
-        telling: FrameState<'_>,
+        frame: FrameState<'_>,
         names: &Names<'_>,
     ) -> Vec<(Flight<'a>, f64)> {
         let world = scene.session.world();
-        let network = world.network();
-        let scripted = world.scripted() && world.interventions().is_empty();
-        let by_hand = network.manual() && !network.adversarial() && !scripted;
-        let has_late_messages = network.lateness().is_some();
-        let is_adversary_active = world.has_active_adversary();
-        let expected = network.manual() || has_late_messages || is_adversary_active;
-        self.inboxes = Inboxes { by_hand, expected, told: telling.beat.is_some(), ..Inboxes::default() };
-        let is_in_beat =
-            |id: u32| telling.beat.is_some_and(|beat| beat.messages.iter().any(|message| message.id == id));
+        self.inboxes = empty_inboxes(world, frame);
+        let by_hand = self.inboxes.by_hand;
+        let is_in_beat = |id: u32| frame.beat.is_some_and(|beat| beat.messages.iter().any(|message| message.id == id));
         // With manual delivery, the user must also deliver the messages that a node sends to itself.
         let to_itself = world.oldest_first(|flight| by_hand && flight.held && flight.from == flight.to);
         let to_itself =
@@ -218,18 +209,9 @@ impl Traffic {
         let mut moving = Vec::new();
         for message in flights(world).chain(to_itself) {
             let flight = message.flight;
-            // During a question, messages that will be late go to the inbox at once, so that only timely ones are on
-            // the paths.
-            let late = network::overdue(world, flight, scene.shown).is_some()
-                || (scene.question && !flight.held && world.is_late(flight));
+            let late = is_shown_as_late(scene, flight);
             let progress = flight_progress(scene, flight);
-            let waits = if flight.held {
-                // A message that a script or an adversary holds back is first animated to its inbox.
-                by_hand || !network.manual() || self.still || progress >= 1.0
-            } else {
-                late || (progress >= 1.0 && world.paused(flight.to))
-            };
-            if !waits {
+            if !self.waits_in_inbox(world, flight, progress, late) {
                 moving.push((message, progress));
             } else if by_hand || !is_in_beat(flight.id) {
                 self.inboxes.waiting.push(Waiting {
@@ -237,7 +219,7 @@ impl Traffic {
                     from: flight.from,
                     to: flight.to,
                     kind: run::message_kind(world, flight.kind),
-                    sign: with_vote(world, &message, telling, Sign::of(&message.contents, names)),
+                    sign: with_vote(world, &message, frame, Sign::of(&message.contents, names)),
                     late,
                     matters: matters(world, &message),
                 });
@@ -250,16 +232,30 @@ impl Traffic {
         moving
     }
 
+    /// Returns whether a message is drawn in its receiver's inbox rather than on its path.
+    ///
+    /// A message waits if it is *held* until the user, a script or an adversary delivers it, if it is overdue, or if it
+    /// has reached a paused node.
+    fn waits_in_inbox(&self, world: &World, flight: &InFlight, progress: f64, late: bool) -> bool {
+        let has_arrived = progress >= 1.0;
+        if !flight.held {
+            return late || (has_arrived && world.paused(flight.to));
+        }
+        // A message that a script or an adversary holds back is first animated to its inbox.
+        let is_animated = !self.inboxes.by_hand && world.network().manual() && !self.still;
+        !is_animated || has_arrived
+    }
+
     /// Adds the messages of a beat, with one label for each broadcast.
-    fn add_beat(&mut self, world: &World, beat: &Beat, telling: FrameState<'_>, names: &Names<'_>) {
-        let progress = telling.progress;
+    fn add_beat(&mut self, world: &World, beat: &Beat, frame: FrameState<'_>, names: &Names<'_>) {
+        let progress = frame.progress;
         self.highlighted = beat.nodes;
         self.still = true;
         // Once the replies have arrived, show how many nodes support the requester.
         let support = if progress >= 1.0 { beat.support } else { None };
         self.inboxes.tally = support.map(|support| (support.node, support.from.len(), support.need));
         let mut messages: Vec<_> = beat.messages.iter().filter(|message| message.from != message.to).collect();
-        if let Some(receiver) = receiver::of_beat(world, beat, telling.receiver) {
+        if let Some(receiver) = receiver::of_beat(world, beat, frame.receiver) {
             messages.retain(|message| message.to == receiver || !is_all_to_all(world, message.kind));
         }
         for message in &messages {
@@ -267,7 +263,7 @@ impl Traffic {
             let mut sign = Sign::of(contents, names);
             if messages.len() > MAX_LABELLED {
                 sign.glyph = Glyph::Plain;
-            } else if telling.is_on_page {
+            } else if frame.is_on_page {
                 sign = Vote { kind, from, to, contents, fields: &|| message.fields.clone() }.label(world, sign);
             }
             let moving = Moving::new(id, from, to, sign, progress.clamp(0.0, 1.0));
@@ -276,32 +272,36 @@ impl Traffic {
             let lost = message.fate == Fate::Lost || (is_selectable && world.network().blocked(from, to));
             self.moving.push(Moving { is_selectable, lost, answer: run::message_kind(world, kind).reply, ..moving });
         }
-        let mut captions = Caption::grouped_by_text(messages.iter().map(|message| message.label.as_str()).enumerate());
-        let max_captions = if self.inboxes.waiting.is_empty() { 2 } else { 1 };
-        let is_crowded = captions.len() > max_captions;
-        if is_crowded
-            && let Some(text) =
-                words::merge_labels(messages.iter().map(|message| (message.from, message.label.as_str())))
-        {
-            captions = vec![Caption { text, messages: (0..messages.len()).collect() }];
-        }
         // Show the labels only after the messages have come to rest.
         if progress >= 1.0 {
-            self.captions = captions;
+            self.captions = self.beat_captions(&messages);
+        }
+    }
+
+    /// Returns one caption for each distinct label. If there are too many, tries to merge them into one.
+    fn beat_captions(&self, messages: &[&BeatMessage]) -> Vec<Caption> {
+        let captions = Caption::grouped_by_text(messages.iter().map(|message| message.label.as_str()).enumerate());
+        let max_captions = if self.inboxes.waiting.is_empty() { 2 } else { 1 };
+        if captions.len() <= max_captions {
+            return captions;
+        }
+        match words::merge_labels(messages.iter().map(|message| (message.from, message.label.as_str()))) {
+            Some(text) => vec![Caption { text, messages: (0..messages.len()).collect() }],
+            None => captions,
         }
     }
 
     /// Leaves out the messages that many nodes send to many others, except for those to one node.
-    fn keep_one_receiver(&mut self, scene: &Scene<'_>, telling: FrameState<'_>, moving: &mut Vec<(Flight<'_>, f64)>) {
-        if !telling.is_on_page {
+    fn keep_one_receiver(&mut self, scene: &Scene<'_>, frame: FrameState<'_>, moving: &mut Vec<(Flight<'_>, f64)>) {
+        if !frame.is_on_page {
             return;
         }
-        self.receiver_filter = receiver::in_playback(scene, moving, telling.receiver, self.still);
+        self.receiver_filter = receiver::in_playback(scene, moving, frame.receiver, self.still);
         let Some(ReceiverFilter { receiver, kinds }) = &self.receiver_filter else { return };
         moving.retain(|(Flight { flight, .. }, _)| {
             flight.to == *receiver || scene.message == Some(flight.id) || !kinds.contains(&flight.kind)
         });
-        if self.still || telling.receiver.is_some() {
+        if self.still || frame.receiver.is_some() {
             self.highlighted.insert(*receiver);
         }
     }
@@ -314,7 +314,7 @@ impl Traffic {
         &mut self,
         scene: &Scene<'_>,
         moving: &[(Flight<'_>, f64)],
-        telling: FrameState<'_>,
+        frame: FrameState<'_>,
         names: &Names<'_>,
     ) {
         let world = scene.session.world();
@@ -341,7 +341,7 @@ impl Traffic {
             // Emphasise the path of the user's pick, and of important messages while there are few.
             let is_for_election = matches!(sign.glyph, Glyph::Ask | Glyph::Yes | Glyph::No);
             let is_news = self.still && message.news != News::No && !idle;
-            let is_picked = [scene.message, telling.pointed].contains(&Some(flight.id));
+            let is_picked = [scene.message, frame.pointed].contains(&Some(flight.id));
             let stands_out = has_little_news && (is_for_election || is_news);
             let is_for_drawn_receiver = receiver == Some(flight.to) && !idle;
             let is_important = stands_out || is_for_drawn_receiver;
@@ -349,7 +349,7 @@ impl Traffic {
 
             let answer = is_answer(message.contents.purpose);
             let moving =
-                Moving::new(flight.id, flight.from, flight.to, with_vote(world, message, telling, sign), *progress);
+                Moving::new(flight.id, flight.from, flight.to, with_vote(world, message, frame, sign), *progress);
             self.moving.push(Moving { is_selectable: true, answer, idle, traced, ..moving });
         }
     }
@@ -405,9 +405,29 @@ impl Traffic {
     }
 }
 
+/// Returns inboxes without messages, configured for the way in which this run delivers them.
+fn empty_inboxes(world: &World, frame: FrameState<'_>) -> Inboxes {
+    let network = world.network();
+    let scripted = world.scripted() && world.interventions().is_empty();
+    let by_hand = network.manual() && !network.adversarial() && !scripted;
+    let has_late_messages = network.lateness().is_some();
+    let expected = network.manual() || has_late_messages || world.has_active_adversary();
+    Inboxes { by_hand, expected, told: frame.beat.is_some(), ..Inboxes::default() }
+}
+
+/// Returns whether a message is drawn as late.
+fn is_shown_as_late(scene: &Scene<'_>, flight: &InFlight) -> bool {
+    let world = scene.session.world();
+    if network::overdue(world, flight, scene.shown).is_some() {
+        return true;
+    }
+    // During a question, messages that will be late go to the inbox at once, so that only timely ones are on the paths.
+    scene.question && !flight.held && world.is_late(flight)
+}
+
 /// Adds to `sign` what the message votes for, except in an exported figure.
-fn with_vote(world: &World, message: &Flight<'_>, telling: FrameState<'_>, sign: Sign) -> Sign {
-    if !telling.is_on_page {
+fn with_vote(world: &World, message: &Flight<'_>, frame: FrameState<'_>, sign: Sign) -> Sign {
+    if !frame.is_on_page {
         return sign;
     }
     let InFlight { id, from, to, kind, .. } = *message.flight;

@@ -36,12 +36,7 @@ impl Reader {
         }
 
         let commands = requested_commands(round, handler_call);
-        let last_index = commands.last().map_or(0, |(index, _)| *index);
-        // A Raft follower that acknowledges an older index has not stored these entries.
-        let acknowledges_older_index = (1..last_index).contains(&reply.contents.stored);
-        let acknowledges_heartbeat = commands.is_empty() && self.replicates_log();
-        let lacks_entries = acknowledges_older_index || acknowledges_heartbeat;
-        let is_partial = granted && round.part == MessageRole::Command && lacks_entries;
+        let is_partial = granted && round.part == MessageRole::Command && self.lacks_entries(&reply, &commands);
         if is_partial || !self.handles_request(handler_call, round) {
             return;
         }
@@ -66,8 +61,8 @@ impl Reader {
             notes.push(Note::Support(Support { node: asker, from: round.received, need: tally.need }));
         }
         // Find the pseudocode rule that says what else a grant reports, or why the request is rejected.
-        let reason =
-            reasons::first(self.world(), handler_call, if granted { RuleUsage::Addition } else { RuleUsage::Refusal });
+        let usage = if granted { RuleUsage::Addition } else { RuleUsage::Refusal };
+        let reason = reasons::first(self.world(), handler_call, usage);
         let claim = BeatClaim::Answered {
             kind: round.kind,
             asker,
@@ -77,8 +72,17 @@ impl Reader {
             tally,
         };
         let item = Item::new(event, node, claim).within(Some(round.thread), Some(round.reply_group));
-        let position = (last_index > 0).then_some(last_index);
+        let position = last_log_index(&commands);
         self.items.push(Item { parent: Some(round.request_group), position, messages: vec![reply], notes, ..item });
+    }
+
+    /// Returns whether an acknowledgement stops short of the last of `commands`, or only answers a heartbeat.
+    fn lacks_entries(&self, reply: &BeatMessage, commands: &[(u64, Command)]) -> bool {
+        // A Raft follower that acknowledges an older index has not stored these entries.
+        let acknowledges_older_index =
+            last_log_index(commands).is_some_and(|last| (1..last).contains(&reply.contents.stored));
+        let acknowledges_heartbeat = commands.is_empty() && self.replicates_log();
+        acknowledges_older_index || acknowledges_heartbeat
     }
 
     /// Records a reply in its round. Returns `false` if it adds nothing to the sender's earlier replies.
@@ -147,6 +151,12 @@ impl Reader {
     fn is_built_in_broadcast(&self) -> bool {
         self.protocol().problem == Problem::Broadcast && self.is_built_in()
     }
+}
+
+/// Returns the log index of the last of `commands`, if it has one.
+fn last_log_index(commands: &[(u64, Command)]) -> Option<u64> {
+    let &(index, _) = commands.last()?;
+    (index > 0).then_some(index)
 }
 
 /// Returns the commands that `handler_call` replies to, with their log indices.

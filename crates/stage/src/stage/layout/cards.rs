@@ -144,26 +144,21 @@ impl Inbox {
             named_receiver: inboxes.are_detached().then_some(node),
         };
 
-        // One card is enough during narration, and for late messages unless a lesson may be asking about them.
-        let is_terse = collapse
-            || inboxes.is_narrating()
-            || (!inboxes.has_lesson_question() && waiting.iter().any(|message| message.late));
         let max_cards = if are_buttons && !collapse {
             usize::MAX
         } else if height < MIN_CARD_SIZE {
             0
-        } else if is_terse {
+        } else if collapse || is_one_card_enough(inboxes, &waiting) {
             1
         } else {
             MAX_CARDS
         };
-        let fit = |builder: &CardBuilder| {
-            builder.fit(&waiting, max_cards, max_width, are_buttons || inboxes.has_lesson_question())
-        };
-        let mut cards = fit(&builder);
+        let prefer_separate = are_buttons || inboxes.has_lesson_question();
+        let mut cards = builder.fit(&waiting, max_cards, max_width, prefer_separate);
         // If at most one message got its own button, check whether narrower buttons would show them all.
         if are_buttons && cards.len() < waiting.len() && cards.len() <= 2 {
-            let narrow = fit(&CardBuilder { min_width: MIN_CARD_SIZE, ..builder });
+            let narrow_builder = CardBuilder { min_width: MIN_CARD_SIZE, ..builder };
+            let narrow = narrow_builder.fit(&waiting, max_cards, max_width, prefer_separate);
             if narrow.len() == waiting.len() {
                 cards = narrow;
             }
@@ -358,6 +353,12 @@ impl CardBuilder {
             two_lines,
         }
     }
+}
+
+/// Returns whether one card is enough: during narration, and for late messages unless a lesson may be asking about
+/// them.
+fn is_one_card_enough(inboxes: &Inboxes, waiting: &[&Waiting]) -> bool {
+    inboxes.is_narrating() || (!inboxes.has_lesson_question() && waiting.iter().any(|message| message.late))
 }
 
 /// Returns the distinct kinds of the messages, the most frequent one first.

@@ -291,6 +291,25 @@ fn gutter_width(content: &Content<'_>, room: Room) -> f64 {
     }
 }
 
+/// Returns the width of the nodes' column. Except in a large cluster, a node is slightly larger than a full-size cell.
+fn node_column_width(content: &Content<'_>, room: Room) -> f64 {
+    if content.is_large_cluster() {
+        return DENSE_NODE_WIDTH;
+    }
+    let node_to_cell_ratio = if room.is_compact() { 1.12 } else { 1.17 };
+    (full_cell_size(content, room) * node_to_cell_ratio).round()
+}
+
+/// Returns the width of the roles' column, which is only an indent in the compact layout.
+fn role_column_width(content: &Content<'_>, room: Room) -> f64 {
+    if room.is_compact() {
+        return COMPACT_LOG_INDENT;
+    }
+    let base_width = if are_ballots_cramped(content, room) { NARROW_ROLE_WIDTH } else { ROLE_WIDTH };
+    let large_font_padding = if room.scale() > 1.0 { ELLIPSIS_WIDTH } else { 0.0 };
+    (base_width * room.scale()).round() + large_font_padding
+}
+
 /// Returns the size of a cell when the row's height does not limit it.
 fn full_cell_size(content: &Content<'_>, room: Room) -> f64 {
     let has_few_rows = content.cluster.nodes.len() <= 4 && !content.shows_spacetime_diagram();
@@ -305,6 +324,9 @@ fn full_cell_size(content: &Content<'_>, room: Room) -> f64 {
 
 /// Returns the height of a log cell: its full size, or as much as the row leaves for it.
 fn cell_height(content: &Content<'_>, room: Room, row_height: f64) -> f64 {
+    if content.is_large_cluster() {
+        return row_height - ROW_GAP;
+    }
     let full_size = full_cell_size(content, room);
     let header_height = role_header_height(content, room);
     let available = row_height - header_height;
@@ -331,13 +353,9 @@ impl Sizes {
         let is_large_cluster = content.is_large_cluster();
         let full_size = full_cell_size(content, room);
         let gutter = gutter_width(content, room).floor();
-        let node_to_cell_ratio = if compact { 1.12 } else { 1.17 };
-        let slot = if is_large_cluster { DENSE_NODE_WIDTH } else { (full_size * node_to_cell_ratio).round() };
-        let base_role_width = if are_ballots_cramped(content, room) { NARROW_ROLE_WIDTH } else { ROLE_WIDTH };
-        let large_font_padding = if scale > 1.0 { ELLIPSIS_WIDTH } else { 0.0 };
-        let role = if compact { COMPACT_LOG_INDENT } else { (base_role_width * scale).round() + large_font_padding };
+        let slot = node_column_width(content, room);
 
-        let cell = if is_large_cluster { row - ROW_GAP } else { cell_height(content, room, row) };
+        let cell = cell_height(content, room, row);
         let node_gap = if is_large_cluster { 1.0 } else { ROW_GAP };
         let has_one_line_cells = cell < TWO_LINE_CELL_HEIGHT * room.font;
         let full_name_font =
@@ -348,7 +366,7 @@ impl Sizes {
             many: is_large_cluster,
             gutter,
             slot,
-            role,
+            role: role_column_width(content, room),
             gap: if is_large_cluster || compact { NARROW_COLUMN_GAP } else { (full_size / CELL_TO_GAP_RATIO).round() },
             skip: (ELLIPSIS_WIDTH * scale).round(),
             row,
