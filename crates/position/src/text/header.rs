@@ -37,30 +37,47 @@ pub fn indexes(
         None => split_label(line, next_family.as_ref()),
     };
     let Some(NumberLine { numbers, is_titled }) = consecutive_numbers(cells) else { return Ok(None) };
-    let as_header = format!("Line {} is read as a header with the indexes.", line[0].location.line);
-    let is_unnamed_above_names = label.is_none() && next_family.is_some();
-    let is_log = label.is_none() && line.iter().any(|token| token.is_symbol("([):"));
-    let is_header = if is_titled && label.is_none() {
-        true
-    } else if !is_above_rows || rows.is_empty() || is_log {
-        false
-    } else if is_only_underlined_line(below) || is_unnamed_above_names {
-        true
-    } else {
-        // `Alice: 1 2` above `Bob: 1` is a log. Without a distinct label, a header needs at least three indexes, and
-        // one for each entry below it.
-        let has_distinct_label = label.is_some() && !(cells[0].is_symbol(":=") && next_family == Some(Family::Word));
-        let covers_rows = rows.iter().all(|row| label.is_some() || count_numbers(row) <= numbers.len());
-        let could_be_header = numbers.len() > 1 && (has_distinct_label || (numbers.len() > 2 && covers_rows));
-        let as_log = format!("{} is read as a node.", quote(label.unwrap_or(line)));
-        let message = "This line could be indexes or a log, so begin it with “index” or with a name such as “S1:”.";
-        could_be_header && context.choose(line[0].location, message, [&as_header, &as_log])
+
+    let kind = match label {
+        // `index 1 2 3`
+        None if is_titled => LineKind::Header,
+        _ if !is_above_rows || rows.is_empty() => LineKind::Log,
+        // `[1 2 3]`
+        None if line.iter().any(|token| token.is_symbol("([):")) => LineKind::Log,
+        _ if is_only_underlined_line(below) => LineKind::Header,
+        // `1 2 3` above `S1: 1 1`
+        None if next_family.is_some() => LineKind::Header,
+        // Above unnamed rows, a header needs at least three indexes, and one for each entry below it.
+        None if numbers.len() >= 3 && rows.iter().all(|row| count_numbers(row) <= numbers.len()) => LineKind::Ambiguous,
+        None => LineKind::Log,
+        Some(_) => {
+            // `Alice: 1 2` above `Bob: 1` is a log: after a label that resembles a name, two indexes are not enough.
+            let resembles_name = cells[0].is_symbol(":=") && next_family == Some(Family::Word);
+            let min_indexes = if resembles_name { 3 } else { 2 };
+            if numbers.len() >= min_indexes { LineKind::Ambiguous } else { LineKind::Log }
+        }
     };
-    if !is_header {
-        return Ok(None);
+
+    let as_header = format!("Line {} is read as a header with the indexes.", line[0].location.line);
+    match kind {
+        LineKind::Log => return Ok(None),
+        LineKind::Header => context.assume(as_header),
+        LineKind::Ambiguous => {
+            let as_log = format!("{} is read as a node.", quote(label.unwrap_or(line)));
+            let message = "This line could be indexes or a log, so begin it with “index” or with a name such as “S1:”.";
+            if !context.choose(line[0].location, message, [&as_header, &as_log]) {
+                return Ok(None);
+            }
+        }
     }
-    context.assume(as_header);
     Indexes::of(&numbers).map(Some)
+}
+
+/// How a line of consecutive numbers is to be read.
+enum LineKind {
+    Header,
+    Log,
+    Ambiguous,
 }
 
 /// Returns whether `below` starts with a table border that does not repeat after the next row.

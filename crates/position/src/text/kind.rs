@@ -52,50 +52,57 @@ fn by_grammar(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) 
     }
     let fits_logs = logs::read(cluster, &mut context.clone()).is_ok();
     let has_history = cluster.bodies().any(messages::starts_history);
-    let has_tuple = cluster.bodies().any(has_tuple);
-    let Ok(acceptors) = try_acceptors(cluster, context) else {
-        if fits_logs && has_tuple {
-            context.assume(AS_LOGS);
-        }
-        return if fits_logs {
+    match try_acceptors(cluster, context) {
+        Ok(_) if has_history => Kind::Paxos,
+        Ok(acceptors) => by_accepted_values(cluster, &acceptors, fits_logs, expected, context),
+        Err(_) if fits_logs => {
+            if cluster.bodies().any(has_tuple) {
+                context.assume(AS_LOGS);
+            }
             Kind::Raft
-        } else if has_history {
-            Kind::Paxos
-        } else {
-            expected.unwrap_or(Kind::Raft)
-        };
-    };
+        }
+        // No grammar fits, so the result only selects the parser that reports the error.
+        Err(_) if has_history => Kind::Paxos,
+        Err(_) => expected.unwrap_or(Kind::Raft),
+    }
+}
 
-    // Short logs such as `1 1 2` also parse as acceptors, so only a value that is a word is evidence for Paxos.
+/// Decides between Raft and Paxos for rows that parse as `acceptors`. `fits_logs` says that they also parse as logs.
+fn by_accepted_values(
+    cluster: &Cluster,
+    acceptors: &Acceptors,
+    fits_logs: bool,
+    expected: Option<Kind>,
+    context: &mut Context,
+) -> Kind {
     let values: Vec<&str> = acceptors.states().filter_map(|state| Some(&*state.accepted.as_ref()?.value)).collect();
-    let has_word =
-        values.iter().any(|value| !value.starts_with(char::is_numeric) && words::term_digits(value).is_none());
     let expects_paxos = expected == Some(Kind::Paxos);
-    if has_history || (expects_paxos && (values.is_empty() || !fits_logs)) {
+    if expects_paxos && (values.is_empty() || !fits_logs) {
         return Kind::Paxos;
     }
+
+    // Short logs such as `1 1 2` also parse as acceptors, so only a value that is a word is evidence for Paxos.
+    let has_word =
+        values.iter().any(|value| !value.starts_with(char::is_numeric) && words::term_digits(value).is_none());
     if !expects_paxos && (!has_word || has_plain_log(cluster)) {
         return Kind::Raft;
     }
+    if !fits_logs {
+        check_mark_after_log(cluster, context);
+        context.assume(AS_ACCEPTORS);
+        return Kind::Paxos;
+    }
 
-    // `(3, red)` is the usual notation of a proposal, and `3:red` that of an entry.
-    let usual = if has_word && has_tuple { Kind::Paxos } else { Kind::Raft };
-    // If both grammars fit, follow the usual notation if it agrees with the selected protocol (by default Paxos).
-    // Otherwise the user chooses.
-    let kind = if !fits_logs {
-        if !expects_paxos {
-            check_mark_after_log(cluster, context);
-        }
-        Kind::Paxos
-    } else if usual == expected.unwrap_or(Kind::Paxos) {
-        usual
-    } else {
-        let message = "These rows could be logs or acceptors, so begin with a line “raft” or “paxos”.";
-        let is_raft = context.choose(cluster.rows[0].location, message, [AS_LOGS, AS_ACCEPTORS]);
-        if is_raft { Kind::Raft } else { Kind::Paxos }
-    };
-    context.assume(if kind == Kind::Raft { AS_LOGS } else { AS_ACCEPTORS });
-    kind
+    // Both grammars fit. `(3, red)` is the usual notation of a proposal, and `3:red` that of an entry. Follow the usual
+    // notation if it agrees with the selected protocol (by default Paxos). Otherwise the user chooses.
+    let usual = if has_word && cluster.bodies().any(has_tuple) { Kind::Paxos } else { Kind::Raft };
+    if usual == expected.unwrap_or(Kind::Paxos) {
+        context.assume(if usual == Kind::Raft { AS_LOGS } else { AS_ACCEPTORS });
+        return usual;
+    }
+    let message = "These rows could be logs or acceptors, so begin with a line “raft” or “paxos”.";
+    let is_raft = context.choose(cluster.rows[0].location, message, [AS_LOGS, AS_ACCEPTORS]);
+    if is_raft { Kind::Raft } else { Kind::Paxos }
 }
 
 /// Parses the rows as acceptors, without recording any assumption.

@@ -160,9 +160,10 @@ fn body(row: &Row, style: Style) -> Result<Body<'_>> {
 
 /// Consumes one entry, note, hole or punctuation mark, adds it to `body`, and returns the remaining tokens.
 fn take_item<'a>(body: &mut Body, tokens: &'a [Token], style: Style) -> Result<&'a [Token]> {
-    let [first, after @ ..] = tokens else { return Ok(tokens) };
     let length = body.tokens.len();
     let span = |rest: &[Token]| length - tokens.len()..length - rest.len();
+
+    // Brackets that are empty (a hole) or hold only notes, such as `(leader)`.
     let mut notes = Notes::default();
     if let Some((inner, rest)) = split_bracketed(tokens)
         && notes.take_all(inner).is_empty()
@@ -187,28 +188,40 @@ fn take_item<'a>(body: &mut Body, tokens: &'a [Token], style: Style) -> Result<&
         body.notes.add(notes)?;
         return Ok(rest);
     }
+    take_token(body, tokens)
+}
 
+/// Consumes a token that starts neither an entry nor a note: a hole, a `?`, punctuation or a filler word.
+fn take_token<'a>(body: &mut Body, tokens: &'a [Token]) -> Result<&'a [Token]> {
+    const EXPECTED: &str = "an entry’s term, such as 2";
+    let [first, after @ ..] = tokens else { return Ok(tokens) };
     let has_entries = body.entries().any(|entry| !entry.has_term_keyword);
     if starts_partial_list(tokens, has_entries) {
         return first.location.fail("Brackets can hold a whole log, or one entry such as “(2, x)”.");
     }
     let touches_number = after.first().is_some_and(|next| !next.after_space && next.is_number());
-    let is_allowed = if first.is_symbol("-.") && touches_number {
+    if first.is_symbol("-.") && touches_number {
         // Allow the separator in `1-2`, but not a number such as `-2` or `.5`.
-        has_entries && !first.after_space
+        let is_separator = has_entries && !first.after_space;
+        if !is_separator {
+            return first.unexpected(EXPECTED);
+        }
     } else if first.is_placeholder() {
         body.cells.push(None);
-        true
     } else if first.is_unknown() {
         body.unknown = Some(first.location);
-        true
-    } else {
-        // `spacing` checks those of these tokens that are between two entries.
-        let is_punctuation = [OPENERS, CLOSERS, ":=→."].iter().any(|symbols| first.is_symbol(symbols));
-        let is_filler = first.meaning == Meaning::Filler && !first.is_word("last latest highest min max total was");
-        is_punctuation || is_filler || (first.meaning == Meaning::Log && !has_entries)
-    };
-    if is_allowed { Ok(after) } else { first.unexpected("an entry’s term, such as 2") }
+    } else if !is_ignorable(first, has_entries) {
+        return first.unexpected(EXPECTED);
+    }
+    Ok(after)
+}
+
+/// Returns whether a token adds nothing to the log. `spacing` checks such tokens if they are between two entries.
+fn is_ignorable(token: &Token, follows_entry: bool) -> bool {
+    let is_punctuation = [OPENERS, CLOSERS, ":=→."].iter().any(|symbols| token.is_symbol(symbols));
+    let is_filler = token.meaning == Meaning::Filler && !token.is_word("last latest highest min max total was");
+    let is_log_label = token.meaning == Meaning::Log && !follows_entry;
+    is_punctuation || is_filler || is_log_label
 }
 
 /// Parses notes such as `in term 3` or `← leader`, and returns them with the tokens after them.

@@ -67,14 +67,20 @@ pub fn ends_with_crash(body: &[Token]) -> bool {
 /// Asks the user to confirm a history whose name, parentheses or columns may carry a meaning of their own.
 pub fn check_layout(row: &Row, messages: &[RawMessage], context: &mut Context) {
     let assumption = "Each row is read as a name and all messages that reached that acceptor.";
-    if messages.first().is_some_and(|first| first.value.is_some() && row.name == format!("p{}", first.ballot.text)) {
+    // In `p1 a1x`, the name `p1` could be the Prepare for the Accept after it.
+    if let Some(first) = messages.first()
+        && first.value.is_some()
+        && row.name == format!("p{}", first.ballot.text)
+    {
         context.confirm(row.location, "This could be a name or a Prepare.", assumption);
     }
-    if let Some(value) =
-        messages.iter().filter_map(|message| message.value.as_ref()).find(|value| value.text.starts_with('v'))
-    {
+
+    let mut values = messages.iter().filter_map(|message| message.value.as_ref());
+    if let Some(value) = values.find(|value| value.text.starts_with('v')) {
         context.assume(format!("The “v” of “{}” is read as part of the value.", value.text));
     }
+
+    // A bracketed word after a message, as in `p1 (late)`.
     let is_bracketed_remark = |tokens: &&[Token]| {
         split_compact(&tokens[0]).is_some()
             && tokens[1].is_symbol(OPENERS)
@@ -84,6 +90,8 @@ pub fn check_layout(row: &Row, messages: &[RawMessage], context: &mut Context) {
     if let Some(tokens) = row.body.windows(3).find(is_bracketed_remark) {
         context.confirm(tokens[1].location, "These brackets could hold a remark or a lost message.", assumption);
     }
+
+    // In `p1 a1x | p1 p2`, a later Prepare repeats the first ballot, so the columns could be separate cases.
     let has_columns = row.body.iter().skip(1).any(|token| token.is_symbol("|\t") || token.spaces_before > 1);
     if let [first, later @ ..] = messages
         && has_columns

@@ -73,55 +73,77 @@ fn is_short_id(token: &Token) -> bool {
 
 /// Parses the name at the start of `tokens`, and returns it with the tokens after it.
 pub fn take(tokens: &[Token]) -> Option<(Name, &[Token])> {
-    let is_noun = |token: &Token| token.meaning == Meaning::Node;
-    let is_role = |token: &Token| token.is_word("follower candidate log");
-    // The number of tokens in the name.
-    let length = match tokens {
-        // `(a)`, `(1)` or `a)`
-        [open, word, close, ..] if open.is_symbol("([") && is_short_id(word) && close.is_symbol(")]") => 3,
-        [open, number, close, next, ..]
-            if open.is_symbol("(") && number.is_number() && close.is_symbol(")") && !next.is_symbol("(,") =>
-        {
-            3
+    let (first, after) = tokens.split_first()?;
+    if let Some(length) = bracketed_name_length(tokens).or_else(|| compound_name_length(tokens)) {
+        let (name, rest) = tokens.split_at(length);
+        return Some((Name::of(name), rest));
+    }
+    if first.is_number() {
+        return take_number(first, after);
+    }
+    is_one_word_name(first, after).then(|| (Name::of(&tokens[..1]), after))
+}
+
+/// Returns the number of tokens in a leading name such as `(a)`, `(1)` or `a)`.
+fn bracketed_name_length(tokens: &[Token]) -> Option<usize> {
+    match tokens {
+        [open, id, close, ..] if open.is_symbol("([") && is_short_id(id) && close.is_symbol(")]") => Some(3),
+        [open, number, close, next, ..] if open.is_symbol("(") && number.is_number() && close.is_symbol(")") => {
+            // `(1) (2)` and `(1), (2)` are entries.
+            let starts_log = next.is_symbol("(,");
+            (!starts_log).then_some(3)
         }
-        [word, close, ..] if (word.is_identifier() || word.is_number()) && close.is_symbol(")") => 2,
-        // `1:` or `1.`
-        [number, rest @ ..] if number.is_number() => {
-            let is_list_number = matches!(rest, [point, next, ..] if point.is_symbol(".") && next.after_space);
-            let name = Name { text: format!("node {}", number.text), location: number.location };
-            if is_list_number {
-                return Some((name, &rest[1..]));
-            }
-            return ends_name(rest).then_some((name, rest));
-        }
-        // `Server (a)`, `Server-1`, `Server A` or `Server 1`
-        [noun, open, word, close, ..]
-            if (is_noun(noun) || is_role(noun)) && open.is_symbol("(") && is_short_id(word) && close.is_symbol(")") =>
-        {
-            4
-        }
-        [noun, dash, number, ..] if is_noun(noun) && dash.is_symbol("-") && !dash.after_space && number.is_number() => {
-            3
-        }
-        [noun, word, ..] if (is_noun(noun) || is_role(noun)) && is_short_id(word) => 2,
-        [noun, number, ..] if is_noun(noun) && number.is_number() => 2,
-        // `Follower 1:` includes the number, but in `Follower 1 1 2` the number starts the log.
-        [role, number, next, ..] if is_role(role) && number.is_number() && next.is_symbol(":=(\t|[") => 2,
-        [role, number, rest @ ..] if role.is_word("follower") && number.is_number() => {
-            let starts_log = rest.first().is_some_and(|next| next.is_number() || next.is_symbol(","));
-            if starts_log { 1 } else { 2 }
-        }
-        // `T1` is a name only before a colon. Otherwise it is an entry of term 1.
-        [word, rest @ ..] if word.kind == TokenKind::Word && words::term_digits(&word.text).is_some() => {
-            if !ends_name(rest) {
-                return None;
-            }
-            1
-        }
-        [word, ..] if word.is_identifier() || is_noun(word) || word.is_word("follower candidate") => 1,
+        [id, close, ..] if (id.is_identifier() || id.is_number()) && close.is_symbol(")") => Some(2),
+        _ => None,
+    }
+}
+
+/// Returns the number of tokens in a leading name that consists of a noun and an ID, such as `Server 1`.
+fn compound_name_length(tokens: &[Token]) -> Option<usize> {
+    let (noun, after) = tokens.split_first()?;
+    let is_node = noun.meaning == Meaning::Node;
+    if !is_node && !noun.is_word("follower candidate log") {
+        return None;
+    }
+    match after {
+        // `Server (a)`
+        [open, id, close, ..] if open.is_symbol("(") && is_short_id(id) && close.is_symbol(")") => Some(4),
+        // `Server-1`
+        [dash, number, ..] if is_node && dash.is_symbol("-") && !dash.after_space && number.is_number() => Some(3),
+        // `Server A`
+        [id, ..] if is_short_id(id) => Some(2),
+        // `Server 1` or `Follower 1:`
+        [number, rest @ ..] if number.is_number() && (is_node || role_includes_number(noun, rest)) => Some(2),
+        _ => None,
+    }
+}
+
+/// Returns whether the number after `role` is part of the name. `Follower 1:` includes the number, but in
+/// `Follower 1 1 2` the number starts the log.
+fn role_includes_number(role: &Token, after_number: &[Token]) -> bool {
+    match after_number.first() {
+        Some(next) if next.is_symbol(":=(\t|[") => true,
+        Some(next) if next.is_number() || next.is_symbol(",") => false,
+        _ => role.is_word("follower"),
+    }
+}
+
+/// Parses `1.` or `1:` as the name "node 1". Consumes the point, but not the colon.
+fn take_number<'a>(number: &Token, after: &'a [Token]) -> Option<(Name, &'a [Token])> {
+    let rest = match after {
+        [point, next, ..] if point.is_symbol(".") && next.after_space => &after[1..],
+        _ if ends_name(after) => after,
         _ => return None,
     };
-    Some((Name::of(&tokens[..length]), &tokens[length..]))
+    Some((Name { text: format!("node {}", number.text), location: number.location }, rest))
+}
+
+fn is_one_word_name(word: &Token, after: &[Token]) -> bool {
+    // `T1` is a name only before a colon. Otherwise it is an entry of term 1.
+    if word.kind == TokenKind::Word && words::term_digits(&word.text).is_some() {
+        return ends_name(after);
+    }
+    word.is_identifier() || word.meaning == Meaning::Node || word.is_word("follower candidate")
 }
 
 /// Rewrites a line that begins with a range, such as `S1-S3:`, `S1..3:` or `A-C:`, as one that lists the names.
