@@ -4,8 +4,8 @@
 mod results;
 mod search;
 
-use self::results::results_view;
-use self::search::{Search, SearchKind, use_search};
+use self::results::{SearchKind, results_view};
+use self::search::{Search, use_search};
 use super::dialog::Dialog;
 use crate::actions::{Actions, use_actions};
 use crate::checker::{Job, Question};
@@ -120,7 +120,7 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
                 <input id="check-here" type="checkbox" disabled={running} ref={&inputs.from_here} />
             </label>
             if running || search.results.verdict.is_some() {
-                { results_view(&actions, &search.results, search.kind.max_states()) }
+                { results_view(&actions, &search.results, *search.kind) }
             }
             if offers_walks(scenario, &search) {
                 <p class="soft" id="check-walks-note">{ words::WALKS_NOTE }</p>

@@ -14,6 +14,12 @@ use yew::prelude::*;
 /// The number of random walks for one click.
 pub(super) const WALKS: u64 = 4000;
 
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum SearchKind {
+    Bounded { max_states: u32 },
+    RandomWalks,
+}
+
 /// The progress and the result of the current search.
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct Results {
@@ -121,16 +127,16 @@ impl Reducible for Results {
     }
 }
 
-/// Renders the progress and the result of a search. `max_states` is `None` for random walks, whose `progress.waiting`
-/// counts the remaining walks instead of the unexplored states.
-pub(super) fn results_view(actions: &Actions, results: &Results, max_states: Option<u32>) -> Html {
+/// Renders the progress and the result of a search. For random walks, `progress.waiting` counts the remaining walks
+/// instead of the unexplored states.
+pub(super) fn results_view(actions: &Actions, results: &Results, kind: SearchKind) -> Html {
     let Results { progress, verdict, caveats, why, steps, link, rounds, .. } = results;
     let open = |actions: &Actions, link: String| {
         actions.report_error(actions.visit(|| actions.open_link(&link, actions.state().screen.clone())))
     };
     html! {
         <div class="found">
-            if let (Some(progress), Some(max_states)) = (progress, max_states) {
+            if let (Some(progress), SearchKind::Bounded { max_states }) = (progress, kind) {
                 { depth_histogram(progress) }
                 <p id="check-progress">{ words::progress(progress.distinct, progress.depth, progress.rate) }</p>
                 if verdict.is_none() {

@@ -1,27 +1,12 @@
 //! A hook that owns the model checker's web worker. It starts, pauses and stops a search, and collects the results.
 
-use super::results::{Results, SearchEvent, WALKS};
+use super::results::{Results, SearchEvent, SearchKind, WALKS};
 use crate::checker::{Checker, Job, Question};
 use consensus_engine::scenario::Scenario;
 use serde_json::json;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
-
-#[derive(Clone, Copy, PartialEq)]
-pub(super) enum SearchKind {
-    Bounded { max_states: u32 },
-    RandomWalks,
-}
-
-impl SearchKind {
-    pub fn max_states(self) -> Option<u32> {
-        match self {
-            SearchKind::Bounded { max_states } => Some(max_states),
-            SearchKind::RandomWalks => None,
-        }
-    }
-}
 
 /// A handle to the running or most recent search.
 #[derive(Clone)]
