@@ -124,37 +124,17 @@ fn acceptance_cell(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Html
 
 /// Renders the footer: the outcome of each ballot, and the legend.
 pub fn notes(attempts: &Attempts) -> Html {
-    let is_preempted =
-        |attempt: &Attempt| attempt.acceptors.iter().any(|acceptor| acceptor.too_late && acceptor.promised);
-    let outcome = |attempt: &Attempt| {
-        if !attempts.detailed {
-            return html! {};
-        }
-        if attempt.proposes.is_none() {
-            return html! { if is_preempted(attempt) { <p>{ mark(Mark::No) }{ words::too_late(attempt) }</p> } };
-        }
-        let (title, description) = words::outcome(attempt, attempts);
-        html! {
-            <p>
-                if !title.is_empty() {
-                    <b>{ title }</b>
-                }
-                { quorum_dots(attempt.accepted, attempts.need) }{ description }
-            </p>
-        }
-    };
-    let wanted =
-        attempts.wants.iter().enumerate().filter_map(|(node, value)| value.as_ref().map(|label| (node, label)));
-    let wanted = wanted.map(|(node, wanted)| {
-        html! {
-            <span>{ NodeId(node as u8).to_string() }{ " " }{ words::WANTS }{ " " }{ value(wanted, "confirmed") }</span>
-        }
+    let wanted = attempts.wants.iter().enumerate().filter_map(|(index, label)| {
+        let label = label.as_ref()?;
+        let node = NodeId(index as u8);
+        Some(html! { <span>{ node.to_string() }{ " " }{ words::WANTS }{ " " }{ value(label, "confirmed") }</span> })
     });
+    // In the detailed layout, the outcome of a ballot without a proposal already explains the mark.
     let needs_preemption_legend =
         attempts.shown().any(|attempt| is_preempted(attempt) && (!attempts.detailed || attempt.proposes.is_some()));
     html! {
         <div class="lane notes">
-            { columns(attempts, "", outcome, |_| html! {}) }
+            { columns(attempts, "", |attempt| outcome(attempt, attempts), |_| html! {}) }
             // The compact layout has no space for the proposers' initial values beside the nodes.
             <p class="wanted">if !attempts.detailed { { for wanted } }</p>
             if needs_preemption_legend {
@@ -168,4 +148,28 @@ pub fn notes(attempts: &Attempts) -> Html {
             }
         </div>
     }
+}
+
+/// Renders the outcome of a ballot, which only the detailed layout shows.
+fn outcome(attempt: &Attempt, attempts: &Attempts) -> Html {
+    if !attempts.detailed {
+        return html! {};
+    }
+    if attempt.proposes.is_none() {
+        return html! { if is_preempted(attempt) { <p>{ mark(Mark::No) }{ words::too_late(attempt) }</p> } };
+    }
+    let (title, description) = words::outcome(attempt, attempts);
+    html! {
+        <p>
+            if !title.is_empty() {
+                <b>{ title }</b>
+            }
+            { quorum_dots(attempt.accepted, attempts.need) }{ description }
+        </p>
+    }
+}
+
+/// Returns whether an acceptor promised this ballot and then a higher one.
+fn is_preempted(attempt: &Attempt) -> bool {
+    attempt.acceptors.iter().any(|acceptor| acceptor.too_late && acceptor.promised)
 }

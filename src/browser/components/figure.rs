@@ -94,7 +94,10 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     };
     let page_index = (*page).min(svgs.len().saturating_sub(1));
     let kinds = actions.playback.read(|session, _| session.scenario().protocol.message_kinds());
-    let error = figure.as_ref().as_ref().err().or(save_error.as_ref()).map(ExportError::to_string);
+    let error = match &*figure {
+        Ok(_) => save_error.as_ref().map(ExportError::to_string),
+        Err(error) => Some(error.to_string()),
+    };
     let episode_names = Vec::from_iter(episodes.iter().map(String::as_str));
     html! {
         <Dialog title={words::TITLE}>
@@ -128,11 +131,11 @@ fn form(
     let type_index = FigureType::MENU.iter().position(|(listed, _)| *listed == figure_type).unwrap_or(0);
     let (_min, _max, default_width_mm) = WIDTH_MM;
 
-    let change = |change: fn(&mut Choices, &Event)| {
+    let change = |apply: fn(&mut Choices, &Event)| {
         let (choices, save_error) = (choices.clone(), save_error.setter());
         Callback::from(move |event: Event| {
             let mut updated = (*choices).clone();
-            change(&mut updated, &event);
+            apply(&mut updated, &event);
             choices.set(updated);
             save_error.set(None);
         })
@@ -153,13 +156,16 @@ fn form(
     let on_width = change(|choices, event| choices.width = dom::value(event));
     let on_heartbeats = change(|choices, _| choices.heartbeats = !choices.heartbeats);
     let on_hide_outcome = change(|choices, _| choices.hides_outcome = !choices.hides_outcome);
-    let on_message =
-        change(|choices, event| match choices.omitted_messages.iter().position(|name| *name == dom::value(event)) {
+    let on_message = change(|choices, event| {
+        let toggled = dom::value(event);
+        match choices.omitted_messages.iter().position(|name| *name == toggled) {
             Some(index) => _ = choices.omitted_messages.remove(index),
-            None => choices.omitted_messages.push(dom::value(event)),
-        });
-    let message = |kind: &MessageKind| {
-        checkbox(kind.name, !choices.omitted_messages.iter().any(|name| name == kind.name), on_message.clone())
+            None => choices.omitted_messages.push(toggled),
+        }
+    });
+    let message_checkbox = |kind: &MessageKind| {
+        let is_omitted = choices.omitted_messages.iter().any(|name| name == kind.name);
+        checkbox(kind.name, !is_omitted, on_message.clone())
     };
     let on_from = change(|choices, event| choices.from = dom::value(event));
     let on_to = change(|choices, event| {
@@ -188,7 +194,7 @@ fn form(
             if is_diagram {
                 <fieldset>
                     <legend class="soft">{ words::MESSAGES }</legend>
-                    { for kinds.iter().map(message) }
+                    { for kinds.iter().map(message_checkbox) }
                     { checkbox(words::HEARTBEATS, choices.heartbeats, on_heartbeats) }
                 </fieldset>
                 { checkbox(words::BARE, choices.hides_outcome, on_hide_outcome) }

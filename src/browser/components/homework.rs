@@ -9,7 +9,8 @@ use crate::route::{Destination, Route};
 use crate::{results, storage};
 use consensus_engine::learning::Challenge;
 use consensus_presentation::homework::{Sheet, Student, student_of, words};
-use consensus_presentation::{learning, practice::words as practice_words};
+use consensus_presentation::learning;
+use consensus_presentation::practice::{Question, words as practice_words};
 use serde_json::json;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -156,31 +157,7 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
     };
     let answered = sheet.answers.iter().flatten().count();
     let body = match &*question {
-        Some(question) => {
-            let answer = sheet.answers[index];
-            let bits = answer.unwrap_or(0);
-            let mut choices = Vec::new();
-            for (choice_index, text) in question.choices.iter().enumerate() {
-                let bit = 1 << choice_index;
-                let click = if question.several { Click::Toggles(bit) } else { Click::Sets(bit) };
-                choices.push(choice_button(&actions, index, text, bits & bit != 0, click));
-            }
-            if question.several {
-                choices.push(choice_button(&actions, index, words::NONE_OF_THEM, answer == Some(0), Click::Sets(0)));
-            }
-            html! {
-                <>
-                    <p class="lead"><Explained text={question.given.clone()} /></p>
-                    <div class="exercise">
-                        { practice::table(&question.table) }
-                        <div>
-                            <p class="soft">{ if question.several { words::SELECT_ALL } else { words::SELECT_ONE } }</p>
-                            <ul class={classes!("answers", question.several.then_some("several"))}>{ for choices }</ul>
-                        </div>
-                    </div>
-                </>
-            }
-        }
+        Some(question) => question_body(&actions, question, index, sheet.answers[index]),
         None => {
             let route = Route { run: Some(sheet.link()), ..Destination::Set(sheet.set.id.clone()).into() };
             html! {
@@ -214,6 +191,33 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
                     </button>
                 }
             </p>
+        </>
+    }
+}
+
+/// Renders the facts and the choices of the question at `index`. `answer` has one bit per choice: `0b101` selects the
+/// first and the third.
+fn question_body(actions: &Actions, question: &Question, index: usize, answer: Option<u64>) -> Html {
+    let bits = answer.unwrap_or(0);
+    let mut choices = Vec::new();
+    for (choice_index, text) in question.choices.iter().enumerate() {
+        let bit = 1 << choice_index;
+        let click = if question.several { Click::Toggles(bit) } else { Click::Sets(bit) };
+        choices.push(choice_button(actions, index, text, bits & bit != 0, click));
+    }
+    if question.several {
+        choices.push(choice_button(actions, index, words::NONE_OF_THEM, answer == Some(0), Click::Sets(0)));
+    }
+    html! {
+        <>
+            <p class="lead"><Explained text={question.given.clone()} /></p>
+            <div class="exercise">
+                { practice::table(&question.table) }
+                <div>
+                    <p class="soft">{ if question.several { words::SELECT_ALL } else { words::SELECT_ONE } }</p>
+                    <ul class={classes!("answers", question.several.then_some("several"))}>{ for choices }</ul>
+                </div>
+            </div>
         </>
     }
 }

@@ -25,29 +25,15 @@ pub fn headings(knowledge: &Knowledge) -> Html {
 
 /// Renders the row beside `node`: the values that it knew in each round, and its decision.
 pub fn node_row(knowledge: &Knowledge, node: NodeId) -> Html {
-    let relay_steps = knowledge.hidden.as_ref().map_or(&[][..], |(_, relay_steps)| relay_steps);
-    let is_visible = |round: u64| knowledge.rounds.iter().any(|known| known.number == round);
-    let value_cell = |round: u64, index: usize, known: bool| {
-        if !known {
-            return html! { <span class="fact" aria-hidden="true"></span> };
-        }
-        let on_path = knowledge.on_path(node, round, index);
-        let outgoing = relay_steps.iter().filter(|step| on_path && (step.from, step.round) == (node, round + 1));
-        let incoming = relay_steps.iter().find(|step| on_path && (step.to, step.round) == (node, round));
-        html! {
-            <span class={classes!("fact", "known", on_path.then_some("on-path"))}>
-                { value(&knowledge.values[index], "confirmed") }
-                { for outgoing.filter(|step| is_visible(step.round)).map(relay_arrow) }
-                if let Some(step) = incoming.filter(|step| is_visible(step.round - 1)) {
-                    <i class={if step.rows < 0 { "tip up" } else { "tip" }} aria-hidden="true"></i>
-                }
-            </span>
-        }
-    };
     let round = |round: &Round| {
-        let known = round.known[node.index()].as_ref();
-        let cells =
-            known.into_iter().flatten().enumerate().map(|(index, known)| value_cell(round.number, index, *known));
+        let known_flags = round.known[node.index()].iter().flatten();
+        let cells = known_flags.enumerate().map(|(index, is_known)| {
+            if *is_known {
+                known_value(knowledge, node, round.number, index)
+            } else {
+                html! { <span class="fact" aria-hidden="true"></span> }
+            }
+        });
         html! {
             <div class="attempt facts" key={round.number}>
                 { for cells }
@@ -62,6 +48,28 @@ pub fn node_row(knowledge: &Knowledge, node: NodeId) -> Html {
             { for knowledge.rounds.iter().map(round) }
             { decision(&knowledge.decisions[node.index()]) }
         </div>
+    }
+}
+
+/// Renders the value at `index`, which `node` knows in `round`. On the hidden value's path, the cell also draws the
+/// lines of outgoing arrows and the tip of the incoming one, if the round at the arrow's other end is visible.
+fn known_value(knowledge: &Knowledge, node: NodeId, round: u64, index: usize) -> Html {
+    let on_path = knowledge.on_path(node, round, index);
+    let relay_steps: &[Step] = match &knowledge.hidden {
+        Some((_, steps)) if on_path => steps,
+        _ => &[],
+    };
+    let outgoing = relay_steps.iter().filter(|step| step.from == node && step.round == round + 1);
+    let incoming = relay_steps.iter().find(|step| step.to == node && step.round == round);
+    let is_visible = |number: u64| knowledge.rounds.iter().any(|shown| shown.number == number);
+    html! {
+        <span class={classes!("fact", "known", on_path.then_some("on-path"))}>
+            { value(&knowledge.values[index], "confirmed") }
+            { for outgoing.filter(|step| is_visible(step.round)).map(relay_arrow) }
+            if let Some(step) = incoming && is_visible(step.round - 1) {
+                <i class={if step.rows < 0 { "tip up" } else { "tip" }} aria-hidden="true"></i>
+            }
+        </span>
     }
 }
 

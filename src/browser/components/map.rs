@@ -72,12 +72,16 @@ fn Table(&TableProps { crash }: &TableProps) -> Html {
     };
     dom::use_slices(SLICE_MS, advance, move || update.force_update());
     let outcomes = outcomes.borrow();
+    // `outcomes[i]` belongs to `squares[i]`, and is missing until that square has been simulated.
+    let outcome_of = |square: Square| {
+        let index = squares.iter().position(|candidate| *candidate == square)?;
+        outcomes.get(index)?.as_ref()
+    };
     let cell = |square: Option<Square>| {
-        let outcome = squares.iter().zip(outcomes.iter()).find(|(candidate, _)| Some(**candidate) == square);
         html! {
             <td>
                 if let Some(square) = square {
-                    { button(&actions, square, outcome.and_then(|(_, outcome)| outcome.as_ref())) }
+                    { button(&actions, square, outcome_of(square)) }
                 } else {
                     <span class="absent">{ words::NOT_MODELLED }</span>
                 }

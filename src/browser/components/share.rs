@@ -48,39 +48,50 @@ pub fn Share(&ShareProps { playing }: &ShareProps) -> Html {
         _ => page_words::SHARE_PAGE,
     };
 
-    let is_position = matches!(state.screen, Screen::Page(Page::Position { .. }));
-    let run_route = || actions.link().map(|link| Route::of_link(&link));
     // If a link cannot refer to the open lesson, share only its run.
-    let shared_route = if state.lesson().is_some() && !is_exercise { run_route() } else { actions.shown_route() };
-    let is_challenge = |route: &Route| matches!(route.destination, Destination::Challenge(_));
-    let exercise_link =
-        |destination: Destination| Route::from(destination).print(&address::context(|name, _| name == "lessons"));
+    let shared_route = if state.lesson().is_some() && !is_exercise {
+        actions.link().map(|link| Route::of_link(&link))
+    } else {
+        actions.shown_route()
+    };
+    let fields = match shared_route {
+        Ok(route) => links_and_snippets(&actions, note, route, is_exercise),
+        Err(error) => html! { <p class="refused" role="alert">{ error.to_string() }</p> },
+    };
     html! {
         <Dialog key="share" {title}>
-            { match shared_route {
-                Ok(route) => html! {
-                    <>
-                        { link_field(note, &route) }
-                        if let Ok(run) = run_route() && state.lesson().is_some() && is_exercise && state.has_run() {
-                            { link_field(page_words::RUN_ALONE, &run) }
-                        }
-                        if is_exercise && is_challenge(&route) {
-                            { link_field(page_words::FROM_THE_BEGINNING, &route.destination.clone().into()) }
-                        }
-                        if is_exercise {
-                            <p>{ words::EXERCISE_NOTE }</p>
-                            { embed_snippets(&exercise_link(route.destination)) }
-                        } else if is_position || (route.run.is_some() && !is_challenge(&route)) {
-                            { embed_snippets(&route.fragment()) }
-                        }
-                    </>
-                },
-                Err(error) => html! { <p class="refused" role="alert">{ error.to_string() }</p> },
-            } }
+            { fields }
             if state.has_run() {
                 { super::figure::opener() }
             }
         </Dialog>
+    }
+}
+
+/// Renders the link to `route`, followed by the other links and the snippets that apply to the current screen.
+fn links_and_snippets(actions: &Actions, note: &'static str, route: Route, is_exercise: bool) -> Html {
+    let state = actions.state();
+    let is_position = matches!(state.screen, Screen::Page(Page::Position { .. }));
+    let is_challenge = matches!(route.destination, Destination::Challenge(_));
+    let offers_run_alone = state.lesson().is_some() && is_exercise && state.has_run();
+    let exercise_link =
+        |destination: Destination| Route::from(destination).print(&address::context(|name, _| name == "lessons"));
+    html! {
+        <>
+            { link_field(note, &route) }
+            if let Ok(link) = actions.link() && offers_run_alone {
+                { link_field(page_words::RUN_ALONE, &Route::of_link(&link)) }
+            }
+            if is_exercise && is_challenge {
+                { link_field(page_words::FROM_THE_BEGINNING, &route.destination.clone().into()) }
+            }
+            if is_exercise {
+                <p>{ words::EXERCISE_NOTE }</p>
+                { embed_snippets(&exercise_link(route.destination)) }
+            } else if is_position || (route.run.is_some() && !is_challenge) {
+                { embed_snippets(&route.fragment()) }
+            }
+        </>
     }
 }
 

@@ -1,7 +1,7 @@
 //! The code column of the *workbench*, where users write a protocol in JavaScript. It shows the exercise's task and
 //! hints above the editor. The editor holds either the user's draft or a read-only *guest* program from a link or file.
 
-use crate::actions::use_actions;
+use crate::actions::{Actions, use_actions};
 use crate::components::link::Link;
 use crate::download::save;
 use crate::route::{Destination, Page};
@@ -37,23 +37,10 @@ pub fn Code(CodeProps { bench: SharedWorkbench(bench) }: &CodeProps) -> Html {
     let open_tab = use_state(|| None::<(String, usize)>);
     let key = &bench.task.key;
     let exercise = bench.task.exercise.as_ref();
-    let replace_button = |label: &'static str, code: &str| {
-        let onclick = actions.on_with(code.to_owned(), |actions, code| actions.replace_draft(&code, Trust::Untrusted));
-        html! { <button type="button" class="link" {onclick}>{ label }</button> }
-    };
     let download = {
         let name = format!("{}.js", exercise.map_or("protocol", |exercise| &exercise.id));
         let code = bench.code.clone();
         move |_| save(&name, &code)
-    };
-    let is_unsaved = bench.guest.is_none() && !drafts::is_persisted(key);
-    let note = match &bench.note {
-        Some(Note::Text(text)) => html! { text },
-        Some(Note::Replaced(previous_code)) => {
-            html! { <>{ words::REPLACED }{ " " }{ replace_button(words::RESTORE, previous_code) }</> }
-        }
-        None if bench.guest.is_some() => html! { words::READ_ONLY },
-        None => html! { if !is_unsaved { { words::KEPT } } },
     };
     let current_tab = open_tab.as_ref().filter(|(open_key, _)| open_key == key).map(|(_, tab)| *tab);
     let tab_button = |tab: usize| {
@@ -74,7 +61,7 @@ pub fn Code(CodeProps { bench: SharedWorkbench(bench) }: &CodeProps) -> Html {
                 <h2>{ title }</h2>
                 <div class="links">
                     if bench.guest.is_some() {
-                        { replace_button(words::COPY, &bench.code) }
+                        { replace_button(&actions, words::COPY, &bench.code) }
                         <Link class="link" to={Destination::Workbench(key.clone())}>{ words::MY_DRAFT }</Link>
                     } else {
                         <Link class="link" to={Page::Exercises}>{ words::EXERCISES }</Link>
@@ -94,11 +81,31 @@ pub fn Code(CodeProps { bench: SharedWorkbench(bench) }: &CodeProps) -> Html {
             }
             { (*editor).clone() }
             <div class="below">
-                <p class="note" role="status">{ note }if is_unsaved { { " " }{ words::NOT_KEPT } }</p>
+                { status_note(&actions, bench) }
                 <p class="leave">{ words::LEAVE }</p>
             </div>
         </section>
     }
+}
+
+/// Renders a button that replaces the user's draft with `code`.
+fn replace_button(actions: &Actions, label: &'static str, code: &str) -> Html {
+    let onclick = actions.on_with(code.to_owned(), |actions, code| actions.replace_draft(&code, Trust::Untrusted));
+    html! { <button type="button" class="link" {onclick}>{ label }</button> }
+}
+
+/// Renders the note below the editor, followed by a warning if the draft is not stored.
+fn status_note(actions: &Actions, bench: &Workbench) -> Html {
+    let is_unsaved = bench.guest.is_none() && !drafts::is_persisted(&bench.task.key);
+    let note = match &bench.note {
+        Some(Note::Text(text)) => html! { text },
+        Some(Note::Replaced(previous_code)) => {
+            html! { <>{ words::REPLACED }{ " " }{ replace_button(actions, words::RESTORE, previous_code) }</> }
+        }
+        None if bench.guest.is_some() => html! { words::READ_ONLY },
+        None => html! { if !is_unsaved { { words::KEPT } } },
+    };
+    html! { <p class="note" role="status">{ note }if is_unsaved { { " " }{ words::NOT_KEPT } }</p> }
 }
 
 /// Renders the task or a hint. Omits the first of the task's paragraphs if the header already shows it.
