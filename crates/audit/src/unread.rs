@@ -82,18 +82,21 @@ pub(super) fn classify_unidentified(log: &mut Log) {
     for line in &log.lines {
         is_logged[usize::from(line.node)] = true;
     }
-    let messages = &mut log.messages;
     let mut runs_raft = vec![false; log.nodes.len()];
-    for message in messages.iter().filter(|message| message.class.is_raft() || message.seems_raft()) {
+    for message in log.messages.iter().filter(|message| message.class.is_raft() || message.seems_raft()) {
         runs_raft[usize::from(message.from)] = true;
         runs_raft[usize::from(message.to)] = true;
     }
+
     let is_internal = |message: &Message| runs_raft[usize::from(message.from)] && runs_raft[usize::from(message.to)];
-    let external = messages.iter().filter(|message| !is_internal(message) && !has_raft_keyword(message.type_name()));
-    let client_types: BTreeSet<String> = external.map(|message| message.type_name().to_owned()).collect();
-    for message in messages.iter_mut().filter(|message| message.from != message.to) {
+    let client_messages =
+        log.messages.iter().filter(|message| !is_internal(message) && !has_raft_keyword(message.type_name()));
+    let client_types: BTreeSet<String> = client_messages.map(|message| message.type_name().to_owned()).collect();
+
+    for message in log.messages.iter_mut().filter(|message| message.from != message.to) {
         let receiver = usize::from(message.to);
-        if !runs_raft[receiver] && !is_logged[receiver] {
+        let is_to_client = !runs_raft[receiver] && !is_logged[receiver];
+        if is_to_client {
             message.class = Class::Other;
         } else if message.is_unidentified && is_internal(message) && !client_types.contains(message.type_name()) {
             message.class = Class::Unknown;

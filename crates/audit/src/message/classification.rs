@@ -32,30 +32,34 @@ pub(super) fn classify(name: &str, members: &[Member<'_>], fields: &Fields<'_>) 
     let is_reply = has_answer || is_reply_name(name);
     let has_sender = name.starts_with("msg") || has_field(Field::Sender);
     let request_or_reply = |request, reply| if is_reply { reply } else { request };
-    let has_last_index = has_field(Field::LastIncludedIndex) || has_field(Field::LastLogIndex);
 
-    let class = if mentions(&["prevote"]) || (mentions(&["vote"]) && members.iter().any(fields::marks_pre_vote)) {
-        request_or_reply(Class::PreVote, Class::PreVoteReply)
-    } else if mentions(&["vote"]) {
-        request_or_reply(Class::Vote, Class::VoteReply)
-    } else if mentions(&["snap"]) && (is_reply || members.len() == 1) {
+    if name.contains("vote") {
+        if name.contains("prevote") || members.iter().any(fields::marks_pre_vote) {
+            return Some(request_or_reply(Class::PreVote, Class::PreVoteReply));
+        }
+        return Some(request_or_reply(Class::Vote, Class::VoteReply));
+    }
+    if name.contains("snap") {
         // The paper's reply to a snapshot has a single field, the term.
-        Class::SnapshotReply
-    } else if mentions(&["snap"]) && (has_sender || has_last_index) {
-        Class::Snapshot
-    } else if mentions(&["append", "msgapp"])
-        || (mentions(&["heartbeat"]) && (has_field(Field::PrevLogIndex) || has_answer))
-    {
-        request_or_reply(Class::Append, Class::AppendReply)
-    } else if mentions(&["heartbeat"]) {
+        if is_reply || members.len() == 1 {
+            return Some(Class::SnapshotReply);
+        }
+        if has_sender || has_field(Field::LastIncludedIndex) || has_field(Field::LastLogIndex) {
+            return Some(Class::Snapshot);
+        }
+    }
+    if mentions(&["append", "msgapp"]) {
+        return Some(request_or_reply(Class::Append, Class::AppendReply));
+    }
+    if name.contains("heartbeat") {
+        // With `prevLogIndex` or `success`, this is an AppendEntries or its reply under another name.
+        if has_field(Field::PrevLogIndex) || has_answer {
+            return Some(request_or_reply(Class::Append, Class::AppendReply));
+        }
         let has_request_fields = has_sender || has_field(Field::LeaderCommit);
-        if is_reply || !has_request_fields { Class::HeartbeatReply } else { Class::Heartbeat }
-    } else if mentions(&["timeoutnow", "prop", "client", "transfer"]) {
-        Class::Other
-    } else {
-        return None;
-    };
-    Some(class)
+        return Some(if is_reply || !has_request_fields { Class::HeartbeatReply } else { Class::Heartbeat });
+    }
+    mentions(&["timeoutnow", "prop", "client", "transfer"]).then_some(Class::Other)
 }
 
 /// Keeps the result of [`classify`] only if the message has a term or an answer, as Raft's messages do.

@@ -73,7 +73,7 @@ impl Coverage {
     /// Returns the names of the fully checked rules, and an explanation of each check that was skipped.
     pub fn summarize(&self, log: &Log, suspicions: &[Suspicion]) -> (Vec<&'static str>, Vec<String>) {
         let mut checked = RULES.to_vec();
-        let mut sentences = Vec::new();
+        let mut skipped = Vec::new();
         // Many programs do not log commands. Drop that rule silently, so that their logs still count as complete.
         let has_entries = |message: &&Message| message.entries > Some(0);
         let mut appends = log.messages.iter().filter(has_entries).peekable();
@@ -83,7 +83,7 @@ impl Coverage {
 
         let unread = log.accounting.unread();
         if let Some(UnreadLines { lines, first, .. }) = unread {
-            sentences.push(format!(
+            skipped.push(format!(
                 "Not fully checked from {}, line {} on: all rules, and whether the commits stop. \
                  The audit could not read {}.",
                 log.files[first.file as usize],
@@ -94,7 +94,7 @@ impl Coverage {
 
         for (rules, part) in missing_parts(log) {
             if let Some(names) = list_rules(rules, &checked) {
-                sentences.push(format!("Not checked: {names}. The audit could read no {part}."));
+                skipped.push(format!("Not checked: {names}. The audit could read no {part}."));
             }
             checked.retain(|rule| !rules.contains(rule));
         }
@@ -104,7 +104,7 @@ impl Coverage {
             if let Some(event) = first_event
                 && let Some(names) = list_rules(rules, &possible)
             {
-                sentences.push(format!("Not fully checked from {} on: {names}. {explanation}", log.location(event)));
+                skipped.push(format!("Not fully checked from {} on: {names}. {explanation}", log.location(event)));
                 checked.retain(|rule| !rules.contains(rule));
             }
         }
@@ -113,16 +113,16 @@ impl Coverage {
             checked.clear();
         } else if let Some(node) = unlogged_node(log) {
             let name = log.name(node);
-            sentences.push(format!("Not checked: {name}, which has no events in the log. Add the file of every node."));
+            skipped.push(format!("Not checked: {name}, which has no events in the log. Add the file of every node."));
         }
         if let Some(first) = suspicions.first() {
             let location = log.location(first.finding.event);
-            sentences.push(format!(
+            skipped.push(format!(
                 "Not fully checked from {location} on: all rules. The check of a run ends at its suspicion."
             ));
             checked.clear();
         }
-        (checked.into_iter().map(Rule::name).collect(), sentences)
+        (checked.into_iter().map(Rule::name).collect(), skipped)
     }
 
     /// Lists all possible obstacles, in the order in which they are reported.

@@ -200,12 +200,7 @@ impl Counter<'_> {
             }
         } else if copies.in_flight == 0 && (is_exact || is_single_vote) {
             // No copy is in flight any more, so all of them were delivered.
-            let mut send = copies.unproven as usize;
-            while send != latest {
-                self.result.proofs[send] = Proof::Alive;
-                send = self.next_copy[send] as usize;
-            }
-            self.result.proofs[latest] = Proof::Alive;
+            self.record_all_delivered(copies);
         }
 
         if is_exact && is_one_life {
@@ -216,6 +211,16 @@ impl Counter<'_> {
         if is_exact && message.class.is_request() && self.segment.is_chronological && !line.has_id {
             self.record_alive(message.to, self.lives[offset], oldest);
         }
+    }
+
+    /// Marks the group's sends from `unproven` to `latest` as delivered.
+    fn record_all_delivered(&mut self, copies: &CopyGroup) {
+        let mut send = copies.unproven;
+        while send != copies.latest {
+            self.result.proofs[send as usize] = Proof::Alive;
+            send = self.next_copy[send as usize];
+        }
+        self.result.proofs[copies.latest as usize] = Proof::Alive;
     }
 
     fn record_alive(&mut self, node: u16, life: u32, offset: usize) {

@@ -124,10 +124,10 @@ impl<'a> Auditor<'a> {
         // The second pass, which reports only suspicions, assumes that the reply answers a logged request.
         let is_likely = self.interpretation == Interpretation::Likely
             && matches.requests.iter().all(|request| request.message.term > max_unknown_term);
-        let is_checkable = is_from_current_life && !matches.has_pre_vote && (!may_lack_requests || is_likely);
+        let are_requests_known = !may_lack_requests || is_likely;
+        let is_checkable = is_from_current_life && !matches.has_pre_vote && are_requests_known;
         let is_ambiguous = !is_checkable || reply.success != Some(true);
-        let accepted =
-            self.nodes[self.me].pending.record_reply(reply, &matches, is_ambiguous, may_lack_requests && !is_likely);
+        let accepted = self.nodes[self.me].pending.record_reply(reply, &matches, is_ambiguous, !are_requests_known);
         if reply.success != Some(false) && self.attribution.origin != Origin::Stopped {
             self.record_acceptance(reply, &matches.requests, &accepted);
         }
@@ -137,21 +137,16 @@ impl<'a> Auditor<'a> {
             self.check_reply(reply, &matches, &accepted)?;
             return self.recheck_early_commit();
         }
-        if self.attribution.origin != Origin::Stopped && !matches.has_pre_vote {
+        if matches.has_pre_vote {
+            return Ok(());
+        }
+        if self.attribution.origin != Origin::Stopped {
             self.has_ambiguous_lines = true;
             if may_lack_requests && max_unknown_term == self.survey.unlogged_terms[self.me] {
                 self.coverage.early_reply.get_or_insert(self.event);
             }
         }
-
-        // The vote's term is still certain: an older request cannot get this vote, and no newer request is missing.
-        let has_reply_term = |request: &Request<'_>| request.message.term == reply.term;
-        let grants = reply.class == Class::VoteReply && reply.success == Some(true) && !matches.has_pre_vote;
-        if is_from_current_life
-            && grants
-            && reply.term == max_unknown_term
-            && matches.requests.iter().all(has_reply_term)
-        {
+        if is_from_current_life && is_vote_with_known_term(reply, &matches.requests, max_unknown_term) {
             self.check_vote(reply.term, reply.to.into())?;
         }
         Ok(())
@@ -303,32 +298,35 @@ impl<'a> Auditor<'a> {
     /// Checks that the node does not reject a request whose previous entry it has already acknowledged.
     fn check_rejection(&mut self, reply: &Message, request: &Request<'_>) -> CheckResult {
         let message = request.message;
-        let stored_in =
-            request.log_bound.and_then(|log_bound| self.log.message(log_bound.request?)).map(|entries| entries.term);
-        // A correct node can reject the first request of a new leader.
-        let Some(term) = stored_in.filter(|term| *term == message.term || request.knows_leader) else { return Ok(()) };
         if self.log_bound().is_none() || message.class != Class::Append {
             return Ok(());
         }
-        let Some((log_bound, previous)) = request.log_bound.zip(message.entry_id()) else { return Ok(()) };
+        let Some(log_bound) = request.log_bound else { return Ok(()) };
+        let Some(acknowledged) = log_bound.request.and_then(|event| self.log.message(event)) else { return Ok(()) };
+        let Some(previous) = message.entry_id() else { return Ok(()) };
 
-        // A correct node can reject a request that a newer one has overtaken.
-        let is_latest = self.is_latest_request(request);
-        let has_entry = previous.term > 0 && log_bound.term_at(self.log, previous.index) == Some(previous.term);
-        let may_leave_success_unset = message.entries == Some(0) && self.log.conventions.may_reject_all_heartbeats;
-        if reply.term != message.term || !is_latest || !has_entry || may_leave_success_unset {
+        // A correct node can reject the first request of a new leader.
+        if acknowledged.term != message.term && !request.knows_leader {
             return Ok(());
         }
-
+        // A correct node can reject a request that a newer one has overtaken.
+        if !self.is_latest_request(request) {
+            return Ok(());
+        }
+        let has_entry = previous.term > 0 && log_bound.term_at(self.log, previous.index) == Some(previous.term);
+        let may_leave_success_unset = message.entries == Some(0) && self.log.conventions.may_reject_all_heartbeats;
+        if reply.term != message.term || !has_entry || may_leave_success_unset {
+            return Ok(());
+        }
         // A correct node can also reject entries that its snapshot covers, which may be all that it has committed.
         if self.commit_bound_before(request).is_none_or(|committed| previous.index <= committed) {
             return Ok(());
         }
 
         let [entries, stored] = log_bound.evidence();
-        let mut violation =
-            self.violation(Act::RejectsAcknowledged { previous, term }, &[entries, stored, request.event]);
-        violation.shorter_request = request.log_bound.and_then(|log_bound| log_bound.shorter_request);
+        let act = Act::RejectsAcknowledged { previous, term: acknowledged.term };
+        let mut violation = self.violation(act, &[entries, stored, request.event]);
+        violation.shorter_request = log_bound.shorter_request;
         // At the end of a test, killed nodes may reject everything, so wait for proof that this node is alive.
         if self.log.has_test_output || self.segment.has_life_ids() {
             self.node().rejection.get_or_insert(violation);
@@ -352,6 +350,13 @@ impl<'a> Auditor<'a> {
             _ => !message.has_unknown_fields,
         }
     }
+}
+
+/// Returns whether `reply` grants a vote whose term is certain, although requests up to `max_unknown_term` may be
+/// missing: an older request cannot get this vote, and no newer request is missing.
+fn is_vote_with_known_term(reply: &Message, requests: &[Request<'_>], max_unknown_term: i64) -> bool {
+    let grants_vote = reply.class == Class::VoteReply && reply.success == Some(true);
+    grants_vote && reply.term == max_unknown_term && requests.iter().all(|request| request.message.term == reply.term)
 }
 
 /// Returns whether `reply` may answer an unlogged or evicted request. Those have terms up to `max_unknown_term`,

@@ -203,39 +203,62 @@ impl Auditor<'_> {
     /// Credits a reply whose request is unknown with all that `peer` may have accepted. `is_own_term` says whether the
     /// node campaigns or leads in the reply's term.
     fn credit_unidentified(&mut self, reply: &Message, peer: &Peer, is_own_term: bool) {
-        let line = self.log.lines[self.event];
         let sender = usize::from(reply.from);
-        let is_vote = reply.class == Class::VoteReply;
         let max_unknown_term = self.nodes[sender].max_unlogged_term.max(self.nodes[sender].max_evicted_term);
-        let is_sender_fully_logged = self.segment.is_chronological
-            && self.segment.is_paired(&line)
-            && line.call == NONE
-            && self.survey.receives(if is_vote { Class::Vote } else { Class::Append })
-            && (max_unknown_term == 0 || reply.term > max_unknown_term)
-            && self.max_damaged_term < Some(reply.term);
+        if self.is_sender_fully_logged(reply, max_unknown_term) {
+            if reply.class != Class::VoteReply || peer.has_granted {
+                let is_ambiguous = peer.accepted.index > peer.certainly_accepted;
+                self.credit_inferred(reply, peer, peer.accepted, is_ambiguous);
+            }
+            return;
+        }
 
         // Without the sender's side of the log, assume that it has accepted everything that was sent to it.
-        let (end, is_ambiguous) = if is_sender_fully_logged {
-            (match_index_or(reply, peer.accepted), peer.accepted.index > peer.certainly_accepted)
-        } else {
-            (match_index_or(reply, peer.sent), peer.unanswered > 0)
-        };
-        if !is_vote && is_ambiguous && reply.index.is_none() && end.index > peer.acknowledged.index {
+        let is_ambiguous = peer.unanswered > 0;
+        self.credit_inferred(reply, peer, peer.sent, is_ambiguous);
+
+        let may_have_stale_term = self.survey.has_stale_replies
+            || !self.survey.is_logged[sender]
+            || max_unknown_term > 0
+            || !is_own_term
+            || self.max_damaged_term.is_some();
+        if may_have_stale_term {
+            self.credit_later_terms(reply);
+        }
+    }
+
+    /// Returns whether the sender's own lines show which requests `reply` may answer. Up to `max_unknown_term`, the
+    /// sender may have received requests that are unlogged or evicted.
+    fn is_sender_fully_logged(&self, reply: &Message, max_unknown_term: i64) -> bool {
+        let line = &self.log.lines[self.event];
+        let request_class = if reply.class == Class::VoteReply { Class::Vote } else { Class::Append };
+        self.segment.is_chronological
+            && self.segment.is_paired(line)
+            && line.call == NONE
+            && self.survey.receives(request_class)
+            && (max_unknown_term == 0 || reply.term > max_unknown_term)
+            && self.max_damaged_term < Some(reply.term)
+    }
+
+    /// Credits `reply` in its own term, up to its `matchIndex` or else up to `inferred`. Records for the report if an
+    /// ambiguous inference raises the index that `peer` has acknowledged.
+    fn credit_inferred(&mut self, reply: &Message, peer: &Peer, inferred: RequestEnd, is_ambiguous: bool) {
+        let uses_inference = reply.class != Class::VoteReply && reply.index.is_none();
+        if uses_inference && is_ambiguous && inferred.index > peer.acknowledged.index {
             self.coverage.ambiguous_reply.get_or_insert(self.event);
         }
-        if !is_vote || peer.has_granted || !is_sender_fully_logged {
-            self.credit(reply, reply.term, end);
-        }
+        self.credit(reply, reply.term, match_index_or(reply, inferred));
+    }
 
-        // A reply with a stale term may also answer a request of any later term.
-        let may_be_stale = self.survey.has_stale_replies || !self.survey.is_logged[sender] || max_unknown_term > 0;
-        if !is_sender_fully_logged && (may_be_stale || !is_own_term || self.max_damaged_term.is_some()) {
-            let key = |term| (reply.to, reply.from, is_vote, term);
-            let terms: Vec<_> = self.uncredited.extract_if(key(reply.term)..=key(i64::MAX), |_| true).collect();
-            for (.., term) in terms {
-                let sent = self.survey.terms.entry(self.me, term).peer(reply.from).sent;
-                self.credit(reply, term, match_index_or(reply, sent));
-            }
+    /// Credits all uncredited requests to the sender of `reply` from its term on, because a reply with a stale term may
+    /// also answer a request of any later term.
+    fn credit_later_terms(&mut self, reply: &Message) {
+        let is_vote = reply.class == Class::VoteReply;
+        let key = |term| (reply.to, reply.from, is_vote, term);
+        let terms: Vec<_> = self.uncredited.extract_if(key(reply.term)..=key(i64::MAX), |_| true).collect();
+        for (.., term) in terms {
+            let sent = self.survey.terms.entry(self.me, term).peer(reply.from).sent;
+            self.credit(reply, term, match_index_or(reply, sent));
         }
     }
 

@@ -3,9 +3,9 @@
 //! Before any rule is checked, this pass finds out which nodes are members, whether the log shows their whole history,
 //! and whether the nodes of an earlier run, such as the previous test, are still printing.
 //!
-//! The checks need this to tell a bug from an incomplete log. A leader without logged votes is a bug if the segment
-//! begins with empty disks, but not if it begins after the election. A send or a receipt is *paired* if the segment
-//! also has its counterpart, and a node is *active* if it has a paired request.
+//! The checks need this to distinguish a bug from an incomplete log. A leader without logged votes is a bug if the
+//! segment begins with empty disks, but not if it begins after the election. A send or a receipt is *paired* if the
+//! segment also has its counterpart, and a node is *active* if it has a paired request.
 
 mod history;
 pub(super) mod signs;
@@ -176,55 +176,78 @@ impl Survey {
         }
     }
 
-    /// Records the candidates, leaders and voters of each term.
+    /// Records the candidates, leaders and voters of each term, the highest term, the first membership change, and
+    /// whether replies have stale terms.
     fn read_messages(&mut self, segment: &Segment<'_>, is_member: &[bool]) {
-        let mut latest_request: Vec<Option<&Message>> = vec![None; is_member.len()];
-        // A candidate may win before it has asked all nodes. In the tests of MIT's Raft lab, every started node is a
-        // voter.
-        let mut always_votes = vec![segment.has_life_ids(); is_member.len()];
+        let mut latest_requests: Vec<Option<&Message>> = vec![None; is_member.len()];
+        let always_votes = self.permanent_voters(segment);
+        for (event, line, message) in segment.messages() {
+            self.highest_term = self.highest_term.max(message.term);
+            if message.changes_members && self.members_change.is_none_or(|term| message.term < term) {
+                self.members_change = Some(message.term);
+            }
+            let latest_request = &mut latest_requests[usize::from(line.node)];
+            if line.kind == Kind::Send {
+                self.has_stale_replies |= latest_request.is_some_and(|request| is_stale_reply(message, request));
+            }
+
+            if !message.class.is_vote_or_leader_request() {
+                continue;
+            }
+            if line.kind == Kind::Receive {
+                *latest_request = Some(message);
+                // Count each request once: at its send, or at its receipt if the send is not logged.
+                if segment.is_paired(line) {
+                    continue;
+                }
+            }
+            let receiver = usize::from(message.to);
+            if message.class == Class::Vote {
+                self.record_vote_request(event, message, is_member[receiver]);
+            } else {
+                self.record_leader_request(message, is_member[receiver], always_votes[receiver]);
+            }
+        }
+    }
+
+    /// Returns, for each node, whether it is a voter even in a term in which it is not asked for its vote. A candidate
+    /// may win before it has asked all nodes. In the tests of MIT's Raft lab, every started node is a voter.
+    fn permanent_voters(&self, segment: &Segment<'_>) -> Vec<bool> {
+        if segment.has_life_ids() {
+            return self.is_started.clone();
+        }
+        let mut always_votes = vec![false; self.is_started.len()];
         if segment.log.has_test_output && self.has_starts {
             let votes = segment.messages().filter(|(.., message)| message.class == Class::Vote);
             for (.., vote) in votes {
-                always_votes[usize::from(vote.to)] = true;
+                let receiver = usize::from(vote.to);
+                always_votes[receiver] = self.is_started[receiver];
             }
         }
-        for (event, line, message) in segment.messages() {
-            let latest_request = &mut latest_request[usize::from(line.node)];
-            self.highest_term = self.highest_term.max(message.term);
-            if message.changes_members {
-                self.members_change = Some(self.members_change.map_or(message.term, |term| term.min(message.term)));
-            }
-            if line.kind == Kind::Receive && message.class.is_vote_or_leader_request() {
-                *latest_request = Some(message);
-            }
-            self.has_stale_replies |= line.kind == Kind::Send
-                && message.success == Some(true)
-                && latest_request.is_some_and(|request| request.from == message.to && request.term > message.term);
+        always_votes
+    }
 
-            // Count each request once: at its send, or at its receipt if the send is not logged.
-            if !message.class.is_vote_or_leader_request() || (line.kind == Kind::Receive && segment.is_paired(line)) {
-                continue;
-            }
-            let record = self.terms.entry(message.from.into(), message.term);
-            let is_member = is_member[usize::from(message.to)];
-            if message.class == Class::Vote {
-                record.is_candidate = true;
-                record.candidacy = record.candidacy.or(Some(event));
-                let (low, high) = message.index.map_or((0, UNBOUNDED), |last| (last, last));
-                let (lowest, highest) = record.last_index.unwrap_or((low, high));
-                record.last_index = Some((lowest.min(low), highest.max(high)));
-                if is_member {
-                    record.peer(message.to).is_voter = true;
-                }
-            } else {
-                record.sends += 1;
-                if is_member {
-                    let sends = record.sends;
-                    let peer = record.peer(message.to);
-                    peer.last_send = sends;
-                    peer.is_voter |= always_votes[usize::from(message.to)] && self.is_started[usize::from(message.to)];
-                }
-            }
+    fn record_vote_request(&mut self, event: usize, request: &Message, is_to_member: bool) {
+        let record = self.terms.entry(request.from.into(), request.term);
+        record.is_candidate = true;
+        record.candidacy = record.candidacy.or(Some(event));
+        // Without a `lastLogIndex`, the candidate's log may have any length.
+        let (low, high) = request.index.map_or((0, UNBOUNDED), |last| (last, last));
+        let (lowest, highest) = record.last_index.unwrap_or((low, high));
+        record.last_index = Some((lowest.min(low), highest.max(high)));
+        if is_to_member {
+            record.peer(request.to).is_voter = true;
+        }
+    }
+
+    fn record_leader_request(&mut self, request: &Message, is_to_member: bool, is_to_voter: bool) {
+        let record = self.terms.entry(request.from.into(), request.term);
+        record.sends += 1;
+        if is_to_member {
+            let sends = record.sends;
+            let peer = record.peer(request.to);
+            peer.last_send = sends;
+            peer.is_voter |= is_to_voter;
         }
     }
 
@@ -288,6 +311,11 @@ impl Survey {
     pub fn receives(&self, class: Class) -> bool {
         self.received & class_bit(class) != 0
     }
+}
+
+/// Returns whether `reply` grants or accepts `request`, but has a lower term than that request.
+fn is_stale_reply(reply: &Message, request: &Message) -> bool {
+    reply.success == Some(true) && request.from == reply.to && request.term > reply.term
 }
 
 fn class_bit(class: Class) -> u16 {

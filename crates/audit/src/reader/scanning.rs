@@ -14,40 +14,66 @@ use crate::names::UnknownName;
 use crate::record;
 use crate::unread::{self, UnreadEvent};
 
+/// The signs of a damaged event in the text around a line's valid objects.
+#[derive(Default)]
+struct LineDamage {
+    gap: Option<Gap>,
+    /// Whether the text has the beginning or the end of an object.
+    has_fragment: bool,
+}
+
+impl LineDamage {
+    /// Adds the signs in one more piece of text that is not valid JSON.
+    fn inspect(&mut self, text: &str) {
+        // A higher `Gap` is the more cautious guess.
+        self.gap = self.gap.max(damage::guess_lost_event(text));
+        if !self.is_present() {
+            self.has_fragment = damage::is_fragment(text);
+        }
+    }
+
+    fn is_present(&self) -> bool {
+        self.gap.is_some() || self.has_fragment
+    }
+}
+
+/// Finds the first valid JSON object in `text`. Returns the text before it, its members, and the text after it.
+fn split_at_object(text: &str) -> Option<(&str, Vec<Member<'_>>, &str)> {
+    for (start, _) in text.match_indices('{') {
+        let mut values = serde_json::Deserializer::from_str(&text[start..]).into_iter();
+        if let Some(Ok(Json::Object(object))) = values.next() {
+            let end = start + values.byte_offset();
+            return Some((&text[..start], object, &text[end..]));
+        }
+    }
+    None
+}
+
 impl Reader {
     /// Reads all objects in `text`, and returns whether one of them is used. `time` is that of an enclosing object.
     pub(super) fn scan(&mut self, text: &str, time: u64) -> Result<bool, ReadErrorKind> {
         self.runs.read_output(text);
         let mut found = false;
-        // The offset after the last parsed object.
-        let mut parsed_end = 0;
-        let mut search_start = 0;
-        // `max` merges the guesses for several pieces of text, because a higher `Gap` is the more cautious guess.
-        let mut gap = None;
-        let mut has_fragment = false;
-        while let Some(start) = text[search_start..].find('{').map(|start| search_start + start) {
-            let mut values = serde_json::Deserializer::from_str(&text[start..]).into_iter();
-            search_start = start + 1;
-            if let Some(Ok(Json::Object(object))) = values.next() {
-                gap = gap.max(damage::guess_lost_event(&text[parsed_end..start]));
-                has_fragment |= damage::is_fragment(&text[parsed_end..start]);
-                // A truncated event can be followed by a complete one on the same line.
-                if (gap.is_some() || has_fragment) && record::records(&object, "", &self.names).is_some() {
-                    self.skip_damage(gap.take());
-                    has_fragment = false;
-                }
-                found |= self.read_object(&object, &text[parsed_end..start], time)?;
-                parsed_end = start + values.byte_offset();
-                search_start = parsed_end;
+        let mut line_damage = LineDamage::default();
+        let mut rest = text;
+        while let Some((before, object, after)) = split_at_object(rest) {
+            line_damage.inspect(before);
+            // A truncated event can be followed by a complete one on the same line.
+            if line_damage.is_present() && record::records(&object, "", &self.names).is_some() {
+                self.skip_damage(line_damage.gap);
+                line_damage = LineDamage::default();
             }
+            found |= self.read_object(&object, before, time)?;
+            rest = after;
         }
-        gap = gap.max(damage::guess_lost_event(&text[parsed_end..]));
-        if gap.is_some() || has_fragment || damage::is_fragment(&text[parsed_end..]) {
+
+        line_damage.inspect(rest);
+        if line_damage.is_present() {
             if damage::is_second_half(text) && self.file.damage.precedes(self.file.line) {
                 // Both halves of a split line hold the same event.
                 self.skip(Reason::Damaged);
             } else {
-                self.skip_damage(gap);
+                self.skip_damage(line_damage.gap);
             }
         }
         Ok(found)
