@@ -60,14 +60,32 @@ struct SeedOutcome {
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
-    let protocol = arguments.protocol.and_then(|id| registry::find(&id)).with_context(|| {
+    let protocol = find_protocol(arguments.protocol.as_deref())?;
+    let variant = find_variant(protocol, &arguments.variant)?;
+    let Totals { runs, events, failures, inconclusive } = run_seeds(protocol, variant, &arguments)?;
+
+    let inconclusive_text = if inconclusive > 0 { format!("{inconclusive} inconclusive, ") } else { String::new() };
+    print(format!("{}, {variant}: {runs} runs, {events} events, {inconclusive_text}{failures} failed", protocol.id))?;
+    let is_incomplete = arguments.require_complete && inconclusive > 0 && failures == 0;
+    Ok(if is_incomplete { Exit::Inconclusive } else { Exit::verdict(failures > 0) })
+}
+
+fn find_protocol(id: Option<&str>) -> Result<&'static AnyProtocol> {
+    id.and_then(registry::find).with_context(|| {
         let known: Vec<_> = registry::ALL.iter().map(|protocol| protocol.id).collect();
         format!("--protocol: expected one of {}", known.join(", "))
-    })?;
-    let variant_ids = || std::iter::once("correct").chain(protocol.variants.iter().map(|variant| variant.id));
-    let variant = variant_ids()
-        .find(|id| *id == arguments.variant)
-        .with_context(|| format!("--variant: expected one of {}", variant_ids().collect::<Vec<_>>().join(", ")))?;
+    })
+}
+
+fn find_variant(protocol: &'static AnyProtocol, id: &str) -> Result<&'static str> {
+    let mut known = vec!["correct"];
+    known.extend(protocol.variants.iter().map(|variant| variant.id));
+    let found = known.iter().copied().find(|known_id| *known_id == id);
+    found.with_context(|| format!("--variant: expected one of {}", known.join(", ")))
+}
+
+/// Runs the requested seeds with a progress bar, and reports those that fail or are inconclusive.
+fn run_seeds(protocol: &'static AnyProtocol, variant: &'static str, arguments: &Arguments) -> Result<Totals> {
     let progress = StatusLine::bar(arguments.runs, "runs");
     let mut totals = Totals::default();
     for seed in (0..arguments.runs).map(|run| arguments.seed.wrapping_add(run)) {
@@ -91,12 +109,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
             totals.inconclusive += 1;
         }
     }
-    drop(progress);
-    let Totals { runs, events, failures, inconclusive } = totals;
-    let inconclusive_text = if inconclusive > 0 { format!("{inconclusive} inconclusive, ") } else { String::new() };
-    print(format!("{}, {variant}: {runs} runs, {events} events, {inconclusive_text}{failures} failed", protocol.id))?;
-    let is_incomplete = arguments.require_complete && inconclusive > 0 && failures == 0;
-    Ok(if is_incomplete { Exit::Inconclusive } else { Exit::verdict(failures > 0) })
+    Ok(totals)
 }
 
 /// Runs the plain scenario of `seed` and, unless `plain_only` is set, its variation. Stops at the first failure.

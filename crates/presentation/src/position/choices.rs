@@ -140,28 +140,46 @@ pub(super) fn ballot_of_round(acceptors: &Acceptors, round: u32) -> Ballot {
 }
 
 fn paxos_groups(acceptors: &Acceptors, Spot { row, column }: Spot) -> Vec<Group> {
-    let node = &acceptors.nodes[row];
-    let Some(column) = column else {
-        let unknown = toggle(words::UNKNOWN, node.state.is_none(), Edit::ToggleUnknown);
-        return vec![group("", [toggle(words::DOWN, node.down, Edit::ToggleDown), unknown])];
-    };
-    let current = ballot_at(acceptors, row, column);
+    match column {
+        None => acceptor_groups(acceptors, row),
+        Some(PROMISE_COLUMN) => promise_groups(acceptors, row),
+        Some(_) => proposal_groups(acceptors, row),
+    }
+}
+
+/// Returns one button for each ballot on offer. `edit` builds the edit that sets a ballot.
+fn ballot_choices(acceptors: &Acceptors, current: Option<Ballot>, edit: fn(Ballot) -> Edit) -> Vec<Choice> {
     let rounds = offered_numbers(ballots(acceptors).map(|ballot| ballot.round), current.map(|ballot| ballot.round));
     let offered: BTreeSet<Ballot> =
         rounds.into_iter().map(|round| ballot_of_round(acceptors, round)).chain(ballots(acceptors)).collect();
-    let ballot_choices = |edit: fn(Ballot) -> Edit| {
-        offered.iter().map(move |ballot| toggle(ballot, current == Some(*ballot), edit(*ballot)))
-    };
-    if column == PROMISE_COLUMN {
-        let promised = node.state.as_ref().map(|state| state.promised);
-        let without_ballot = [("?", Promised::Unknown), (words::NOTHING, Promised::Nothing)]
-            .map(|(label, promise)| toggle(label, promised == Some(promise), Edit::Promise(promise)));
-        let with_ballot = ballot_choices(|ballot| Edit::Promise(Promised::Ballot(ballot)));
-        return vec![group(words::PROMISED, without_ballot.into_iter().chain(with_ballot))];
-    }
-    let nothing = toggle(words::NOTHING, node.state.is_some() && current.is_none(), Edit::Accept(None));
-    let with_ballot = ballot_choices(|ballot| Edit::Accept(Some(ballot)));
-    let mut groups = vec![group(words::ACCEPTED, [nothing].into_iter().chain(with_ballot))];
+    offered.into_iter().map(|ballot| toggle(ballot, current == Some(ballot), edit(ballot))).collect()
+}
+
+fn acceptor_groups(acceptors: &Acceptors, row: usize) -> Vec<Group> {
+    let node = &acceptors.nodes[row];
+    let down = toggle(words::DOWN, node.down, Edit::ToggleDown);
+    let unknown = toggle(words::UNKNOWN, node.state.is_none(), Edit::ToggleUnknown);
+    vec![group("", [down, unknown])]
+}
+
+fn promise_groups(acceptors: &Acceptors, row: usize) -> Vec<Group> {
+    let promised = acceptors.nodes[row].state.as_ref().map(|state| state.promised);
+    let current = ballot_at(acceptors, row, PROMISE_COLUMN);
+    let mut choices = vec![
+        toggle("?", promised == Some(Promised::Unknown), Edit::Promise(Promised::Unknown)),
+        toggle(words::NOTHING, promised == Some(Promised::Nothing), Edit::Promise(Promised::Nothing)),
+    ];
+    choices.extend(ballot_choices(acceptors, current, |ballot| Edit::Promise(Promised::Ballot(ballot))));
+    vec![group(words::PROMISED, choices)]
+}
+
+fn proposal_groups(acceptors: &Acceptors, row: usize) -> Vec<Group> {
+    let node = &acceptors.nodes[row];
+    let current = ballot_at(acceptors, row, PROPOSAL_COLUMN);
+    let mut choices = vec![toggle(words::NOTHING, node.state.is_some() && current.is_none(), Edit::Accept(None))];
+    choices.extend(ballot_choices(acceptors, current, |ballot| Edit::Accept(Some(ballot))));
+
+    let mut groups = vec![group(words::ACCEPTED, choices)];
     if let Some(accepted) = node.state.as_ref().and_then(|state| state.accepted.as_ref()) {
         let custom_values: BTreeSet<&str> =
             proposals(acceptors).map(|proposal| &*proposal.value).filter(|value| !VALUES.contains(value)).collect();

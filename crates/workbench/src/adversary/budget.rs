@@ -128,20 +128,13 @@ impl FaultBudget {
         if scenario.network.scheduler != Scheduler::Random {
             return Err(PlanError::WrongScheduler { path: object.path_of("scenario").to_string() });
         }
-        let names: Vec<&str> = FAULTS.iter().map(|(name, _)| *name).collect();
-        let read_faults = |json: &Value| json.as_array()?.iter().map(|fault| pick(fault, FAULTS)).collect();
         let seeds = object.try_required("seeds", "a number from 1 to 100000", |json| unsigned(json, 1, 100_000))?;
-        let faults: Vec<Fault> =
-            object.try_required("faults", format!("an array with some of {}", list(&names)), read_faults)?;
+        let faults = read_faults(&object)?;
 
         let size_range = cluster_sizes(&object)?;
         let smallest = size_range.as_ref().map_or(scenario.nodes, |sizes| *sizes.start());
-        let condition = |field| {
-            let condition = object.get(field).map(|json| Condition::try_from_json(&json.to_string(), smallest));
-            condition.transpose().map_err(|cause| PlanError::Condition(object.field_error(field, Box::new(cause))))
-        };
-        let goal = condition("goal")?;
-        let stays = condition("stays")?;
+        let goal = read_condition(&object, "goal", smallest)?;
+        let stays = read_condition(&object, "stays", smallest)?;
         let has_specific_goal =
             goal.is_some() || scenario.script.iter().any(|step| matches!(step.verb, Verb::Expect { .. }));
 
@@ -155,7 +148,8 @@ impl FaultBudget {
             // The exercise's conditions may hold only for its own cluster size.
             None if has_specific_goal || stays.is_some() => vec![scenario.nodes],
             None => {
-                others.sizes.iter().copied().filter(|nodes| with_size(*nodes).is_ok()).chain([scenario.nodes]).collect()
+                let valid_sizes = others.sizes.iter().copied().filter(|nodes| with_size(*nodes).is_ok());
+                valid_sizes.chain([scenario.nodes]).collect()
             }
         };
         sizes.sort_unstable();
@@ -292,6 +286,22 @@ impl FaultBudget {
         } else {
             format!(", and with faults in the first {} ms ({})", self.until_ms, list(&names))
         }
+    }
+}
+
+fn read_faults(object: &Object<'_>) -> Result<Vec<Fault>, PlanError> {
+    let names: Vec<&str> = FAULTS.iter().map(|(name, _)| *name).collect();
+    let parse = |json: &Value| json.as_array()?.iter().map(|fault| pick(fault, FAULTS)).collect();
+    let faults: Vec<Fault> = object.try_required("faults", format!("an array with some of {}", list(&names)), parse)?;
+    Ok(faults)
+}
+
+/// Reads the optional condition in `field`, which must be valid in a cluster of size `nodes`.
+fn read_condition(object: &Object<'_>, field: &str, nodes: u8) -> Result<Option<Condition>, PlanError> {
+    let Some(json) = object.get(field) else { return Ok(None) };
+    match Condition::try_from_json(&json.to_string(), nodes) {
+        Ok(condition) => Ok(Some(condition)),
+        Err(cause) => Err(PlanError::Condition(object.field_error(field, Box::new(cause)))),
     }
 }
 

@@ -138,36 +138,23 @@ impl HeadingWords {
     /// Classifies the heading. The first matching rule wins, so that "Partner's ID" is not taken for the student's ID.
     pub fn meaning(&self) -> Meaning {
         let words = self.main_clause();
-        let is_remark = words.has(COMMENT) || words.has(QUESTION);
-        let is_short = words.0.len() <= MAX_SHORT_HEADING_WORDS;
-        let is_student_number = words.has(PERSON) && words.has(NUMBER);
-        let is_user_name = words.has("user") && words.has("name");
-        let is_id = words.has(ID) || is_student_number || is_user_name;
 
-        let is_students_solution = words.has(SOLUTION) && words.has("your my");
-        let is_answer = words.has(LINK) || words.has(ANSWER) || is_students_solution;
-        let is_model_answer = is_short && words.has(CORRECT) && (words.has(ANSWER) || words.has(SOLUTION));
-        // For example, "Response ID" is not an answer.
-        let is_short_id = is_short && (is_id || words.has(NUMBER));
-        let mentions_identity = is_id || words.has(NAME) || words.has(EMAIL);
-
-        if words.has(ANSWER_KEY) || is_model_answer {
+        if words.describes_answer_key() {
             Meaning::AnswerKey
         } else if words.has(OTHER_PERSON) {
             Meaning::OtherPerson
-        } else if is_short && is_remark && !words.has("your") {
+        } else if words.is_short() && words.mentions_remark() && !words.has("your") {
             // For example, "Link to the task".
             Meaning::Unrelated
-        } else if is_answer && !is_short_id {
+        } else if words.describes_answer() {
             Meaning::Answer
-        } else if (is_short && words.has(NON_PERSON)) || (is_remark && !mentions_identity) {
-            // For example, "Course ID" or "Is there anything else to add?".
+        } else if words.describes_other_topic() {
             Meaning::Unrelated
         } else if words.has(EMAIL) {
             Meaning::Email
         } else if words.has(GROUP) {
             Meaning::Group
-        } else if is_id && (words.has("user") || !words.has(NAME)) {
+        } else if words.mentions_id() && (words.has("user") || !words.has(NAME)) {
             // "User name" is an ID, but "Name and ID" is a name.
             Meaning::Id
         } else if words.has(NAME) || (words.has(PERSON) && words.asks_only_for_identity()) {
@@ -175,6 +162,44 @@ impl HeadingWords {
         } else {
             Meaning::Unknown
         }
+    }
+
+    fn is_short(&self) -> bool {
+        self.0.len() <= MAX_SHORT_HEADING_WORDS
+    }
+
+    fn mentions_remark(&self) -> bool {
+        self.has(COMMENT) || self.has(QUESTION)
+    }
+
+    fn mentions_id(&self) -> bool {
+        let is_student_number = self.has(PERSON) && self.has(NUMBER);
+        let is_user_name = self.has("user") && self.has("name");
+        self.has(ID) || is_student_number || is_user_name
+    }
+
+    /// Matches headings such as "Model solution".
+    fn describes_answer_key(&self) -> bool {
+        let is_model_answer = self.is_short() && self.has(CORRECT) && (self.has(ANSWER) || self.has(SOLUTION));
+        self.has(ANSWER_KEY) || is_model_answer
+    }
+
+    /// Matches headings such as "Link" or "Your solution", but not "Response ID".
+    fn describes_answer(&self) -> bool {
+        if self.is_short() && (self.mentions_id() || self.has(NUMBER)) {
+            return false;
+        }
+        let is_students_solution = self.has(SOLUTION) && self.has("your my");
+        self.has(LINK) || self.has(ANSWER) || is_students_solution
+    }
+
+    /// Matches headings such as "Course ID" or "Is there anything else to add?".
+    fn describes_other_topic(&self) -> bool {
+        if self.is_short() && self.has(NON_PERSON) {
+            return true;
+        }
+        let mentions_identity = self.mentions_id() || self.has(NAME) || self.has(EMAIL);
+        self.mentions_remark() && !mentions_identity
     }
 }
 

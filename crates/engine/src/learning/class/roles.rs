@@ -148,16 +148,7 @@ impl Table {
     /// Collects each row's answers, and notes any link that the student put into another column.
     fn fill_answers(&mut self) {
         let answers = self.taken(Role::Answer).to_vec();
-        let has_unmarked_links = |column: &&Column| {
-            column.link_count > 0 && !answers.contains(&column.index) && !answer_column::has_teacher_links(column)
-        };
-        let unmarked_columns: Vec<(usize, String)> = self
-            .file_columns
-            .iter()
-            .filter(has_unmarked_links)
-            .map(|column| (column.index, column.label(&self.file_columns)))
-            .collect();
-
+        let unmarked_columns = self.unmarked_link_columns();
         let may_shift = self.has_heading_row() && !self.selection(Role::Answer).is_fixed;
         for row in &mut self.rows {
             row.collect_answers(&answers);
@@ -165,18 +156,32 @@ impl Table {
             // A comma in a name without quotes moves the other cells to the right.
             let row_width = row.source.iter().rposition(|cell| !cell.text.is_empty()).map_or(0, |last| last + 1);
             let extra_cells = if may_shift { row_width.saturating_sub(self.heading_width) } else { 0 };
-            let mut row_answers = answers.clone();
+            let mut answer_columns = answers.clone();
             if extra_cells > 0 && row.links().next().is_none() {
-                row_answers.iter_mut().for_each(|index| *index += extra_cells);
-                row.collect_answers(&row_answers);
+                for index in &mut answer_columns {
+                    *index += extra_cells;
+                }
+                row.collect_answers(&answer_columns);
             }
 
             let has_link = |index: &usize| {
-                !row_answers.contains(index) && row.source.get(*index).is_some_and(|cell| cell.has_link())
+                !answer_columns.contains(index) && row.source.get(*index).is_some_and(|cell| cell.has_link())
             };
             row.unmarked_link_column =
                 unmarked_columns.iter().find(|(index, _)| has_link(index)).map(|(_, label)| label.clone());
         }
+    }
+
+    /// Returns the index and label of each column that has students' links but is not an answer column.
+    fn unmarked_link_columns(&self) -> Vec<(usize, String)> {
+        let mut unmarked = Vec::new();
+        for column in &self.file_columns {
+            let is_answer = self.taken(Role::Answer).contains(&column.index);
+            if column.link_count > 0 && !is_answer && !answer_column::has_teacher_links(column) {
+                unmarked.push((column.index, column.label(&self.file_columns)));
+            }
+        }
+        unmarked
     }
 
     fn fill_names(&mut self) {

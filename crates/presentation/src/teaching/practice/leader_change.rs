@@ -122,9 +122,7 @@ fn multi_paxos_question(moment: &Moment<'_, MultiPaxos>, wanted: SlotCase) -> Op
     let highest = entries_in_slot(&reported, slot).into_iter().max_by_key(|entry| entry.epoch);
     let why = explain_slot(wanted, to, slot, last_slot, highest.map(|entry| (moment.text(entry.command), entry.epoch)));
 
-    let commands = reported.iter().map(|report| report.entry.command).filter(|command| !command.is_noop());
-    let mut options = sorted_unique(commands.map(|command| moment.text(command)));
-    options.extend([moment.text(Command::NOOP), NOTHING.to_owned()]);
+    let options = command_options(moment, &reported);
     let earlier_slots =
         if first_slot > 1 { format!(" All slots before {first_slot} are known to be chosen.") } else { String::new() };
     let question = Question {
@@ -145,14 +143,25 @@ fn multi_paxos_question(moment: &Moment<'_, MultiPaxos>, wanted: SlotCase) -> Op
         ..Question::default()
     };
     Some(question.with_answers(MultiPaxos::INFO.variants, &[], |variant| {
-        let proposed = moment.handle_arrival(variant).sent.into_iter().find_map(|message| match message {
-            MultiPaxosMessage::Accept { slot: sent_slot, command, .. } if sent_slot == slot => {
-                Some(moment.text(command))
-            }
-            _ => None,
-        });
+        let proposed = proposed_command(moment, variant, slot);
         indexes_where(&options, |choice| choice == proposed.as_deref().unwrap_or(NOTHING))
     }))
+}
+
+/// Returns the answers to offer: each reported command, a no-op, and nothing.
+fn command_options(moment: &Moment<'_, MultiPaxos>, reported: &[&SlotEntry]) -> Vec<String> {
+    let commands = reported.iter().map(|report| report.entry.command).filter(|command| !command.is_noop());
+    let mut options = sorted_unique(commands.map(|command| moment.text(command)));
+    options.extend([moment.text(Command::NOOP), NOTHING.to_owned()]);
+    options
+}
+
+/// Returns the command that `variant` proposes in `slot` when the promise arrives, if any.
+fn proposed_command(moment: &Moment<'_, MultiPaxos>, variant: &str, slot: u64) -> Option<String> {
+    moment.handle_arrival(variant).sent.into_iter().find_map(|message| match message {
+        MultiPaxosMessage::Accept { slot: sent_slot, command, .. } if sent_slot == slot => Some(moment.text(command)),
+        _ => None,
+    })
 }
 
 /// Returns the promises for `ballot` that the new leader has received, with their entries from `first_slot` on.

@@ -45,7 +45,6 @@ fn try_random_cluster(random: &mut Random, wanted: Case) -> Option<Question> {
     let size = random.within(4, 6) as usize;
     let nodes: Vec<Node> =
         (0..size).map(|_| Node { group: random.below(2) as usize, is_up: random.below(4) > 0 }).collect();
-    let members = |group: usize| indexes_where(&nodes, |node| node.group == group);
     let live_count = |group: usize| nodes.iter().filter(|node| node.group == group && node.is_up).count();
     let max_live = live_count(0).max(live_count(1));
     let majority = size / 2 + 1;
@@ -58,27 +57,23 @@ fn try_random_cluster(random: &mut Random, wanted: Case) -> Option<Question> {
     } else {
         return None;
     };
-    if case != wanted || members(0).is_empty() || members(1).is_empty() {
+    if case != wanted || members(&nodes, 0).is_empty() || members(&nodes, 1).is_empty() {
         return None;
     }
 
     // Get the answer by running Raft.
-    let mut script: Vec<Value> = vec![json!({"at_ms": 1, "do": "partition", "groups": [members(0), members(1)]})];
-    let crashed = indexes_where(&nodes, |node| !node.is_up);
-    script.extend(crashed.iter().map(|node| json!({"at_ms": 1, "do": "crash", "node": node})));
+    let script = fault_script(&nodes);
     let mut session = run::session(random, "raft", size as u8, json!({"network": run::network(10), "script": script}));
     session.advance(RUN_US);
     let leader = session.world().leaderships().last().map(|leadership| leadership.node);
 
-    let cell = |node: usize| Cell::new(node, if nodes[node].is_up { "up" } else { "down" });
-    let rows = (0..).zip(GROUPS).map(|(group, name)| Row::new(name, members(group).into_iter().map(cell)));
     Some(Question {
         ask: "Which group can elect a leader?".to_owned(),
         given: format!(
             "A Raft cluster has {} nodes. A partition separates two groups, and the nodes that are down stay down.",
             number(size)
         ),
-        table: Table { counts: "node", columns: labels(NodeId::all(size)), rows: rows.collect() },
+        table: group_table(&nodes),
         choices: labels(GROUPS.iter().chain(&["Neither"])),
         answer: vec![leader.map_or(GROUPS.len(), |leader| nodes[leader.index()].group)],
         why: format!(
@@ -90,4 +85,23 @@ fn try_random_cluster(random: &mut Random, wanted: Case) -> Option<Question> {
         run: Some(session.recording()),
         ..Question::default()
     })
+}
+
+fn members(nodes: &[Node], group: usize) -> Vec<usize> {
+    indexes_where(nodes, |node| node.group == group)
+}
+
+/// Returns the script steps that partition the cluster and crash the nodes that are down.
+fn fault_script(nodes: &[Node]) -> Vec<Value> {
+    let mut script = vec![json!({"at_ms": 1, "do": "partition", "groups": [members(nodes, 0), members(nodes, 1)]})];
+    let crashed = indexes_where(nodes, |node| !node.is_up);
+    script.extend(crashed.iter().map(|node| json!({"at_ms": 1, "do": "crash", "node": node})));
+    script
+}
+
+/// Returns a table with one row per group, which shows whether each member is up.
+fn group_table(nodes: &[Node]) -> Table {
+    let cell = |node: usize| Cell::new(node, if nodes[node].is_up { "up" } else { "down" });
+    let rows = (0..).zip(GROUPS).map(|(group, name)| Row::new(name, members(nodes, group).into_iter().map(cell)));
+    Table { counts: "node", columns: labels(NodeId::all(nodes.len())), rows: rows.collect() }
 }

@@ -65,24 +65,15 @@ fn value_question(moment: &Moment<'_, Paxos>, wanted: ValueCase) -> Option<Posed
 
     let proposals = || promises.iter().filter_map(|(_, accepted)| *accepted);
     let reported = sorted_unique(proposals().map(|proposal| moment.text(proposal.command)));
-    let case = match reported.len() {
-        1.. if promises.len() < QUORUM => ValueCase::TooFew,
-        0 if promises.len() == QUORUM => ValueCase::Free,
-        1 if reported[0] != own_value => ValueCase::OneReported,
-        2.. => ValueCase::Several,
-        _ => return None,
-    };
+    let case = classify(promises.len(), &reported, &own_value)?;
     if case != wanted {
         return None;
     }
 
     let highest = proposals().max().map(|proposal| (moment.text(proposal.command), proposal.ballot.0));
     let why = explain_value(case, to, &own_value, highest);
-    let row = |(node, accepted): &(NodeId, Option<Proposal>)| {
-        let row = Row::new(format!("Promise of {node}"), accepted.map(|proposal| proposal_cell(moment, proposal)));
-        if accepted.is_some() { row } else { row.fact("accepted", "nothing") }
-    };
-    let proposer = Row::new(to, []).fact("ballot", ballot.0).fact("own value", &own_value);
+    let mut rows = vec![Row::new(to, []).fact("ballot", ballot.0).fact("own value", &own_value)];
+    rows.extend(promises.iter().map(|(node, accepted)| promise_row(moment, *node, *accepted)));
     let mut options = sorted_unique(reported.iter().cloned().chain([own_value]));
     options.push("None yet".to_owned());
     let question = Question {
@@ -91,24 +82,49 @@ fn value_question(moment: &Moment<'_, Paxos>, wanted: ValueCase) -> Option<Posed
             "You are the Paxos proposer {to}, and there are five acceptors. These are all promises for your ballot so \
              far. Each reports what its sender has accepted last, if anything."
         ),
-        table: single_column_table("accepted", [proposer].into_iter().chain(promises.iter().map(row)).collect()),
+        table: single_column_table("accepted", rows),
         choices: options.clone(),
         why,
         handled: true,
         ..Question::default()
     };
     let question = question.with_answers(Paxos::INFO.variants, &["any-value", "own-value"], |variant| {
-        let proposed = moment.handle_arrival(variant).sent.into_iter().find_map(|message| match message {
-            PaxosMessage::Accept { command, .. } => Some(moment.text(command)),
-            _ => None,
-        });
-        answer_for(&options, proposed)
+        answer_for(&options, proposed_value(moment, variant))
     });
     let known_state = |node: NodeId| {
         let (_, accepted) = promises.iter().find(|(sender, _)| *sender == node)?;
         Some(acceptor_state(moment, Some(ballot.0), *accepted))
     };
     Some(question.with_position(positions::acceptors(NodeId::all(NODES.into()).map(known_state))))
+}
+
+/// Returns the proposer's situation, or `None` if it is not asked about. `reported` has the distinct reported values.
+fn classify(promise_count: usize, reported: &[String], own_value: &str) -> Option<ValueCase> {
+    if promise_count < QUORUM {
+        return if reported.is_empty() { None } else { Some(ValueCase::TooFew) };
+    }
+    match reported {
+        [] => Some(ValueCase::Free),
+        [only] if only == own_value => None,
+        [_] => Some(ValueCase::OneReported),
+        _ => Some(ValueCase::Several),
+    }
+}
+
+fn promise_row(moment: &Moment<'_, Paxos>, node: NodeId, accepted: Option<Proposal>) -> Row {
+    let name = format!("Promise of {node}");
+    match accepted {
+        Some(proposal) => Row::new(name, [proposal_cell(moment, proposal)]),
+        None => Row::new(name, []).fact("accepted", "nothing"),
+    }
+}
+
+/// Returns the value that `variant` proposes when the promise arrives, if any.
+fn proposed_value(moment: &Moment<'_, Paxos>, variant: &str) -> Option<String> {
+    moment.handle_arrival(variant).sent.into_iter().find_map(|message| match message {
+        PaxosMessage::Accept { command, .. } => Some(moment.text(command)),
+        _ => None,
+    })
 }
 
 /// Explains what proposer `to` proposes. `highest` is the value and ballot of the report with the highest ballot.

@@ -96,9 +96,9 @@ pub(super) fn first_node(run: &Continuation<'_>) -> Option<Candidate> {
     let DeliveryVerb { infinitive, third_person, .. } = delivery_verb(now);
     let is_consensus = now.scenario().protocol.problem == Problem::Consensus;
     let sent = recent_items(now);
-    let Delivery { node, item, event } = deliveries(run)
-        .take(MAX_CHOICES * MAX_RECENT_COMMANDS)
-        .find(|next| is_consensus || sent.contains(&next.item))?;
+    let mut upcoming = deliveries(run).take(MAX_CHOICES * MAX_RECENT_COMMANDS);
+    let Delivery { node, item, event } = upcoming.find(|next| is_consensus || sent.contains(&next.item))?;
+
     // A question about decisions names no value, so a decision for any value counts.
     let has_decided = |node: &NodeId| !now.application(*node).delivered.is_empty();
     let holders = if is_consensus { nodes(now).filter(has_decided).collect() } else { item.holders(now) };
@@ -112,17 +112,23 @@ pub(super) fn first_node(run: &Continuation<'_>) -> Option<Candidate> {
     let object = if is_consensus { String::new() } else { format!(" {}", item.name) };
     let ordinal = if holders.is_empty() { "first" } else { "next" };
     let reply = format!("{node} is {ordinal}: it {third_person} {}{}.", item.name, run.delay_phrase(event));
-    let (ask, answers) = if holders.is_empty() {
-        (format!("Which node is the first to {infinitive}{object}?"), Answers::Node(node, item.delivered_by("answer")))
-    } else {
-        // Some nodes have delivered already, so offer a list of the other nodes, sorted by id.
-        let mut listed: Vec<_> = distractors.into_iter().take(MAX_CHOICES - 1).collect();
-        let index = listed.partition_point(|other| *other < node);
-        listed.insert(index, node);
-        let choices = listed.into_iter().map(|node| Choice::new(node.to_string(), item.delivered_by(node.0))).collect();
-        (format!("Which of these nodes is the next to {infinitive}{object}?"), Answers::Choices(choices, index))
-    };
-    Some(Candidate { ask, until: until_event(event), answers, reply })
+    let until = until_event(event);
+    if holders.is_empty() {
+        let ask = format!("Which node is the first to {infinitive}{object}?");
+        return Some(Candidate { ask, until, answers: Answers::Node(node, item.delivered_by("answer")), reply });
+    }
+    // Some nodes have delivered already, so offer a list of the other nodes.
+    let ask = format!("Which of these nodes is the next to {infinitive}{object}?");
+    Some(Candidate { ask, until, answers: node_choices(node, distractors, &item), reply })
+}
+
+/// Offers `right_node` among the first few `distractors`, sorted by id. The `distractors` must be sorted already.
+fn node_choices(right_node: NodeId, distractors: Vec<NodeId>, item: &Item) -> Answers {
+    let mut listed: Vec<_> = distractors.into_iter().take(MAX_CHOICES - 1).collect();
+    let right_index = listed.partition_point(|other| *other < right_node);
+    listed.insert(right_index, right_node);
+    let choices = listed.into_iter().map(|node| Choice::new(node.to_string(), item.delivered_by(node.0))).collect();
+    Answers::Choices(choices, right_index)
 }
 
 /// Asks which of several pending messages a node delivers first.
