@@ -78,6 +78,22 @@ struct Selection {
     omitted_phases: Vec<Vec<u32>>,
 }
 
+impl Selection {
+    /// Omits the attempt at `index`, except for messages that it shares with the main attempt or a `remaining` one.
+    fn omit_attempt(&mut self, episode: &Episode, index: usize, remaining: &[usize]) {
+        let contains = |attempt: usize, id: u32| episode.attempts[attempt].messages.contains(&id);
+        let is_shared = |id: u32| contains(episode.main, id) || remaining.iter().any(|other| contains(*other, id));
+        self.drawn.retain(|id| !contains(index, *id) || is_shared(*id));
+        self.omitted_attempts.insert(index);
+    }
+
+    /// Omits the new leader's first messages, except for those that belong to the main attempt.
+    fn omit_announcement(&mut self, episode: &Episode) {
+        let main_messages = &episode.attempts[episode.main].messages;
+        self.drawn.retain(|id| !episode.announcement.contains(id) || main_messages.contains(id));
+    }
+}
+
 /// A part of an episode that is left out.
 struct Omission {
     placeholders: Vec<Placeholder>,
@@ -211,17 +227,16 @@ impl Episodes {
             return selection;
         }
         let mut others = other_attempts_by_importance(source, episode);
-        let main_messages = &episode.attempts[episode.main].messages;
-        let mut announcement = Some(&episode.announcement).filter(|ids| !ids.is_empty());
+        let mut has_announcement = !episode.announcement.is_empty();
+        let first_announced = episode.announcement.first().and_then(|id| source.message(*id));
+        let announces_entry = first_announced.is_some_and(|message| message.part == MessageRole::Command);
         loop {
             let strips = self.count_strips(source, episode, &selection);
 
             // A new leader's first entry is not worth another strip, and matters less than the competing candidates.
-            let carries_log_entry =
-                |id: &u32| source.message(*id).is_some_and(|message| message.part == MessageRole::Command);
-            if let Some(ids) = announcement.filter(|ids| carries_log_entry(&ids[0])) {
+            if has_announcement && announces_entry {
                 let mut without_announcement = selection.clone();
-                without_announcement.drawn.retain(|id| !ids.contains(id) || main_messages.contains(id));
+                without_announcement.omit_announcement(episode);
                 let strips_without = self.count_strips(source, episode, &without_announcement);
                 if let Some(strips_without) = strips_without
                     && strips.is_none_or(|strips| strips_without < strips)
@@ -234,15 +249,13 @@ impl Episodes {
             }
 
             if let Some(index) = others.pop() {
-                let is_shared = |id: &u32| others.iter().any(|other| episode.attempts[*other].messages.contains(id));
-                let omitted = &episode.attempts[index].messages;
-                selection.drawn.retain(|id| !omitted.contains(id) || main_messages.contains(id) || is_shared(id));
-                selection.omitted_attempts.insert(index);
+                selection.omit_attempt(episode, index, &others);
             } else if let Some(phase) = least_important_phase(source, episode, &selection.drawn) {
                 selection.drawn.retain(|id| !phase.contains(id));
                 selection.omitted_phases.push(phase);
-            } else if let Some(ids) = announcement.take() {
-                selection.drawn.retain(|id| !ids.contains(id) || main_messages.contains(id));
+            } else if has_announcement {
+                selection.omit_announcement(episode);
+                has_announcement = false;
             } else {
                 return selection;
             }

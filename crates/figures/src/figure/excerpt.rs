@@ -165,19 +165,22 @@ impl Excerpt {
         // Tell the reader and the author what is left out.
         self.notes.extend(filter.kinds.map(|kinds| words::only_kinds(protocol, kinds)));
         // In Ben-Or's protocol, a node counts only the first messages of a round, and ignores the others.
-        let omits_ignored = crate::spacetime::tosses_coins(world) && drawn < remaining;
-        let ids: IndexSet<u32> = self.content.messages.iter().map(|message| message.id).collect();
-        let is_omitted =
-            |message: &&Message| !ids.contains(&message.id) && (message.heartbeat || filter.wants(message));
-        let omitted = Vec::from_iter(candidates.iter().filter(is_omitted));
-        if omits_ignored {
+        if crate::spacetime::tosses_coins(world) && drawn < remaining {
             self.notes.push(words::IGNORED_MESSAGES_OMITTED.to_owned());
         } else {
-            self.notes.extend(describe_omitted(world, &omitted, &self.content.messages, words::ROUTINE));
+            self.note_omitted_messages(world, &candidates, filter);
         }
         if wants_all && drawn < wanted {
             self.advice.push(words::partly_drawn(drawn, wanted));
         }
+    }
+
+    /// Adds a note about the heartbeats and the wanted messages among `candidates` that are not drawn.
+    fn note_omitted_messages(&mut self, world: &World, candidates: &[Message], filter: &Filter<'_>) {
+        let drawn: IndexSet<u32> = self.content.messages.iter().map(|message| message.id).collect();
+        let not_drawn = candidates.iter().filter(|message| !drawn.contains(&message.id));
+        let omitted: Vec<&Message> = not_drawn.filter(|message| message.heartbeat || filter.wants(message)).collect();
+        self.notes.extend(describe_omitted(world, &omitted, &self.content.messages, words::ROUTINE));
     }
 
     /// Removes all messages if there are too many to draw.

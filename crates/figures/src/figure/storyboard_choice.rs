@@ -34,6 +34,15 @@ fn play_to_end(session: &Session) -> Option<Session> {
     (finished.world().events() > session.world().events()).then_some(finished)
 }
 
+/// Returns the alternative ending of a shipped scenario, provided that its whole script has run unchanged and that the
+/// storyboard's first event, `from`, is the start of the run.
+fn shipped_ending(session: &Session, from: u32) -> Option<Recording> {
+    if from > 0 || !session.interventions().is_empty() || session.world().scripted() {
+        return None;
+    }
+    library::second_ending(session.scenario()).map(Recording::new)
+}
+
 impl Figure<'_> {
     /// Returns the title of the storyboard, unless the run or the request has one.
     pub(super) fn title_of_storyboard(&self) -> Option<String> {
@@ -43,34 +52,37 @@ impl Figure<'_> {
         self.storyboard.as_ref().map(Storyboard::title)
     }
 
+    /// Returns whether an option is set that a storyboard does not support.
+    fn conflicts_with_storyboard(&self) -> bool {
+        let Options { messages, heartbeats, episode, bare, rounds, .. } = &self.options;
+        let Request { steps, columns, .. } = &self.request;
+        let selects_content = messages.is_some() || episode.is_some() || steps.is_some() || columns.is_some();
+        selects_content || *heartbeats == Some(true) || *bare || *rounds
+    }
+
     /// Adds the storyboard if the options ask for one. Fails if the options conflict or the run cannot be shown.
     pub(super) fn with_storyboard(mut self) -> Result<Self, FigureError> {
-        let Options { storyboard, best, otherwise, messages, heartbeats, episode, bare, rounds, whole_point, .. } =
-            &self.options;
-        let Request { steps, columns, to, .. } = &self.request;
+        let Options { storyboard, best, otherwise, whole_point, .. } = &self.options;
         if !storyboard && !best {
             return if otherwise.is_some() { Err(FigureError::EndingWithoutStoryboard) } else { Ok(self) };
         }
-        let has_unsupported_option = messages.is_some() || episode.is_some() || steps.is_some() || columns.is_some();
-        if has_unsupported_option || *heartbeats == Some(true) || *bare || *rounds {
+        if self.conflicts_with_storyboard() {
             return if *storyboard { Err(FigureError::UnsupportedStoryboardOption) } else { Ok(self) };
         }
-        let finished = if *whole_point && to.is_none() { play_to_end(self.session()) } else { None };
+
+        let finished = if *whole_point && self.request.to.is_none() { play_to_end(self.session()) } else { None };
         let session = finished.as_ref().unwrap_or(self.session());
         if !storyboard && otherwise.is_none() && !storyboard::suits(session.world()) {
             return Ok(self);
         }
-        let mut other_ending = otherwise.clone().map(Session::try_open).transpose()?;
+
         let from = match self.request.from {
             Some(Moment::Event(event)) => event,
             Some(Moment::Time(at)) => session.world().trace().events.partition_point(|event| event.at < at) as u32,
             None => 0,
         };
-        // A shipped scenario can have an alternative ending. Show it if the whole script has run unchanged.
-        if other_ending.is_none() && from == 0 && session.interventions().is_empty() && !session.world().scripted() {
-            other_ending =
-                library::second_ending(session.scenario()).map(Recording::new).map(Session::try_open).transpose()?;
-        }
+        let recording = otherwise.clone().or_else(|| shipped_ending(session, from));
+        let other_ending = recording.map(Session::try_open).transpose()?;
         self.storyboard = Some(Storyboard::of(session, from, other_ending.as_ref())?);
         Ok(self)
     }

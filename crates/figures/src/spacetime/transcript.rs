@@ -188,7 +188,6 @@ impl Transcript {
         if record.from == record.to {
             return;
         }
-        let is_copy = sent.original != sent.id;
         let cause = sent.cause.and_then(|(id, _)| self.messages.get(&id));
         let heartbeat = is_heartbeat(kind, purpose, cause);
         let payload: Rc<str> = payload::of(world, kind, sent).join(", ").into();
@@ -197,11 +196,6 @@ impl Transcript {
         // their labels are equal.
         let is_request = matches!(purpose, Purpose::AskToLead | Purpose::Support | Purpose::Store) && !kind.reply;
         let answers_repetition = kind.reply && cause.is_some_and(|request| request.repeats);
-        // One handler's broadcast may leave in several events. Find its first message, so that it gets only one label.
-        let from_sender = self.messages.values().rev().filter(|earlier| earlier.record.from == record.from);
-        let broadcast_start = from_sender
-            .take_while(|earlier| (earlier.handler, earlier.record.kind) == (sent.handler, record.kind))
-            .last();
 
         let mut message = Message {
             id: sent.id,
@@ -212,9 +206,7 @@ impl Transcript {
             colour: sent.contents.commands.iter().find_map(|(_, command)| colour::colour(*command, world.values())),
             payload,
             answers: if kind.reply { sent.cause } else { None },
-            continues: broadcast_start
-                .filter(|first| first.record.sent < record.sent && !is_copy)
-                .map(|first| first.id),
+            continues: self.continued_broadcast(sent),
             heartbeat,
             // `read_coins` clears this flag when the receiver counts the message.
             uncounted: self.narration.coin_rounds.is_some(),
@@ -241,6 +233,21 @@ impl Transcript {
             message.repeats = !self.requests.insert(key);
         }
         self.messages.insert(sent.id, message);
+    }
+
+    /// Returns the id of the first message of the broadcast that `sent` belongs to, if it left in an earlier event.
+    /// One handler's broadcast may leave in several events, but gets only one label.
+    fn continued_broadcast(&self, sent: &TraceMessage) -> Option<u32> {
+        let is_copy = sent.original != sent.id;
+        if is_copy {
+            return None;
+        }
+        let record = sent.record;
+        let from_sender = self.messages.values().rev().filter(|earlier| earlier.record.from == record.from);
+        let broadcast =
+            from_sender.take_while(|earlier| earlier.handler == sent.handler && earlier.record.kind == record.kind);
+        let first = broadcast.last()?;
+        (first.record.sent < record.sent).then_some(first.id)
     }
 
     /// Adds a mark if `sent` is a request for votes that a timeout caused.

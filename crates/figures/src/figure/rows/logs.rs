@@ -21,23 +21,7 @@ const OMITTED: &str = "…";
 
 /// Adds the log columns to `table`, and their legend and notes to `sheet`.
 pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster, protocol: &ProtocolInfo) {
-    // Print the epoch in every cell, because a reader cannot inspect an entry on paper.
-    let shows_epochs = !cluster.epoch_word.is_empty();
     let key = EntryKey::of(cluster);
-    let symbol = |cell: &Option<logs::Cell>| {
-        let Some(cell) = cell else { return Symbol::Empty };
-        let epoch = if shows_epochs && cell.epoch > 0 { cell.epoch.to_string() } else { String::new() };
-        let mut description = key.meaning(cell.look).to_owned();
-        if !epoch.is_empty() {
-            description = format!("{}, {description}", stage::epoch(cluster.epoch_word, cell.epoch));
-        }
-        Symbol::Cell(Cell {
-            description,
-            corner: epoch + if cell.again { DUPLICATE_MARK } else { "" },
-            frame: cell.differs.then_some(Ink::Alarm),
-            ..Cell::new(if cell.text.is_empty() { words::NO_OP } else { &cell.text }, cell.colour, cell.look)
-        })
-    };
     let log_of = |node: NodeId| &logs.lists[node.index()];
     table.group(&upper(if logs.columns.is_empty() { "" } else { protocol.position_word }), "");
     for (column, index) in logs.columns.iter().enumerate() {
@@ -48,7 +32,7 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
             table.column(OMITTED, mark);
             sheet.notes.push(omitted_note(first_omitted, index - 1));
         }
-        table.column(&index.to_string(), |node| symbol(&log_of(node).cells[column]));
+        table.column(&index.to_string(), |node| entry_symbol(log_of(node).cells[column].as_ref(), cluster, key));
     }
     // A log that ends before the visible columns gets a label that says how far it lags.
     table.column("", |node| log_of(node).before.map_or(Symbol::Empty, |count| Symbol::Words(stage::behind(count))));
@@ -57,6 +41,27 @@ pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster
         sheet.notes.push(format!("Entries before {} {first} are not shown.", protocol.position_word));
     }
     add_legend(sheet, logs, cluster, key);
+}
+
+/// Returns the table cell for a log entry, which is empty if the node has no entry at that index.
+fn entry_symbol(cell: Option<&logs::Cell>, cluster: &Cluster, key: EntryKey) -> Symbol {
+    let Some(cell) = cell else { return Symbol::Empty };
+    let mut description = key.meaning(cell.look).to_owned();
+    let mut corner = String::new();
+    // Print the epoch in every cell, because a reader cannot inspect an entry on paper.
+    if !cluster.epoch_word.is_empty() && cell.epoch > 0 {
+        description = format!("{}, {description}", stage::epoch(cluster.epoch_word, cell.epoch));
+        corner = cell.epoch.to_string();
+    }
+    if cell.again {
+        corner.push_str(DUPLICATE_MARK);
+    }
+    Symbol::Cell(Cell {
+        description,
+        corner,
+        frame: cell.differs.then_some(Ink::Alarm),
+        ..Cell::new(if cell.text.is_empty() { words::NO_OP } else { &cell.text }, cell.colour, cell.look)
+    })
 }
 
 /// Adds a legend entry for each cell style and corner mark that occurs in `logs`.

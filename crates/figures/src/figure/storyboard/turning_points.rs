@@ -118,10 +118,16 @@ fn byzantine_moments(session: &Session, from: u32) -> Vec<u32> {
         }
     }
     let start = world.events().saturating_sub(1);
+    [start].into_iter().chain(peak_of_first_equivocation(world, session.world().events())).collect()
+}
+
+/// Replays `world` up to the event `end`, and returns the moment at which the first equivocation has reached the most
+/// honest nodes.
+fn peak_of_first_equivocation(mut world: World, end: u32) -> Option<u32> {
     // Check the last entry of each node that acts, until honest nodes disagree about one. Then watch only that index,
     // until the disagreement ends.
     let mut found: Option<Equivocation> = None;
-    while world.events() < session.world().events() && world.step() {
+    while world.events() < end && world.step() {
         let actor = world.trace().events.last().and_then(|event| world.cluster().summary(event.node));
         let last_index = actor.map_or(0, |summary| summary.last);
         let index = found.map_or(last_index, |equivocation| equivocation.index);
@@ -136,7 +142,7 @@ fn byzantine_moments(session: &Session, from: u32) -> Vec<u32> {
             found = Some(Equivocation { index, holders: entries.len(), moment: world.events() });
         }
     }
-    [start].into_iter().chain(found.map(|equivocation| equivocation.moment)).collect()
+    found.map(|equivocation| equivocation.moment)
 }
 
 /// Returns the number of events after which two runs diverge. Fails if they share nothing beyond `from` and the start

@@ -36,6 +36,13 @@ struct Arrow<'a> {
     marker: Marker,
 }
 
+impl Arrow<'_> {
+    /// Returns the point that lies `length` pixels before the end, or the start if the arrow is shorter than that.
+    fn before_end(&self, length: f64) -> Point {
+        self.to.towards(self.from, (length / self.from.distance(self.to).max(1.0)).min(1.0))
+    }
+}
+
 impl Frame<'_> {
     /// Returns the arrows of a message: usually one, or two stubs if a single arrow would be too long.
     fn arrows<'a>(&self, message: &'a Message, events: &std::ops::Range<u32>) -> [Option<Arrow<'a>>; 2] {
@@ -122,20 +129,19 @@ impl LayoutBuilder<'_> {
         // So far, only the markers of events have reserved space.
         let marker_count = self.space.taken.len();
         let mut heads = Vec::new();
-        for Arrow { message, from, to, marker } in arrows {
+        for arrow in arrows {
+            let Arrow { message, from, to, marker } = arrow;
             let at_marker = self.space.taken[..marker_count].iter().any(|area| area.meets(Rect::around(to, 1.0, 1.0)));
             let tip_gap = match marker {
                 Marker::Lost | Marker::Blocked | Marker::InFlight => 0.0,
                 _ if at_marker => TIP_GAP_AT_MARKER,
                 _ => TIP_GAP,
             };
-            let before_end = |length: f64| to.towards(from, (length / from.distance(to).max(1.0)).min(1.0));
-            let tip = before_end(tip_gap);
+            let tip = arrow.before_end(tip_gap);
 
             let ink = message.ink();
             let faint = message.weight <= Weight::Faint;
             let Some((start, end)) = frame.clipped(from, tip) else { continue };
-            let is_stopped = matches!(marker, Marker::Lost | Marker::Blocked);
             let dashes = line_style(message, marker).dashes();
             let stroke = Stroke { ink, width: stroke_width(message, f64::from(frame.font.0)), dashes };
             self.arrows.add(Form::Line(start, end), Style { faint, ..Style::stroked(stroke) });
@@ -147,37 +153,49 @@ impl LayoutBuilder<'_> {
             if !faint {
                 self.space.arrows.push((start, end));
             }
-
-            // Draw the head and the other symbols on the arrow.
             if faint && (!with_heads || message.repeats) {
                 continue;
             }
-            let mut symbols = Drawing::default();
-            if message.twin == Some(Twin::Second) {
-                Marker::SecondFace.draw(&mut symbols, start.towards(end, TWIN_MARKER_FRACTION));
-                self.layout.markers.insert(Marker::SecondFace);
-            }
-            if marker == Marker::Earlier && frame.shows(from.x) {
-                markers::tail(&mut symbols, from, ink);
-                if !faint {
-                    self.arrivals.push(Label::on_arrival(message));
-                }
-            }
-            match marker {
-                _ if !frame.shows(tip.x) => {}
-                _ if is_stopped && faint => marker.draw(&mut symbols, tip),
-                _ if is_stopped => _ = self.try_draw_marker(marker, tip),
-                _ => {
-                    markers::head(&mut symbols, from, tip, ink, marker == Marker::InFlight);
-                    if !faint {
-                        heads.push(Rect::around(before_end(tip_gap + HEAD / 2.0), HEAD_BOX_SIZE, HEAD_BOX_SIZE));
-                    }
-                }
-            }
-            symbols.shapes.iter_mut().for_each(|shape| shape.style.faint = faint);
-            self.ends.append(symbols);
+            heads.extend(self.draw_arrow_symbols(&arrow, (start, end), tip_gap));
         }
         self.space.taken.extend(heads);
+    }
+
+    /// Draws the head and the other symbols of an arrow that is visible from `start` to `end`. Returns the area of the
+    /// head if labels must avoid it.
+    fn draw_arrow_symbols(&mut self, arrow: &Arrow<'_>, (start, end): (Point, Point), tip_gap: f64) -> Option<Rect> {
+        let Arrow { message, from, marker, .. } = *arrow;
+        let ink = message.ink();
+        let faint = message.weight <= Weight::Faint;
+        let mut symbols = Drawing::default();
+        if message.twin == Some(Twin::Second) {
+            Marker::SecondFace.draw(&mut symbols, start.towards(end, TWIN_MARKER_FRACTION));
+            self.layout.markers.insert(Marker::SecondFace);
+        }
+        if marker == Marker::Earlier && self.frame.shows(from.x) {
+            markers::tail(&mut symbols, from, ink);
+            if !faint {
+                self.arrivals.push(Label::on_arrival(message));
+            }
+        }
+
+        let tip = arrow.before_end(tip_gap);
+        let mut head_area = None;
+        match marker {
+            _ if !self.frame.shows(tip.x) => {}
+            Marker::Lost | Marker::Blocked if faint => marker.draw(&mut symbols, tip),
+            Marker::Lost | Marker::Blocked => _ = self.try_draw_marker(marker, tip),
+            _ => {
+                markers::head(&mut symbols, from, tip, ink, marker == Marker::InFlight);
+                if !faint {
+                    let centre = arrow.before_end(tip_gap + HEAD / 2.0);
+                    head_area = Some(Rect::around(centre, HEAD_BOX_SIZE, HEAD_BOX_SIZE));
+                }
+            }
+        }
+        symbols.shapes.iter_mut().for_each(|shape| shape.style.faint = faint);
+        self.ends.append(symbols);
+        head_area
     }
 
     /// Records the symbols that explain the arrow of a message: its end (`marker`), its line style and its colour.

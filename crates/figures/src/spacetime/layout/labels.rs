@@ -154,7 +154,6 @@ struct ReplyGroup {
 ///
 /// For example, a RequestVote to four nodes gets one label, and four equal replies get one that begins with "4 ×".
 fn send_labels(messages: &[&Message]) -> Vec<Label> {
-    let have_same_label = |a: &Message, b: &Message| a.label_key() == b.label_key();
     let mut requests = Vec::new();
     let mut replies: IndexMap<ReplyGroup, Vec<&Message>> = IndexMap::new();
     let mut single_replies = Vec::new();
@@ -166,14 +165,8 @@ fn send_labels(messages: &[&Message]) -> Vec<Label> {
             continue;
         }
         for message in by_label.into_values() {
-            let receivers = receivers_of(sent_together.iter().filter(|other| have_same_label(message, other)));
-            // Name the receivers only if the event sends different messages to different nodes.
-            let to = match receivers.len() {
-                _ if !has_several_labels || receivers == receivers_of(sent_together.iter()) => String::new(),
-                count @ 4.. => format!(" to {count} nodes"),
-                _ => format!(" to {}", receivers.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(", ")),
-            };
-            let label = || Label::of(message, "", &to, vec![(message.record.sent, message.record.from)]);
+            let to = if has_several_labels { receivers_suffix(message, sent_together) } else { String::new() };
+            let label = || Label::of(message, "", &to, vec![departure(message)]);
             match message.answers {
                 Some((_, request_event)) if !has_several_labels => {
                     let group =
@@ -188,18 +181,43 @@ fn send_labels(messages: &[&Message]) -> Vec<Label> {
 
     // Identical replies get one label with their count, which is placed before the labels of single replies.
     for group in replies.into_values() {
-        let anchor = |message: &&Message| (message.record.sent, message.record.from);
-        if group.len() > 1 && group.iter().all(|message| have_same_label(message, group[0])) {
-            let mut anchors: Vec<_> = group.iter().map(anchor).collect();
-            // Prefer the nodes farthest from the requester, because fewer arrows pass them.
-            anchors.sort_by_key(|(_, node)| std::cmp::Reverse(node.0.abs_diff(group[0].record.to.0)));
-            requests.push(Label::of(group[0], &format!("{} × ", group.len()), "", anchors));
-        } else {
-            single_replies.extend(group.iter().map(|message| Label::of(message, "", "", vec![anchor(message)])));
+        match shared_reply_label(&group) {
+            Some(label) => requests.push(label),
+            None => single_replies.extend(group.iter().map(|reply| Label::of(reply, "", "", vec![departure(reply)]))),
         }
     }
     requests.extend(single_replies);
     requests
+}
+
+/// Returns the anchor of a label at the sender of `message`.
+fn departure(message: &Message) -> (u32, NodeId) {
+    (message.record.sent, message.record.from)
+}
+
+/// Names the receivers of the messages that share the label of `message`, as in " to n1, n2". The suffix is empty
+/// unless the event sends different messages to different nodes.
+fn receivers_suffix(message: &Message, sent_together: &[&Message]) -> String {
+    let receivers = receivers_of(sent_together.iter().filter(|other| message.label_key() == other.label_key()));
+    if receivers == receivers_of(sent_together.iter()) {
+        return String::new();
+    }
+    match receivers.len() {
+        count @ 4.. => format!(" to {count} nodes"),
+        _ => format!(" to {}", receivers.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(", ")),
+    }
+}
+
+/// Returns one label for all `replies`, if there are several and they are identical.
+fn shared_reply_label(replies: &[&Message]) -> Option<Label> {
+    let first = replies[0];
+    if replies.len() == 1 || replies.iter().any(|reply| reply.label_key() != first.label_key()) {
+        return None;
+    }
+    let mut anchors: Vec<_> = replies.iter().copied().map(departure).collect();
+    // Prefer the nodes farthest from the requester, because fewer arrows pass them.
+    anchors.sort_by_key(|(_, node)| std::cmp::Reverse(node.0.abs_diff(first.record.to.0)));
+    Some(Label::of(first, &format!("{} × ", replies.len()), "", anchors))
 }
 
 /// Returns one label per kind for the messages of one event. If the messages of a kind differ, the label shows their
@@ -209,7 +227,7 @@ fn labels_by_kind(messages: &[&Message]) -> Vec<Label> {
     messages.iter().for_each(|message| kinds.entry(message.record.kind).or_default().push(message));
     let label = |group: Vec<&Message>| {
         let first = group[0];
-        let anchors = vec![(first.record.sent, first.record.from)];
+        let anchors = vec![departure(first)];
         if group.iter().all(|message| message.label_key() == first.label_key()) {
             return Label::of(first, "", "", anchors);
         }

@@ -140,7 +140,10 @@ fn protocol_progress(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
         (Picture::Attempts(before), Picture::Attempts(after)) => {
             changes.extend(after.shown().flat_map(|attempt| ballot_changes(before, attempt)));
         }
-        (_, Picture::Lists) => changes.extend(log_changes(before, after)),
+        (_, Picture::Lists) => {
+            changes.extend(lost_entries(before, after));
+            changes.extend(commit_progress(before, after));
+        }
         (_, Picture::Orders(_)) => changes.extend(gains(before, after)),
         _ => {
             changes.extend(tosses(before, after));
@@ -199,8 +202,8 @@ fn reproposals(before: &Snapshot, after: &Snapshot, leader: NodeId, epoch: u64) 
     (!entries.is_empty()).then(|| Change::ProposesAgain { leader, entries: Vec::from_iter(entries) })
 }
 
-/// Returns which entries were lost, which nodes have caught up, and which indices are newly committed.
-fn log_changes(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
+/// Returns which nodes have lost their in-memory log, and which entries the other nodes have lost.
+fn lost_entries(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     // The log of a Byzantine node is meaningless.
     let is_honest = |node: NodeId| !after.world.byzantine_nodes().contains(node);
     let gone =
@@ -221,7 +224,12 @@ fn log_changes(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
         let groups = group_by_holders(lost.map(|(node, index, entry)| ((index, entry.name.clone()), node)));
         changes.extend(groups.into_iter().map(|(nodes, entries)| Change::Lose { nodes, entries, was_final }));
     }
+    changes
+}
 
+/// Returns which nodes have caught up, and which indices are newly committed.
+fn commit_progress(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
+    let mut changes = Vec::new();
     let (old_commit, new_commit) = (before.committed(), after.committed());
     let count_missing = |snapshot: &Snapshot, node| {
         (1..=old_commit).filter(|index| snapshot.entry(node, *index).is_none_or(|entry| !entry.is_committed())).count()
@@ -240,34 +248,38 @@ fn log_changes(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
 fn ballot_changes(before: &Attempts, attempt: &Attempt) -> Vec<Change> {
     let Attempt { proposer, ballot, chosen, .. } = *attempt;
     let earlier = before.shown().find(|earlier| earlier.ballot == ballot);
-    // Returns the acceptors that have promised, and those that have accepted.
-    let answers = |attempt: &Attempt| {
-        let acceptors = || NodeId::all(attempt.acceptors.len()).zip(&attempt.acceptors);
-        let promised: NodeSet = acceptors().filter(|(_, acceptor)| acceptor.promised).map(|(node, _)| node).collect();
-        let accepted: NodeSet =
-            acceptors().filter(|(_, acceptor)| acceptor.accepted.is_some()).map(|(node, _)| node).collect();
-        (promised, accepted)
-    };
-    let (promised_now, accepted_now) = answers(attempt);
-    let (promised_before, accepted_before) = earlier.map(answers).unwrap_or_default();
-    let promised = promised_now.difference(promised_before);
-    let accepted = accepted_now.difference(accepted_before);
+    let was_proposed = earlier.is_some_and(|earlier| earlier.proposes.is_some());
+    let was_chosen = earlier.is_some_and(|earlier| earlier.chosen);
+    let promised = promised_by(attempt).difference(earlier.map(promised_by).unwrap_or_default());
+    let accepted = accepted_by(attempt).difference(earlier.map(accepted_by).unwrap_or_default());
+
     let mut changes = Vec::new();
     // A promise after the proposal changes nothing, and the proposer's own promise is part of starting the ballot.
-    if earlier.is_none_or(|earlier| earlier.proposes.is_none() && promised.iter().any(|node| node != proposer)) {
+    let has_notable_promise = !was_proposed && promised.iter().any(|node| node != proposer);
+    if earlier.is_none() || has_notable_promise {
         changes.push(Change::Promised { proposer, ballot, nodes: promised });
     }
     let Some(value) = attempt.proposes.as_ref().map(|label| label.text.clone()) else { return changes };
     // Report once that a promise forced the proposer to replace its own value.
-    if attempt.adopted_other_value() && earlier.is_none_or(|earlier| earlier.proposes.is_none()) {
-        let adopts = |wanted: Rc<str>| Change::Adopts { proposer, value: value.clone(), wanted };
-        changes.extend(attempt.wanted.as_ref().map(|wanted| adopts(wanted.text.clone())));
+    if attempt.adopted_other_value()
+        && !was_proposed
+        && let Some(wanted) = &attempt.wanted
+    {
+        changes.push(Change::Adopts { proposer, value: value.clone(), wanted: wanted.text.clone() });
     }
     if !accepted.is_empty() {
-        let chosen = chosen && earlier.is_none_or(|earlier| !earlier.chosen);
+        let chosen = chosen && !was_chosen;
         changes.push(Change::Accepted { proposer, ballot, nodes: accepted, value, chosen });
     }
     changes
+}
+
+fn promised_by(attempt: &Attempt) -> NodeSet {
+    NodeId::all(attempt.acceptors.len()).filter(|node| attempt.acceptors[node.index()].promised).collect()
+}
+
+fn accepted_by(attempt: &Attempt) -> NodeSet {
+    NodeId::all(attempt.acceptors.len()).filter(|node| attempt.acceptors[node.index()].accepted.is_some()).collect()
 }
 
 fn tosses(before: &Snapshot, after: &Snapshot) -> Option<Change> {

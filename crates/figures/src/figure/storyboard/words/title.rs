@@ -91,28 +91,30 @@ fn is_fault(change: &Change) -> bool {
     matches!(change, Change::Faults(_) | Change::Partitioned(_) | Change::Lie(_))
 }
 
-/// Sums up a moment in a few words.
-///
-/// A disagreement takes precedence, then a decision, then a stall. Otherwise it describes the progress of Paxos
-/// (`Attempts`), FloodSet (`Knowledge`), Ben-Or (`Votes`), a broadcast (`Orders`) or a log.
+/// Summarises a snapshot in a few words. A disagreement takes precedence, then a decision, then a stall.
 fn summarise_state(snapshot: &Snapshot) -> String {
-    let Snapshot { world, cluster, picture, stall, .. } = snapshot;
     let decisions: IndexSet<String> =
         snapshot.entries().filter(|(_, index, _)| *index == DECISION).map(|(.., entry)| name(&entry.name)).collect();
-    let epoch = |epoch: u64| format!("{}\u{a0}{epoch}", cluster.epoch_word);
-    let leaders = snapshot.leaders();
-    let newest = snapshot.newest_epoch();
-    let leads = |node: NodeId| format!("{node} leads {}", epoch(cluster.nodes[node.index()].epoch));
-
     if decisions.len() > 1 || snapshot.entries().any(|(.., entry)| entry.differs) {
         return "The nodes disagree".to_owned();
     }
     if let Some(decision) = decisions.first() {
         return format!("The decision is {decision}");
     }
-    if let Some(stall) = stall {
+    if let Some(stall) = &snapshot.stall {
         return format!("{STALLED}: {}", stall.cause);
     }
+    summarise_progress(snapshot)
+}
+
+/// Describes the progress of Paxos (`Attempts`), FloodSet (`Knowledge`), Ben-Or (`Votes`), a broadcast (`Orders`) or a
+/// log.
+fn summarise_progress(snapshot: &Snapshot) -> String {
+    let Snapshot { world, cluster, picture, .. } = snapshot;
+    let epoch = |epoch: u64| format!("{}\u{a0}{epoch}", cluster.epoch_word);
+    let leaders = snapshot.leaders();
+    let newest = snapshot.newest_epoch();
+    let leads = |node: NodeId| format!("{node} leads {}", epoch(cluster.nodes[node.index()].epoch));
 
     match picture {
         Picture::Attempts(attempts) => match attempts.chosen().and_then(|attempt| attempt.proposes.as_ref()) {
@@ -122,11 +124,13 @@ fn summarise_state(snapshot: &Snapshot) -> String {
         },
         Picture::Knowledge(_) | Picture::Votes(_) if newest == 0 => "The start".to_owned(),
         Picture::Knowledge(_) | Picture::Votes(_) => upper(&epoch(newest)),
+        Picture::Orders(orders) if orders.total == 0 => "Nothing is delivered".to_owned(),
         Picture::Orders(orders) => {
-            match snapshot.nodes(|node| node.up() && orders.sequences[node.id.index()].missing > 0) {
-                _ if orders.total == 0 => "Nothing is delivered".to_owned(),
-                lacking if lacking.is_empty() => "No running node lacks a delivery".to_owned(),
-                lacking => upper(&with_verb(lacking, ["lacks deliveries", "lack deliveries"], world)),
+            let lacking = snapshot.nodes(|node| node.up() && orders.sequences[node.id.index()].missing > 0);
+            if lacking.is_empty() {
+                "No running node lacks a delivery".to_owned()
+            } else {
+                upper(&with_verb(lacking, ["lacks deliveries", "lack deliveries"], world))
             }
         }
         _ if cluster.has_no_roles() || world.scenario().protocol.is_leaderless_log() => {
