@@ -13,7 +13,6 @@ const EXAMPLE_LINE: &str = r#"{"kind":"send","from":0,"to":1,"type":"RequestVote
 pub struct ReadError {
     /// The name under which the file was given to the reader.
     pub file: String,
-    #[source]
     pub cause: ReadErrorKind,
 }
 

@@ -8,10 +8,10 @@ use std::fmt::Display;
 
 /// An error and where it occurred.
 #[derive(Debug, thiserror::Error)]
-#[error("{location}: {source}")]
+#[error("{location}: {cause}")]
 struct LocatedError {
     location: String,
-    source: anyhow::Error,
+    cause: anyhow::Error,
 }
 
 pub trait PrefixError<T> {
@@ -21,6 +21,6 @@ pub trait PrefixError<T> {
 
 impl<T, E: Into<anyhow::Error>> PrefixError<T> for Result<T, E> {
     fn prefix_error(self, location: impl Display) -> anyhow::Result<T> {
-        self.map_err(|error| LocatedError { location: location.to_string(), source: error.into() }.into())
+        self.map_err(|error| LocatedError { location: location.to_string(), cause: error.into() }.into())
     }
 }

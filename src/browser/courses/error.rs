@@ -24,8 +24,8 @@ pub enum LoadError {
     UnknownDeck,
     #[error("{}", deck::words::NO_SCENARIOS)]
     EmptyDeck,
-    #[error("{address}: {source}")]
-    InFile { address: String, source: Box<LoadError> },
+    #[error("{address}: {cause}")]
+    InFile { address: String, cause: Box<LoadError> },
     #[error(transparent)]
     JavaScript(#[from] JavaScriptError),
     #[error(transparent)]
@@ -43,6 +43,6 @@ pub enum LoadError {
 impl LoadError {
     /// Adds the address of the file in which `cause` occurred.
     pub(super) fn in_file(address: &str, cause: impl Into<LoadError>) -> LoadError {
-        LoadError::InFile { address: address.to_owned(), source: Box::new(cause.into()) }
+        LoadError::InFile { address: address.to_owned(), cause: Box::new(cause.into()) }
     }
 }

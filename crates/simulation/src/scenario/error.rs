@@ -24,7 +24,7 @@ pub enum ScenarioError {
     UnknownSetting { path: String, protocol: &'static str, known: Vec<&'static str> },
     /// The protocol rejects its settings.
     #[error("settings: {0}")]
-    Settings(#[source] SettingsError),
+    Settings(SettingsError),
     /// The loader of embedded programs is missing, or has rejected the code with this message.
     #[error("code: {message}")]
     Loader { message: String },
@@ -61,8 +61,8 @@ pub enum RecordingError {
     #[error(transparent)]
     Scenario(#[from] ScenarioError),
     /// The content is invalid, possibly because another version of the engine wrote it.
-    #[error("{source} (the link was made by engine {made_by}, this is engine {current})")]
-    OtherEngine { source: Box<ScenarioError>, made_by: u64, current: u32 },
+    #[error("{cause} (the link was made by engine {made_by}, this is engine {current})")]
+    OtherEngine { cause: Box<ScenarioError>, made_by: u64, current: u32 },
     #[error("this is not a link to a run, which begins with {prefix}")]
     NotALink { prefix: &'static str },
     #[error("the link is of a later version; this playground reads those that begin with {prefix}")]

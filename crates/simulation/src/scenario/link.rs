@@ -153,7 +153,7 @@ fn decode_with_limit(link: &str, max_len: usize) -> Result<(Recording, Option<No
     let json = decode_json(link, max_len)?;
     let add_engine_hint = |error| match json["engine"].as_u64() {
         Some(other) if other != u64::from(ENGINE) => {
-            RecordingError::OtherEngine { source: Box::new(error), made_by: other, current: ENGINE }
+            RecordingError::OtherEngine { cause: Box::new(error), made_by: other, current: ENGINE }
         }
         _ => RecordingError::Scenario(error),
     };

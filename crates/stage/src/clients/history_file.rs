@@ -43,7 +43,7 @@ pub enum HistoryFileError {
     Empty,
     /// The parser rejects the text.
     #[error("{}", words::unreadable(&.0.to_string()))]
-    Unreadable(#[from] HistoryError),
+    Unreadable(HistoryError),
 }
 
 /// Decompresses a file if necessary, and decodes it as text.
@@ -76,7 +76,7 @@ pub fn try_read(text: &str) -> Result<Judge<History>, HistoryFileError> {
     if text.trim().is_empty() {
         return Err(HistoryFileError::Empty);
     }
-    let history = linearizable::try_parse_with(text, &options)?;
+    let history = linearizable::try_parse_with(text, &options).map_err(HistoryFileError::Unreadable)?;
     Ok(Judge::new(history, linearizable::DEFAULT_STEPS))
 }
 

@@ -16,14 +16,10 @@ pub enum HistoryError {
     TooManyLines { max_lines: usize },
     /// A register cannot hold the initial value in the options.
     #[error("the first value of the registers: {0}")]
-    InitialValue(#[source] EntryError),
+    InitialValue(EntryError),
     /// The text at `line`, counted from 1, is not a valid entry.
     #[error("line {line}: {cause}")]
-    Entry {
-        line: usize,
-        #[source]
-        cause: EntryError,
-    },
+    Entry { line: usize, cause: EntryError },
     /// The options ask for timestamp order, but an entry has no timestamp.
     #[error("{location}: the entry has no time that can be read, so the times give no order")]
     MissingTime { location: Location },
@@ -40,7 +36,7 @@ pub enum EntryError {
     #[error("not valid JSON: {message}")]
     JsonParser { message: String },
     #[error("not valid EDN: {0}")]
-    Edn(#[from] EdnError),
+    Edn(EdnError),
     #[error("the closing {bracket} is missing; the file may be incomplete")]
     UnclosedArray { bracket: char },
     #[error("the file ends within this entry")]

@@ -73,7 +73,7 @@ pub enum ContentError {
     NoSlides,
     /// The file breaks the rules of its format.
     #[error("{}", with_readable_location(.0))]
-    Document(#[from] DocumentError),
+    Document(DocumentError),
 }
 
 /// Why the text in a field is invalid. `label` identifies the field in the editor.

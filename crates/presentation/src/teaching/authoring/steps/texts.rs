@@ -215,7 +215,7 @@ pub(crate) fn check_lesson(lesson: &Value) -> Result<(), ContentError> {
     if steps.is_empty() {
         return Err(ContentError::NoSteps);
     }
-    Lesson::try_from_json(&lesson.to_string())?;
+    Lesson::try_from_json(&lesson.to_string()).map_err(ContentError::Document)?;
     Ok(())
 }
 
@@ -230,7 +230,7 @@ pub(crate) fn check_deck(deck: &Value) -> Result<(), ContentError> {
     if slides(deck).is_empty() {
         return Err(ContentError::NoSlides);
     }
-    DeckFile::from_json(&deck.to_string())?;
+    DeckFile::from_json(&deck.to_string()).map_err(ContentError::Document)?;
     Ok(())
 }
 

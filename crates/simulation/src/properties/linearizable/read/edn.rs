@@ -100,7 +100,7 @@ impl RawEntry<'_> {
         let mut values = self.forms.chunks(2).filter(|pair| pair[0] == name).map(|pair| pair[1]);
         let first = values.next();
         if values.next().is_some() {
-            return Err(Malformed::on_first_line(EdnError::DuplicateKey.into()));
+            return Err(Malformed::on_first_line(EntryError::Edn(EdnError::DuplicateKey)));
         }
         Ok(first)
     }
@@ -115,7 +115,7 @@ impl RawEntry<'_> {
                     Malformed::Syntax { cause, line_offset: form_line + line_offset }
                 }
                 Malformed::Unfinished => {
-                    Malformed::Syntax { cause: EdnError::InvalidToken.into(), line_offset: form_line }
+                    Malformed::Syntax { cause: EntryError::Edn(EdnError::InvalidToken), line_offset: form_line }
                 }
             }
         })
@@ -169,5 +169,5 @@ fn convert_error(error: Error, text: &str) -> Malformed {
     };
     // Count the lines here, because the parser treats a lone carriage return as a line break.
     let line_breaks = text.bytes().take(error.ptr.unwrap_or(0)).filter(|byte| *byte == b'\n').count();
-    Malformed::Syntax { cause: cause.into(), line_offset: line_breaks }
+    Malformed::Syntax { cause: EntryError::Edn(cause), line_offset: line_breaks }
 }
