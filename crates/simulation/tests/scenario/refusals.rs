@@ -11,6 +11,7 @@ use consensus_protocols::protocol::SettingKind;
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Links, Scenario, Scheduler, bounds};
 use serde_json::{Value, json};
+use std::error::Error;
 
 // ---------------------------------------------------------------- JSON syntax and size
 
@@ -245,6 +246,14 @@ fn a_setting_of_the_wrong_type_or_out_of_its_bounds_is_rejected() {
         }
     }
     assert!(kinds.iter().all(|&count| count > 0), "every kind of setting has been tried: {kinds:?}");
+}
+
+#[test]
+fn a_cause_in_the_message_is_not_repeated_as_the_source() {
+    let file = with(smallest(), "/settings", json!({ "heartbeat_ms": 150, "election_timeout_ms": [150, 300] }));
+    let error = Scenario::try_from_json(file.to_string()).unwrap_err();
+    assert!(error.to_string().starts_with("settings: heartbeat_ms must be less than "), "{error}");
+    assert!(error.source().is_none());
 }
 
 #[test]
