@@ -3,6 +3,9 @@
 //! has the helpers that build logs.
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "../../../tests/support/effort.rs"]
+mod effort;
+
 mod cases;
 mod dialects;
 mod errors;

@@ -1,6 +1,7 @@
 //! Audits traces of the playground's own Raft, both the correct protocol and its broken variants.
 
 use super::*;
+use crate::effort::TestEffort;
 use consensus_audit::Report;
 use consensus_engine::internal::trace::JsonLines;
 use consensus_engine::{Recording, Scenario, Session, swarm};
@@ -47,7 +48,7 @@ fn assert_no_false_positives(seeds: impl IntoIterator<Item = u64>) {
 #[test]
 fn some_random_runs_raise_no_alarm() {
     // In run 753, the network duplicates a vote while the next request is pending. In 6770, a leader removes a node.
-    assert_no_false_positives((0..40).chain([753, 6770, 6979]));
+    assert_no_false_positives(TestEffort::new(10, 40).seeds().chain([753, 6770, 6979]));
 }
 
 #[test]

@@ -1,6 +1,9 @@
 //! All integration tests of the engine. They share one test binary to save compile and link time.
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "../../../tests/support/effort.rs"]
+mod effort;
+
 #[path = "../../../tests/support/generated.rs"]
 mod generated;
 

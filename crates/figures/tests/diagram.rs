@@ -2,6 +2,8 @@
 //! is one narrated step of a run.
 
 use super::shipped;
+use crate::cases::{Case, cases};
+use crate::effort::TestEffort;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Verb};
@@ -35,8 +37,8 @@ pub fn labels_of(drawing: &Drawing) -> Vec<&str> {
 #[test]
 fn symbols_and_labels_do_not_overlap() {
     let (mut signs, mut texts) = (0, 0);
-    for seed in 0..60 {
-        let protocol = registry::ALL[seed as usize % registry::ALL.len()];
+    let effort = TestEffort::new(32, 60);
+    for Case { protocol, seed, .. } in cases(effort.seeds()) {
         let mut random = Random::stream(seed, 39);
         let mut session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();
         let mut diagram = SpacetimeDiagram::default();
@@ -65,7 +67,7 @@ fn symbols_and_labels_do_not_overlap() {
             (signs, texts) = (signs + drawing.marks.len(), texts + drawing.texts().count());
         }
     }
-    assert!(signs > 1000 && texts > 3000, "{signs} signs, {texts} texts");
+    assert!(signs > effort.scaled(1000) && texts > effort.scaled(3000), "{signs} signs, {texts} texts");
 }
 
 #[test]

@@ -2,6 +2,12 @@
 //! either a space–time diagram or the *rows*: the nodes' states, as the page draws them on its *stage*.
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "../../../tests/support/cases.rs"]
+mod cases;
+
+#[path = "../../../tests/support/effort.rs"]
+mod effort;
+
 #[path = "../../stage/tests/claims"]
 #[expect(dead_code, reason = "the tests of the stage use the rest")]
 mod claims {

@@ -2,7 +2,8 @@
 //! scenario's *point*: the range of events that the scenario is meant to demonstrate.
 
 use super::{assert_plain, from, shipped, spacetime, svg_text, texts};
-use consensus_engine::protocols::registry;
+use crate::cases::{Case, cases};
+use crate::effort::TestEffort;
 use consensus_engine::scenario::library;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Random;
@@ -119,8 +120,7 @@ fn the_default_of_every_shipped_scenario_shows_its_point_on_one_page() {
 #[test]
 fn any_range_of_any_run_can_be_read() {
     let mut incomplete = Vec::new();
-    for seed in 0..120 {
-        let protocol = registry::ALL[seed as usize % registry::ALL.len()];
+    for Case { protocol, seed, .. } in cases(TestEffort::new(32, 120).seeds()) {
         let mut random = Random::stream(seed, 39);
         let mut session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();
         session.seek(random.within(1, 900) as u32);

@@ -4,8 +4,9 @@
 use super::diagram::{labels_of, window};
 use super::print::{draw, finished, options};
 use super::{from, shipped, spacetime, svg_text, texts};
+use crate::cases::{Case, cases};
+use crate::effort::TestEffort;
 use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::registry;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Random;
 use consensus_engine::swarm;
@@ -84,9 +85,9 @@ fn the_diagram_ends_with_the_present_and_goes_back_round_by_round() {
 #[test]
 fn no_text_in_the_diagram_covers_another_one() {
     let mut texts = 0;
-    for seed in 0..64 {
+    let effort = TestEffort::new(32, 64);
+    for Case { protocol, seed, .. } in cases(effort.seeds()) {
         let mut random = Random::stream(seed, 51);
-        let protocol = registry::ALL[seed as usize % registry::ALL.len()];
         let (mut session, mut diagram) =
             (Session::new(swarm::generate(protocol, "correct", seed)).unwrap(), SpacetimeDiagram::default());
         for turn in 0..6 {
@@ -104,5 +105,5 @@ fn no_text_in_the_diagram_covers_another_one() {
             texts += occupied.len();
         }
     }
-    assert!(texts > 3000, "{texts}");
+    assert!(texts > effort.scaled(3000), "{texts}");
 }

@@ -2,9 +2,9 @@
 //! from one *beat* (narrated step) to the next.
 
 use super::{assert_plain, from, shipped, spacetime, svg_text, texts};
+use crate::cases::{CYCLE, cases};
 use crate::claims::visitor::{self, visit, visit_liar};
 use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::registry;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_presentation::beats;
@@ -132,9 +132,9 @@ fn visited(play: impl FnOnce(&mut dyn FnMut(&visitor::Moment<'_>))) -> Session {
 #[test]
 fn the_layout_is_stable_in_random_runs() {
     // Simulate one user per protocol, cycling through the network models.
-    let protocols = registry::ALL.len() as u64;
-    let seeds = (0..protocols).map(|index| index + protocols * (index % 3));
-    let honest = seeds.map(|seed| assert_steady(&visited(|examine| visit(seed, examine)), &format!("visitor {seed}")));
+    let seeds = (0..CYCLE).map(|index| index + CYCLE * (index % 3));
+    let honest = cases(seeds)
+        .map(|case| assert_steady(&visited(|examine| visit(case, examine)), &format!("visitor {}", case.seed)));
     let byzantine =
         (0..2).map(|seed| assert_steady(&visited(|examine| visit_liar(seed, examine)), &format!("liar {seed}")));
     assert!(honest.chain(byzantine).sum::<usize>() > 100);

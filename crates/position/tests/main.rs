@@ -3,6 +3,9 @@
 // `wasm-pack test` builds the tests of every package. These are native ones, so it gets an empty binary.
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "../../../tests/support/effort.rs"]
+mod effort;
+
 mod broadcast;
 mod moment;
 mod notations;

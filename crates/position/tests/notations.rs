@@ -1,14 +1,13 @@
 //! Fuzzes the parser with random *positions* (typed cluster states) in many notations, mixed with unrelated text. Each
 //! input must be parsed as the original position or rejected.
 
+use crate::effort::{TestEffort, env_number};
 use consensus_position::internal::Position;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 use std::cell::Cell;
-
-const CASES: u32 = 4000;
 
 /// Notations of an entry with index `I`, term `N` and command `C`.
 const ENTRIES: &[&str] = &[
@@ -133,9 +132,10 @@ fn sometimes(options: &'static [&'static str]) -> impl Strategy<Value = &'static
 }
 
 fn check(kind: &str, headers: &'static [&'static str], rows: impl Strategy<Value = Rows>) {
-    let seed = std::env::var("FUZZ_SEED").map_or(1, |seed| seed.parse().unwrap());
+    let seed = env_number("FUZZ_SEED").unwrap_or(1);
+    let count = TestEffort::new(500, 4000).count as u32;
     let config =
-        Config { cases: CASES, rng_seed: RngSeed::Fixed(seed), failure_persistence: None, ..Config::default() };
+        Config { cases: count, rng_seed: RngSeed::Fixed(seed), failure_persistence: None, ..Config::default() };
     let noise = (sometimes(PROSE), sometimes(headers), sometimes(REMARKS), sometimes(PROSE));
     let cases = (rows, select(NAMES), select(LAYOUTS), noise, select(&["\n", "\r\n", "\n\n"][..]));
     let accepted = Cell::new(0);
@@ -162,7 +162,7 @@ fn check(kind: &str, headers: &'static [&'static str], rows: impl Strategy<Value
         Ok(())
     });
     result.unwrap();
-    assert!(accepted.get() > CASES / 4, "only {} texts were read", accepted.get());
+    assert!(accepted.get() > count / 4, "only {} texts were read", accepted.get());
 }
 
 #[test]

@@ -1,6 +1,8 @@
 //! Tests the editor that turns a lecturer's run into a challenge. The *mark* is the event at which the student takes
 //! over. A challenge is *fair* if its solution meets the goal and doing nothing does not.
 
+use crate::cases::{Case, cases};
+use crate::effort::TestEffort;
 use consensus_engine::learning::{Challenge, grade};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocols::registry;
@@ -36,11 +38,9 @@ fn reviewed(draft: &Draft) -> Review {
     review
 }
 
-/// Performs a few random actions on a random protocol and network. Returns the run and the mark.
-fn random_run(seed: u64) -> (Session, Option<u32>) {
+/// Performs a few random actions in the protocol and network of a case. Returns the run and the mark.
+fn random_run(Case { protocol, model, seed }: Case) -> (Session, Option<u32>) {
     let mut random = Random::stream(seed, 42);
-    let protocol = registry::ALL[random.below(registry::ALL.len() as u64) as usize];
-    let model = [Model::Synchronous, Model::PartiallySynchronous, Model::Asynchronous][random.below(3) as usize];
     let nodes = random.within(3, 5) as u8;
     let mut scenario = setup::calm(default_scenario(protocol, model, nodes, seed));
     if let Some(variant) = protocol.variants.get(random.below(40) as usize) {
@@ -126,7 +126,7 @@ fn made_from(seed: u64, session: &Session, mark: Option<u32>) -> Option<Goal> {
 
 #[test]
 fn random_runs_make_fair_challenges() {
-    assert_fair_challenges(200, 7, 12);
+    assert_fair_challenges(TestEffort::new(40, 200).count as usize, 7, 12);
 }
 
 #[test]
@@ -137,17 +137,12 @@ fn a_thousand_random_runs_make_fair_challenges() {
 
 /// Checks `count` random challenges, which must cover `min_goal_kinds` kinds of goal and `min_protocols` protocols.
 fn assert_fair_challenges(count: usize, min_goal_kinds: usize, min_protocols: usize) {
-    let made = |seed: u64| {
-        let (session, mark) = random_run(seed);
-        let goal = made_from(seed, &session, mark)?;
+    let made = |case: Case| {
+        let (session, mark) = random_run(case);
+        let goal = made_from(case.seed, &session, mark)?;
         Some((session.scenario().protocol.id, kind(&goal), session.world().network().manual()))
     };
-    let all: Vec<_> = std::thread::scope(|scope| {
-        let half = |first: u64| {
-            scope.spawn(move || (first..6000).step_by(2).filter_map(made).take(count / 2).collect::<Vec<_>>())
-        };
-        [0, 1].map(half).into_iter().flat_map(|half| half.join().unwrap()).collect()
-    });
+    let all: Vec<_> = cases(0..6 * count as u64).filter_map(made).take(count).collect();
     let protocols: BTreeSet<_> = all.iter().map(|(protocol, ..)| protocol).collect();
     let goals: BTreeSet<_> = all.iter().map(|(_, goal, _)| goal).collect();
     assert!(all.len() == count && protocols.len() >= min_protocols, "{} of {protocols:?}", all.len());

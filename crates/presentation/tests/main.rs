@@ -1,6 +1,12 @@
 //! The crate's integration tests. They share one test binary to save compile and link time.
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "../../../tests/support/cases.rs"]
+mod cases;
+
+#[path = "../../../tests/support/effort.rs"]
+mod effort;
+
 #[macro_use]
 #[path = "../../../tests/support/ensure.rs"]
 mod ensure;

@@ -1,6 +1,9 @@
 //! Tests each protocol against the rules of its paper, in a cluster that the test drives step by step.
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "../../../tests/support/effort.rs"]
+mod effort;
+
 mod ben_or;
 mod ben_or_log;
 mod broadcast;

@@ -1,6 +1,8 @@
 //! Tests the controls of the main screen: the repair buttons, Undo, Start again, and replaying faults after a change of
 //! protocol or network.
 
+use crate::cases::{Case, cases};
+use crate::effort::TestEffort;
 use consensus_engine::learning::Challenge;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocols::registry;
@@ -121,12 +123,10 @@ fn repairing_suggestions(controls: &Controls) -> Vec<Vec<Action>> {
 
 #[test]
 fn the_buttons_of_one_screen_repair_every_fault_and_none_is_shown_twice() {
-    let protocols = registry::ALL.len();
     let (mut seen, mut violations) = (BTreeSet::new(), 0);
-    for seed in 0..protocols * 18 {
-        let mut random = Random::stream(seed as u64, 1);
-        let (protocol, model) = (registry::ALL[seed % protocols], setup::MODELS[seed / protocols % 3]);
-        let mut player = player_of(&setup::run_of(protocol, model, random.within(2, 6) as u8, seed as u64));
+    for Case { protocol, model, seed } in cases(TestEffort::new(144, 288).seeds()) {
+        let mut random = Random::stream(seed, 1);
+        let mut player = player_of(&setup::run_of(protocol, model, random.within(2, 6) as u8, seed));
         for _ in 0..random.within(1, 5) {
             if let Some(action) = random_fault(&mut random, player.session().world()) {
                 player.act(action);

@@ -1,6 +1,12 @@
 //! Checks what the page shows and says against the engine, on shipped and on random runs.
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "../../../tests/support/cases.rs"]
+mod cases;
+
+#[path = "../../../tests/support/effort.rs"]
+mod effort;
+
 #[macro_use]
 #[path = "../../../tests/support/ensure.rs"]
 mod ensure;

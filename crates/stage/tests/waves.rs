@@ -1,6 +1,8 @@
 //! Tests the two lines of text that name the messages in flight. Each describes a *wave*, a group of messages of one
 //! kind. The lines must agree with the trace, and stay long enough to be read.
 
+use crate::cases::{Case, cases};
+use crate::effort::TestEffort;
 use consensus_engine::internal::trace::{TraceMessage, Tracer};
 use consensus_engine::protocol::{FieldValue, NodeId, NodeSet};
 use consensus_engine::protocols::registry;
@@ -96,12 +98,11 @@ fn text(line: &WaveLine) -> String {
     format!("{} {}{}", line.name, line.route, line.details())
 }
 
-/// Returns a visitor's run. Consecutive seeds go through all protocols and networks.
-fn random_screen(seed: u64, random: &mut Random) -> Screen {
-    let protocols = registry::ALL.len() as u64;
-    let scenario = setup::first_run(&Scenario { seed, ..setup::opening() }, registry::ALL[(seed % protocols) as usize]);
+/// Returns a visitor's run.
+fn random_screen(Case { protocol, model, seed }: Case, random: &mut Random) -> Screen {
+    let scenario = setup::first_run(&Scenario { seed, ..setup::opening() }, protocol);
     let scenario = setup::resized(&scenario, random.within(2, 7) as u8);
-    let mut screen = Screen::new(setup::with_model(&scenario, setup::MODELS[(seed / protocols % 3) as usize]));
+    let mut screen = Screen::new(setup::with_model(&scenario, model));
     screen.player.set_speed(random.within(3, SPEEDS.len() as u64 - 2) as usize);
     screen
 }
@@ -179,9 +180,11 @@ fn agrees_with_trace(world: &World, tracer: &Tracer, wave: &Wave) -> Checked {
 #[test]
 fn every_label_agrees_with_the_trace() {
     let mut checked = 0;
-    for seed in 0..96 {
+    let effort = TestEffort::new(48, 96);
+    for case in cases(effort.seeds()) {
+        let seed = case.seed;
         let mut random = Random::stream(seed, 1);
-        let mut screen = random_screen(seed, &mut random);
+        let mut screen = random_screen(case, &mut random);
         for frame in 0..160 {
             if frame % 40 == 20
                 && let Some(fault) = random_fault(&mut random, screen.world())
@@ -205,14 +208,16 @@ fn every_label_agrees_with_the_trace() {
             }
         }
     }
-    assert!(checked > 3000, "only {checked} waves");
+    assert!(checked > effort.scaled(3000), "only {checked} waves");
 }
 
 #[test]
 fn a_name_stays_long_enough_to_be_read_and_is_marked_when_its_messages_are_gone() {
     let mut changes = 0;
-    for seed in 0..48 {
-        let mut screen = random_screen(seed, &mut Random::stream(seed, 2));
+    let effort = TestEffort::new(32, 48);
+    for case in cases(effort.seeds()) {
+        let seed = case.seed;
+        let mut screen = random_screen(case, &mut Random::stream(seed, 2));
         let mut shown: [Option<(&str, f64)>; 2] = [None; 2];
         let mut recent: Vec<(&str, f64)> = Vec::new();
         for _ in 0..200 {
@@ -238,15 +243,17 @@ fn a_name_stays_long_enough_to_be_read_and_is_marked_when_its_messages_are_gone(
             }
         }
     }
-    assert!(changes > 150, "only {changes} changes");
+    assert!(changes > effort.scaled(150), "only {changes} changes");
 }
 
 #[test]
 fn every_token_with_a_sign_has_its_kind_named() {
     let mut frames_with_three_kinds = 0;
-    for seed in 0..48 {
+    let effort = TestEffort::new(32, 48);
+    for case in cases(effort.seeds()) {
+        let seed = case.seed;
         let mut random = Random::stream(seed, 3);
-        let mut screen = random_screen(seed, &mut random);
+        let mut screen = random_screen(case, &mut random);
         for frame in 0..120 {
             if frame % 40 == 20
                 && let Some(fault) = random_fault(&mut random, screen.world())
@@ -267,7 +274,7 @@ fn every_token_with_a_sign_has_its_kind_named() {
             frames_with_three_kinds += usize::from(moving.len() > 2);
         }
     }
-    assert!(frames_with_three_kinds > 20, "only {frames_with_three_kinds} frames");
+    assert!(frames_with_three_kinds > effort.scaled(20), "only {frames_with_three_kinds} frames");
 }
 
 #[test]

@@ -8,6 +8,7 @@ mod tester;
 mod unreadable;
 
 use super::read;
+use crate::effort::TestEffort;
 use consensus_audit::Report;
 use consensus_simulation::simulation::Random;
 use node::Mistake::*;
@@ -74,7 +75,7 @@ fn assert_no_findings(seeds: std::ops::Range<u64>) {
 
 #[test]
 fn no_disturbed_log_of_a_correct_raft_has_a_finding() {
-    assert_no_findings(0..300);
+    assert_no_findings(TestEffort::new(80, 300).seeds());
 }
 
 #[test]
@@ -85,29 +86,30 @@ fn none_of_twenty_thousand_disturbed_logs_has_a_finding() {
 
 #[test]
 fn each_mistake_is_proven_in_disturbed_logs_with_and_without_identities() {
+    // The search for a proof begins at a seed that is known to have one.
     let mistakes = [
-        (VotesTwice, "One vote per term"),
-        (ForgetsVote, "One vote per term"),
-        (ForgetsTerm, "Terms never go back"),
-        (ForgetsLog, "Acknowledged entries stay"),
-        (IgnoresLogInVotes, "Votes go to up-to-date logs"),
-        (CountsOldVotes, "Leaders have a majority"),
-        (ObeysOldLeaders, "Terms never go back"),
-        (SkipsPreviousTerm, "Appends match the log"),
-        (Truncates, "Acknowledged entries stay"),
-        (AppendsTwice, "Entries come from leaders"),
-        (DropsTailAtSnapshot, "Acknowledged entries stay"),
-        (CommitsWithMinority, "Commits have a majority"),
-        (CommitsOldTerm, "Commits are of the leader's term"),
-        (CommitsToLogLength, "Commits are confirmed"),
+        (VotesTwice, 0, "One vote per term"),
+        (ForgetsVote, 173, "One vote per term"),
+        (ForgetsTerm, 33, "Terms never go back"),
+        (ForgetsLog, 0, "Acknowledged entries stay"),
+        (IgnoresLogInVotes, 1, "Votes go to up-to-date logs"),
+        (CountsOldVotes, 33, "Leaders have a majority"),
+        (ObeysOldLeaders, 1, "Terms never go back"),
+        (SkipsPreviousTerm, 4, "Appends match the log"),
+        (Truncates, 0, "Acknowledged entries stay"),
+        (AppendsTwice, 0, "Entries come from leaders"),
+        (DropsTailAtSnapshot, 153, "Acknowledged entries stay"),
+        (CommitsWithMinority, 1, "Commits have a majority"),
+        (CommitsOldTerm, 0, "Commits are of the leader's term"),
+        (CommitsToLogLength, 323, "Commits are confirmed"),
     ];
-    for (mistake, rule) in mistakes {
+    for (mistake, first_seed, rule) in mistakes {
         let is_proven = |seed: u64, has_identities: bool| {
             let change =
                 |style| Style { mistake: Some(mistake), has_identities, logs_starts: true, linger_ticks: 60, ..style };
             report(&log(seed, change).1).audit.finding.is_some_and(|finding| finding.rule == rule)
         };
-        let seed = (0..3000).find(|seed| is_proven(*seed, true) && is_proven(*seed, false));
+        let seed = (first_seed..3000).find(|seed| is_proven(*seed, true) && is_proven(*seed, false));
         println!("{mistake:?} is proven in the run of seed {seed:?}.");
         assert!(seed.is_some(), "{mistake:?}");
     }

@@ -3,6 +3,7 @@
 
 use super::super::{read, unread_lines};
 use super::tester::{self, Style};
+use crate::effort::TestEffort;
 use consensus_simulation::simulation::Random;
 use serde_json::{Value, json};
 
@@ -93,7 +94,7 @@ fn check_all(seeds: impl Iterator<Item = u64>) {
 #[test]
 fn unreadable_lines_are_counted_and_cause_no_accusation_or_stall() {
     // In the last three logs, the unread lines hide the beginning of a second run.
-    check_all((0..300).chain([2069, 2076, 4481]));
+    check_all(TestEffort::new(80, 300).seeds().chain([2069, 2076, 4481]));
 }
 
 #[test]

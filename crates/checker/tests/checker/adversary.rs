@@ -1,5 +1,6 @@
 //! Tests the adversary, a scheduler that tries to keep a run undecided (M. Fischer, N. Lynch, M. Paterson 1985).
 
+use crate::effort::TestEffort;
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::properties::Status;
@@ -52,11 +53,12 @@ fn assert_safe(session: &Session) {
 
 /// FLP: Agreement and Validity hold, Termination does not. No node crashes, and every message arrives within a window.
 #[test]
-fn paxos_is_kept_undecided_for_ten_thousand_deliveries() {
+fn paxos_is_kept_undecided_for_thousands_of_deliveries() {
+    let effort = TestEffort::new(6_000, 24_000);
     for nodes in [3, 5] {
-        let session = run("paxos", nodes, 1, &["red", "blue"], 24_000);
+        let session = run("paxos", nodes, 1, &["red", "blue"], effort.count as u32);
         let (count, waited) = deliveries(&session);
-        assert!(count >= 10_000, "{count} deliveries");
+        assert!(count >= effort.scaled(10_000), "{count} deliveries");
         assert!(!decided(&session));
         assert!(waited <= 60, "a message waited for {waited} deliveries");
         assert_eq!(session.world().up().len(), usize::from(nodes));
@@ -68,7 +70,7 @@ fn paxos_is_kept_undecided_for_ten_thousand_deliveries() {
 #[test]
 fn ben_or_decides_despite_the_adversary() {
     let mut rounds = Vec::new();
-    for seed in 1..=40 {
+    for seed in 1..=TestEffort::new(10, 40).count {
         let session = run("ben-or", 3, seed, &["0", "1", "1"], 20_000);
         assert!(decided(&session), "seed {seed}");
         assert_safe(&session);
@@ -77,14 +79,14 @@ fn ben_or_decides_despite_the_adversary() {
     }
     rounds.sort_unstable();
     println!("rounds: {rounds:?}");
-    assert!(rounds[39] > rounds[0], "some seeds take longer than others: {rounds:?}");
+    assert!(rounds.last() > rounds.first(), "some seeds take longer than others: {rounds:?}");
 }
 
 /// Leaders come and go, and nothing is ever committed; yet every message arrives within a window.
 #[test]
 fn replicated_protocols_are_driven_into_endless_elections() {
     for protocol in ["multi-paxos", "raft", "vr", "zab"] {
-        let session = run(protocol, 3, 1, &["red", "blue"], 600);
+        let session = run(protocol, 3, 1, &["red", "blue"], TestEffort::new(300, 600).size() as u32);
         let (count, waited) = deliveries(&session);
         assert!(waited <= 200, "{protocol}: of {count} deliveries a message waited for {waited}");
         println!("{protocol}: {count} deliveries, {} leaderships", session.world().leaderships().len());

@@ -1,6 +1,7 @@
 //! Tests the lookahead report: which values a run can still decide (its valence), how each next step changes that, and
 //! which steps the adversarial scheduler avoids.
 
+use crate::effort::TestEffort;
 use consensus_checker::checker::cluster::Question;
 use consensus_checker::checker::decision_rounds::DecisionRounds;
 use consensus_checker::checker::lookahead::Lookahead;
@@ -87,7 +88,7 @@ fn avoided_steps_are_reported_for_a_replicated_log() {
     let network = json!({ "model": "asynchronous", "min_ms": 1, "scheduler": "adversary" });
     let raft = scenario("raft", network, &[(0, "red"), (1, "blue")], json!({}));
     let recording = Recording::new(raft);
-    let avoided = (4..400).step_by(20).flat_map(|event| {
+    let avoided = (4..TestEffort::new(160, 400).size() as u32).step_by(20).flat_map(|event| {
         let report = report(&recording, event);
         assert!(report["adversary"]["survived"].as_str().expect("a count").ends_with(" survived: nothing is decided"));
         report["adversary"]["avoids"].as_array().expect("what it avoids").clone()

@@ -1,10 +1,11 @@
 //! Fuzzes the parsers of text, links, class tables and JSON. Valid data must round-trip, and any other input must be
 //! accepted or rejected with a one-line error, without a panic.
 //!
-//! `FUZZ_INPUTS` is the number of inputs per test (3,000 by default), and `FUZZ_SEED` the first seed.
+//! `FUZZ_SEED` sets the first seed.
 
 use super::common::scenarios::Random;
 use super::{RUN, case, challenge, links, utf_16};
+use crate::effort::TestEffort;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64URL;
 use consensus_engine::input;
@@ -14,9 +15,7 @@ use consensus_engine::scenario::{json, link};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 fn for_each_input(check: impl Fn(&mut Random)) {
-    let setting = |name, default: u64| std::env::var(name).map_or(default, |text| text.parse().expect("a number"));
-    let first = setting("FUZZ_SEED", 1);
-    for seed in first..first + setting("FUZZ_INPUTS", 3_000) {
+    for seed in TestEffort::new(500, 3_000).overridden_by("FUZZ_INPUTS").seeds_from("FUZZ_SEED", 1) {
         let checked = catch_unwind(AssertUnwindSafe(|| check(&mut Random(seed.wrapping_mul(0x2545_F491_4F6C_DD1D)))));
         assert!(checked.is_ok(), "FUZZ_SEED={seed} FUZZ_INPUTS=1 repeats this failure");
     }

@@ -1,6 +1,7 @@
 //! Tests the broadcast protocols under crashes and restarts. Their guarantees do not cover restarts, but a restart with
 //! an intact disk must still not violate their delivery order.
 
+use crate::effort::TestEffort;
 use crate::support::Random;
 use consensus_engine::properties::{Property, Status};
 use consensus_engine::simulation::{Options, World};
@@ -62,7 +63,8 @@ fn random_restarts(protocol: &str, seed: u64) -> Value {
 fn restarts_with_the_disk_break_no_order_and_lose_nothing() {
     for protocol in PROTOCOLS {
         let mut delivered = 0;
-        for seed in 0..40 {
+        let effort = TestEffort::new(10, 40);
+        for seed in effort.seeds() {
             let world = run_to_end(&random_restarts(protocol, seed));
             assert_eq!(violated(&world), None, "{protocol}, seed {seed}");
             let lengths: Vec<u64> = world.up().iter().map(|node| world.application(node).position).collect();
@@ -70,7 +72,7 @@ fn restarts_with_the_disk_break_no_order_and_lose_nothing() {
             assert_eq!(lengths.len(), usize::from(world.scenario().nodes));
             delivered += lengths[0];
         }
-        assert!(delivered > 1000, "{protocol} delivered {delivered} messages in all runs");
+        assert!(delivered > effort.scaled(1000), "{protocol} delivered {delivered} messages in all runs");
     }
 }
 

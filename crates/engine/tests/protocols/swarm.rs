@@ -1,5 +1,6 @@
 //! Tests that the random scenarios generated for swarm testing are valid.
 
+use crate::effort::TestEffort;
 use consensus_engine::{Session, registry, swarm};
 
 #[test]
@@ -8,7 +9,7 @@ fn every_variant_of_every_protocol_accepts_its_generated_scenarios() {
         for variant in protocol.variants.iter().map(|variant| variant.id).chain(["correct"]) {
             let generate =
                 |seed| [swarm::generate(protocol, variant, seed), swarm::generate_varied(protocol, variant, seed)];
-            for scenario in (0..200).flat_map(generate) {
+            for scenario in TestEffort::new(40, 200).seeds().flat_map(generate) {
                 let title = scenario.title.clone();
                 assert_eq!(Session::new(scenario).err(), None, "{title}, {variant}");
             }

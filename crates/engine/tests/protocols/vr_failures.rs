@@ -1,6 +1,7 @@
 //! Tests Viewstamped Replication with up to f failures and with more: which assumptions a run reports as broken, how a
 //! stall is diagnosed, and which properties still hold.
 
+use crate::effort::TestEffort;
 use consensus_engine::properties::Assumption;
 use consensus_engine::report::Report;
 use consensus_engine::scenario::Model;
@@ -128,7 +129,8 @@ fn no_restart_is_suggested_if_recovery_cannot_finish() {
 fn most_random_scenarios_end_in_a_state_that_requires_progress() {
     let info = consensus_engine::protocols::registry::find("vr").unwrap();
     let (mut progress_required, mut bounded, mut broken) = (0, 0, 0);
-    for seed in 0..400 {
+    let effort = TestEffort::new(100, 400);
+    for seed in effort.seeds() {
         let scenario = swarm::generate(info, "correct", seed);
         let model = scenario.network.model;
         let options = Options { trace: false, properties: false };
@@ -139,5 +141,5 @@ fn most_random_scenarios_end_in_a_state_that_requires_progress() {
         broken += u32::from(world.ledger().is_broken(Assumption::MajorityUp));
     }
     assert!(progress_required * 4 > bounded * 3, "{progress_required} of {bounded}");
-    assert!(broken > 20, "{broken}");
+    assert!(broken > effort.scaled(20), "{broken}");
 }

@@ -1,6 +1,7 @@
 //! Tests Zab with random walks. Nodes crash and restart between any two disk writes, timers fire at any time, and
 //! messages are lost, duplicated and reordered.
 
+use crate::effort::TestEffort;
 use crate::support::{Cluster, Envelope, Move, Random, Walk, command, n};
 use consensus_engine::properties::{Moment, Monitor, Observation};
 use consensus_protocols::protocol::{Protocol, SettingValue};
@@ -114,7 +115,8 @@ impl MonitoredWalk {
 #[test]
 fn random_walks_are_safe_and_end_well() {
     let (mut crashes, mut delivered, mut epochs) = (0, 0, 0);
-    for seed in 0..300 {
+    let effort = TestEffort::new(100, 300);
+    for seed in effort.seeds() {
         let mut monitored = MonitoredWalk::new("correct", seed);
         for _ in 0..5000 {
             assert_eq!(monitored.step(), None, "seed {seed}: {:?}", monitored.walk.cluster.disorder);
@@ -127,7 +129,10 @@ fn random_walks_are_safe_and_end_well() {
     }
     // Walks that elect nobody, deliver nothing or never crash would prove nothing.
     println!("{crashes} crashes, {delivered} places, {epochs} epochs");
-    assert!(crashes > 1000 && delivered > 3000 && epochs > 1000, "{crashes} {delivered} {epochs}");
+    assert!(
+        crashes > effort.scaled(1000) && delivered > effort.scaled(3000) && epochs > effort.scaled(1000),
+        "{crashes} {delivered} {epochs}"
+    );
 }
 
 /// The broken variants that a short walk exposes. The others are covered by the swarm, and by their scenarios in

@@ -2,6 +2,7 @@
 //! of the Raft paper allows. The searches replicate one entry at a time, and interleave terms freely.
 
 use super::{Log, answer, branching_logs, logs, safe};
+use crate::effort::TestEffort;
 use consensus_engine::simulation::Random;
 use consensus_position::internal::raft::can_occur;
 use consensus_position::internal::{Effort, Leader, Term};
@@ -182,14 +183,15 @@ fn the_safe_entries_are_those_of_an_exhaustive_search() {
     let is_possible = |cluster: &Vec<Log>| can_occur(&logs(cluster), Effort::Full) == Some(true);
     let mut random = Random::stream(1, 0);
     let fives = std::iter::repeat_with(|| branching_logs(&mut random, 5));
-    let fives = fives.filter(|five| has_outsider(five) && is_possible(five)).take(150);
+    let effort = TestEffort::new(30, 150);
+    let fives = fives.filter(|five| has_outsider(five) && is_possible(five)).take(effort.count as usize);
     let mut indirect = 0;
     for cluster in triples(&monotonic).filter(is_possible).step_by(3).chain(fives) {
         let answer = answer(&logs(&cluster));
         assert_eq!(safe(&answer), Some(safe_by_search(&cluster)), "{cluster:?}");
         indirect += usize::from(answer.why().contains("cut back"));
     }
-    assert!(indirect > 5, "{indirect}");
+    assert!(indirect > effort.scaled(5), "{indirect}");
 }
 
 #[test]

@@ -1,18 +1,13 @@
 //! Simulates a lecturer who picks a random run, acts on it at random, and pauses somewhere in it.
 
+use crate::cases::Case;
 use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Model, Scenario, Scheduler, Verb, library};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, Random, World};
 use consensus_presentation::player::Player;
 use consensus_presentation::setup;
 use consensus_presentation::view::ViewOptions;
-
-/// Returns the seeds to test. The environment variable `RUNS` overrides their number.
-pub fn runs(default_count: u64) -> std::ops::Range<u64> {
-    0..std::env::var("RUNS").map_or(default_count, |runs| runs.parse().unwrap())
-}
 
 pub fn player(scenario: &Scenario) -> Player {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
@@ -26,12 +21,12 @@ pub fn events(world: &World) -> Vec<Event> {
     world.trace().events.iter().map(|event| Event { at: 0, ..*event }).collect()
 }
 
-/// Returns the scenario for `seed`. Consecutive seeds cycle through the protocols. Of every five cycles, three cover
-/// the network models, one uses the manual scheduler, and one picks shipped scenarios.
-fn scenario(seed: u64, random: &mut Random) -> Scenario {
-    let (protocol, round) = (seed as usize % registry::ALL.len(), seed as usize / registry::ALL.len());
-    let (protocol, nodes) = (registry::ALL[protocol], random.within(2, 5) as u8);
-    match round % 5 {
+/// Returns the scenario of a case. Of every five cycles through the protocols, three cover the network models, one uses
+/// the manual scheduler, and one picks shipped scenarios.
+fn scenario(case: Case, random: &mut Random) -> Scenario {
+    let Case { protocol, seed, .. } = case;
+    let nodes = random.within(2, 5) as u8;
+    match case.cycle() % 5 {
         3 => {
             let mut scenario = setup::run_of(protocol, Model::Asynchronous, nodes, seed);
             scenario.script.retain(|step| matches!(step.verb, Verb::Propose { .. }));
@@ -76,9 +71,9 @@ fn random_action(random: &mut Random, world: &World) -> Option<Action> {
 }
 
 /// Returns the player at the random moment from which the lecturer makes a lesson step or a slide.
-pub fn at_some_moment(seed: u64) -> Player {
-    let mut random = Random::stream(seed, 7);
-    let mut player = player(&scenario(seed, &mut random));
+pub fn at_some_moment(case: Case) -> Player {
+    let mut random = Random::stream(case.seed, 7);
+    let mut player = player(&scenario(case, &mut random));
     let manual = player.session().world().network().manual();
     let brief = manual || player.session().scenario().clients.is_none();
     if !brief && player.session().scenario().opens_at_us.is_none() {

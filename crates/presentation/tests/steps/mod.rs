@@ -1,5 +1,4 @@
-//! Tests the editors in which a lecturer makes lessons and slides from runs. `RUNS` sets the number of random runs, and
-//! `SHOW=1` prints the questions.
+//! Tests the editors in which a lecturer makes lessons and slides from runs. `SHOW=1` prints the questions.
 
 mod courses;
 mod fields;

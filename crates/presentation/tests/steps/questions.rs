@@ -1,6 +1,8 @@
 //! Tests the questions that the lesson editor suggests for a moment of a run.
 
-use crate::steps::lecturer::{at_some_moment, events, player, runs};
+use crate::cases::cases;
+use crate::effort::TestEffort;
+use crate::steps::lecturer::{at_some_moment, events, player};
 use consensus_engine::evaluation;
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::lesson::{Answer, Answers, Exercise};
@@ -30,8 +32,10 @@ fn template(ask: &str) -> String {
 fn lessons_from_random_moments_open_there_and_accept_the_proposed_answers() {
     let (mut answers_by_template, mut protocols) = (BTreeMap::<String, Vec<Answer>>::new(), BTreeSet::new());
     let (mut rejected, mut moved, mut late, mut without_question, mut manual) = (0, 0, 0, 0, 0);
-    for seed in runs(300) {
-        let page = at_some_moment(seed);
+    let effort = TestEffort::new(160, 300).overridden_by("RUNS");
+    for case in cases(effort.seeds()) {
+        let seed = case.seed;
+        let page = at_some_moment(case);
         let (session, seen) = (page.session(), page.session().world());
         let Ok(Offer { questions: proposed, text_alone, late_by, realigned, .. }) = Offer::at(session, page.shown())
         else {
@@ -89,7 +93,7 @@ fn lessons_from_random_moments_open_there_and_accept_the_proposed_answers() {
             }
         }
     }
-    let all = runs(300).end as usize;
+    let all = cases(effort.seeds()).count();
     println!(
         "of {all}: {rejected} refused, {moved} realigned, {late} late, {without_question} without a question, {manual} by hand"
     );

@@ -1,6 +1,8 @@
 //! Tests the slide editor. A slide has a caption and usually a run, which stops at chosen *beats* (narrated steps).
 
-use crate::steps::lecturer::{at_some_moment, player, runs};
+use crate::cases::cases;
+use crate::effort::TestEffort;
+use crate::steps::lecturer::{at_some_moment, player};
 use consensus_engine::learning::Deck;
 use consensus_engine::learning::deck::{Run, Slide};
 use consensus_engine::protocol::NodeId;
@@ -44,8 +46,10 @@ fn walk(player: &mut Player, click: fn(&mut Player) -> bool) -> Vec<(u32, Option
 #[test]
 fn slides_from_random_moments_begin_there_and_stop_at_the_chosen_beats() {
     let (mut stops, mut skipped, mut shared_events) = (0, 0, 0);
-    for seed in runs(180) {
-        let (page, mut random) = (at_some_moment(seed), Random::stream(seed, 8));
+    let effort = TestEffort::new(80, 180).overridden_by("RUNS");
+    for case in cases(effort.seeds()) {
+        let seed = case.seed;
+        let (page, mut random) = (at_some_moment(case), Random::stream(seed, 8));
         let mut slide = slide::new(page.session(), page.shown()).unwrap();
         slide["caption"] = json!(CAPTION);
         let shown = open_slide(&slide);
@@ -83,7 +87,10 @@ fn slides_from_random_moments_begin_there_and_stop_at_the_chosen_beats() {
         skipped += length - chosen.len();
         shared_events += usize::from(slide["stops"].to_string().contains("beat"));
     }
-    assert!(stops > 200 && skipped > 50 && shared_events > 5, "{stops} {skipped} {shared_events}");
+    assert!(
+        stops > effort.scaled(200) && skipped > effort.scaled(50) && shared_events > effort.scaled(5),
+        "{stops} {skipped} {shared_events}"
+    );
 }
 
 fn election() -> Value {

@@ -3,6 +3,7 @@
 //! node must decide.
 
 use super::rig::{ONE, ZERO};
+use crate::effort::TestEffort;
 use crate::support::{Cluster, Random};
 use consensus_protocols::protocol::{Fact, NodeId, SettingValue, Value};
 use consensus_protocols::protocols::ben_or::variant::VARIANTS;
@@ -133,19 +134,21 @@ impl Run {
 #[test]
 fn chaos_breaks_nothing() {
     let mut decided = 0;
-    for seed in 0..6_000 {
+    let effort = TestEffort::new(1_500, 6_000);
+    for seed in effort.seeds() {
         let mut run = Run::new("correct", seed);
         assert_eq!(run.chaos(300), Ok(()), "seed {seed}: {:?}", run.cluster.disorder);
         decided += usize::from(!run.cluster.order.is_empty());
     }
-    assert!(decided > 2_000, "the runs get somewhere: {decided}");
+    assert!(decided > effort.scaled(2_000), "the runs get somewhere: {decided}");
 }
 
 /// "Terminates with probability 1": within few rounds, whatever happened before.
 #[test]
 fn nodes_decide_once_the_faults_end() {
     let (mut longest, mut split) = (0, 0);
-    for seed in 0..3_000 {
+    let effort = TestEffort::new(1_000, 3_000);
+    for seed in effort.seeds() {
         let mut run = Run::new("correct", seed);
         let steps = run.random.below(200);
         assert_eq!(run.chaos(steps), Ok(()), "seed {seed}");
@@ -154,7 +157,7 @@ fn nodes_decide_once_the_faults_end() {
         split += usize::from(rounds > 1);
     }
     println!("at most {longest} rounds; {split} runs took more than one");
-    assert!(split > 200, "coins are tossed: {split}");
+    assert!(split > effort.scaled(200), "coins are tossed: {split}");
     assert!(longest < 200, "{longest}");
 }
 
@@ -175,7 +178,7 @@ fn chaos_finds_every_safety_variant() {
 #[test]
 fn a_run_without_a_decision_is_still_safe() {
     for card in VARIANTS.iter().filter(|card| card.breaks == "Termination") {
-        for seed in 0..1_000 {
+        for seed in TestEffort::new(250, 1_000).seeds() {
             let mut run = Run::new(card.id, seed);
             assert_eq!(run.chaos(300), Ok(()), "{} seed {seed}", card.id);
         }

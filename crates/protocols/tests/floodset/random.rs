@@ -2,6 +2,7 @@
 //! and any of a node's messages from that round may be lost.
 
 use super::sentences::{floodset, round};
+use crate::effort::TestEffort;
 use crate::support::{Random, n, value};
 use consensus_protocols::protocol::{Command, Inspect, NodeSet};
 use consensus_protocols::protocols::floodset::Round;
@@ -53,7 +54,7 @@ fn run(variant: &str, seed: u64) -> Result<(), &'static str> {
 
 #[test]
 fn no_f_crashes_break_anything() {
-    for seed in 0..30_000 {
+    for seed in TestEffort::new(10_000, 30_000).seeds() {
         assert_eq!(run("correct", seed), Ok(()), "seed {seed}");
     }
 }

@@ -2,6 +2,7 @@
 //! moment. Then everything is healed, and a new command must reach every node.
 
 use super::rig::MultiPaxosCluster;
+use crate::effort::TestEffort;
 use crate::support::{BallotOracle, Move, Random, Walk, command, mostly_old, n};
 use consensus_protocols::protocol::SettingValue;
 use consensus_protocols::protocols::multi_paxos::{MultiPaxosTimer, VARIANTS};
@@ -100,7 +101,8 @@ fn heal(cluster: &mut MultiPaxosCluster, random: &mut Random) {
 #[test]
 fn random_walks_are_safe_and_end_well() {
     let (mut crashes, mut wipes, mut delivered, mut no_ops, mut ballots, mut snapshots) = (0, 0, 0, 0, 0, 0);
-    for seed in 0..4000 {
+    let effort = TestEffort::new(500, 4000);
+    for seed in effort.seeds() {
         let mut outcome = walk("correct", seed, 4000);
         assert_eq!(outcome.violated(), [""; 0], "seed {seed}: {:?}", outcome.cluster.disorder);
         let cluster = &mut outcome.cluster;
@@ -121,7 +123,12 @@ fn random_walks_are_safe_and_end_well() {
         "{crashes} crashes, {wipes} lost disks, {delivered} slots, {no_ops} no-ops, {ballots} rounds of ballots, {snapshots} nodes behind a snapshot"
     );
     assert!(
-        crashes > 50_000 && wipes > 500 && delivered > 20_000 && no_ops > 100 && ballots > 20_000 && snapshots > 500
+        crashes > effort.scaled(50_000)
+            && wipes > effort.scaled(500)
+            && delivered > effort.scaled(20_000)
+            && no_ops > effort.scaled(100)
+            && ballots > effort.scaled(20_000)
+            && snapshots > effort.scaled(500)
     );
 }
 

@@ -3,6 +3,7 @@
 //! decide. The seed determines the run.
 
 use super::fair::{self, Bounds, DEFAULT_BOUNDS, Outcome};
+use crate::effort::TestEffort;
 use crate::support::{BallotOracle, Cluster, Envelope, Random, n, value};
 use consensus_protocols::protocol::{Command, Message, NodeId, NodeSet, SettingValue, majority};
 use consensus_protocols::protocols::paxos::message::PaxosMessage;
@@ -217,7 +218,8 @@ fn nobody_is_stuck(cluster: &Cluster<Paxos>) -> bool {
 #[test]
 fn chaos_breaks_nothing() {
     let mut decided = 0;
-    for seed in 0..20_000 {
+    let effort = TestEffort::new(4_000, 20_000);
+    for seed in effort.seeds() {
         let mut run = Run::new("correct", 1 + (seed % 7) as u8, seed);
         if let Err(broken) = run.chaos(300) {
             panic!("seed {seed}: {broken}: {:?}\n{:?}", run.cluster.disorder, run.cluster.history);
@@ -225,7 +227,7 @@ fn chaos_breaks_nothing() {
         assert!(nobody_is_stuck(&run.cluster), "seed {seed}");
         decided += u32::from(run.oracle.chosen(1).is_some());
     }
-    assert!(decided > 5_000, "the runs get somewhere: {decided}");
+    assert!(decided > effort.scaled(5_000), "the runs get somewhere: {decided}");
 }
 
 /// After the faults end, the nodes decide within the protocol's declared bound. If all are up, they then become idle.
@@ -234,7 +236,8 @@ fn nodes_decide_once_the_faults_end() {
     let (base, factor) = consensus_protocols::protocols::paxos::config::INFO.liveness_bound;
     let bound = base * 1000 + factor * DEFAULT_BOUNDS.delay.1;
     let (mut tried, mut slowest) = (0, 0);
-    for seed in 0..10_000 {
+    let effort = TestEffort::new(2_000, 10_000);
+    for seed in effort.seeds() {
         let mut run = Run::new("correct", 1 + (seed % 7) as u8, seed);
         let steps = run.random.below(300);
         run.chaos(steps).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
@@ -253,7 +256,7 @@ fn nodes_decide_once_the_faults_end() {
         assert!(outcome.idle || !all_up, "seed {seed}: all know, and somebody still talks");
     }
     println!("slowest of {tried}: {} ms", slowest / 1000);
-    assert!(tried > 5000, "{tried}");
+    assert!(tried > effort.scaled(5000), "{tried}");
 }
 
 /// Many proposers, one after the other within a short time: the randomised back-off lets one through. The bound holds
@@ -297,7 +300,7 @@ fn slow_networks_decide_too() {
 /// Safety under ballots that reach random subsets of the acceptors.
 #[test]
 fn chaotic_ballots_break_nothing() {
-    for seed in 0..20_000 {
+    for seed in TestEffort::new(4_000, 20_000).seeds() {
         let mut run = Run::new("correct", 3 + 2 * (seed % 2) as u8, seed);
         if let Err(broken) = run.ballots(20) {
             panic!("seed {seed}: {broken}: {:?}\n{:?}", run.cluster.disorder, run.cluster.history);

@@ -1,6 +1,7 @@
 //! Single-server membership changes: the thesis, §4.1–§4.2, and Ongaro's correction (raft-dev, 10 July 2015).
 
 use super::rig::{RaftCluster, elect, heartbeat_round, violations};
+use crate::effort::TestEffort;
 use crate::support::{Random, command, n};
 use consensus_protocols::protocol::{ClientId, Command, Fact, Inspect, Membership, NodeSet, SettingValue};
 use consensus_protocols::protocols::raft::RaftTimer;
@@ -294,10 +295,11 @@ fn walk(variant: &str, seed: u64) -> RaftCluster {
 #[test]
 fn random_changes_are_safe() {
     let mut changes = 0;
-    for seed in 1..1200 {
+    let effort = TestEffort::new(300, 1200);
+    for seed in 1..effort.count {
         let cluster = walk("correct", seed);
         assert_eq!(violations(&cluster), [], "seed {seed}");
         changes += cluster.history.iter().filter(|(_, fact)| matches!(fact, Fact::Members { .. })).count();
     }
-    assert!(changes > 2000, "{changes} changes were committed: too few to prove anything");
+    assert!(changes > effort.scaled(2000), "{changes} changes were committed: too few to prove anything");
 }

@@ -2,6 +2,7 @@
 
 use super::rig::{RaftCluster, log_matching, violations};
 use super::variants::BY_SCENARIO;
+use crate::effort::TestEffort;
 use crate::support::{Cluster, LogOracle, Move, Random, Walk, command, mostly_old, n};
 use consensus_protocols::protocol::{Protocol, SettingValue};
 use consensus_protocols::protocols::raft::{Raft, RaftTimer};
@@ -87,7 +88,8 @@ fn take_steps(walk: &mut Walk<Raft>, steps: u32) -> Vec<(&'static str, String)> 
 #[test]
 fn random_walks_are_safe_and_end_well() {
     let (mut crashes, mut delivered, mut terms, mut snapshots) = (0, 0, 0, 0);
-    for seed in 0..400 {
+    let effort = TestEffort::new(200, 400);
+    for seed in effort.seeds() {
         let mut walk = begin("correct", seed);
         assert_eq!(take_steps(&mut walk, 4000), [], "seed {seed}");
         let mut cluster = walk.cluster;
@@ -110,7 +112,10 @@ fn random_walks_are_safe_and_end_well() {
     }
     // A walk that elects nobody, delivers nothing or never crashes would prove nothing.
     assert!(
-        crashes > 5000 && delivered > 5000 && terms > 5000 && snapshots > 100,
+        crashes > effort.scaled(5000)
+            && delivered > effort.scaled(5000)
+            && terms > effort.scaled(5000)
+            && snapshots > effort.scaled(100),
         "{crashes} {delivered} {terms} {snapshots}"
     );
 }

@@ -2,6 +2,7 @@
 //! forged messages.
 
 use super::rig::{Group, entry, group, violations};
+use crate::effort::TestEffort;
 use crate::support::{Cluster, LogOracle, Move, Random, Walk, command, mostly_old, n};
 use consensus_protocols::protocol::{Inspect, Protocol};
 use consensus_protocols::protocols::vr::{Report, Vr, VrMessage, VrTimer};
@@ -58,7 +59,8 @@ fn heal(group: &mut Group, random: &mut Random, seed: u64) {
 #[test]
 fn random_walks_are_safe_and_end_well() {
     let (mut crashes, mut recoveries, mut delivered, mut views) = (0, 0, 0, 0);
-    for seed in 0..1000 {
+    let effort = TestEffort::new(250, 1000);
+    for seed in effort.seeds() {
         let mut random = Random(seed);
         let nodes = [1, 2, 3, 3, 3, 3, 4, 5, 5, 5][random.below(10)];
         let within_f = random.per_mille(500);
@@ -83,7 +85,10 @@ fn random_walks_are_safe_and_end_well() {
         }
     }
     assert!(
-        crashes > 3000 && recoveries > 1000 && delivered > 5000 && views > 3000,
+        crashes > effort.scaled(3000)
+            && recoveries > effort.scaled(1000)
+            && delivered > effort.scaled(5000)
+            && views > effort.scaled(3000),
         "{crashes} {recoveries} {delivered} {views}"
     );
 }
@@ -195,7 +200,7 @@ fn short_walks_break_every_variant_and_never_the_correct_protocol() {
         assert!(!short_walk(variant, *nodes, *seed).is_empty(), "{variant}");
         assert_eq!(short_walk("correct", *nodes, *seed), [], "{variant}");
     }
-    for seed in 0..100_000 {
+    for seed in TestEffort::new(20_000, 100_000).seeds() {
         let nodes = if seed % 8 == 0 { 5 } else { 3 };
         assert_eq!(short_walk("correct", nodes, seed), [], "seed {seed} of {nodes}");
     }

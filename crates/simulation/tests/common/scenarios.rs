@@ -1,8 +1,8 @@
 //! Generates random, well-formed scenarios and recordings for fuzz tests. A recording is a scenario together with the
 //! user's interventions in its run.
 
+use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::{NodeId, NodeSet, ProtocolInfo, SettingKind, SettingValue};
-use consensus_protocols::protocols::registry;
 use consensus_simulation::properties::{Assumption, Name};
 use consensus_simulation::scenario::condition::{List, Lists, NodeState, Quantity, STATUSES, Time, Which};
 use consensus_simulation::scenario::{
@@ -68,9 +68,8 @@ impl Random {
         text
     }
 
-    /// Generates a scenario for a random protocol.
-    pub fn scenario(&mut self) -> Scenario {
-        let info = self.pick(registry::ALL);
+    /// Generates a scenario for a protocol.
+    pub fn scenario(&mut self, info: &'static AnyProtocol) -> Scenario {
         let mut variants = vec!["correct"];
         variants.extend(info.variants.iter().map(|variant| variant.id));
         let nodes = self.within(1, 25) as u8;
@@ -280,8 +279,8 @@ impl Random {
     }
 
     /// Generates a scenario with random interventions.
-    pub fn recording(&mut self) -> Recording {
-        let scenario = self.scenario();
+    pub fn recording(&mut self, protocol: &'static AnyProtocol) -> Recording {
+        let scenario = self.scenario(protocol);
         let names = Names::of(scenario.protocol);
         let manual = scenario.network.scheduler == Scheduler::Manual;
         let mut event = 0;

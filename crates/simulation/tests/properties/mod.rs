@@ -2,6 +2,7 @@
 //! properties that hold, the event and explanation of each violation, and counterexamples to properties that a protocol
 //! does not promise. This file has the shared harness, in which a letter stands for a command.
 
+use crate::effort::TestEffort;
 use consensus_protocols::protocol::{
     ClientId, Command, Fact, NodeId, NodeSet, Problem, ProtocolInfo, SnapshotRef, Value,
 };
@@ -164,8 +165,9 @@ impl Run {
     }
 }
 
-/// Returns a proptest configuration that runs `cases` cases and writes no regression files.
-pub fn cases(cases: u32) -> proptest::test_runner::Config {
+/// Returns a proptest configuration that writes no regression files. A quick run tries a quarter of the cases.
+pub fn cases(full_count: u64) -> proptest::test_runner::Config {
+    let cases = TestEffort::new(full_count / 4, full_count).count as u32;
     proptest::test_runner::Config { cases, failure_persistence: None, ..Default::default() }
 }
 

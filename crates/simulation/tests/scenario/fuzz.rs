@@ -1,28 +1,26 @@
 //! Fuzzes the parsers of scenario files and share links. They must never panic, every error must be a single line, and
 //! every accepted input must round-trip exactly.
 //!
-//! `FUZZ_INPUTS` is the number of inputs that each test tries (20,000 without it), `FUZZ_SEED` the first seed:
-//! `FUZZ_INPUTS=1000000 cargo test --release -p consensus-simulation scenario::fuzz`.
+//! `FUZZ_SEED` sets the first seed.
 
+use crate::cases::{Case, cases};
 use crate::common;
+use crate::effort::TestEffort;
 
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64URL;
 use common::scenarios::Random;
+use consensus_protocols::erased::AnyProtocol;
 use consensus_simulation::scenario::{Recording, Scenario, bounds, link};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-fn env_number(name: &str, default: u64) -> u64 {
-    std::env::var(name).ok().map_or(default, |text| text.parse().expect("a number"))
-}
-
 /// Runs `check` once per input; the seed of the one that fails is printed.
-fn for_each_input(check: impl Fn(&mut Random)) {
-    let first = env_number("FUZZ_SEED", 1);
-    for seed in first..first + env_number("FUZZ_INPUTS", 20_000) {
-        let run = || check(&mut Random(seed.wrapping_mul(0x2545_F491_4F6C_DD1D)));
+fn for_each_input(check: impl Fn(&mut Random, &'static AnyProtocol)) {
+    let effort = TestEffort::new(1_000, 20_000).overridden_by("FUZZ_INPUTS");
+    for Case { protocol, seed, .. } in cases(effort.seeds_from("FUZZ_SEED", 1)) {
+        let run = || check(&mut Random(seed.wrapping_mul(0x2545_F491_4F6C_DD1D)), protocol);
         if let Err(panic) = catch_unwind(AssertUnwindSafe(run)) {
             eprintln!("input {seed} failed: FUZZ_SEED={seed} FUZZ_INPUTS=1 repeats it");
             std::panic::resume_unwind(panic);
@@ -176,8 +174,8 @@ fn mutate_json(random: &mut Random, value: &mut serde_json::Value) {
 }
 
 /// Generates a valid recording. If its random settings are incompatible, they are reset to the defaults.
-fn valid_recording(random: &mut Random) -> Recording {
-    let mut recording = random.recording();
+fn valid_recording(random: &mut Random, protocol: &'static AnyProtocol) -> Recording {
+    let mut recording = random.recording(protocol);
     if let Err(message) = Scenario::from_json(recording.scenario.to_json()) {
         assert!(message.starts_with("settings: "), "{message}\n{}", recording.scenario.to_json());
         recording.scenario.settings.clear();
@@ -187,8 +185,8 @@ fn valid_recording(random: &mut Random) -> Recording {
 
 #[test]
 fn files_and_links_read_back_equal() {
-    for_each_input(|random| {
-        let recording = valid_recording(random);
+    for_each_input(|random, protocol| {
+        let recording = valid_recording(random, protocol);
         let file = recording.scenario.to_json();
         assert_eq!(Scenario::from_json(&file).as_ref(), Ok(&recording.scenario), "{file}");
         let link = link::encode(&recording).unwrap();
@@ -200,8 +198,8 @@ fn files_and_links_read_back_equal() {
 fn changed_files_are_read_or_rejected() {
     let (mut read, mut all) = (0_u64, 0_u64);
     let counts = std::cell::RefCell::new((&mut read, &mut all));
-    for_each_input(|random| {
-        let mut text = valid_recording(random).scenario.to_json().into_bytes();
+    for_each_input(|random, protocol| {
+        let mut text = valid_recording(random, protocol).scenario.to_json().into_bytes();
         for _ in 0..random.within(1, 4) {
             mutate(random, &mut text, true);
         }
@@ -216,8 +214,8 @@ fn changed_files_are_read_or_rejected() {
 fn changed_values_are_read_or_rejected() {
     let (mut read, mut all) = (0_u64, 0_u64);
     let counts = std::cell::RefCell::new((&mut read, &mut all));
-    for_each_input(|random| {
-        let mut value = serde_json::from_str(&valid_recording(random).scenario.to_json()).unwrap();
+    for_each_input(|random, protocol| {
+        let mut value = serde_json::from_str(&valid_recording(random, protocol).scenario.to_json()).unwrap();
         for _ in 0..random.within(1, 3) {
             mutate_json(random, &mut value);
         }
@@ -230,7 +228,7 @@ fn changed_values_are_read_or_rejected() {
 
 #[test]
 fn any_bytes_are_read_or_rejected() {
-    for_each_input(|random| {
+    for_each_input(|random, _| {
         let bytes: Vec<u8> = (0..random.within(0, 200)).map(|_| random.bits() as u8).collect();
         read_file(&bytes);
         read_link(&String::from_utf8_lossy(&bytes));
@@ -242,8 +240,8 @@ fn any_bytes_are_read_or_rejected() {
 
 #[test]
 fn changed_links_are_rejected_or_show_the_same_run() {
-    for_each_input(|random| {
-        let link = link::encode(&valid_recording(random)).unwrap();
+    for_each_input(|random, protocol| {
+        let link = link::encode(&valid_recording(random, protocol)).unwrap();
         let mut changed = link.clone().into_bytes();
         for _ in 0..random.within(1, 4) {
             mutate(random, &mut changed, false);
@@ -261,8 +259,8 @@ fn changed_links_are_rejected_or_show_the_same_run() {
 fn forged_links_are_read_or_rejected() {
     let (mut read, mut all) = (0_u64, 0_u64);
     let counts = std::cell::RefCell::new((&mut read, &mut all));
-    for_each_input(|random| {
-        let link = link::encode(&valid_recording(random)).unwrap();
+    for_each_input(|random, protocol| {
+        let link = link::encode(&valid_recording(random, protocol)).unwrap();
         let bytes = BASE64URL.decode(&link[link::PREFIX.len()..]).unwrap();
         let mut text = decompress_to_vec(&bytes[..bytes.len() - 4]).unwrap();
         for _ in 0..random.within(1, 4) {

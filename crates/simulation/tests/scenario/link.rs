@@ -1,7 +1,9 @@
 //! Tests share links, which encode a recording (a scenario and the user's interventions) in a URL fragment: round
 //! trips, errors, size limits and compatibility with older encodings.
 
+use crate::cases::{Case, cases};
 use crate::common;
+use crate::effort::TestEffort;
 
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64URL;
@@ -318,9 +320,8 @@ fn forged_v1_links_are_rejected() {
 
 #[test]
 fn any_recording_reads_back_equal() {
-    let mut random = Random(7);
-    for _ in 0..500 {
-        let recording = random.recording();
+    for Case { protocol, seed, .. } in cases(TestEffort::new(160, 500).seeds()) {
+        let recording = Random(seed).recording(protocol);
         match link::encode(&recording) {
             Ok(link) => assert_eq!(link::decode(&link), Ok((recording, None))),
             Err(message) => assert!(message.starts_with("settings: "), "{message}"),

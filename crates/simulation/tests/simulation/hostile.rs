@@ -1,7 +1,9 @@
 //! Stress tests with extreme but valid input, which must not make the simulation panic or hang.
 
 use super::*;
+use crate::cases::{Case, cases};
 use crate::common::scenarios::Random;
+use crate::effort::TestEffort;
 use consensus_protocols::protocol::NodeId;
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{
@@ -13,10 +15,11 @@ use std::sync::Arc;
 /// Runs random recordings for up to 4,000 events each.
 #[test]
 fn random_recordings_run() {
-    let mut random = Random(3);
     let (mut events, mut rejected) = (0, 0);
-    for round in 0..500 {
-        let mut recording = random.recording();
+    let effort = TestEffort::new(128, 500);
+    for Case { protocol, seed, .. } in cases(effort.seeds()) {
+        let mut random = Random(seed);
+        let mut recording = random.recording(protocol);
         recording.scenario.stop.events = Some(random.within(1, 4_000));
         for intervention in &mut recording.interventions {
             // Move most interventions to early events, which the run reaches.
@@ -28,7 +31,7 @@ fn random_recordings_run() {
             }
         }
         recording.interventions.sort_by_key(|intervention| intervention.event);
-        let title = format!("round {round}: {:?}", recording.scenario);
+        let title = format!("seed {seed}: {:?}", recording.scenario);
         // Skip recordings whose random settings are incompatible.
         let Ok(mut session) = Session::open(recording) else { continue };
         let report = session.report();
@@ -39,15 +42,15 @@ fn random_recordings_run() {
         events += u64::from(end);
         rejected += u32::from(matches!(session.head().ended(), Some(EndReason::Refused(_))));
     }
-    assert!(events > 200_000 && rejected > 5, "{events} events, {rejected} refused");
+    assert!(events > effort.scaled(200_000) && rejected > effort.scaled(5), "{events} events, {rejected} refused");
 }
 
 /// Disabling the trace or the property monitors does not change the run.
 #[test]
 fn recording_does_not_change_the_run() {
-    let mut random = Random(4);
-    for _ in 0..60 {
-        let mut recording = random.recording();
+    for Case { protocol, seed, .. } in cases(TestEffort::new(32, 60).seeds()) {
+        let mut random = Random(seed);
+        let mut recording = random.recording(protocol);
         recording.scenario.stop.events = Some(1_000);
         if consensus_simulation::scenario::Scenario::from_json(recording.scenario.to_json()).is_err() {
             continue; // The random settings are incompatible.
@@ -124,6 +127,7 @@ fn a_message_to_oneself_cannot_be_dropped_or_held() {
 #[test]
 fn numbers_at_their_bounds() {
     let day = bounds::AT_MS;
+    let events = TestEffort::new(2_000, 12_000).size();
     for info in registry::ALL {
         for network in [
             json!({ "model": "synchronous", "min_ms": bounds::DELAY_MS, "delta_ms": bounds::DELAY_MS }),
@@ -145,7 +149,7 @@ fn numbers_at_their_bounds() {
             let clients = json!({ "count": 100, "operations": 1_000_000, "state_machine": "kv", "think_ms": 0, "timeout_ms": 3_600_000 });
             let overrides = json!({ "nodes": 25, "seed": u64::MAX, "clients": clients, "script": script,
                                "disk": { "min_us": 1_000_000, "max_us": 1_000_000 },
-                               "stop": { "at_ms": day, "events": 12_000 } });
+                               "stop": { "at_ms": day, "events": events } });
             let session = run(info.id, network, json!([]), overrides);
             assert!(session.world().events() > 300, "{}: {}", info.id, ended(&session));
             session.report().json();
@@ -175,7 +179,8 @@ fn a_hundred_thousand_steps_of_the_longest_kind() {
 
 /// Guards against a cost that is quadratic in the number of proposals, with which this test would take hours.
 #[test]
-fn a_hundred_thousand_proposals_at_one_instant() {
+fn a_script_full_of_proposals_at_one_instant() {
+    let proposals = TestEffort::new(5_000, bounds::STEPS as u64).size();
     for info in registry::ALL {
         let mut scenario = scenario(info.id, partially_synchronous(), json!([]), json!({ "nodes": 3 }));
         let step = |number: usize| Step {
@@ -186,17 +191,18 @@ fn a_hundred_thousand_proposals_at_one_instant() {
             },
             optional: false,
         };
-        scenario.script = (0..bounds::STEPS).map(step).collect();
-        scenario.stop = Stop { at_us: Some(8_000_000), events: Some(130_000), quiescent: true };
+        scenario.script = (0..proposals as usize).map(step).collect();
+        scenario.stop = Stop { at_us: Some(8_000_000), events: Some(proposals * 13 / 10), quiescent: true };
         let mut session = Session::with(scenario, Vec::new(), Options { trace: false, properties: true }).unwrap();
         session.run();
-        assert!(session.world().events() >= 100_000, "{}", info.id);
+        assert!(u64::from(session.world().events()) >= proposals, "{}", info.id);
     }
 }
 
 /// The largest cluster with the most clients, who never pause.
 #[test]
 fn the_largest_workload() {
+    let events = TestEffort::new(6_000, 60_000).size();
     for info in registry::ALL {
         let mut scenario = scenario(info.id, partially_synchronous(), json!([]), json!({ "nodes": 25 }));
         scenario.clients = Some(Clients {
@@ -208,10 +214,10 @@ fn the_largest_workload() {
             partitioned: false,
             asks_all: false,
         });
-        scenario.stop = Stop { at_us: None, events: Some(60_000), quiescent: false };
+        scenario.stop = Stop { at_us: None, events: Some(events), quiescent: false };
         let mut session = Session::new(scenario).unwrap();
         session.run();
-        assert_eq!((session.world().events(), ended(&session)), (60_000, "events"), "{}", info.id);
+        assert_eq!((session.world().events(), ended(&session)), (events as u32, "events"), "{}", info.id);
         assert!(!session.report().violated());
     }
 }

@@ -1,6 +1,7 @@
 //! Tests when progress is required: which nodes must be up and connected for the liveness properties to apply.
 
 use super::scenario;
+use crate::effort::TestEffort;
 use consensus_engine::swarm;
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::*;
@@ -201,7 +202,8 @@ impl Reductions for Unanimous {}
 fn the_swarm_demands_nothing_from_a_protocol_without_the_nodes_that_it_needs() {
     let protocol = AnyProtocol::of::<Unanimous>();
     let (mut complete, mut incomplete) = (0, 0);
-    for seed in 0..500 {
+    let effort = TestEffort::new(200, 500);
+    for seed in effort.seeds() {
         let scenario: Scenario = swarm::generate(protocol, "correct", seed);
         let result = swarm::judge(&scenario).unwrap();
         assert_eq!(result.failure, None, "seed {seed}: {}", scenario.to_json());
@@ -209,5 +211,5 @@ fn the_swarm_demands_nothing_from_a_protocol_without_the_nodes_that_it_needs() {
             scenario.script.iter().any(|step| matches!(step.verb, consensus_simulation::scenario::Verb::Crash { .. }));
         *if crashes { &mut incomplete } else { &mut complete } += 1;
     }
-    assert!(complete > 50 && incomplete > 50, "{complete} and {incomplete}");
+    assert!(complete > effort.scaled(50) && incomplete > effort.scaled(50), "{complete} and {incomplete}");
 }

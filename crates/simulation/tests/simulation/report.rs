@@ -1,8 +1,9 @@
 //! Tests how a run's report describes faults, events and the final state.
 
+use crate::cases::{Case, cases};
+use crate::effort::TestEffort;
 use crate::simulation::{events, partially_synchronous, run, scenario};
 use consensus_engine::{NodeId, Session, Verb};
-use consensus_protocols::protocols::registry;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -48,11 +49,9 @@ fn a_report_has_whole_lists_and_the_state_at_the_end() {
 
 #[test]
 fn every_event_has_a_description() {
-    let mut random = crate::common::scenarios::Random(5);
     let mut kinds = BTreeSet::new();
-    for _ in 0..60 {
-        let info = random.pick(registry::ALL);
-        let mut scenario = consensus_engine::swarm::generate(info, "correct", random.bits() % 1000);
+    for Case { protocol, seed, .. } in cases(TestEffort::new(48, 60).seeds()) {
+        let mut scenario = consensus_engine::swarm::generate(protocol, "correct", seed);
         scenario.stop.events = Some(2000);
         let mut session = Session::new(scenario).unwrap();
         session.run();

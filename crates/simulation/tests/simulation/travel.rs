@@ -2,17 +2,18 @@
 //! the start.
 
 use super::*;
+use crate::cases::{Case, cases};
 use crate::common::scenarios::Random;
+use crate::effort::TestEffort;
 use consensus_engine::swarm;
+use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::NodeId;
-use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Action, Count, Intervention, Pattern, Recording, Verb, link};
 use consensus_simulation::simulation::Options;
 
 /// Generates a random scenario that is short enough to replay many times.
-fn random_scenario(random: &mut Random) -> Scenario {
-    let info = random.pick(registry::ALL);
-    let mut scenario = swarm::generate(info, "correct", random.bits() % 100_000);
+fn random_scenario(random: &mut Random, protocol: &'static AnyProtocol) -> Scenario {
+    let mut scenario = swarm::generate(protocol, "correct", random.bits() % 100_000);
     scenario.stop.events = Some(random.within(300, 2_500));
     scenario
 }
@@ -31,9 +32,9 @@ fn cursor(session: &Session) -> u32 {
 
 #[test]
 fn every_step_is_one_event() {
-    let mut random = Random(11);
-    for _ in 0..40 {
-        let mut session = Session::new(random_scenario(&mut random)).unwrap();
+    for Case { protocol, seed, .. } in cases(TestEffort::new(16, 40).seeds()) {
+        let mut random = Random(seed);
+        let mut session = Session::new(random_scenario(&mut random, protocol)).unwrap();
         let mut before = 0;
         while session.step() {
             assert_eq!(cursor(&session), before + 1, "{}", session.scenario().title);
@@ -44,9 +45,9 @@ fn every_step_is_one_event() {
 
 #[test]
 fn seeking_anywhere_shows_what_a_straight_replay_shows() {
-    let mut random = Random(1);
-    for _ in 0..25 {
-        let scenario = random_scenario(&mut random);
+    for Case { protocol, seed, .. } in cases(TestEffort::new(16, 25).seeds()) {
+        let mut random = Random(seed);
+        let scenario = random_scenario(&mut random, protocol);
         let mut session = Session::new(scenario.clone()).unwrap();
         session.run();
         let last = cursor(&session);
@@ -123,10 +124,11 @@ fn random_user_action(random: &mut Random, session: &mut Session) {
 
 #[test]
 fn any_interventions_replay_from_a_link() {
-    let mut random = Random(2);
     let mut done = 0;
-    for _ in 0..120 {
-        let scenario = random_scenario(&mut random);
+    let effort = TestEffort::new(48, 120);
+    for Case { protocol, seed, .. } in cases(effort.seeds()) {
+        let mut random = Random(seed);
+        let scenario = random_scenario(&mut random, protocol);
         let mut session = Session::new(scenario.clone()).unwrap();
         for _ in 0..random.within(3, 25) {
             random_user_action(&mut random, &mut session);
@@ -153,7 +155,7 @@ fn any_interventions_replay_from_a_link() {
             }
         }
     }
-    assert!(done > 100, "{done}");
+    assert!(done > effort.scaled(100), "{done}");
 }
 
 fn raft() -> Session {

@@ -2,6 +2,7 @@
 
 use crate::beats::runs;
 use crate::beats::witness::Witness;
+use crate::effort::TestEffort;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::Scenario;
@@ -20,7 +21,7 @@ const EVENTS: u32 = 300;
 #[test]
 fn only_an_accept_that_arrives_is_too_late() {
     let (mut late, mut missed) = (0, 0);
-    for seed in 0..60 {
+    for seed in TestEffort::new(20, 60).seeds() {
         let mut session = runs::of(registry::find("paxos").unwrap(), seed);
         let witness = Witness::of(&session, EVENTS);
         let kinds = session.scenario().protocol.message_kinds();

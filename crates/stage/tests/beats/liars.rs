@@ -4,6 +4,7 @@
 use crate::beats::check::Checked;
 use crate::beats::witness::Witness;
 use crate::beats::{examine, narrate, opened};
+use crate::effort::TestEffort;
 use consensus_engine::protocol::liars::{self, FIRST_LIAR, LIARS, LIE_FROM_MS};
 use consensus_engine::protocol::{NodeSet, SettingValue};
 use consensus_engine::protocols::registry;
@@ -150,7 +151,8 @@ fn making_the_leader_byzantine_is_narrated_in_every_protocol() {
 #[test]
 fn the_beats_of_random_runs_with_liars_are_true() {
     let (mut counts, mut wrong) = (BTreeMap::new(), Vec::new());
-    for seed in 0..60 {
+    let effort = TestEffort::new(15, 60);
+    for seed in effort.seeds() {
         let id = LOGS.into_iter().chain(["pbft"]).nth(seed as usize % 5).unwrap();
         let (mut scenario, mut random) =
             (swarm::generate(registry::find(id).unwrap(), "correct", seed), Random::stream(seed, 3));
@@ -164,5 +166,5 @@ fn the_beats_of_random_runs_with_liars_are_true() {
         wrong.extend(examine(&format!("seed {seed} ({id})"), &session, &mut counts));
     }
     assert!(wrong.is_empty(), "{} beats are wrong: {:#?}", wrong.len(), &wrong[..wrong.len().min(12)]);
-    assert!(counts.get("Lies").is_some_and(|runs| *runs >= 15), "{counts:?}");
+    assert!(counts.get("Lies").is_some_and(|runs| *runs >= effort.scaled(15)), "{counts:?}");
 }

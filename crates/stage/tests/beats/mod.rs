@@ -16,6 +16,8 @@ mod transcripts;
 mod witness;
 mod words;
 
+use crate::cases::{Case, cases};
+use crate::effort::TestEffort;
 use check::Checked;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::library;
@@ -35,11 +37,11 @@ type Check = fn(&Witness, &Beat, &[Beat]) -> Checked;
 const FOCUSED_CHECKS: [Check; 5] =
     [entries::commit, entries::removal, entries::catch_up, order::consents, order::votes];
 
-/// Applies one check to the beats of random runs of some protocols. `BEAT_RUNS` sets the number of runs.
+/// Applies one check to the beats of random runs of some protocols.
 fn examine_with(protocols: &[&str], check: Check) {
-    let runs = std::env::var("BEAT_RUNS").map_or(100, |runs| runs.parse().unwrap());
+    let effort = TestEffort::new(20, 100).overridden_by("BEAT_RUNS");
     let mut wrong = Vec::new();
-    for (seed, id) in (0..runs).zip(protocols.iter().cycle()) {
+    for (seed, id) in effort.seeds().zip(protocols.iter().cycle()) {
         let session = runs::of(registry::find(id).unwrap(), seed);
         let beats = narrate(&session, EVENTS);
         let witness = Witness::of(&session, beats.last().map_or(0, |beat| beat.events.end) + EVENTS / 10);
@@ -103,34 +105,32 @@ fn the_beats_of_every_shipped_scenario_are_true() {
 fn the_beats_of_rare_runs_are_true() {
     let cases = [
         // Two folded broadcasts have the same value.
-        (432, "more messages are broadcast."),
+        ("best-effort", 432, "more messages are broadcast."),
         // A node wins an election and removes an entry in one event.
-        (584, "n0 becomes the leader of ballot 6"),
+        ("multi-paxos", 584, "n0 becomes the leader of ballot 6"),
         // In such an event, some of the winner's messages wait for its disk.
-        (1904, "n1 becomes the leader of ballot 10"),
+        ("multi-paxos", 1904, "n1 becomes the leader of ballot 10"),
         // A node delivers two messages with the same value in one event.
-        (916, "It has the same name as the previous one, but it is a different message."),
+        ("sequencer", 916, "It has the same name as the previous one, but it is a different message."),
         // A leader steps down before its disk has written. Also, one handler sends two different Accepts to one node.
-        (1172, "n3 became the leader of ballot 24, but it stepped down while its disk was writing."),
+        ("multi-paxos", 1172, "n3 became the leader of ballot 24, but it stepped down while its disk was writing."),
     ];
-    for (seed, phrase) in cases {
-        let session = runs::random_among(12, seed);
+    for (protocol, seed, phrase) in cases {
+        let session = runs::of(registry::find(protocol).unwrap(), seed);
         let wrong = examine(&format!("seed {seed}"), &session, &mut BTreeMap::new());
         assert!(wrong.is_empty(), "{wrong:#?}");
         assert!(narrate(&session, EVENTS).iter().any(|beat| beat.sentence.contains(phrase)), "seed {seed}: {phrase}");
     }
 }
 
-/// `BEAT_RUNS` sets the number of runs.
 #[test]
 fn the_beats_of_random_runs_are_true() {
-    let runs = std::env::var("BEAT_RUNS").map_or(360, |runs| runs.parse().unwrap());
+    let effort = TestEffort::new(176, 360).overridden_by("BEAT_RUNS");
     let mut counts = BTreeMap::new();
-    let examine = |seed| {
-        let session = runs::random(seed);
-        examine(&format!("seed {seed} ({})", session.scenario().protocol.id), &session, &mut counts)
+    let examine = |Case { protocol, seed, .. }| {
+        examine(&format!("seed {seed} ({})", protocol.id), &runs::of(protocol, seed), &mut counts)
     };
-    let wrong: Vec<String> = (0..runs).flat_map(examine).collect();
+    let wrong: Vec<String> = cases(effort.seeds()).flat_map(examine).collect();
     assert!(wrong.is_empty(), "{} beats are wrong: {:#?}", wrong.len(), &wrong[..wrong.len().min(12)]);
     println!("{counts:?}");
     assert!(counts.values().filter(|count| **count >= 3).count() >= 15, "some claim is hardly tried: {counts:?}");

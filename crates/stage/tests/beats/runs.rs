@@ -3,25 +3,12 @@
 
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Random;
 use consensus_engine::swarm;
 
-/// Returns the run of a seed, with its cursor where the narration starts. Consecutive seeds cycle through all
-/// protocols.
-pub fn random(seed: u64) -> Session {
-    random_among(registry::ALL.len(), seed)
-}
-
-/// Works like `random` on the first `protocols` of the registry, so that adding a protocol does not change a seed's
-/// run.
-pub fn random_among(protocols: usize, seed: u64) -> Session {
-    of(registry::ALL[seed as usize % protocols], seed)
-}
-
-/// Returns the run of a seed for one protocol.
+/// Returns the run of a seed, with its cursor where the narration starts.
 pub fn of(protocol: &'static AnyProtocol, seed: u64) -> Session {
     let mut random = Random::stream(seed, 2);
     let mut session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();

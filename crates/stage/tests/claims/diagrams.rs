@@ -1,11 +1,12 @@
 //! Parses the SVG of space–time diagrams, and checks it against the trace. Each diagram shows an episode, such as one
 //! election, of a run by a simulated user (a visitor).
 //!
-//! `DIAGRAMS=500 cargo test -p consensus-stage claims::diagrams` checks more visitors, and `KEEP_DIAGRAMS` names a folder
-//! for their figures.
+//! `KEEP_DIAGRAMS` names a folder in which to keep the figures.
 
+use crate::cases::cases;
 use crate::claims::visitor::{self, Moment};
-use crate::claims::{Checked, Findings, setting};
+use crate::claims::{Checked, Findings};
+use crate::effort::TestEffort;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::session::describe;
 use consensus_engine::simulation::{EventKind, MessageRecord, MessageStatus, MilestoneKind, World};
@@ -309,9 +310,11 @@ fn check(svg: &str, moment: &Moment<'_>) -> Result<usize, String> {
 fn the_episodes_of_random_visitors_are_drawn_as_they_happened() {
     let (mut findings, mut figures, mut tall, mut signs) = (Findings::default(), 0, 0, [0; 3]);
     let request = Request { kind: Some(Kind::Spacetime), ..Request::default() };
-    for seed in 0..setting("DIAGRAMS", 32) {
+    let effort = TestEffort::new(16, 32).overridden_by("DIAGRAMS");
+    for case in cases(effort.seeds()) {
+        let seed = case.seed;
         let mut samples = 0;
-        visitor::visit_small(seed, |moment| {
+        visitor::visit_small(case, |moment| {
             samples += 1;
             if samples % 5 != 0 {
                 return;
@@ -343,6 +346,9 @@ fn the_episodes_of_random_visitors_are_drawn_as_they_happened() {
         });
     }
     findings.assert_none();
-    assert!(figures > 80 && tall * 20 <= figures, "{tall} of {figures} figures have more than two strips");
-    assert!(signs.iter().all(|count| *count >= 2), "{signs:?}");
+    assert!(
+        figures > effort.scaled(80) && tall * 20 <= figures,
+        "{tall} of {figures} figures have more than two strips"
+    );
+    assert!(signs.iter().all(|count| *count >= effort.scaled(2)), "{signs:?}");
 }

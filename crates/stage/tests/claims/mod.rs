@@ -2,7 +2,7 @@
 //! Simulated users, called visitors, act at random in all protocols and networks. The checks use only the engine, and
 //! share no code with the views.
 //!
-//! `MOMENTS=100000 cargo test -p consensus-stage claims::` checks more moments, and `FIRST_VISITOR` chooses others.
+//! `FIRST_VISITOR` sets the first seed.
 
 mod broadcast;
 mod compare;
@@ -31,6 +31,9 @@ pub mod visitor;
 mod witness;
 mod wording;
 
+use crate::cases::{Case, cases};
+use crate::effort::{TestEffort, env_number};
+use consensus_engine::scenario::Model;
 use consensus_presentation::claims::{LiarClaim, OrderClaim};
 use consensus_presentation::internal::Statement;
 use std::collections::{BTreeMap, BTreeSet};
@@ -121,9 +124,9 @@ impl Findings {
     }
 
     /// Examines a visitor who disrupts a run and then waits. Returns the causes of its stalls.
-    fn examine_long_wait(&mut self, seed: u64) -> BTreeSet<&'static str> {
+    fn examine_long_wait(&mut self, case: Case) -> BTreeSet<&'static str> {
         let (mut causes, mut kinds) = (BTreeSet::new(), BTreeSet::new());
-        visitor::visit_and_wait(seed, 4_000_000, |moment| {
+        visitor::visit_and_wait(case, 4_000_000, |moment| {
             // The checks continue the run, which is slow. Examine only the first moment with each cause or kind of
             // claim.
             let summary = moment.summary();
@@ -152,17 +155,13 @@ impl Findings {
     }
 }
 
-/// Reads a number from an environment variable.
-fn setting(name: &str, default: u64) -> u64 {
-    std::env::var(name).map_or(default, |digits| digits.parse().expect("a number"))
-}
-
 #[test]
 fn what_random_visitors_are_told_is_true() {
     let (mut findings, mut moments) = (Findings::default(), 0);
-    let wanted = setting("MOMENTS", 4000);
-    for seed in setting("FIRST_VISITOR", 0).. {
-        visitor::visit(seed, |moment| {
+    const QUICK_MOMENTS: u64 = 1536;
+    let wanted = TestEffort::new(QUICK_MOMENTS, 4000).overridden_by("MOMENTS").count;
+    for case in cases(env_number("FIRST_VISITOR").unwrap_or(0)..) {
+        visitor::visit(case, |moment| {
             findings.examine(moment);
             moments += 1;
         });
@@ -172,13 +171,14 @@ fn what_random_visitors_are_told_is_true() {
     }
     println!("{moments} moments: {:#?}", findings.checked);
     findings.assert_none();
-    assert!(wanted < 4000 || findings.checked.len() >= 70, "only {} kinds were met", findings.checked.len());
+    assert!(wanted < QUICK_MOMENTS || findings.checked.len() >= 70, "only {} kinds were met", findings.checked.len());
 }
 
 #[test]
 fn what_visitors_are_told_about_a_lying_leader_is_true() {
     let (mut findings, mut lies, mut forks) = (Findings::default(), 0, 0);
-    for seed in 0..setting("MOMENTS", 4000) / 60 {
+    let effort = TestEffort::new(1080, 4000).overridden_by("MOMENTS");
+    for seed in 0..effort.count / 60 {
         visitor::visit_liar(seed, |moment| {
             findings.examine(moment);
             lies += u32::from(!moment.world.byzantine_nodes().is_empty());
@@ -186,15 +186,14 @@ fn what_visitors_are_told_about_a_lying_leader_is_true() {
         });
     }
     findings.assert_none();
-    assert!(lies > 500 && forks > 50, "{lies} moments with a liar, {forks} after a fork");
+    assert!(lies > effort.scaled(500) && forks > effort.scaled(50), "{lies} moments with a liar, {forks} after a fork");
 }
 
 #[test]
 fn what_is_said_about_long_stalls_is_true() {
     let (mut findings, mut causes) = (Findings::default(), BTreeSet::new());
-    let first = setting("FIRST_VISITOR", 0);
-    for seed in first..first + setting("VISITORS", 240) {
-        causes.append(&mut findings.examine_long_wait(seed));
+    for case in cases(TestEffort::new(48, 240).overridden_by("VISITORS").seeds_from("FIRST_VISITOR", 0)) {
+        causes.append(&mut findings.examine_long_wait(case));
     }
     visitor::watch(steady::rejected_pre_vote(), |moment| findings.examine(moment));
     findings.assert_none();
@@ -206,8 +205,8 @@ fn what_is_said_about_long_stalls_is_true() {
 fn what_is_said_about_rare_stalls_is_true() {
     let mut findings = Findings::default();
     // These visitors combine several faults, or look while messages in flight still decide the outcome.
-    for seed in [25, 101, 200, 299, 911, 949, 1198, 1301, 20_203, 20_351, 20_457, 20_873, 21_752, 24_463] {
-        findings.examine_long_wait(seed);
+    for case in cases([25, 101, 200, 299, 911, 949, 1198, 1301, 20_203, 20_351, 20_457, 20_873, 21_752, 24_463]) {
+        findings.examine_long_wait(case);
     }
     findings.assert_none();
 }
@@ -216,8 +215,15 @@ fn what_is_said_about_rare_stalls_is_true() {
 fn what_visitors_with_rare_runs_are_told_is_true() {
     let mut findings = Findings::default();
     // Each of these seeds once exposed a false statement.
-    for seed in [1487, 1665, 2968, 4919, 6893] {
-        visitor::visit_among(12, seed, |moment| findings.examine(moment));
+    let cases = [
+        Case::fixed("vr", Model::Synchronous, 1487),
+        Case::fixed("raft", Model::Synchronous, 1665),
+        Case::fixed("sequencer", Model::PartiallySynchronous, 2968),
+        Case::fixed("vr", Model::PartiallySynchronous, 4919),
+        Case::fixed("floodset", Model::PartiallySynchronous, 6893),
+    ];
+    for case in cases {
+        visitor::visit(case, |moment| findings.examine(moment));
     }
     findings.assert_none();
 }

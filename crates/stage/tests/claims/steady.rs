@@ -1,7 +1,9 @@
 //! Tests that the headline gives one explanation for a stall, and keeps it for as long as the cause lasts.
 
+use crate::cases::cases;
 use crate::claims::known_cases::{assert_says, view};
 use crate::claims::visitor::{self, Moment};
+use crate::effort::TestEffort;
 use consensus_engine::internal::stall::RootCause;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::protocols::registry;
@@ -111,10 +113,9 @@ fn unsteadiness(samples: &[Sample]) -> Option<String> {
 #[test]
 fn a_stall_keeps_its_text_while_the_visitor_does_nothing() {
     let (mut wrong, mut stalled) = (Vec::new(), BTreeSet::new());
-    let first = super::setting("FIRST_VISITOR", 0);
-    for seed in first..first + super::setting("VISITORS", 240) {
+    for case in cases(TestEffort::new(64, 240).overridden_by("VISITORS").seeds_from("FIRST_VISITOR", 0)) {
         let mut samples = Vec::new();
-        visitor::visit_and_wait(seed, WATCH_US, |moment| {
+        visitor::visit_and_wait(case, WATCH_US, |moment| {
             samples.push(Sample::of(moment));
             if samples.last().is_some_and(|sample| sample.waited >= SETTLED_US) {
                 stalled.insert(moment.world.scenario().protocol.id);

@@ -2,6 +2,8 @@
 
 use super::Checked;
 use super::visitor::{self, Moment};
+use crate::cases::cases;
+use crate::effort::TestEffort;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::scenario::{Recording, Scenario, Verb, library};
 use consensus_engine::session::Session;
@@ -189,8 +191,8 @@ fn svg(session: &Session, options: &mut Options) -> String {
 
 #[test]
 fn the_storyboards_of_random_visitors_are_true() {
-    let visitors = std::env::var("VISITORS").map_or(96, |count| count.parse().unwrap());
-    for seed in 0..visitors {
+    for case in cases(TestEffort::new(32, 96).overridden_by("VISITORS").seeds()) {
+        let seed = case.seed;
         let mut samples = 0;
         let examine = |moment: &Moment<'_>| {
             samples += 1;
@@ -202,7 +204,7 @@ fn the_storyboards_of_random_visitors_are_true() {
                 }
             }
         };
-        if seed % 12 == 11 { visitor::visit_liar(seed / 12, examine) } else { visitor::visit(seed, examine) }
+        if seed % 12 == 11 { visitor::visit_liar(seed / 12, examine) } else { visitor::visit(case, examine) }
     }
 }
 

@@ -1,6 +1,7 @@
 //! Simulates a visitor: a user who picks a random run, and injects and repairs faults. What the page shows is sampled
 //! along the way, and passed to a callback as a `Moment`.
 
+use crate::cases::Case;
 use crate::claims::witness::Witness;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocols::registry;
@@ -99,26 +100,21 @@ impl Visit {
 
 const OPTIONS: ViewOptions = ViewOptions { columns: 12, details: Some(Details::Properties), top: 0, perspective: None };
 
-/// Plays one visit. Consecutive seeds go through all protocols and networks.
-pub fn visit(seed: u64, examine: impl FnMut(&Moment<'_>)) {
-    visit_among(registry::ALL.len() as u64, seed, examine);
-}
-
-/// Works like `visit` on the first `protocols` of the registry, so that adding a protocol does not change a seed's
-/// visit.
-pub fn visit_among(protocols: u64, seed: u64, examine: impl FnMut(&Moment<'_>)) {
+/// Plays one visit.
+pub fn visit(Case { protocol, model, seed }: Case, examine: impl FnMut(&Moment<'_>)) {
     let mut random = Random::stream(seed, 1);
     let nodes = random.within(1, 9) as u8;
-    let scenario =
-        setup::with_protocol(&Scenario { seed, ..setup::opening() }, registry::ALL[(seed % protocols) as usize]);
-    let scenario = setup::with_model(&setup::resized(&scenario, nodes), MODELS[(seed / protocols % 3) as usize]);
+    let scenario = setup::with_protocol(&Scenario { seed, ..setup::opening() }, protocol);
+    let scenario = setup::with_model(&setup::resized(&scenario, nodes), model);
     play_visit(seed, random, scenario, examine);
 }
 
 /// Plays a visit with three to seven nodes, so that its figures fit on a slide.
-pub fn visit_small(seed: u64, examine: impl FnMut(&Moment<'_>)) {
-    let (mut random, protocols) = (Random::stream(seed, 1), registry::ALL.len() as u64);
-    let (protocol, model) = (registry::ALL[(seed % protocols) as usize], MODELS[((seed / protocols + 1) % 3) as usize]);
+pub fn visit_small(case: Case, examine: impl FnMut(&Moment<'_>)) {
+    let Case { protocol, seed, .. } = case;
+    let mut random = Random::stream(seed, 1);
+    // Begin with partial synchrony, so that a few cycles cover the networks with the most eventful runs.
+    let model = MODELS[(case.cycle() + 1) % 3];
     let scenario = setup::with_protocol(&Scenario { seed, ..setup::opening() }, protocol);
     let scenario = setup::with_model(&setup::resized(&scenario, random.within(3, 7) as u8), model);
     play_visit(seed, random, scenario, examine);
@@ -159,9 +155,8 @@ fn play_visit(seed: u64, mut random: Random, scenario: Scenario, mut examine: im
 
 /// Plays a visit in which the visitor makes a few changes at once, and then only watches for a time, µs. A fifth of the
 /// visitors of a log with a leader have made that leader Byzantine.
-pub fn visit_and_wait(seed: u64, watch_us: u64, mut examine: impl FnMut(&Moment<'_>)) {
-    let (mut random, protocols) = (Random::stream(seed, 2), registry::ALL.len() as u64);
-    let (protocol, model) = (registry::ALL[(seed % protocols) as usize], MODELS[(seed / protocols % 3) as usize]);
+pub fn visit_and_wait(Case { protocol, model, seed }: Case, watch_us: u64, mut examine: impl FnMut(&Moment<'_>)) {
+    let mut random = Random::stream(seed, 2);
     let mut scenario = setup::run_of(protocol, model, random.within(3, 7) as u8, seed);
     let change_at = if scenario.clients.is_some() { random.within(1_000_000, 4_000_000) } else { random.below(60_000) };
     if random.below(3) == 0 {

@@ -1,12 +1,11 @@
 //! Checks the status of each log entry on the stage (the picture of the nodes) and in the storyboard (a run's summary
 //! in panels) against an independent oracle, on random runs of every log protocol.
-//!
-//! `RUNS=20000 cargo test --release -p consensus-stage entries::` plays that many runs of each protocol.
 
 mod known_cases;
 mod oracle;
 mod runs;
 
+use crate::effort::TestEffort;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::World;
 use consensus_presentation::internal::EntryStatus;
@@ -133,7 +132,7 @@ fn check_run(scenario: Scenario) -> Result<Checker, String> {
 
 /// Checks random runs of a protocol. Returns how often an entry was shown as chosen before it was committed.
 fn check_protocol(protocol: &str) -> usize {
-    let runs = std::env::var("RUNS").map_or(60, |runs| runs.parse().unwrap());
+    let runs = TestEffort::new(12, 60).overridden_by("RUNS").count;
     let (mut failures, mut early) = (Vec::new(), 0);
     for seed in 0..runs {
         match check_run(runs::scenario(protocol, seed)) {

@@ -1,20 +1,18 @@
 //! Lays out random moments of all protocols and networks, from a phone to a projector, and checks the boxes: nothing covers
 //! anything else, nothing is clipped, and every waiting message can be reached.
 //!
-//! `MOMENTS=100000 cargo test -p consensus-stage layout::` checks more moments, and `FIRST_VISITOR` chooses others.
+//! `FIRST_VISITOR` sets the first seed.
 
 mod checks;
 mod moments;
 
+use crate::effort::{TestEffort, env_number};
 use std::collections::BTreeMap;
-
-fn env_number(name: &str, default: u64) -> u64 {
-    std::env::var(name).map_or(default, |text| text.parse().expect("a whole number"))
-}
 
 #[test]
 fn random_moments_are_legible() {
-    let (wanted, first) = (env_number("MOMENTS", 10_000), env_number("FIRST_VISITOR", 0));
+    let wanted = TestEffort::new(1600, 10_000).overridden_by("MOMENTS").count;
+    let first = env_number("FIRST_VISITOR").unwrap_or(0);
     // By check: how often it has failed, and the first case.
     let mut failures: BTreeMap<&str, (u32, String)> = BTreeMap::new();
     let mut seen: BTreeMap<&str, u64> = BTreeMap::new();

@@ -1,10 +1,10 @@
 //! Generates layouts to check: a simulated user (a visitor) picks a random run, injects faults, and views the stage
 //! (the picture of the nodes) in windows of many sizes.
 
+use crate::cases::{Case, cases};
 use consensus_engine::protocol::liars::{FIRST_LIAR, LIARS, SECOND_FACE};
 use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Model, Scenario, Verb, library};
+use consensus_engine::scenario::{Action, Scenario, Verb, library};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Random, World};
 use consensus_presentation::beats::{self, Beat};
@@ -25,8 +25,6 @@ use std::collections::BTreeSet;
 
 /// The number of moments that are sampled in one visit.
 pub const SAMPLES: u64 = 25;
-
-const MODELS: [Model; 3] = [Model::Synchronous, Model::PartiallySynchronous, Model::Asynchronous];
 
 /// `[width, maximum height, font size, side panel width]` in px, for phones, an embed, the workbench, laptops and
 /// projectors. A panel of width 0 appears below the rows.
@@ -110,19 +108,21 @@ impl Moment<'_> {
 /// Plays one visit. Consecutive seeds go through all protocols and networks, and every fourth opens a shipped scenario.
 pub fn visit(seed: u64, mut examine: impl FnMut(&Moment<'_>)) {
     let mut random = Random::stream(seed, 1);
-    let (protocols, generated_index) = (registry::ALL.len() as u64, seed - seed / 4);
-    let scenario = if seed % 4 == 3 {
-        library::LIBRARY[random.below(library::LIBRARY.len() as u64) as usize].scenario().unwrap()
-    } else {
-        let protocol = registry::ALL[(generated_index % protocols) as usize];
+    if seed % 4 == 3 {
+        let scenario = library::LIBRARY[random.below(library::LIBRARY.len() as u64) as usize].scenario().unwrap();
+        return play_visit(seed, random, scenario, true, examine);
+    }
+    let nodes = random.within(2, 9) as u8;
+    for Case { protocol, model, .. } in cases([seed - seed / 4]) {
         let scenario = setup::with_protocol(&Scenario { seed, ..setup::opening() }, protocol);
-        setup::with_model(
-            &setup::resized(&scenario, random.within(2, 9) as u8),
-            MODELS[(generated_index / protocols % 3) as usize],
-        )
-    };
-    let (nodes, scripted) = (u64::from(scenario.nodes), seed % 4 == 3);
-    let scenario = if scripted { scenario } else { with_liars(scenario, seed) };
+        let scenario = setup::with_model(&setup::resized(&scenario, nodes), model);
+        play_visit(seed, random.clone(), with_liars(scenario, seed), false, &mut examine);
+    }
+}
+
+/// Samples a run. The visitor injects no faults into a `scripted` one.
+fn play_visit(seed: u64, mut random: Random, scenario: Scenario, scripted: bool, mut examine: impl FnMut(&Moment<'_>)) {
+    let nodes = u64::from(scenario.nodes);
     let max_events = nodes * if scenario.clients.is_some() { 25 } else { 2 };
     let (mut session, mut past) = (Session::new(scenario).unwrap(), Past::default());
     let takes_over = (!scripted && random.below(3) == 0).then(|| random.below(SAMPLES / 2));

@@ -1,7 +1,7 @@
 //! Tests that a property violation is blamed on the right cause (its `Culprit`): without that cause, the violation
 //! disappears.
 
-use crate::reasons::{run, scenario, seeds, violated};
+use crate::reasons::{effort, run, scenario, violated};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::properties::Assumption::{self, *};
 use consensus_engine::protocol::{NodeId, NodeSet, SettingValue, TimingModel};
@@ -118,7 +118,7 @@ pub fn random(protocol: &'static AnyProtocol, seed: u64) -> (Scenario, Vec<Fault
 fn a_random_run_does_not_violate_the_same_property_without_what_is_blamed() {
     let (mut seen, mut wrong) = (Vec::new(), Vec::new());
     for protocol in registry::ALL {
-        for seed in seeds(60) {
+        for seed in effort(25, 60).seeds() {
             let (scenario, mut injected) = random(protocol, seed);
             let world = run(&scenario);
             let (before, culprits) = (violated(&world), Culprit::all(&world));
@@ -208,8 +208,10 @@ fn lost_disks_are_blamed_and_not_the_crashes_the_clocks_or_a_rule_that_plays_no_
 fn a_rule_is_blamed_only_if_the_correct_protocol_does_better() {
     let mut blamed_rules = 0;
     for protocol in registry::ALL {
-        for (scenario, _) in
-            seeds(60).map(|seed| random(protocol, seed)).filter(|(candidate, _)| candidate.variant != "correct")
+        for (scenario, _) in effort(15, 60)
+            .seeds()
+            .map(|seed| random(protocol, seed))
+            .filter(|(candidate, _)| candidate.variant != "correct")
         {
             let world = run(&scenario);
             if Culprit::all(&world).iter().any(|culprit| matches!(culprit, Culprit::MissingRule(_))) {

@@ -1,20 +1,18 @@
 //! Tests the reasons given for verdicts: removing the blamed cause changes the outcome, and each explanation is true of
 //! the run.
-//!
-//! `RUNS=2000 cargo test -p consensus-stage reasons::` checks more runs of each protocol.
 
 mod culprits;
 mod sentences;
 
+use crate::effort::TestEffort;
 use consensus_engine::properties::Status;
 use consensus_engine::scenario::{Recording, Scenario};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
-use std::ops::Range;
 
-/// Returns the seeds of the random runs of one protocol.
-fn seeds(default_count: u64) -> Range<u64> {
-    0..std::env::var("RUNS").map_or(default_count, |runs| runs.parse().expect("a number"))
+/// Returns the number of random runs of each protocol.
+fn effort(quick: u64, full: u64) -> TestEffort {
+    TestEffort::new(quick, full).overridden_by("RUNS")
 }
 
 fn start(scenario: &Scenario) -> World {

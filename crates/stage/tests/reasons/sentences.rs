@@ -1,6 +1,6 @@
 //! Checks what a report says about missing commands, stalls and cut links against the run.
 
-use crate::reasons::{culprits, run, scenario, seeds, start};
+use crate::reasons::{culprits, effort, run, scenario, start};
 use consensus_engine::diagnosis::{Cause, diagnose};
 use consensus_engine::properties::Status;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem, TimingModel};
@@ -68,7 +68,7 @@ fn a_command_that_is_said_to_be_missing_is_missing() {
     let shipped =
         library::all().chain(library::BUGS).map(|shipped| (shipped.stem.to_owned(), shipped.scenario().unwrap()));
     let random = registry::ALL.iter().filter(|protocol| protocol.problem != Problem::Consensus).flat_map(|protocol| {
-        seeds(20).map(|seed| (format!("{} {seed}", protocol.id), culprits::random(protocol, seed).0))
+        effort(4, 20).seeds().map(|seed| (format!("{} {seed}", protocol.id), culprits::random(protocol, seed).0))
     });
     let mut checked = 0;
     for (case, scenario) in shipped.chain(random) {
@@ -115,7 +115,7 @@ fn with_cuts(protocol: &str, nodes: u8, cuts: &[(u8, u8)]) -> World {
 fn a_missing_quorum_describes_the_links_as_they_are() {
     let mut forms = [0; 3];
     for protocol in registry::ALL {
-        for seed in seeds(60) {
+        for seed in effort(20, 60).seeds() {
             let mut random = Random::stream(seed, 3);
             let (n, tenths) = (random.within(3, 5) as u8, random.within(3, 7));
             let links = (0..n).flat_map(|from| (0..n).map(move |to| (from, to))).filter(|(from, to)| from != to);

@@ -1,6 +1,7 @@
 //! Fuzzes the engine and the page's views with user programs whose handlers return random valid effects. Nothing may
 //! panic.
 
+use crate::effort::TestEffort;
 use crate::fake;
 use consensus_engine::checker::answer::ask_from;
 use consensus_engine::checker::cluster::{ClusterBounds, Origin, Question};
@@ -85,12 +86,12 @@ fn program(seed: u64) -> Value {
     })
 }
 
-/// Tries 30 programs. Set the environment variable `PROGRAMS`, for example to 2000, to try more.
 #[test]
 fn random_programs_never_panic() {
     fake::set_up();
     let (mut events, mut counterexamples) = (0, 0);
-    for seed in 0..std::env::var("PROGRAMS").map_or(30, |count| count.parse().unwrap()) {
+    let effort = TestEffort::new(15, 30).overridden_by("PROGRAMS");
+    for seed in effort.seeds() {
         let program = program(seed);
         println!("{program}");
         let protocol = load(&Source::new(program.to_string(), None)).unwrap().protocol;
@@ -123,5 +124,8 @@ fn random_programs_never_panic() {
             trial.advance(50);
         }
     }
-    assert!(events > 1_000 && counterexamples > 5, "{events} events, {counterexamples} counterexamples");
+    assert!(
+        events > effort.scaled(1_000) && counterexamples > effort.scaled(5),
+        "{events} events, {counterexamples} counterexamples"
+    );
 }

@@ -7,6 +7,7 @@ mod fuzz;
 mod generate;
 mod reference;
 
+use crate::effort::TestEffort;
 use consensus_simulation::properties::linearizable::{
     Conflict, Judge, Verdict, Witness, check, check_within, notes, parse,
 };
@@ -356,7 +357,7 @@ fn check_generated(kind: fn(&generate::Problem) -> String, shape: generate::Prob
 /// Covers histories with and without a stale read, in which 0 to 40 % of the outcomes are unknown.
 #[test]
 fn a_thousand_operations_of_ten_processes_are_settled() {
-    for seed in 0..12 {
+    for seed in TestEffort::new(4, 12).seeds() {
         for unknown in [0, 1, 10, 40] {
             let shape =
                 generate::Problem { operations: 1_000, processes: 10, unknown, ..generate::Problem::plain(seed) };
@@ -375,7 +376,7 @@ fn a_thousand_operations_of_ten_processes_are_settled() {
 /// Five values are written repeatedly, so many different writes can explain each read.
 #[test]
 fn values_that_repeat_are_settled() {
-    for seed in 0..12 {
+    for seed in TestEffort::new(3, 12).seeds() {
         for unknown in [0, 1, 10, 40] {
             let shape =
                 generate::Problem { operations: 1_000, processes: 10, unknown, ..generate::Problem::plain(seed) };
@@ -391,7 +392,7 @@ fn values_that_repeat_are_settled() {
 /// This is a typical workload for testing a key-value store.
 #[test]
 fn fifty_clients_that_append_on_ten_keys_are_settled() {
-    for seed in 0..8 {
+    for seed in TestEffort::new(2, 8).seeds() {
         for unknown in [0, 2, 10] {
             let shape = generate::Problem {
                 operations: 2_024,
@@ -508,7 +509,7 @@ fn empty_lines_count_as_lines() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 4_000, ..ProptestConfig::default() })]
+    #![proptest_config(crate::properties::cases(4_000))]
 
     /// The verdict, the witness and the shortest conflicting prefix agree with the brute-force reference.
     #[test]

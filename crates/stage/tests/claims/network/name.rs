@@ -1,10 +1,12 @@
 //! Checks the timing model that the page's header names, the note below it and the global stabilisation time (GST),
 //! while simulated users inject timing faults.
 
+use crate::cases::{Case, cases};
 use crate::claims::known_cases::{assert_says, view};
 use crate::claims::visitor::Moment;
 use crate::claims::witness::Witness;
 use crate::claims::{Checked, network};
+use crate::effort::TestEffort;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Model, Scenario, Verb, library};
@@ -81,12 +83,10 @@ fn random_action(random: &mut Random, world: &World) -> Option<Action> {
 #[test]
 fn the_name_of_the_network_stays_true_whatever_a_visitor_does() {
     let mut timings_seen = std::collections::BTreeSet::new();
-    for seed in 0..216 {
+    for case in cases(TestEffort::new(96, 216).seeds()) {
+        let Case { protocol, seed, .. } = case;
         let mut random = Random::stream(seed, 2);
-        let (protocol, model) = (
-            registry::ALL[seed as usize % registry::ALL.len()],
-            setup::MODELS[seed as usize / registry::ALL.len() % 2],
-        );
+        let model = setup::MODELS[case.cycle() % 2];
         let mut scenario = setup::run_of(protocol, model, random.within(2, 5) as u8, seed);
         if seed / 24 % 2 == 1 {
             scenario.network.links = consensus_engine::scenario::Links::AnyOrder;
