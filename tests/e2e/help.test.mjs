@@ -1,11 +1,12 @@
 // What keeps a learner from staying stuck, and what a lesson ends with.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
-import { assertAccessible, assertQuiet, button, choose, headline, node, open, says, setUp } from "./lib.mjs";
+import { after, afterEach, before, test } from "node:test";
+import { assertAccessible, assertQuiet, button, choose, closePages, headline, node, open, says, setUp } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
+afterEach(() => closePages(stage.browser));
 after(() => stage?.tearDown());
 
 const openPage = (address, options = {}) => open(stage, { reducedMotion: "reduce", address, ...options });

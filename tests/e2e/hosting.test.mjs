@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { assertQuiet, button, choose, eventually, launch, open, refused, says, serve, until } from "./lib.mjs";
+import { assertQuiet, button, choose, closePages, eventually, launch, open, refused, says, serve, until } from "./lib.mjs";
 import { DIST } from "./server.mjs";
 
 const temporary = mkdtempSync(join(tmpdir(), "hosting-"));
@@ -38,7 +38,7 @@ async function hosted(t, options = {}) {
   const folder = mkdtempSync(join(temporary, "site-"));
   cpSync(DIST, folder, { recursive: true });
   const host = await serve({ folder, ...options });
-  t.after(() => Promise.all([host.close(), ...browser.contexts().map((context) => context.close())]));
+  t.after(() => Promise.all([host.close(), closePages(browser)]));
   const deploy = (name = "") => cpSync(join(NEXT, name), join(folder, name), { recursive: true });
   return { host, browser, folder, deploy };
 }

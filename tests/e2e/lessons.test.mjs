@@ -1,14 +1,16 @@
 // Lessons and challenges, as a learner plays them.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { after, afterEach, before, test } from "node:test";
+import { IS_QUICK } from "./effort.mjs";
 import {
-  addressed, anchor, assertAccessible, assertQuiet, button, choose, drawn, eventually, headless, headline, node, nodes, open, openFile,
+  addressed, anchor, assertAccessible, assertQuiet, button, choose, closePages, drawn, eventually, headless, headline, node, nodes, open, openFile,
   reaches, refused, says, setUp, speed,
 } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
+afterEach(() => closePages(stage.browser));
 after(() => stage?.tearDown());
 
 // With reduced motion the page shows at once what comes of an answer.
@@ -76,11 +78,23 @@ async function answer(page, step) {
   return assert.fail(`no answer to “${step.ask}” is right`);
 }
 
-test("every lesson can be played from its start to its end, with wrong and with right answers", async () => {
+/** Returns the first lesson with each kind of step, and the first without tasks. Native tests check the answers of all lessons. */
+function sampleOf(lessons) {
+  const steps = (id) => file(`lessons/${id}`).steps;
+  const kindOf = ({ answer, tasks, challenges }) =>
+    [typeof answer === "object" ? Object.keys(answer)[0] : answer, Boolean(tasks), Boolean(challenges)].join();
+  const firstWith = (kind) => lessons.find((id) => steps(id).map(kindOf).includes(kind));
+  const kinds = new Set(lessons.flatMap(steps).map(kindOf));
+  const withoutTasks = lessons.find((id) => !steps(id).some((step) => step.tasks));
+  return [...new Set([...kinds].map(firstWith)).add(withoutTasks)];
+}
+
+test("a lesson can be played from its start to its end, with wrong and with right answers", async () => {
   const page = await openPage();
   await choose(page, "Lessons");
-  const lessons = file("lessons/collection").groups.flatMap((group) => group.lessons);
-  assert(lessons.length >= 19);
+  const all = file("lessons/collection").groups.flatMap((group) => group.lessons);
+  assert(all.length >= 19);
+  const lessons = IS_QUICK ? sampleOf(all) : all;
   let [wrong, done] = [0, 0];
   for (const id of lessons) {
     await page.locator("#go-on").waitFor();

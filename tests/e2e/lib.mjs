@@ -5,11 +5,14 @@ import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { chromium } from "playwright-core";
 import { noteDueTimers, paceActions } from "./pace.mjs";
 import { serve } from "./server.mjs";
 
 export { serve };
+
+const require = createRequire(import.meta.url);
+// With `import`, Node would first scan megabytes of Playwright's code for exports, once for each test file.
+const { chromium } = require("playwright-core");
 
 export const FLAGS = [
   "--no-sandbox",
@@ -21,7 +24,7 @@ export const FLAGS = [
   "--no-first-run",
 ];
 
-const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
+const AXE = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
 /** The longest time that a test waits, ms. It is long enough for slow machines; only a failing test waits so long. */
 const PATIENCE = Number(process.env.PATIENCE_MS ?? 60_000);
 const AXE_TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
@@ -84,6 +87,9 @@ export async function open({ host, browser }, { address = "", url, first, ...opt
   await drawn(page);
   return page;
 }
+
+/** Closes all pages of a browser. A page that stays open and plays slows down the later tests. */
+export const closePages = (browser) => Promise.all(browser.contexts().map((context) => context.close()));
 
 /** Waits until `predicate`, a function that runs in the page, holds for `arg`. */
 export const until = (page, predicate, arg) => page.waitForFunction(predicate, arg);
@@ -439,7 +445,7 @@ export function assertQuiet(page) {
 export async function assertAccessible(page, options = {}) {
   await drawn(page);
   // The page's policy refuses a script element, but not the debugger.
-  await page.evaluate(AXE);
+  if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(AXE);
   const { violations } = await page.evaluate(
     (settings) => window.axe.run(document, settings),
     { runOnly: AXE_TAGS, resultTypes: ["violations"], ...options },

@@ -4,13 +4,13 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { after, before, test } from "node:test";
+import { after, afterEach, before, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { unzipSync } from "fflate";
 import { parse } from "parse5";
 import { attribute, elements as tags, find } from "../../tools/bundler/dom.mjs";
 import { filesIn } from "../../tools/bundler/folder.mjs";
-import { assertAccessible, assertQuiet, button, eventually, headless, headline, moment, open, serve, setUp, until } from "./lib.mjs";
+import { assertAccessible, assertQuiet, button, closePages, eventually, headless, headline, moment, open, serve, setUp, until } from "./lib.mjs";
 import { call, elements, frameOf, scheme } from "./notes.mjs";
 import { install } from "./npm.mjs";
 import { DIST } from "./server.mjs";
@@ -33,6 +33,7 @@ before(async () => {
   stage = await setUp();
   execFileSync(process.execPath, [join(ROOT, "tools/bundler/package.mjs"), DIST, temporary]);
 });
+afterEach(() => closePages(stage.browser));
 after(async () => {
   await stage?.tearDown();
   rmSync(temporary, { recursive: true });

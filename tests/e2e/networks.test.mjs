@@ -1,6 +1,7 @@
 // Any protocol in any network: the two choosers, what the networks do to a replicated log, and the map.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { IS_QUICK } from "./effort.mjs";
 import { clock, pick, playUntil } from "./choosers.mjs";
 import { assertAccessible, assertQuiet, button, choose, details, drawn, eventually, node, open, says, setUp, speed } from "./lib.mjs";
 
@@ -25,6 +26,8 @@ test("each pair is the same run, whichever is chosen first", async () => {
   const hashes = new Set();
   for (const [place, protocol] of PROTOCOLS.entries()) {
     for (const [network, model] of MODELS.entries()) {
+      // Native tests check all pairs.
+      if (IS_QUICK && network !== (place + 2) % 3) continue;
       // The second choice replaces another value each time.
       await pick(page, "network", (network + 1) % 3);
       const title = await pick(page, "protocol", protocol);
@@ -46,7 +49,7 @@ test("each pair is the same run, whichever is chosen first", async () => {
       assert.equal(await page.locator("#outside b").count(), Number(warns), `${protocol}, ${model}`);
     }
   }
-  assert.equal(hashes.size, 3 * PROTOCOLS.length);
+  assert.equal(hashes.size, (IS_QUICK ? 1 : 3) * PROTOCOLS.length);
   assertQuiet(page);
   await page.context().close();
 });

@@ -11,6 +11,7 @@ use consensus_presentation::compare::{self, Comparing, FaultChoice, Kind};
 use consensus_presentation::internal::{is_about_clocks, is_about_delays};
 use consensus_presentation::map::internal::{Column, Row, Verdict};
 use consensus_presentation::map::{Cell, LIMIT_US, Map, Point, SEEDS, words};
+use consensus_presentation::network::{self, Outlook, Timing};
 use consensus_presentation::player::Player;
 use consensus_presentation::setup::{self, Liveness, MODELS, Needs, Safety};
 use consensus_presentation::view::ViewOptions;
@@ -375,4 +376,39 @@ fn a_comparison_opens_on_a_fault_and_each_choice_has_its_effect() {
         "{networks:?}"
     );
     assert!(networks.iter().all(|title| title.contains(": Raft ")), "{networks:?}");
+}
+
+#[test]
+fn each_pair_is_the_same_run_whichever_is_chosen_first() {
+    let opening = setup::resized(&setup::opening(), 4);
+    for protocol in registry::ALL {
+        for model in MODELS {
+            let start = setup::with_model(&opening, other_than(model));
+            let protocol_first = setup::with_model(&setup::first_run(&start, protocol), model);
+            let network_first = setup::first_run(&setup::with_model(&start, model), protocol);
+            // Where no message is late, a newly chosen Paxos has no rival proposer.
+            let is_plain = protocol.id == "paxos" && model == Model::Synchronous;
+            assert_eq!(protocol_first == network_first, !is_plain, "{}, {model:?}", protocol.id);
+        }
+    }
+}
+
+fn other_than(model: Model) -> Model {
+    MODELS.into_iter().cycle().skip_while(|other| *other != model).nth(1).unwrap()
+}
+
+#[test]
+fn only_a_protocol_outside_its_model_has_a_note_and_only_an_unsafe_one_a_warning() {
+    for protocol in registry::ALL {
+        for model in MODELS {
+            let session = Session::new(setup::run_of(protocol, model, 4, 1)).unwrap();
+            let note = network::words::note(protocol, Timing::Kept, Outlook::of(session.world(), Timing::Kept));
+            let expected_warning = match (protocol.id, model) {
+                ("floodset" | "floodset-log", Model::PartiallySynchronous | Model::Asynchronous) => Some(true),
+                ("raft" | "multi-paxos" | "zab" | "vr" | "paxos" | "pbft", Model::Asynchronous) => Some(false),
+                _ => None,
+            };
+            assert_eq!(note.map(|(warning, _)| warning.is_some()), expected_warning, "{}, {model:?}", protocol.id);
+        }
+    }
 }
