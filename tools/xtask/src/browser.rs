@@ -1,6 +1,6 @@
 //! Finds Chrome or Chromium and its driver, and builds the commands that run browser tests with them.
 
-use crate::project::{self, command, find, node_script, output, run};
+use crate::project::{self, command, find, node_script, output};
 use anyhow::{Context, Result, bail};
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -61,7 +61,14 @@ pub const DRIVER_ADVICE: &str = "put the chromedriver of your browser's version 
 
 /// Returns the driver that `wasm-pack test` uses, or `None` if it has to download one.
 pub fn driver() -> Option<PathBuf> {
-    find("chromedriver")
+    snap_driver().or_else(|| find("chromedriver"))
+}
+
+/// Returns the driver inside Ubuntu's snap, if that is the browser. Another driver would create the browser's profile
+/// in a folder that the snap cannot read.
+fn snap_driver() -> Option<PathBuf> {
+    let driver = PathBuf::from("/snap/bin/chromium.chromedriver");
+    (is_snap(&locate()?) && driver.exists()).then_some(driver)
 }
 
 /// Rejects a driver that is made for another version of the browser.
@@ -119,14 +126,17 @@ pub fn tests(files: &[PathBuf]) -> Command {
     let mut node = command("node");
     let shell = if env::var_os(BROWSER_VARIABLE).is_none() { find(HEADLESS_SHELL) } else { None };
     set_browser(&mut node, shell.or_else(locate));
+    // Three files at a time keep two cores busy, because each test often waits for the next frame.
     // The timeout is generous, because it should only catch hangs, and some versions of Node apply it to a whole file.
-    node.args(["--test", "--test-reporter=spec", "--test-concurrency=2", "--test-timeout=1800000"]).args(files);
+    node.args(["--test", "--test-reporter=spec", "--test-concurrency=3", "--test-timeout=1800000"]).args(files);
     node
 }
 
-/// Runs the tour, a short end-to-end smoke test, on the built site in the folder `site`.
-pub fn tour(site: &Path) -> Result<()> {
-    run(tests(&[project::end_to_end().join("tour.test.mjs")]).env("PLAYGROUND_SITE", site))
+/// Returns the command that runs the tour, a short end-to-end smoke test, on the built site in the folder `site`.
+pub fn tour(site: &Path) -> Command {
+    let mut tour = tests(&[project::end_to_end().join("tour.test.mjs")]);
+    tour.env("PLAYGROUND_SITE", site);
+    tour
 }
 
 fn set_browser(node: &mut Command, browser: Option<PathBuf>) {
@@ -136,9 +146,13 @@ fn set_browser(node: &mut Command, browser: Option<PathBuf>) {
     }
 }
 
-/// Makes the driver of `wasm-pack test` use the browser in [`BROWSER_VARIABLE`]. If that is unset, the driver finds a
-/// browser itself.
+/// Makes `wasm-pack test` use the snap's driver, which starts its own browser, or else the browser in
+/// [`BROWSER_VARIABLE`]. If neither applies, the driver finds a browser itself.
 pub fn configure_driver(wasm_pack: &mut Command) -> Result<()> {
+    if let Some(driver) = snap_driver() {
+        wasm_pack.arg("--chromedriver").arg(driver);
+        return Ok(());
+    }
     let Ok(browser) = env::var(BROWSER_VARIABLE) else { return Ok(()) };
     let file = project::target().join("webdriver.json");
     let browser = browser.replace('\\', "/");

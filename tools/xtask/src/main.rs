@@ -10,7 +10,8 @@
 //! * [`semver`]: checks the public API against the last release;
 //! * [`usual_commands`]: checks that plain Cargo, Trunk and wasm-pack commands work in a fresh clone;
 //! * [`mod@serve`]: serves the built page locally;
-//! * [`stages`]: defines and runs the test stages.
+//! * [`stages`]: defines and runs the test stages;
+//! * [`totals`]: counts the tests that the stages run.
 #![allow(clippy::disallowed_types, reason = "tasks run on the real clock; the ban is for the engine")]
 
 mod browser;
@@ -23,6 +24,7 @@ mod semver;
 mod serve;
 mod stages;
 mod tools;
+mod totals;
 mod usual_commands;
 
 use anyhow::{Context, Result, bail};
@@ -48,7 +50,7 @@ Usage: cargo xtask <task>
   test all        run all other stages that guard a change: format, javascript, clippy, clippy-wasm,
                   doc, page, workbench and end-to-end
   test slow       run the weekly stages usual-commands, packages, other-browsers, site-generators,
-                  fresh-seeds, ignored, mutants, semver and deny
+                  full-counts, fresh-seeds, ignored, mutants, semver and deny
   test STAGE…     run the named stages
   update [--slow] write every generated file again: recorded traces, search counts, tables in the
                   documents; --slow includes the table of large searches, which takes minutes
@@ -61,7 +63,8 @@ Usage: cargo xtask <task>
   tools           install everything that these tasks need
 
 Missing tools are installed into .tools/ (or $PLAYGROUND_TOOLS); what is already there in the
-right version is used. $PLAYGROUND_BROWSER names the Chromium or Chrome for the tests.";
+right version is used. $PLAYGROUND_BROWSER names the Chromium or Chrome for the tests.
+RANDOM_TESTS=full makes the random tests try all their cases.";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();

@@ -17,11 +17,16 @@ const SOURCES: &[&str] =
 const PROGRAM: &str = "consensus-playground";
 const TARGET: &str = "wasm32-unknown-unknown";
 
+/// Cargo's option for the web app's package.
+pub const PAGE_PACKAGE: &str = "--package=consensus-playground";
+/// Cargo's option to compile for the browser.
+pub const WASM_TARGET: &str = "--target=wasm32-unknown-unknown";
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Build {
     /// A size-optimised build for deployment, made by Trunk with the Cargo profile `page`.
     Release,
-    /// A development build with the Cargo profile `quick`. It needs fewer tools, and includes the manual only if mdBook
+    /// A development build that the browser tests share. It needs fewer tools, and includes the manual only if mdBook
     /// is installed.
     Quick,
 }
@@ -35,9 +40,9 @@ pub fn build(build: Build) -> Result<()> {
     println!(
         "{}",
         match build {
-            Build::Release => "Building the release page. On two cores, the first build takes about 5 minutes.",
+            Build::Release => "Building the release page. On two slow cores, the first build takes about 10 minutes.",
             Build::Quick =>
-                "Building the page. On two cores, the first build takes about 3 minutes, and later ones 25 seconds.",
+                "Building the page. On two slow cores, the first build takes about 5 minutes, and later ones up to one.",
         }
     );
     compile(build)
@@ -63,23 +68,18 @@ pub fn trunk() -> Command {
     trunk
 }
 
-/// Builds the page with the profile `quick`, and returns the folder of the site.
-fn build_quick() -> Result<PathBuf> {
-    run(&mut cargo(&["build", "--locked", "--profile", "quick", "--target", TARGET, "--bin", PROGRAM]))?;
-    bundle("quick")
+/// Compiles the program of [`Build::Quick`].
+pub fn compile_quick() -> Result<()> {
+    // The package has no examples. Asking for them enables the features of its dev-dependencies, as `wasm-pack test`
+    // does, so that the two commands share all compiled libraries.
+    run(&mut cargo(&["build", "--locked", PAGE_PACKAGE, WASM_TARGET, "--bins", "--examples"]))
 }
 
-/// Builds the page with the same Cargo command as `wasm-pack test`, so that the two share one compilation. Returns the
-/// folder of the site.
-pub fn build_for_tests() -> Result<PathBuf> {
-    run(&mut cargo(&["build", "--locked", "--tests", "--target", TARGET]))?;
-    bundle("debug")
-}
-
-/// Runs wasm-bindgen and the bundler as `trunk build` would, and returns the folder of the site. This avoids installing
+/// Compiles and bundles the page as `trunk build` would, and returns the folder of the site. This avoids installing
 /// Trunk, which takes longer to compile than the page.
-fn bundle(profile_folder: &str) -> Result<PathBuf> {
-    let program = project::target().join(TARGET).join(profile_folder).join(format!("{PROGRAM}.wasm"));
+pub fn build_quick() -> Result<PathBuf> {
+    compile_quick()?;
+    let program = project::target().join(TARGET).join("debug").join(format!("{PROGRAM}.wasm"));
     let site = project::root().join("target").join("quick-site");
     let _ = fs::remove_dir_all(&site);
     run(command("wasm-bindgen").args(["--target", "web", "--out-dir"]).arg(&site).arg(program))?;

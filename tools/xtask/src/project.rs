@@ -1,10 +1,10 @@
 //! The project's paths, and helpers that find and run external programs.
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, ensure};
 use std::env;
 use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Command, ExitStatus, Stdio};
 
 /// Returns the project's root folder. It is looked up at run time, because a shared target folder may hold an xtask
 /// binary that another clone has built.
@@ -99,12 +99,14 @@ pub fn node_script(script: &Path) -> Command {
 
 /// Runs a command to completion. If it fails, the error includes the command line.
 pub fn run(command: &mut Command) -> Result<()> {
-    let line = describe(command);
-    match command.status() {
-        Ok(status) if status.success() => Ok(()),
-        Ok(status) => bail!("`{line}` ended with {status}"),
-        Err(error) => Err(error).with_context(|| format!("`{line}` could not be started")),
-    }
+    let status = command.status().with_context(|| format!("`{}` could not be started", describe(command)))?;
+    check_status(command, status)
+}
+
+/// Fails unless `command` has ended successfully.
+pub fn check_status(command: &Command, status: ExitStatus) -> Result<()> {
+    ensure!(status.success(), "`{}` ended with {status}", describe(command));
+    Ok(())
 }
 
 /// Runs a command and returns its trimmed standard output, or `None` if it fails.

@@ -1,30 +1,58 @@
-//! Defines and runs the stages of `cargo xtask test`. A stage is one named check, such as clippy or the native tests.
+//! Defines the stages of `cargo xtask test`. A stage is one named check, such as clippy or the native tests.
 //!
 //! `cargo xtask test` runs the suite [`SHORT`], and `cargo xtask test all` runs [`ALL`], the remaining stages that
 //! every change must pass. [`SLOW`] runs once a week. Cheap stages generally come first.
 
+mod runner;
+
+pub use runner::test;
+
 use crate::browser;
 use crate::lints;
 use crate::packages;
-use crate::page::{self, Build};
+use crate::page::{self, Build, PAGE_PACKAGE, WASM_TARGET};
 use crate::project::{self, cargo, command, run};
 use crate::semver;
 use crate::tools::{self, Tool};
+use crate::totals::Totals;
 use crate::usual_commands;
 use anyhow::{Context, Result, bail};
 use std::path::{Path, PathBuf};
-use std::sync::Mutex;
-use std::time::{Duration, Instant, SystemTime};
+use std::process::Command;
+use std::time::SystemTime;
 
-const WASM_TARGET: &str = "--target=wasm32-unknown-unknown";
-const PAGE_PACKAGE: &str = "--package=consensus-playground";
 const NATIVE_TEST_ARGS: &[&str] = &["test", "--workspace", "--locked", "--no-fail-fast"];
 
 struct Stage {
     name: &'static str,
-    /// The approximate time that the stage takes alone, on two cores and in a fresh clone.
-    duration: &'static str,
+    /// The approximate time without the preparations, in a fresh clone on two cores of a 2 GHz Xeon, while the rest of
+    /// the suite runs.
+    minutes: u32,
     needs: &'static [Tool],
+    preparations: &'static [Preparation],
+    run: fn(&mut Totals) -> Result<()>,
+}
+
+impl Stage {
+    const fn new(
+        name: &'static str,
+        minutes: u32,
+        needs: &'static [Tool],
+        run: fn(&mut Totals) -> Result<()>,
+    ) -> Stage {
+        Stage { name, minutes, needs, preparations: &[], run }
+    }
+
+    const fn after(self, preparations: &'static [Preparation]) -> Stage {
+        Stage { preparations, ..self }
+    }
+}
+
+/// A step that holds Cargo's lock on the build folder for long. These steps run one at a time before all stages, so
+/// that parallel stages do not wait for the lock.
+struct Preparation {
+    label: &'static str,
+    minutes: u32,
     run: fn() -> Result<()>,
 }
 
@@ -38,27 +66,24 @@ struct Suite {
 
 const SHORT: Suite = Suite {
     parallel: [
-        &[Stage { name: "native", duration: "10 minutes", needs: &[], run: || run(&mut cargo(NATIVE_TEST_ARGS)) }],
+        &[Stage::new("native", 5, &[], |totals| totals.run(&mut cargo(NATIVE_TEST_ARGS))).after(&[
+            // These tests need only one crate, so they give an early result. The stage repeats and counts them.
+            Preparation {
+                label: "test the protocols",
+                minutes: 3,
+                run: || run(cargo(NATIVE_TEST_ARGS).arg("--test=protocols")),
+            },
+            Preparation { label: "compile", minutes: 9, run: || run(cargo(NATIVE_TEST_ARGS).arg("--no-run")) },
+        ])],
         &[
-            Stage {
-                name: "tour",
-                duration: "5 minutes",
-                needs: &[
-                    Tool::WasmTarget,
-                    Tool::Node,
-                    Tool::WasmBindgen,
-                    Tool::NpmPackages,
-                    Tool::Browser,
-                    Tool::EndToEnd,
-                ],
-                run: || browser::tour(&page::build_for_tests()?),
-            },
-            Stage {
-                name: "browser",
-                duration: "3 minutes",
-                needs: &[Tool::WasmTarget, Tool::WasmBindgen, Tool::WasmPack, Tool::Browser],
-                run: in_browser,
-            },
+            Stage::new(
+                "tour",
+                2,
+                &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::NpmPackages, Tool::Browser, Tool::EndToEnd],
+                |totals| totals.run(&mut browser::tour(&page::build_quick()?)),
+            )
+            .after(&[Preparation { label: "compile the page", minutes: 5, run: page::compile_quick }]),
+            Stage::new("browser", 3, &[Tool::WasmTarget, Tool::WasmBindgen, Tool::WasmPack, Tool::Browser], in_browser),
         ],
     ],
     afterwards: &[],
@@ -67,156 +92,63 @@ const SHORT: Suite = Suite {
 const ALL: Suite = Suite {
     parallel: [
         &[
-            Stage { name: "format", duration: "seconds", needs: &[Tool::RustComponents], run: lints::format },
-            Stage { name: "javascript", duration: "seconds", needs: &[Tool::Node, Tool::NpmPackages], run: javascript },
-            Stage {
-                name: "clippy",
-                duration: "1 minute",
-                needs: &[Tool::RustComponents],
-                run: || lints::clippy(&["--workspace", "--all-targets"]),
-            },
-            Stage {
-                name: "clippy-wasm",
-                duration: "1 minute",
-                needs: &[Tool::RustComponents, Tool::WasmTarget],
-                run: || lints::clippy(&[PAGE_PACKAGE, WASM_TARGET, "--lib", "--bins", "--tests", "--no-deps"]),
-            },
-            Stage { name: "doc", duration: "30 seconds", needs: &[], run: lints::documentation },
+            Stage::new("format", 1, &[Tool::RustComponents], |_| lints::format()),
+            Stage::new("javascript", 1, &[Tool::Node, Tool::NpmPackages], |_| javascript()),
+            Stage::new("clippy", 5, &[Tool::RustComponents], |_| lints::clippy(&["--workspace", "--all-targets"])),
+            Stage::new("clippy-wasm", 3, &[Tool::RustComponents, Tool::WasmTarget], |_| {
+                lints::clippy(&[PAGE_PACKAGE, WASM_TARGET, "--lib", "--bins", "--tests", "--no-deps"])
+            }),
+            Stage::new("doc", 2, &[], |_| lints::documentation()),
         ],
         &[
-            Stage { name: "page", duration: "5 minutes", needs: Tool::FOR_PAGE, run: || page::build(Build::Release) },
-            Stage { name: "workbench", duration: "3 minutes", needs: &[Tool::Node, Tool::NpmPackages], run: workbench },
+            Stage::new("page", 12, Tool::FOR_PAGE, |_| page::build(Build::Release)),
+            Stage::new("workbench", 3, &[Tool::Node, Tool::NpmPackages], workbench),
         ],
     ],
-    afterwards: &[Stage {
-        name: "end-to-end",
-        duration: "15 minutes",
-        needs: &[Tool::Node, Tool::NpmPackages, Tool::Browser, Tool::EndToEnd, Tool::Mdbook],
-        run: end_to_end,
-    }],
+    afterwards: &[Stage::new(
+        "end-to-end",
+        18,
+        &[Tool::Node, Tool::NpmPackages, Tool::Browser, Tool::EndToEnd, Tool::Mdbook],
+        end_to_end,
+    )],
 };
 
 /// The stages that are too slow to run for every change, or whose result can change while the code does not.
 const SLOW: Suite = Suite {
     parallel: [&[], &[]],
     afterwards: &[
-        Stage {
-            name: "usual-commands",
-            duration: "25 minutes",
-            needs: usual_commands::NEEDS,
-            run: usual_commands::check,
-        },
-        Stage { name: "packages", duration: "3 minutes", needs: &[], run: packages::check },
-        Stage {
-            name: "other-browsers",
-            duration: "some minutes",
-            needs: &[Tool::Node, Tool::EndToEnd, Tool::Firefox, Tool::Geckodriver, Tool::WebKit],
-            run: other_browsers,
-        },
-        Stage {
-            name: "site-generators",
-            duration: "some minutes",
-            needs: &[Tool::Node, Tool::Browser, Tool::EndToEnd, Tool::Mkdocs, Tool::VitePress],
-            run: site_generators,
-        },
-        Stage { name: "fresh-seeds", duration: "10 minutes", needs: &[], run: fresh_seeds },
-        Stage {
-            name: "ignored",
-            duration: "up to an hour",
-            needs: &[],
-            // Use one thread, because some of these tests need gigabytes of memory.
-            run: || run(cargo(NATIVE_TEST_ARGS).args(["--release", "--tests", "--", "--ignored", "--test-threads=1"])),
-        },
-        Stage { name: "mutants", duration: "up to an hour", needs: Tool::FOR_PAGE, run: mutants },
-        Stage {
-            name: "semver",
-            duration: "some minutes",
-            needs: &[Tool::Node, Tool::SemverChecks],
-            run: semver::check,
-        },
-        Stage { name: "deny", duration: "seconds", needs: &[Tool::CargoDeny], run: deny },
+        Stage::new("usual-commands", 45, usual_commands::NEEDS, |_| usual_commands::check()),
+        Stage::new("packages", 6, &[], |_| packages::check()),
+        Stage::new(
+            "other-browsers",
+            15,
+            &[Tool::Node, Tool::EndToEnd, Tool::Firefox, Tool::Geckodriver, Tool::WebKit],
+            other_browsers,
+        ),
+        Stage::new(
+            "site-generators",
+            5,
+            &[Tool::Node, Tool::Browser, Tool::EndToEnd, Tool::Mkdocs, Tool::VitePress],
+            site_generators,
+        ),
+        Stage::new("full-counts", 35, Tool::FOR_END_TO_END, full_counts),
+        Stage::new("fresh-seeds", 90, &[], fresh_seeds),
+        // Use one thread, because some of these tests need gigabytes of memory.
+        Stage::new("ignored", 120, &[], |totals| {
+            totals.run(with_full_counts().args(["--release", "--", "--ignored", "--test-threads=1"]))
+        }),
+        Stage::new("mutants", 120, Tool::FOR_PAGE, |_| mutants()),
+        Stage::new("semver", 6, &[Tool::Node, Tool::SemverChecks], |_| semver::check()),
+        Stage::new("deny", 1, &[Tool::CargoDeny], |_| deny()),
     ],
 };
 
-/// Runs the named stages and suites, or the short suite if `names` is empty. No stage starts after one has failed.
-pub fn test(names: &[String]) -> Result<()> {
-    validate_names(names)?;
-    let is_named = |wanted: &str| names.iter().any(|name| name == wanted);
-    let mut foreground = Vec::new();
-    let mut background = Vec::new();
-    let mut afterwards = Vec::new();
-    for (suite, is_suite_selected) in [(SHORT, names.is_empty()), (ALL, is_named("all")), (SLOW, is_named("slow"))] {
-        let is_selected = |stage: &&Stage| is_suite_selected || is_named(stage.name);
-        foreground.extend(suite.parallel[0].iter().filter(is_selected));
-        background.extend(suite.parallel[1].iter().filter(is_selected));
-        afterwards.extend(suite.afterwards.iter().filter(is_selected));
-    }
-    let selected = foreground.iter().chain(&background).chain(&afterwards);
-    let needed_tools: Vec<Tool> = selected.flat_map(|stage| stage.needs).copied().collect();
-    tools::ensure(&needed_tools)?;
-
-    let started = Instant::now();
-    let outcomes = Mutex::new(Vec::new());
-    std::thread::scope(|scope| {
-        scope.spawn(|| run_in_order(&background, &outcomes));
-        run_in_order(&foreground, &outcomes);
-    });
-    run_in_order(&afterwards, &outcomes);
-
-    report_outcomes(outcomes.into_inner().expect("a stage does not panic"))?;
-    println!("passed  together       {:>9}", format_seconds(started.elapsed()));
-    Ok(())
-}
-
-/// Fails if one of `names` is neither a stage nor a suite.
-fn validate_names(names: &[String]) -> Result<()> {
-    let mut known = Vec::new();
-    for suite in [SHORT, ALL, SLOW] {
-        let stages = suite.parallel.into_iter().flatten().chain(suite.afterwards);
-        known.extend(stages.map(|stage| stage.name));
-    }
-    known.extend(["all", "slow"]);
-    if let Some(unknown) = names.iter().find(|name| !known.contains(&name.as_str())) {
-        bail!("there is no stage `{unknown}`, only {}", known.join(", "));
-    }
-    Ok(())
-}
-
-/// Prints one line per stage, and returns the first failure.
-fn report_outcomes(outcomes: Vec<Outcome>) -> Result<()> {
-    println!();
-    for Outcome { stage, time, result } in &outcomes {
-        let status = if result.is_ok() { "passed" } else { "FAILED" };
-        println!("{status}  {stage:<14} {:>9}", format_seconds(*time));
-    }
-    for Outcome { stage, result, .. } in outcomes {
-        result.with_context(|| format!("stage `{stage}` failed"))?;
-    }
-    Ok(())
-}
-
-struct Outcome {
-    stage: &'static str,
-    time: Duration,
-    result: Result<()>,
-}
-
-/// Runs stages in sequence and appends to `outcomes`. Stops once any stage has failed, including on another thread.
-fn run_in_order(stages: &[&Stage], outcomes: &Mutex<Vec<Outcome>>) {
-    let outcomes = || outcomes.lock().expect("a stage does not panic");
-    for stage in stages {
-        if outcomes().iter().any(|outcome| outcome.result.is_err()) {
-            return;
-        }
-        println!("\n── {} (by itself on two cores: {}) ──", stage.name, stage.duration);
-        let started = Instant::now();
-        let result = (stage.run)();
-        outcomes().push(Outcome { stage: stage.name, time: started.elapsed(), result });
-    }
-}
-
-fn format_seconds(time: Duration) -> String {
-    format!("{:.1} s", time.as_secs_f64())
+/// Returns the command that runs the native tests with all their random cases and their largest inputs. See
+/// `tests/support/effort.rs`.
+fn with_full_counts() -> Command {
+    let mut tests = cargo(NATIVE_TEST_ARGS);
+    tests.arg("--tests").env("RANDOM_TESTS", "full");
+    tests
 }
 
 /// Returns the files of Node tests in a folder, in alphabetical order.
@@ -237,22 +169,18 @@ fn javascript() -> Result<()> {
 }
 
 /// Tests the workbench, which runs protocols that users write in JavaScript. Needs the built site.
-fn workbench() -> Result<()> {
+fn workbench(totals: &mut Totals) -> Result<()> {
     let tests = test_files(&project::root().join("tests/workbench"))?;
-    run(command("node").args(["--test", "--test-reporter=spec", "--test-concurrency=2"]).args(tests))
+    totals.run(command("node").args(["--test", "--test-reporter=spec", "--test-concurrency=2"]).args(tests))
 }
 
 /// Runs the native tests with a new random seed, and fuzzes each file parser with a million inputs.
-fn fresh_seeds() -> Result<()> {
+fn fresh_seeds(totals: &mut Totals) -> Result<()> {
     let seed = std::env::var("SEED").unwrap_or_else(|_| {
         SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default().as_secs().to_string()
     });
     println!("To draw the same cases again: SEED={seed} cargo xtask test fresh-seeds");
-    run(cargo(NATIVE_TEST_ARGS)
-        .arg("--tests")
-        .env("PROPTEST_RNG_SEED", &seed)
-        .env("FUZZ_SEED", &seed)
-        .env("FUZZ_INPUTS", "1000000"))
+    totals.run(with_full_counts().env("PROPTEST_RNG_SEED", &seed).env("FUZZ_SEED", &seed).env("FUZZ_INPUTS", "1000000"))
 }
 
 /// Grades every mutant of the reference solutions. One that passes must be listed as harmless.
@@ -269,13 +197,15 @@ fn deny() -> Result<()> {
 }
 
 /// Tests the UI components and the engine in a real browser.
-fn in_browser() -> Result<()> {
+fn in_browser(totals: &mut Totals) -> Result<()> {
     browser::check_driver()?;
     let mut wasm_pack = command("wasm-pack");
+    wasm_pack.args(["test", "--headless", "--chrome"]);
     browser::configure_driver(&mut wasm_pack)?;
     // wasm-pack names the test runner by its path, which Cargo splits at spaces. The runner is also on the search path.
     let runner = "--config=target.wasm32-unknown-unknown.runner='wasm-bindgen-test-runner'";
-    let outcome = run(wasm_pack.args(["test", "--headless", "--chrome", ".", runner]));
+    // The other packages have no tests for the browser, so compiling their test targets would be wasted.
+    let outcome = totals.run(wasm_pack.args([".", PAGE_PACKAGE, "--test=page", runner]));
     match outcome {
         Err(failure) if browser::driver().is_none() => bail!(
             "{failure:#}. No chromedriver is installed, so wasm-pack has to download one. If that failed, {}",
@@ -290,28 +220,41 @@ fn build_page_if_missing() -> Result<()> {
 }
 
 /// Tests the page in `dist/` when embedded in MkDocs and VitePress sites.
-fn site_generators() -> Result<()> {
+fn site_generators(totals: &mut Totals) -> Result<()> {
     build_page_if_missing()?;
-    run(browser::tests(&test_files(&project::site_generators())?).env("PYTHON", project::python()))
+    totals.run(browser::tests(&test_files(&project::site_generators())?).env("PYTHON", project::python()))
 }
 
 /// Tests the page in `dist/` in Firefox and WebKit.
-fn other_browsers() -> Result<()> {
+fn other_browsers(totals: &mut Totals) -> Result<()> {
     build_page_if_missing()?;
     let mut node = command("node");
     let firefox = tools::firefox().unwrap_or_default();
     browser::share_temporary_folder(node.env("FIREFOX", &firefox), &firefox, "firefox");
     node.args(["--test", "--test-reporter=spec", "--test-timeout=1800000"]);
-    run(node.args(test_files(&project::end_to_end().join("other-browsers"))?))
+    totals.run(node.args(test_files(&project::end_to_end().join("other-browsers"))?))
+}
+
+/// Runs the native tests with their full counts, and the end-to-end tests that otherwise try only a sample.
+fn full_counts(totals: &mut Totals) -> Result<()> {
+    totals.run(&mut with_full_counts())?;
+    build_page_if_missing()?;
+    let mut tests = test_files(&project::end_to_end())?;
+    tests.retain(|file| std::fs::read_to_string(file).is_ok_and(|source| source.contains("./effort.mjs")));
+    totals.run(end_to_end_command(&tests)?.env("RANDOM_TESTS", "full"))
 }
 
 /// Runs the end-to-end tests, which drive the built page in a browser.
-fn end_to_end() -> Result<()> {
-    let mut tests = test_files(&project::end_to_end())?;
-    // Start with the slowest file, which is last in alphabetical order.
-    tests.reverse();
+fn end_to_end(totals: &mut Totals) -> Result<()> {
+    totals.run(&mut end_to_end_command(&test_files(&project::end_to_end())?)?)
+}
+
+/// Builds the command line, which the end-to-end tests call, and returns the command that runs these files.
+fn end_to_end_command(files: &[PathBuf]) -> Result<Command> {
     // Including a test target enables the same features as the native tests do, so nothing is built twice.
     run(&mut cargo(&["build", "--workspace", "--locked", "--bin=consensus", "--test=cli"]))?;
     let program = project::target().join("debug").join(format!("consensus{}", std::env::consts::EXE_SUFFIX));
-    run(browser::tests(&tests).env("HEADLESS", program))
+    let mut tests = browser::tests(files);
+    tests.env("HEADLESS", program);
+    Ok(tests)
 }

@@ -133,7 +133,7 @@ impl Tool {
     /// Returns how long the installation takes on two cores.
     fn duration(self) -> &'static str {
         match self {
-            Tool::WasmBindgen | Tool::Browser | Tool::Firefox | Tool::WebKit | Tool::Mkdocs => "about a minute",
+            Tool::WasmBindgen | Tool::Browser | Tool::Firefox | Tool::WebKit | Tool::Mkdocs => "one to three minutes",
             Tool::Trunk | Tool::WasmPack | Tool::Mdbook | Tool::CargoDeny | Tool::SemverChecks | Tool::Geckodriver => {
                 "some minutes if it must be compiled, and seconds with cargo-binstall or micromamba"
             }
@@ -194,6 +194,11 @@ impl Tool {
 
 /// Lists the tools in `needed` that are missing, and installs them.
 pub fn ensure(needed: &[Tool]) -> Result<()> {
+    ensure_during(needed, || {})
+}
+
+/// Works like [`ensure`], and does `other_work` while it installs the tools that need no password.
+pub fn ensure_during(needed: &[Tool], other_work: impl FnOnce() + Send) -> Result<()> {
     if needed.contains(&Tool::Browser) {
         browser::check_override()?;
     }
@@ -209,6 +214,7 @@ pub fn ensure(needed: &[Tool]) -> Result<()> {
     ]);
     let missing: Vec<Tool> = order.filter(|tool| needed.contains(tool) && !tool.is_installed()).copied().collect();
     if missing.is_empty() {
+        other_work();
         return Ok(());
     }
     println!("To be installed, once:");
@@ -227,6 +233,7 @@ pub fn ensure(needed: &[Tool]) -> Result<()> {
         others.into_iter().partition(|tool| *tool == Tool::WasmBindgen);
     install_all(&first)?;
     std::thread::scope(|scope| {
+        scope.spawn(other_work);
         let compiling = scope.spawn(|| install_all(&compiled_here));
         let downloading = install_all(&downloaded);
         compiling.join().expect("the installation does not panic").and(downloading)
@@ -306,8 +313,14 @@ pub fn firefox() -> Option<PathBuf> {
 const FIREFOX_PACKAGES: &[&str] = &["firefox-esr"];
 const WEBKIT_PACKAGES: &[&str] = &["webkit2gtk-driver", "xvfb", "xauth", "dbus-x11"];
 
-/// Omits TLS, which is the slowest part to build. The test runner only connects to local browsers.
-const WASM_BINDGEN_OPTIONS: &[&str] = &["--locked", "--no-default-features"];
+/// Omits TLS, which is the slowest part to build. The test runner only connects to local browsers. Optimises the
+/// crates that read and write WebAssembly, because every build passes a very large program through them.
+const WASM_BINDGEN_OPTIONS: &[&str] = &[
+    "--locked",
+    "--no-default-features",
+    "--config=profile.release.package.walrus.opt-level=1",
+    "--config=profile.release.package.wasmparser.opt-level=1",
+];
 /// Omits mdBook's `serve` and `watch` features, which the project does not use.
 const MDBOOK_OPTIONS: &[&str] = &["--locked", "--no-default-features", "--features", "search"];
 const TRUNK_OPTIONS: &[&str] = &["--locked", "--no-default-features", "--features", "rustls"];

@@ -50,7 +50,7 @@ fn check_commands(clone: &Path) -> Result<()> {
     };
     check_trunk_serve(prepare(page::trunk(), "serve"), &clone.join("dist"))?;
     run(&mut prepare(page::trunk(), "build --release"))?;
-    browser::tour(&clone.join("dist"))?;
+    run(&mut browser::tour(&clone.join("dist")))?;
     run(&mut prepare(command("cargo"), "test"))?;
     run(&mut prepare(command("wasm-pack"), "test --headless --chrome"))?;
     run(&mut prepare(command("wasm-pack"), "test --headless --firefox"))
@@ -70,7 +70,7 @@ fn check_trunk_serve(mut trunk: Command, site: &Path) -> Result<()> {
         sleep(Duration::from_secs(1));
     }
     let outcome = if site.join("index.html").is_file() {
-        browser::tour(site)
+        run(&mut browser::tour(site))
     } else {
         Err(anyhow!("`trunk serve` has built no page"))
     };
