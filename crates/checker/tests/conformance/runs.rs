@@ -6,7 +6,6 @@ use crate::conformance::paxos::PaxosMapping;
 use crate::conformance::raft::RaftMapping;
 use crate::conformance::random::{self, is_within_scope};
 use crate::conformance::trace::{self, Checked, Mapping, Tally, items};
-use crate::effort::TestEffort;
 use consensus_engine::internal::trace::JsonLines;
 use consensus_engine::{Scenario, registry};
 use consensus_position::internal::{Effort, Position, answer};
@@ -50,7 +49,7 @@ fn conform(protocol: &str, runs: usize) -> Vec<&'static str> {
 #[test]
 fn a_few_random_runs_conform() {
     for protocol in PROTOCOLS {
-        conform(protocol, TestEffort::new(8, 20).count as usize);
+        conform(protocol, 20);
     }
 }
 

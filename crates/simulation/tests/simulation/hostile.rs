@@ -16,7 +16,7 @@ use std::sync::Arc;
 #[test]
 fn random_recordings_run() {
     let (mut events, mut rejected) = (0, 0);
-    let effort = TestEffort::new(128, 500);
+    let effort = TestEffort::new(128, 528);
     for Case { protocol, seed, .. } in cases(effort.seeds()) {
         let mut random = Random(seed);
         let mut recording = random.recording(protocol);
