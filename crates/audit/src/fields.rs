@@ -124,31 +124,6 @@ pub(super) fn flag(value: &Json<'_>) -> Option<bool> {
     }
 }
 
-/// Returns whether a field, such as `IsPreElection: true` or `phase: "pre-vote"`, marks its message as a pre-vote.
-pub(super) fn marks_pre_vote((name, value): &Member<'_>) -> bool {
-    let word = normalize(if *value == Json::Bool(true) { name } else { value.text().unwrap_or_default() });
-    ["pre", "dry", "trial", "probe"].iter().any(|start| word.trim_start_matches("is").starts_with(start))
-}
-
-/// Returns whether an entry contains a keyword that suggests a membership change.
-pub(super) fn mentions_membership(entry: &Json<'_>) -> bool {
-    const KEYWORDS: [&str; 8] =
-        ["confchange", "config", "member", "voter", "addn", "removen", "addserver", "removeserver"];
-    let has_keyword = |text: &str| {
-        let text = normalize(text);
-        KEYWORDS.iter().any(|word| text.contains(word))
-    };
-    match entry {
-        Json::Text(text) => text.len() <= MAX_SHOWN_CHARACTERS && has_keyword(text),
-        Json::Object(members) => members.iter().any(|(key, value)| {
-            // A key such as `config` counts only if it is set, because some programs print it in every entry.
-            let is_metadata = !value.is_empty() && !matches_name(key, "term") && !matches_name(key, "command");
-            (is_metadata && has_keyword(key)) || mentions_membership(value)
-        }),
-        _ => false,
-    }
-}
-
 /// Joins the type, and the name and abbreviated value of each field, with [`SEPARATOR`]. The term is the first field.
 pub(super) fn summary(type_name: &str, members: &[Member<'_>]) -> Box<str> {
     let mut text = String::with_capacity(SUMMARY_CAPACITY);

@@ -25,6 +25,7 @@ mod damage;
 mod error;
 mod fields;
 mod json;
+mod markers;
 mod message;
 mod names;
 mod order;

@@ -11,6 +11,7 @@ mod classification;
 use super::class::Class;
 use super::fields::{self, Fields, SEPARATOR};
 use super::json::{Json, Member, UNBOUNDED, abbreviate, normalize};
+use super::markers::entry_changes_members;
 use super::names::{Field, Names, UnknownName, has_raft_keyword, is_generic};
 use super::synonyms::{self, Synonyms};
 use classification::{classify, confirm_class, suggested_class};
@@ -165,7 +166,7 @@ impl Message {
             return Vec::new();
         };
         self.entries = Some(list.len() as u32);
-        self.changes_members = list.iter().any(fields::mentions_membership);
+        self.changes_members = list.iter().any(entry_changes_members);
         let mut terms = SmallVec::new();
         let mut commands = SmallVec::with_capacity(list.len());
 

@@ -8,8 +8,8 @@
 
 use super::accounting::Reason;
 use super::damage::Gap;
-use super::fields::mentions_membership;
 use super::json::{Json, Member, find_member, matches_name, normalize};
+use super::markers::command_changes_members;
 use super::names::{Names, has_raft_keyword, is_generic, without_package};
 use super::unread::{self, UnreadEvent};
 use super::{Detail, Kind};
@@ -173,7 +173,7 @@ impl<'a> LoggedObject<'a, '_> {
         for fact in self.list("facts") {
             match fact.get("fact").and_then(Json::text) {
                 Some("members") => records.changes_members = true,
-                Some("appends") => records.changes_members |= fact.get("command").is_some_and(mentions_membership),
+                Some("appends") => records.changes_members |= fact.get("command").is_some_and(command_changes_members),
                 Some("commits") => {
                     let index = fact.get("position").and_then(Json::integer);
                     records.push(self.local_event(Kind::Commit, Detail::None, index));

@@ -12,6 +12,7 @@ mod errors;
 mod innocent;
 mod lab;
 mod reading;
+mod renaming;
 mod rules;
 mod runs;
 mod unread;

@@ -3,8 +3,9 @@
 //! Type names are normalised to lower case without punctuation. Those that start with `msg` are etcd's.
 
 use crate::class::Class;
-use crate::fields::{self, Fields};
+use crate::fields::Fields;
 use crate::json::{Member, normalize};
+use crate::markers::marks_pre_vote;
 use crate::names::Field;
 
 fn is_reply_name(name: &str) -> bool {
@@ -34,7 +35,7 @@ pub(super) fn classify(name: &str, members: &[Member<'_>], fields: &Fields<'_>) 
     let request_or_reply = |request, reply| if is_reply { reply } else { request };
 
     if name.contains("vote") {
-        if name.contains("prevote") || members.iter().any(fields::marks_pre_vote) {
+        if name.contains("prevote") || members.iter().any(marks_pre_vote) {
             return Some(request_or_reply(Class::PreVote, Class::PreVoteReply));
         }
         return Some(request_or_reply(Class::Vote, Class::VoteReply));

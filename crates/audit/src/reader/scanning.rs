@@ -8,8 +8,8 @@ use super::Reader;
 use crate::accounting::Reason;
 use crate::damage::{self, Gap};
 use crate::error::ReadErrorKind;
-use crate::fields::mentions_membership;
 use crate::json::{Json, Member};
+use crate::markers::mentions_membership;
 use crate::names::UnknownName;
 use crate::record;
 use crate::unread::{self, UnreadEvent};
@@ -93,7 +93,7 @@ impl Reader {
         self.skip(reason);
         self.file.damage.add(self.file.line, gap);
         if let Some(kind) = kind {
-            self.file.changes_members |= gap != Gap::Message && mentions_membership(&Json::Text(kind.into()));
+            self.file.changes_members |= gap != Gap::Message && mentions_membership(kind);
             UnknownName { name: kind.to_owned(), field_of: None, is_kind: true }.add_to(&mut self.log.unknown_names);
         }
     }

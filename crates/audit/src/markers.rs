@@ -1,0 +1,101 @@
+//! Recognises pre-votes and membership changes, which the rules about votes and majorities must skip.
+//!
+//! The names of nodes and the contents of commands are users' data, which may contain any word. A keyword therefore
+//! counts only in what a programmer has named, or as the name of a command.
+
+use super::json::{Json, Member, matches_name, normalize};
+
+/// The endings of the names of fields that say what kind of message or entry this is.
+const TAG_ENDINGS: [&str; 15] = [
+    "type",
+    "kind",
+    "op",
+    "operation",
+    "action",
+    "phase",
+    "mode",
+    "stage",
+    "step",
+    "state",
+    "role",
+    "round",
+    "context",
+    "purpose",
+    "campaign",
+];
+
+/// The beginnings of the names of commands that change the members.
+const MEMBERSHIP_COMMANDS: [&str; 11] = [
+    "confchange",
+    "configchange",
+    "membershipchange",
+    "changemembership",
+    "addserver",
+    "removeserver",
+    "addnode",
+    "removenode",
+    "addvoter",
+    "removevoter",
+    "addlearner",
+];
+
+/// Returns the text of a field that is a tag, such as `phase` or `EntryType`.
+fn tag<'a>((name, value): &'a Member<'_>) -> Option<&'a str> {
+    let text = value.text()?;
+    let name = normalize(name);
+    TAG_ENDINGS.iter().any(|ending| name.ends_with(ending)).then_some(text)
+}
+
+/// Returns whether a field, such as `IsPreElection: true` or `phase: "pre-vote"`, marks its message as a pre-vote.
+pub(super) fn marks_pre_vote(field: &Member<'_>) -> bool {
+    let (name, value) = field;
+    let marker = normalize(if *value == Json::Bool(true) { name } else { tag(field).unwrap_or_default() });
+    ["pre", "dry", "trial", "probe"].iter().any(|start| marker.trim_start_matches("is").starts_with(start))
+}
+
+/// Returns whether a name that a programmer has chosen, such as that of a field or an event, is about membership.
+pub(super) fn mentions_membership(name: &str) -> bool {
+    let name = normalize(name);
+    ["config", "member", "voter"].iter().chain(&MEMBERSHIP_COMMANDS).any(|keyword| name.contains(keyword))
+}
+
+/// Returns whether a log entry changes the members, judging by its own fields or by its command.
+pub(super) fn entry_changes_members(entry: &Json<'_>) -> bool {
+    // A field such as `config` counts only if it is set, because some programs print it in every entry.
+    let is_marker = |field: &Member<'_>| {
+        let (name, value) = field;
+        let is_metadata = !value.is_empty() && !matches_name(name, "term") && !matches_name(name, "command");
+        is_metadata
+            && (mentions_membership(name)
+                || tag(field).is_some_and(mentions_membership)
+                || command_changes_members(value))
+    };
+    match entry.object() {
+        Some(fields) => fields.iter().any(is_marker) || entry.get("command").is_some_and(command_changes_members),
+        None => command_changes_members(entry),
+    }
+}
+
+/// Returns whether a command changes the members, as `"AddServer 4"`, `{"op": "add_node"}` and `{"voters": [1, 2]}` do.
+pub(super) fn command_changes_members(command: &Json<'_>) -> bool {
+    match command {
+        Json::Text(text) => is_membership_command(text),
+        Json::Object(fields) => fields.iter().any(field_changes_members),
+        _ => false,
+    }
+}
+
+fn field_changes_members((name, value): &Member<'_>) -> bool {
+    let lists_members = value.list().is_some() && mentions_membership(name);
+    !value.is_empty() && (lists_members || is_membership_command(name) || command_changes_members(value))
+}
+
+fn is_membership_command(text: &str) -> bool {
+    // The playground's own commands are "add n3" and "remove n3".
+    let node = text.strip_prefix("add n").or_else(|| text.strip_prefix("remove n"));
+    if node.is_some_and(|number| number.parse::<u8>().is_ok()) {
+        return true;
+    }
+    let first_word = normalize(text.split(' ').next().unwrap_or_default());
+    MEMBERSHIP_COMMANDS.iter().any(|command| first_word.starts_with(command))
+}
