@@ -284,7 +284,7 @@ export interface Condition {
   }>;
   /** The log index, counted from 1. */
   position?: Field<number>;
-  /** This value is decided, or some majority of the nodes would decide it if they continued without the other nodes. In a replicated log, this refers to the next free index. */
+  /** This value is decided, or some quorum of the nodes would decide it if they continued without the other nodes. In a replicated log, this refers to the next free index. */
   possible?: Field<string>;
   property?: Field<"Acknowledged write not lost" | "Agreement" | "At most one proposed value per round" | "Causal order" | "Committed logs agree" | "Election Safety" | "FIFO order" | "Global primary order" | "Integrity" | "Leader Append-Only" | "Leader Completeness" | "Leadership" | "Linearizability" | "Local primary order" | "Log Matching" | "No creation" | "No duplication" | "One primary per view" | "One value per ballot" | "P2c" | "Prefix consistency" | "Primary integrity" | "Promises never decrease" | "State Machine Safety" | "Termination" | "Total order" | "Validity">;
   stalled?: Field<string>;

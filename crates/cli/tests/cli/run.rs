@@ -159,3 +159,18 @@ fn a_variant_is_not_blamed_for_slow_disks() {
     assert!(notice.contains("the correct protocol does no better") && !notice.contains("skips a rule"), "{notice}");
     assert!(outcome(&["run", "raft-no-pre-vote", "--brief"]).2.contains("skips a rule"));
 }
+
+#[test]
+fn a_value_is_possible_if_the_protocols_own_quorum_can_decide_it() {
+    for nodes in [4, 5, 7] {
+        let scenario = json!({
+            "version": 1, "protocol": "pbft", "nodes": nodes, "network": {"model": "partially-synchronous"},
+            "script": [
+                {"at_ms": 1000, "do": "propose", "node": 0, "value": "red"},
+                {"at_ms": 1002, "do": "expect", "that": {"possible": "red"}},
+            ],
+            "stop": {"at_ms": 1100},
+        });
+        run_ok(&["run", &file("possible.json", scenario.to_string()), "--brief"]);
+    }
+}

@@ -137,9 +137,13 @@ pub fn linked(world: &World, one: NodeId, other: NodeId) -> bool {
 pub fn quorum(world: &World) -> usize {
     let members = world.members().len();
     match world.scenario().protocol.id {
-        "ben-or" => members - world.faults().unwrap(),
+        "ben-or" | "ben-or-log" => members - world.faults().unwrap(),
         "pbft" => (members + (members - 1) / 3) / 2 + 1,
-        _ => members / 2 + 1,
+        "paxos" | "multi-paxos" | "raft" | "zab" | "vr" => members / 2 + 1,
+        "lamport" => members,
+        // These protocols have no quorums.
+        "best-effort" | "reliable" | "fifo" | "causal" | "sequencer" | "floodset" | "floodset-log" => 1,
+        other => panic!("the oracle does not know the quorums of {other}"),
     }
 }
 

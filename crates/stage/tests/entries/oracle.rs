@@ -72,7 +72,8 @@ fn acceptances_needed(world: &World) -> usize {
     match world.scenario().protocol.id {
         // This is f + 1 among 3f + 1 replicas.
         "pbft" => nodes - world.quorum() + 1,
-        _ => nodes / 2 + 1,
+        "raft" | "multi-paxos" | "zab" | "vr" => nodes / 2 + 1,
+        other => panic!("the oracle does not know the quorums of {other}"),
     }
 }
 

@@ -33,17 +33,22 @@ pub(super) struct Majority {
     pub preference: Preference,
 }
 
-/// Returns the majorities to try, with every leader and with both preferences.
+/// Returns the simple majorities. The scheduler plans with these for every protocol, because links depend on its plans.
 pub(super) fn majorities(node_count: usize) -> impl Iterator<Item = Majority> {
+    quorums(node_count, majority(node_count))
+}
+
+/// Returns the groups of `size` nodes to try, with every leader and with both preferences.
+pub(super) fn quorums(node_count: usize, size: usize) -> impl Iterator<Item = Majority> {
     [Preference::First, Preference::Last].into_iter().flat_map(move |preference| {
-        NodeId::all(node_count).flat_map(move |leader| led_by(leader, node_count, preference))
+        NodeId::all(node_count).flat_map(move |leader| led_by(leader, node_count, size, preference))
     })
 }
 
-/// Returns the smallest majorities that include `leader`. Above [`MAX_EXHAUSTIVE_NODES`] nodes, returns only one.
-fn led_by(leader: NodeId, node_count: usize, preference: Preference) -> Vec<Majority> {
+/// Returns the groups of `size` nodes that include `leader`. Above [`MAX_EXHAUSTIVE_NODES`] nodes, returns only one.
+fn led_by(leader: NodeId, node_count: usize, size: usize, preference: Preference) -> Vec<Majority> {
     let limit = if node_count > MAX_EXHAUSTIVE_NODES { 1 } else { usize::MAX };
     let all_subsets = (0..1u32 << node_count).map(NodeSet);
-    let groups = all_subsets.filter(|group| group.len() == majority(node_count) && group.contains(leader));
+    let groups = all_subsets.filter(|group| group.len() == size && group.contains(leader));
     groups.take(limit).map(|group| Majority { leader, group, preference }).collect()
 }

@@ -3,7 +3,7 @@
 //! This is much cheaper than an exhaustive search. Every decision found is reachable, but some may be missed.
 
 use super::configuration::Configuration;
-use super::majorities::{MAX_EXHAUSTIVE_NODES, Preference, majorities};
+use super::majorities::{MAX_EXHAUSTIVE_NODES, Preference, quorums};
 use super::simulator::{Simulator, StepOutcome, Undecided};
 use super::{Decision, FlpAdversary};
 use crate::checker::cluster::NodeEvent;
@@ -17,6 +17,7 @@ pub struct ReachByMajorities {
     cache: TransitionCache,
     config: Configuration,
     last_decided_index: u64,
+    quorum_size: usize,
 }
 
 /// A step that the run may take next.
@@ -33,7 +34,10 @@ impl ReachByMajorities {
     pub fn of(scenario: &Scenario, world: &World) -> Option<ReachByMajorities> {
         let mut cache = FlpAdversary::new(scenario).fresh_cache()?;
         let config = Configuration::from_world(&mut cache, world)?;
-        Some(ReachByMajorities { cache, config, last_decided_index: world.max_delivered_index() })
+        let nodes = config.members.len();
+        // A protocol without quorums can also decide in a group of any other size.
+        let quorum_size = scenario.protocol.quorum(nodes, &scenario.settings).unwrap_or(majority(nodes));
+        Some(ReachByMajorities { cache, config, quorum_size, last_decided_index: world.max_delivered_index() })
     }
 
     /// Returns up to two decisions that can be reached now.
@@ -53,7 +57,7 @@ impl ReachByMajorities {
     pub fn try_to_reach(&mut self, wanted: impl Fn(Command) -> bool) -> Option<bool> {
         let config = self.config.clone();
         let mut is_complete = config.members.len() <= MAX_EXHAUSTIVE_NODES;
-        for majority in majorities(config.members.len()) {
+        for majority in quorums(config.members.len(), self.quorum_size) {
             match self.simulator().run_majority(&config, majority) {
                 Ok((_, command)) if wanted(command) => return Some(true),
                 Err(Undecided::StepLimit) => is_complete = false,
@@ -89,7 +93,7 @@ impl ReachByMajorities {
         // Compare values rather than commands, because two clients may request the same value.
         let key = |(epoch, command): Decision| (epoch, command.value);
         let mut found = Vec::<Decision>::new();
-        for majority in majorities(config.members.len()) {
+        for majority in quorums(config.members.len(), self.quorum_size) {
             let Ok(decision) = self.simulator().run_majority(config, majority) else { continue };
             if found.iter().all(|known| key(*known) != key(decision)) {
                 found.push(decision);
