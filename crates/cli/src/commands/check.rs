@@ -213,19 +213,31 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
 
 /// Writes the counterexample for `--out`, and returns the exit code.
 fn finish(arguments: &Arguments, counterexample: Option<&Counterexample>, inconclusive: bool) -> Result<Exit> {
-    if let Some(path) = &arguments.out
-        && let Some(counterexample) = counterexample
-        && let Ok(run) = &counterexample.run
-        && let Some(scenario) = &run.file
-    {
-        let scenario = paced_for_viewing(scenario, counterexample.property)?;
-        std::fs::write(path, scenario.to_json()).prefix_error(path)?;
+    if let Some(path) = &arguments.out {
+        write_counterexample(path, counterexample)?;
     }
     Ok(if arguments.require_complete && inconclusive {
         Exit::Inconclusive
     } else {
         Exit::verdict(counterexample.is_some())
     })
+}
+
+/// Writes a counterexample as a scenario file, or says why there is no such file.
+fn write_counterexample(path: &str, counterexample: Option<&Counterexample>) -> Result<()> {
+    let reason = match counterexample {
+        None => "no counterexample was found",
+        Some(Counterexample { run: Err(reason), .. }) => reason,
+        Some(Counterexample { run: Ok(run), property, .. }) => match &run.file {
+            Some(scenario) => {
+                let scenario = paced_for_viewing(scenario, property)?;
+                return std::fs::write(path, scenario.to_json()).prefix_error(path);
+            }
+            None => "a script cannot repeat the run before the counterexample; use its link instead",
+        },
+    };
+    notice(format_args!("{path} was not written: {reason}"));
+    Ok(())
 }
 
 fn describe_progress(search: checker::Progress, bounds: Bounds) -> String {

@@ -161,3 +161,34 @@ fn check_rejects_a_property_that_cannot_be_checked_with_byzantine_nodes() {
         );
     }
 }
+
+#[test]
+fn the_file_of_a_counterexample_repeats_an_earlier_loss_of_a_disk() {
+    let deliver = |kind, from, to| json!({"do": "deliver", "match": {"kind": kind, "from": from, "to": to}});
+    let scenario = json!({
+        "version": 1, "protocol": "paxos", "nodes": 3, "network": {"model": "asynchronous", "scheduler": "manual"},
+        "script": [
+            {"do": "propose", "node": 0, "value": "red"},
+            deliver("Prepare", 0, 1), deliver("Promise", 1, 0), deliver("Accept", 0, 1), deliver("Accepted", 1, 0),
+            {"do": "crash", "node": 1},
+            {"do": "restart", "node": 1, "disk": "lost"},
+            {"do": "propose", "node": 2, "value": "blue"},
+        ],
+        "stop": {"events": 200},
+    });
+    let source = file("lost-disk.json", scenario.to_string());
+    let out = file("found.json", "");
+    assert_eq!(outcome(&["check", &source, "--at=24", "--timeouts=0", "--out", &out]).0, 3);
+    let mut session = Session::new(Scenario::from_json(std::fs::read(out).unwrap()).unwrap()).unwrap();
+    session.run();
+    let p2c = session.properties().into_iter().find(|property| property.name == "P2c").unwrap();
+    assert!(matches!(p2c.status, Status::Violated { .. }), "{p2c:?}");
+}
+
+#[test]
+fn a_check_says_when_it_writes_no_file() {
+    let out = file("unwritten.json", "old");
+    let (_, _, notices) = outcome(&["check", "paxos-one-value", "--walks=2", "--out", &out]);
+    assert!(notices.contains("unwritten.json was not written: no counterexample was found"), "{notices}");
+    assert_eq!(std::fs::read_to_string(out).unwrap(), "old");
+}

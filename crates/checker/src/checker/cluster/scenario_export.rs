@@ -129,7 +129,14 @@ impl StepRecorder {
                 }
                 _ => self.push(node, TraceAction::Crash),
             },
-            Event { kind: EventKind::Start, aux: AUX_RESTART, .. } => self.push(node, TraceAction::Restart),
+            Event { kind: EventKind::Wipe, .. } => self.push(node, TraceAction::Wipe),
+            Event { kind: EventKind::Start, aux: AUX_RESTART, cause, .. } => {
+                // A step that loses the disk includes the restart.
+                let follows_wipe = world.trace().events.get(cause as usize)?.kind == EventKind::Wipe;
+                if !follows_wipe {
+                    self.push(node, TraceAction::Restart);
+                }
+            }
             _ => {}
         }
         Some(())
