@@ -126,3 +126,30 @@ fn student_input_cannot_control_the_terminal() {
     assert_eq!(code, 0);
     assert!(marks.contains("A da  yes") && notices.contains("#  remark"), "{marks:?} {notices:?}");
 }
+
+#[test]
+fn a_node_distinguishes_two_runs_by_the_contents_of_messages_and_requests() {
+    for (node, twin_value, difference) in
+        [(1, "blue", None), (1, "red", Some("Accept")), (0, "red", Some("the command"))]
+    {
+        let propose = |at_ms, value| json!([{"at_ms": at_ms, "do": "propose", "node": 0, "value": value}]);
+        let mut challenge = json!({
+            "version": 1, "id": "twin", "title": "Twin", "mission": "Decide blue.", "hints": ["One.", "Two."], "after": "Done.",
+            "scenario": {
+                "version": 1, "protocol": "paxos", "nodes": 3, "network": {"model": "partially-synchronous"},
+                "stop": {"at_ms": 2000}, "opens_at_ms": 100,
+            },
+            "allow": ["propose"], "keep": ["reliable links"], "goal": {"node": 1, "decided": "blue"},
+            "solution": propose(100, "blue"),
+        });
+        let answer = run_ok(&["grade", &file("plain.json", challenge.to_string()), "--solution"]);
+        // Leave out the version of the task, which the twin changes.
+        let answer = answer.trim().split('&').next().unwrap();
+        challenge["twin"] = json!({"node": node, "script": propose(0, twin_value)});
+        let (code, output, errors) = outcome(&["grade", &file("twin.json", challenge.to_string()), answer]);
+        assert_eq!(code, if difference.is_some() { 3 } else { 0 }, "{output}{errors}");
+        if let Some(subject) = difference {
+            assert!(output.contains(subject) && output.contains("blue here and red there"), "{output}");
+        }
+    }
+}

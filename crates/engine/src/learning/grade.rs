@@ -1,16 +1,16 @@
 //! Grades a learner's attempt at a challenge. Replays the recorded run, checks that the learner's interventions
 //! (crashes, dropped messages and so on) were allowed and that the goal was reached, and explains any failure.
 
-use super::challenge::{Challenge, Solution, Twin};
+use super::challenge::{Challenge, Solution};
 use super::claim::{Claim, ClaimVerdict, INCONCLUSIVE};
 use super::error::ClaimError;
+use super::twin::{Difference, first_difference};
 use crate::comparison::{self, ComparisonError};
 use crate::evaluation::{Evaluation, actual, is_unknown};
-use crate::session::{Session, describe};
+use crate::session::Session;
 use consensus_protocols::erased::AnyProtocol;
-use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::{Condition, Recording, Scenario, Verb};
-use consensus_simulation::simulation::{Event, EventKind, MessageRecord, Options, World};
+use consensus_simulation::simulation::{MessageRecord, Options, World};
 use serde::Serialize;
 
 /// The result of a challenge.
@@ -117,7 +117,8 @@ fn check_constraints(challenge: &Challenge, recording: &Recording, world: &World
         reasons.extend(check_stall_difference(min_difference_us, recording, world));
     }
     if let Some(twin) = &challenge.twin {
-        reasons.extend(check_indistinguishable(twin, world));
+        let difference = first_difference(twin, recording, world);
+        reasons.extend(difference.map(|Difference { sentence, event }| Reason { sentence, event }));
     }
     let breaches = world.ledger().broken().iter().filter(|breach| challenge.keep.contains(&breach.assumption));
     reasons.extend(breaches.map(|breach| Reason {
@@ -193,41 +194,6 @@ fn check_interventions(challenge: &Challenge, world: &World) -> Option<Reason> {
     })
 }
 
-/// Reports the first event by which `twin.node` can distinguish the learner's run from the run of `twin.scenario`.
-fn check_indistinguishable(twin: &Twin, world: &World) -> Option<Reason> {
-    let mut other = Session::initial_world(Recording::new(twin.scenario.clone())).ok()?;
-    // Advance the other run to the same time.
-    while other.next_at().is_some_and(|at| at <= world.now()) {
-        if !other.step() {
-            break;
-        }
-    }
-
-    let node = twin.node;
-    let ours = events_observed_by(node, world);
-    let theirs = events_observed_by(node, &other);
-    // `aux` distinguishes events of one kind, such as different timers.
-    let observation = |(_, event): &(u32, Event)| (event.at, event.kind, event.peer, event.aux);
-    let common = ours.iter().zip(&theirs).take_while(|(left, right)| observation(left) == observation(right)).count();
-
-    // Report the earlier of the two events that follow the common prefix.
-    let ours_is_earlier = match (ours.get(common), theirs.get(common)) {
-        (Some((_, our_event)), Some((_, their_event))) => our_event.at <= their_event.at,
-        (Some(_), None) => true,
-        (None, _) => false,
-    };
-    let (number, event) = if ours_is_earlier { ours.get(common)? } else { theirs.get(common)? };
-
-    let run = if ours_is_earlier { world } else { &other };
-    let location = if ours_is_earlier { "here and not there" } else { "there and not here" };
-    let at_ms = event.at / 1000;
-    let description = describe(run, event);
-    Some(Reason {
-        sentence: format!("{node} can tell this run from the other one: at {at_ms} ms, {description} {location}."),
-        event: ours_is_earlier.then_some(*number),
-    })
-}
-
 /// Replays the learner's faults on all majority-based log protocols, and measures each one's longest stall. Reports a
 /// failure if the best and the worst protocol differ by less than `min_difference_us`.
 fn check_stall_difference(min_difference_us: u64, recording: &Recording, world: &World) -> Option<Reason> {
@@ -263,16 +229,6 @@ fn longest_stall_us(scenario: &Scenario, protocol: &'static AnyProtocol) -> Resu
     let mut world = Session::try_with(scenario, Vec::new(), Options { trace: true, properties })?.world().clone();
     while world.step() {}
     Ok(comparison::standstill(&world))
-}
-
-/// Returns the numbered events that `node` can observe: its starts, message arrivals, timeouts (`Fire`), client
-/// requests (`Ask`) and completed disk writes.
-fn events_observed_by(node: NodeId, world: &World) -> Vec<(u32, Event)> {
-    let is_observable = |kind| {
-        matches!(kind, EventKind::Start | EventKind::Arrive | EventKind::Fire | EventKind::Ask | EventKind::Write)
-    };
-    let events = (0..).zip(world.trace().events.iter().copied());
-    events.filter(|(_, event)| event.node == node && is_observable(event.kind)).collect()
 }
 
 /// Reports the first message that was in flight for longer than the challenge allows.

@@ -39,6 +39,7 @@ pub mod rescue;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod solution;
 mod stamp;
+mod twin;
 
 /// Internal API for the playground's other crates. It can change in any release.
 #[doc(hidden)]
