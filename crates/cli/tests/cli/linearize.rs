@@ -93,3 +93,14 @@ fn a_history_can_be_compressed() {
     let error = consensus_engine::input::unpacked(compressed, 100).unwrap_err().to_string();
     assert_eq!(error, "the file has more than 100 bytes once it is unpacked");
 }
+
+#[test]
+fn a_conflict_with_a_read_of_nil_notes_that_knossos_differs() {
+    for (value, has_note) in [("nil", true), ("4", false)] {
+        let entries =
+            [("invoke", "write", "3"), ("ok", "write", "3"), ("invoke", "read", "nil"), ("ok", "read", value)];
+        let lines = entries.map(|(kind, f, value)| format!("{{:process 0, :type :{kind}, :f :{f}, :value {value}}}"));
+        let (code, output, _) = outcome(&["linearize", &file("nil.edn", lines.join("\n"))]);
+        assert_eq!((code, output.contains("Knossos")), (3, has_note), "{output}");
+    }
+}

@@ -29,12 +29,21 @@ pub fn notes(history: &History, witness: &Witness) -> Vec<String> {
         Witness::Linearization(order) => {
             notes.extend(linearization_notes(history, order).into_iter().map(str::to_owned))
         }
-        Witness::Conflict(conflict) if depends_on_failure(history, conflict) => {
-            let note =
-                "an operation that fails is assumed to have had no effect; one that timed out needs the type info";
-            notes.push(note.to_owned());
-        }
-        Witness::Conflict(_) | Witness::Unsettled { .. } => {}
+        Witness::Conflict(conflict) => notes.extend(conflict_notes(history, conflict).into_iter().map(str::to_owned)),
+        Witness::Unsettled { .. } => {}
+    }
+    notes
+}
+
+/// Returns the conventions that `conflict` relies on.
+fn conflict_notes(history: &History, conflict: &Conflict) -> Vec<&'static str> {
+    let mut notes = Vec::new();
+    if depends_on_failure(history, conflict) {
+        notes.push("an operation that fails is assumed to have had no effect; one that timed out needs the type info");
+    }
+    let mut operations = conflict.operations.iter().filter_map(|id| history.operations.get(*id as usize));
+    if operations.any(|operation| matches!(operation.action, Action::Read(NULL))) {
+        notes.push("a read of nil or null is assumed to have found the register empty; Knossos accepts it at any time");
     }
     notes
 }

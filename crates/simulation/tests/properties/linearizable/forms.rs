@@ -269,7 +269,10 @@ fn file_order_is_kept_if_times_are_only_slightly_out_of_order() {
         (2, "ok", "read", "nil", 40),
     ]);
     let (verdict, notes) = verdict_and_notes(&text, &Options::default());
-    assert!(verdict.linearizable == Some(false) && notes.ends_with("in the order of the file"), "{notes}");
+    assert!(
+        verdict.linearizable == Some(false) && notes.contains("in the order of the file. a read of nil"),
+        "{notes}"
+    );
     assert_eq!(verdict_and_notes(&text, &ordered(Order::Time)).0.linearizable, Some(true));
     let untimed = parse_with(&text.replace(" :time 19", ""), &ordered(Order::Time)).map(drop).unwrap_err().to_string();
     assert_eq!(untimed, "line 4: the entry has no time that can be read, so the times give no order");
