@@ -71,7 +71,7 @@ test("a compressed history is judged again with a first value, on the page and i
   assertQuiet(page);
 });
 
-test("a long search shows its progress and can be cancelled", async () => {
+test("a long search shows its progress and is cancelled by its button or by an unreadable file", async () => {
   // Two swaps of one value cannot both succeed, but only a search through all earlier orders shows that.
   const entry = (process, type, f, value) => JSON.stringify({ process, type, f, value });
   const writes = ["invoke", "ok"].map((type) => entry(900, type, "write", 7));
@@ -83,6 +83,12 @@ test("a long search shows its progress and can be cancelled", async () => {
   await openHistory(page, "hard.jsonl", hard);
   assert.match(await cancelled(), /at operation \d+ of 208/);
   await page.locator("#judging").waitFor({ state: "detached" });
+  await openHistory(page, "hard.jsonl", hard);
+  await page.locator("#judging, .headline:not(.without-verdict)").first().waitFor();
+  await openHistory(page, "archive.zip", "PK\u0003\u0004\0\0");
+  await refused(page, /./);
+  await page.locator("#judging").waitFor({ state: "detached" });
+  assert.equal(await page.locator(".headline.without-verdict").count(), 1);
   await openHistory(page, "maps.edn");
   await says(page.locator(".run").first(), /^A history of four operations/);
   assertQuiet(page);

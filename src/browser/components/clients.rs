@@ -174,6 +174,7 @@ impl FileCheck {
     fn open(&self, files: Files) {
         self.is_stale.set(true);
         self.text.take();
+        self.pending_check.set(None);
         let decoded = files.and_then(|mut files| {
             let (_name, bytes) = files.remove(0);
             Ok(history_file::try_text(bytes)?)
