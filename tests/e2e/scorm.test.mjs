@@ -257,3 +257,26 @@ test("Moodle's interactions report can be marked, unless its standard mode refus
   const [report, link] = reports[1];
   assert.equal(report.includes(link), link.length <= 255);
 });
+
+test("a result counts after the package has returned from the back/forward cache", async () => {
+  const lecturer = await prepare(stage, JSON.stringify(CHALLENGE));
+  install(await saveAs(lecturer, "SCORM"));
+  await lecturer.context().close();
+  for (const reconnects of [true, false]) {
+    const { page, frame, read } = await visit();
+    await says(frame.locator("#student"), /s1/);
+    await page.evaluate((reconnects) => {
+      // By the standard, a finished visit cannot begin again, but some platforms allow it.
+      if (reconnects) window.API.LMSFinish = window.API.LMSInitialize = () => "true";
+      for (const name of ["pagehide", "pageshow"]) frames[0].dispatchEvent(new PageTransitionEvent(name, { persisted: true }));
+    }, reconnects);
+    await solve(frame);
+    if (!reconnects) {
+      await says(page.frameLocator("iframe").locator("p"), /has ended this visit/);
+      await page.waitForFunction(() => Object.keys(localStorage).some((name) => name.includes(":unconfirmed:")));
+      await page.reload();
+    }
+    await eventually(async () => assert.equal((await read()).core.lesson_status, "passed"));
+    await page.context().close();
+  }
+});

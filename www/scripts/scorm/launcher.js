@@ -27,7 +27,7 @@ export function launch({ start, tasks }) {
   const frame = /** @type {HTMLIFrameElement} */ (document.querySelector("iframe"));
   const status = /** @type {HTMLElement} */ (document.querySelector("p"));
   const again = /** @type {HTMLButtonElement} */ (document.querySelector("button"));
-  const began = Date.now();
+  let began = Date.now();
 
   /**
    * Returns the API of the nearest window around `inner` that has one.
@@ -45,7 +45,9 @@ export function launch({ start, tasks }) {
   }
 
   const found = apiAround(window) ?? apiAround(window.top?.opener);
-  let api = String(found?.LMSInitialize("")) === "true" ? found : undefined;
+  const connect = () => (String(found?.LMSInitialize("")) === "true" ? found : undefined);
+  let api = connect();
+  const hasPlatform = api !== undefined;
   if (!api) status.textContent = "No learning platform is connected, so your result is not recorded.";
   const get = (/** @type {string} */ name) => String(api?.LMSGetValue(name) ?? "");
   const setOnce = (/** @type {string} */ name, /** @type {string | number} */ value) =>
@@ -262,8 +264,9 @@ export function launch({ start, tasks }) {
   function report(result) {
     const { kind, id, link, score } = result;
     const place = tasks.indexOf(`${kind === "claim" ? "challenge" : kind}:${id}`);
-    if (place < 0 || !api || !counts) return;
+    if (place < 0 || !hasPlatform || !counts) return;
     keep([...unconfirmed.filter((earlier) => earlier.kind !== kind || earlier.id !== id), result]);
+    if (!api) return;
     if (link) handIn(tasks[place], link);
     if (score) {
       setScore(score.right / score.of);
@@ -287,6 +290,17 @@ export function launch({ start, tasks }) {
     api = undefined;
   }
 
+  /** Begins another visit, after the browser has restored the page from its back/forward cache. */
+  function resume() {
+    closing = false;
+    began = Date.now();
+    api = connect();
+    if (api || !counts) return;
+    status.textContent =
+      "The learning platform has ended this visit, and receives no more results. Open the activity again in this " +
+      "browser. If a result is still missing then, copy your link and give it to your teacher.";
+  }
+
   frame.addEventListener("load", () => {
     frame.contentWindow?.addEventListener("playground-address", notePlace);
     frame.contentWindow?.addEventListener("playground-result", (event) => {
@@ -305,4 +319,5 @@ export function launch({ start, tasks }) {
   document.addEventListener("visibilitychange", () => document.hidden && commit());
   addEventListener("beforeunload", (event) => lost && unconfirmed.length > 0 && event.preventDefault());
   addEventListener("pagehide", finish);
+  addEventListener("pageshow", (event) => event.persisted && hasPlatform && resume());
 }
