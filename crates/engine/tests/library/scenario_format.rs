@@ -409,8 +409,11 @@ fn parser_and_schema_agree_on_histories() {
     for field in fields(&schemas.history) {
         assert!(section("## History entry").contains(&format!("\n| `{field}` | ")), "{field} is not documented");
     }
-    let verdict = linearizable::check(&linearizable::parse(block("edn")).unwrap());
-    assert_eq!(json!(verdict), serde_json::from_str::<Value>(block("json")).unwrap());
+    let history = linearizable::parse(block("edn")).unwrap();
+    let verdict = linearizable::check(&history);
+    let mut printed = json!(verdict);
+    printed["notes"] = json!(linearizable::notes(&history, &verdict.witness));
+    assert_eq!(printed, serde_json::from_str::<Value>(block("json")).unwrap());
 }
 
 /// Adds the names of all fields nested in `value` to `found`.
