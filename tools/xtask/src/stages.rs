@@ -66,7 +66,7 @@ struct Suite {
 
 const SHORT: Suite = Suite {
     parallel: [
-        &[Stage::new("native", 5, &[], |totals| totals.run(&mut cargo(NATIVE_TEST_ARGS))).after(&[
+        &[Stage::new("native", 7, &[], |totals| totals.run(&mut cargo(NATIVE_TEST_ARGS))).after(&[
             // These tests need only one crate, so they give an early result. The stage repeats and counts them.
             Preparation {
                 label: "test the protocols",
@@ -83,7 +83,7 @@ const SHORT: Suite = Suite {
                 |totals| totals.run(&mut browser::tour(&page::build_quick()?)),
             )
             .after(&[Preparation { label: "compile the page", minutes: 5, run: page::compile_quick }]),
-            Stage::new("browser", 3, &[Tool::WasmTarget, Tool::WasmBindgen, Tool::WasmPack, Tool::Browser], in_browser),
+            Stage::new("browser", 2, &[Tool::WasmTarget, Tool::WasmBindgen, Tool::WasmPack, Tool::Browser], in_browser),
         ],
     ],
     afterwards: &[],
@@ -107,7 +107,7 @@ const ALL: Suite = Suite {
     ],
     afterwards: &[Stage::new(
         "end-to-end",
-        18,
+        20,
         &[Tool::Node, Tool::NpmPackages, Tool::Browser, Tool::EndToEnd, Tool::Mdbook],
         end_to_end,
     )],
@@ -138,7 +138,7 @@ const SLOW: Suite = Suite {
             totals.run(with_full_counts().args(["--release", "--", "--ignored", "--test-threads=1"]))
         }),
         Stage::new("mutants", 120, Tool::FOR_PAGE, |_| mutants()),
-        Stage::new("semver", 6, &[Tool::Node, Tool::SemverChecks], |_| semver::check()),
+        Stage::new("semver", 8, &[Tool::Node, Tool::SemverChecks], |_| semver::check()),
         Stage::new("deny", 1, &[Tool::CargoDeny], |_| deny()),
     ],
 };
