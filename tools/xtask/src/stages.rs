@@ -102,7 +102,7 @@ const ALL: Suite = Suite {
         ],
         &[
             Stage::new("page", 12, Tool::FOR_PAGE, |_| page::build(Build::Release)),
-            Stage::new("workbench", 3, &[Tool::Node, Tool::NpmPackages], workbench),
+            Stage::new("workbench", 6, &[Tool::Node, Tool::NpmPackages], workbench),
         ],
     ],
     afterwards: &[Stage::new(
