@@ -96,6 +96,8 @@ fn is_membership_command(text: &str) -> bool {
     if node.is_some_and(|number| number.parse::<u8>().is_ok()) {
         return true;
     }
-    let first_word = normalize(text.split(' ').next().unwrap_or_default());
-    MEMBERSHIP_COMMANDS.iter().any(|command| first_word.starts_with(command))
+    let mut words = text.split(' ').map(normalize);
+    let first = words.next().unwrap_or_default();
+    let first_two = first.clone() + &words.next().unwrap_or_default();
+    MEMBERSHIP_COMMANDS.iter().any(|command| first.starts_with(command) || first_two == *command)
 }

@@ -75,6 +75,7 @@ fn a_command_that_changes_the_members_ends_the_checks_of_majorities() {
         json!("remove n3"),
         json!({"value": "remove n3"}),
         json!("RemoveServer(3)"),
+        json!("remove server 3"),
         json!({"op": "remove_node", "id": 3}),
         json!({"RemoveVoter": 3}),
         json!({"Membership": {"configs": [[0, 1, 2]]}}),
