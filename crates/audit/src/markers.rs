@@ -24,7 +24,7 @@ const TAG_ENDINGS: [&str; 15] = [
     "campaign",
 ];
 
-/// The beginnings of the names of commands that change the members.
+/// The names of commands that change the members.
 const MEMBERSHIP_COMMANDS: [&str; 11] = [
     "confchange",
     "configchange",
@@ -67,7 +67,7 @@ pub(super) fn entry_changes_members(entry: &Json<'_>) -> bool {
         let is_metadata = !value.is_empty() && !matches_name(name, "term") && !matches_name(name, "command");
         is_metadata
             && (mentions_membership(name)
-                || tag(field).is_some_and(mentions_membership)
+                || (is_entry_type(name) && value.text().is_some_and(mentions_membership))
                 || command_changes_members(value))
     };
     match entry.object() {
@@ -76,28 +76,60 @@ pub(super) fn entry_changes_members(entry: &Json<'_>) -> bool {
     }
 }
 
+fn is_entry_type(name: &str) -> bool {
+    let name = normalize(name);
+    name.ends_with("type") || name.ends_with("kind")
+}
+
 /// Returns whether a command changes the members, as `"AddServer 4"`, `{"op": "add_node"}` and `{"voters": [1, 2]}` do.
 pub(super) fn command_changes_members(command: &Json<'_>) -> bool {
     match command {
         Json::Text(text) => is_membership_command(text),
-        Json::Object(fields) => fields.iter().any(field_changes_members),
+        Json::Object(fields) => fields.iter().any(|field| field_changes_members(field, fields.len() == 1)),
         _ => false,
     }
 }
 
-fn field_changes_members((name, value): &Member<'_>) -> bool {
-    let lists_members = value.list().is_some() && mentions_membership(name);
-    !value.is_empty() && (lists_members || is_membership_command(name) || command_changes_members(value))
+/// Judges one field of a command. Among several fields, only a tag names the operation, and other texts are its data.
+fn field_changes_members(field: &Member<'_>, is_only_field: bool) -> bool {
+    let (name, value) = field;
+    let lists_members = value.list().is_some() && mentions_membership(name) && is_node_id(value);
+    let may_be_command = is_only_field
+        || value.text().is_some_and(is_own_membership_command)
+        || tag(field).is_some()
+        || value.object().is_some();
+    !value.is_empty()
+        && (lists_members || is_membership_command(name) || (may_be_command && command_changes_members(value)))
 }
 
-fn is_membership_command(text: &str) -> bool {
-    // The playground's own commands are "add n3" and "remove n3".
+/// Returns whether a value can identify nodes, as `3`, `"n3"` and lists of those do.
+fn is_node_id(value: &Json<'_>) -> bool {
+    match (value.list(), value.text()) {
+        (Some(items), _) => items.iter().all(is_node_id),
+        (_, Some(text)) => is_node_name(text),
+        _ => true,
+    }
+}
+
+fn is_node_name(text: &str) -> bool {
+    text.len() == 1 || text.contains(|character: char| character.is_ascii_digit())
+}
+
+/// Returns whether a text is one of the playground's own commands, "add n3" and "remove n3".
+fn is_own_membership_command(text: &str) -> bool {
     let node = text.strip_prefix("add n").or_else(|| text.strip_prefix("remove n"));
-    if node.is_some_and(|number| number.parse::<u8>().is_ok()) {
+    node.is_some_and(|number| number.parse::<u8>().is_ok())
+}
+
+/// Returns whether a text is the name of a membership command, followed at most by its arguments.
+fn is_membership_command(text: &str) -> bool {
+    if is_own_membership_command(text) {
         return true;
     }
-    let mut words = text.split(' ').map(normalize);
-    let first = words.next().unwrap_or_default();
-    let first_two = first.clone() + &words.next().unwrap_or_default();
-    MEMBERSHIP_COMMANDS.iter().any(|command| first.starts_with(command) || first_two == *command)
+    let head = text.split(['(', '{', ':', '=']).next().unwrap_or_default();
+    let words: Vec<&str> = head.split_whitespace().collect();
+    let name_length = words.iter().skip(1).take_while(|word| !is_node_name(word)).count() + 1;
+    let name: String = words.iter().take(name_length).map(|word| normalize(word)).collect();
+    // etcd's commands have names such as `ConfChangeAddNode`.
+    name.starts_with("confchange") || MEMBERSHIP_COMMANDS.contains(&name.as_str())
 }

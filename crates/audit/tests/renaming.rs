@@ -5,8 +5,21 @@ use crate::effort::TestEffort;
 use consensus_simulation::simulation::Random;
 
 /// Words that contain or resemble the markers of pre-votes and membership changes.
-const WORDS: [&str; 12] =
-    ["pre", "preprod", "prevote", "dry", "trial", "probe", "remember", "member", "config", "voters", "add", "notes"];
+const WORDS: [&str; 13] = [
+    "pre",
+    "preprod",
+    "prevote",
+    "dry",
+    "trial",
+    "probe",
+    "remember",
+    "member",
+    "config",
+    "voters",
+    "add",
+    "notes",
+    "AddNodeToGraph",
+];
 
 fn phrase(random: &mut Random, separator: &str) -> String {
     let words: Vec<&str> = (0..random.within(1, 3)).map(|_| WORDS[random.below(WORDS.len() as u64) as usize]).collect();
@@ -41,6 +54,7 @@ fn audit(script: &Script, prefix: &str, command: &Value) -> Audit {
         }
         if let Some(entry) = line.pointer_mut("/fields/Entries/0") {
             entry["Command"] = command.clone();
+            entry["op"] = command.clone();
         }
         text += &format!("{line}\n");
     }
@@ -60,7 +74,13 @@ fn renaming_nodes_and_commands_keeps_the_verdict() {
             let mut random = Random::stream(seed, 0);
             let prefix = phrase(&mut random, "-");
             let text = phrase(&mut random, " ");
-            for command in [json!(text), json!({"Op": "Put", "Key": text, "Value": text}), json!({ &text: 1 })] {
+            for command in [
+                json!(text),
+                json!({"Op": "Put", "Key": text, "Value": text}),
+                json!({ &text: 1 }),
+                json!({ &text: ["bob"] }),
+                json!({"Key": text, "Value": "add node"}),
+            ] {
                 let renamed = audit(&script, &prefix, &command);
                 assert_eq!(renamed.finding.map(|finding| finding.rule), rule, "{prefix}, {command}");
                 assert_eq!(renamed.checked, checked_rules, "{prefix}, {command}");
