@@ -373,7 +373,7 @@ fn a_rejection_shows_the_standard_notation() {
         ("A: 1 1e3", "\nS1: 1 1 2\n"),
         ("A,1E+00,1E+00", "\nS1: 1 1 2\n"),
         ("S1*: 1 1", "\nleader S1"),
-        ("A: accepted 1 x\nB: No prior accept", "accepted nothing\n"),
+        ("A: accepted 1 x\nB: No idea what it has", "accepted nothing\n"),
         ("acceptor | alive? | promised\nA | up | 2\nB | up | 2", "\npaxos\n"),
         ("S1: p1 a1??", "\nS1: p1 a1X p2\n"),
     ];

@@ -108,6 +108,15 @@ impl Parts {
     }
 }
 
+/// Returns the length of a leading phrase such as `previously accepted value`, or 0 if there is none.
+fn proposal_words(tokens: &[Token]) -> usize {
+    let is_proposal =
+        |token: &Token| token.is_word("proposal proposals value values accept accepts accepted acceptance vote");
+    let is_time = |token: &Token| token.is_word("earlier prior previous previously before");
+    let phrase = || tokens.iter().take_while(|token| is_proposal(token) || is_time(token));
+    if phrase().any(is_proposal) { phrase().count() } else { 0 }
+}
+
 /// A keyword that is waiting for its ballot or value.
 #[derive(Clone, Copy)]
 struct PendingKeyword<'a> {
@@ -155,6 +164,11 @@ impl<'a> Scanner<'a> {
                     && proposer.is_number() =>
             {
                 (Token { text: format!("{}.{}", round.text, proposer.text), ..round.clone() }, rest)
+            }
+            // `no earlier proposal` means `accepted none`.
+            [no, rest @ ..] if no.is_word("no nothing") && self.pending.is_none() && proposal_words(rest) > 1 => {
+                self.after_accepted = true;
+                (Token::symbol('-', no.location), &rest[proposal_words(rest)..])
             }
             // `never promised` means `promised none`.
             [not, word, rest @ ..]

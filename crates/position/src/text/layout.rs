@@ -40,7 +40,8 @@ struct Sections<'a> {
 }
 
 pub fn read(lines: &[Vec<Token>], context: &mut Context) -> Result<Layout> {
-    let lines = lines.iter().map(|line| prose::without_arrow_remark(line, context));
+    let lines: Vec<_> = lines.iter().filter(|line| !prose::skip_pointer_line(line, context)).collect();
+    let lines = lines.into_iter().map(|line| prose::without_arrow_remark(line, context));
     let lines: Vec<Vec<Token>> = lines.map(|line| names::range(line).unwrap_or_else(|| line.to_vec())).collect();
     let Sections { kind, columns, indexes, mentioned_sizes, mut content } = sections(&lines, context)?;
 

@@ -108,6 +108,21 @@ pub fn check_layout(row: &Row, messages: &[RawMessage], context: &mut Context) {
 
 /// Fails at the first token that does not fit, if a row begins as a history.
 pub fn check(body: &[Token]) -> Result<()> {
+    let is_accept = |token: &Token| {
+        token.is_word("a acc accept") || (split_compact(token).is_some() && token.text.starts_with(['a', 'A']))
+    };
+    if starts_history(body)
+        && let Some(offset) = body.iter().position(|token| token.is_symbol("?"))
+        && let Some(last) = body[..offset]
+            .iter()
+            .rfind(|token| is_accept(token) || split_compact(token).is_some() || token.meaning == Meaning::Promised)
+        && is_accept(last)
+    {
+        return last.location.fail(
+            "This Accept has no known value. Delete it, and the answer says which value each majority of promises \
+             forces.",
+        );
+    }
     match scan(body) {
         (messages, rest @ [first, ..]) if messages.iter().any(|message| message.is_unambiguous) => {
             match message(rest) {

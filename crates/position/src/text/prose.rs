@@ -6,6 +6,7 @@
 //! question = [ label ":" ] question-word word … | word { word } "?"
 //! heading  = word word { word } [ ":" ]                above the rows, and without keywords
 //! remark   = "←" word … | "(" word … ")"               at the end of a row
+//! pointer  = "^" { word }                              on a line of its own
 //! ```
 //!
 //! Text is not skipped silently if it may change the answer: `← stale` is a remark, but `← leader` states a fact. A
@@ -140,6 +141,31 @@ pub fn may_state_fact(remark: &[Token]) -> bool {
         matches!(token.meaning, Leader | Down | Term | CurrentTerm) || words::term_digits(&token.text).is_some()
     };
     remark.iter().any(is_fact) || find_size(remark).is_some()
+}
+
+/// Returns whether a line only points at a cell of another one, as `^ commit point` does, and records that it is
+/// skipped.
+pub fn skip_pointer_line(line: &[Token], context: &mut Context) -> bool {
+    const POINTERS: &str = "^↑↓▲▼⬆⬇";
+    let line = trim(line);
+    let has_pointer = line.first().into_iter().chain(line.last()).any(|token| token.is_symbol(POINTERS));
+    let is_remark = |token: &Token| {
+        token.is_symbol(POINTERS)
+            || token.is_symbol("\t=")
+            || (is_word_or_punctuation(token) && token.meaning.kind().is_none())
+    };
+    // A number is part of the remark only after a word, as in `^ commit index 3`.
+    let text = match line {
+        [first, .., number] if first.is_symbol(POINTERS) && number.is_number() && line.len() > 2 => {
+            &line[..line.len() - 1]
+        }
+        _ => line,
+    };
+    if !has_pointer || !text.iter().all(is_remark) || may_state_fact(line) || begins_with_node_name(line) {
+        return false;
+    }
+    context.assume(ignored(line));
+    true
 }
 
 /// Removes a remark after an arrow. In `x ← y`, the arrow is part of a command.
