@@ -80,6 +80,7 @@ pub fn run_until(condition: Condition, world: &mut World) -> bool {
 }
 
 /// Evaluates a condition incrementally as a run advances.
+#[derive(Clone)]
 pub struct Evaluation {
     condition: Condition,
     /// The history of each temporal subcondition. Every evaluation visits them in source order, so the nth one visited

@@ -26,6 +26,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 /// A run that can be played, moved forward and backward, changed and shared.
+#[derive(Clone)]
 pub struct Session {
     timeline: Timeline,
 }

@@ -331,6 +331,8 @@ impl NodeReport {
 /// The status of a safety property whose check gave up without a verdict.
 pub const INCONCLUSIVE: &str = "inconclusive";
 
+const NOT_PROMISED: &str = "not promised";
+
 /// The status of a property that is violated.
 #[doc(hidden)]
 pub const VIOLATED: &str = "violated";
@@ -350,8 +352,8 @@ pub fn status_parts(status: Status) -> (&'static str, Option<u32>, Option<String
         Status::Violated { event, why } => (VIOLATED, Some(event), Some(why)),
         Status::Pending { why } => ("pending", None, Some(why)),
         Status::Stalled { why } => ("stalled", None, Some(why)),
-        Status::NotPromised { counterexample: None } => ("not promised", None, None),
-        Status::NotPromised { counterexample: Some((event, why)) } => ("not promised", Some(event), Some(why)),
+        Status::NotPromised { counterexample: None } => (NOT_PROMISED, None, None),
+        Status::NotPromised { counterexample: Some((event, why)) } => (NOT_PROMISED, Some(event), Some(why)),
     }
 }
 

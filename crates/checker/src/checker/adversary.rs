@@ -15,6 +15,8 @@
 mod configuration;
 mod majorities;
 mod planner;
+#[doc(hidden)]
+pub mod plans;
 mod reach;
 mod simulator;
 
@@ -90,6 +92,16 @@ impl Adversary for FlpAdversary {
         let last_decided_index = world.max_delivered_index();
         let simulator = Simulator::new(cache, last_decided_index);
         planner::plan_stage(simulator, &config, is_overdue).unwrap_or_else(|| default_plan(world))
+    }
+
+    fn try_plan(&self, world: &World) -> Option<Vec<Pick>> {
+        // A trace identifies a state only if it is recorded, and omits the details of a partition.
+        let is_identified = !world.trace().events.is_empty() && oldest_undeliverable(world).is_none();
+        if is_identified && plans::have_same_plans(&self.scenario, world.scenario()) {
+            plans::find_or_compute(world, || self.plan(world))
+        } else {
+            Some(self.plan(world))
+        }
     }
 }
 

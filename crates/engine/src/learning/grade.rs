@@ -56,6 +56,13 @@ impl From<ClaimVerdict> for Grade {
 
 /// Replays `recording` and judges it.
 pub fn grade(challenge: &Challenge, recording: &Recording) -> Grade {
+    if has_scripted_moves(challenge, recording) {
+        return Grade::failed(
+            "This answer has its moves in a scenario’s script, where they cannot be checked against the challenge’s \
+             rules. Make the moves in the challenge, and hand in the link from there."
+                .to_owned(),
+        );
+    }
     if let Some(field) = differing_field(&challenge.scenario, &recording.scenario) {
         let title = &challenge.title;
         return Grade::failed(format!("The run does not belong to the challenge “{title}”: {field} differs."));
@@ -81,6 +88,16 @@ pub fn grade(challenge: &Challenge, recording: &Recording) -> Grade {
         reasons.push(Reason { sentence, event: world.events().checked_sub(1) });
     }
     Grade::of(world.interventions().len(), reasons)
+}
+
+/// Returns whether `recording` is the challenge's scenario with additional script steps in place of interventions.
+fn has_scripted_moves(challenge: &Challenge, recording: &Recording) -> bool {
+    let wanted = &challenge.scenario;
+    if !recording.interventions.is_empty() || recording.scenario.script.len() <= wanted.script.len() {
+        return false;
+    }
+    let without_moves = Scenario { script: wanted.script.clone(), ..recording.scenario.clone() };
+    differing_field(wanted, &without_moves).is_none()
 }
 
 /// Plays `world` to the end of `recording`, and returns the first part of the goal that does not hold there.

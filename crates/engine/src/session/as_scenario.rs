@@ -20,7 +20,10 @@ pub enum ScriptError {
     #[error("the intervention after event {event}: a script has no such step")]
     NoSuchStep { event: u64 },
     /// The intervention after `event` has a different effect as a script step.
-    #[error("the intervention after event {event}: as a step of the script it would change the run")]
+    #[error(
+        "a scenario file cannot repeat this run: its script would make the change after event {event} at a slightly \
+         different moment, and the run would take another course"
+    )]
     InterventionChangesRun { event: u64 },
     /// The scripted run differs although the recording has no interventions.
     #[error("the script: as a step of the script it would change the run")]

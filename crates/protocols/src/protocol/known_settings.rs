@@ -13,7 +13,8 @@ pub const CHECK_QUORUM: &str = "check_quorum";
 #[doc(hidden)]
 pub const LEASE_READS: &str = "lease_reads";
 /// The clock drift that a lease tolerates, in parts per million.
-pub(crate) const CLOCK_DRIFT_PPM: &str = "clock_drift_ppm";
+#[doc(hidden)]
+pub const CLOCK_DRIFT_PPM: &str = "clock_drift_ppm";
 /// The number of members at the start. A protocol with this setting can change its membership.
 #[doc(hidden)]
 pub const INITIAL_MEMBERS: &str = "initial_members";

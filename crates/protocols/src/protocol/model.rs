@@ -31,6 +31,12 @@ pub struct ProtocolModel {
     /// epoch.
     #[doc(hidden)]
     pub commits_own_epoch: bool,
+    /// Whether a node denies its vote to a candidate whose log is less up to date than its own.
+    #[doc(hidden)]
+    pub restricts_elections: bool,
+    /// Whether a candidate discards its votes after a timeout that never grows.
+    #[doc(hidden)]
+    pub has_fixed_vote_deadline: bool,
 }
 
 /// The ways in which nodes may fail.
@@ -75,6 +81,8 @@ impl ProtocolModel {
             lists: &[],
             deaf_leader: None,
             commits_own_epoch: false,
+            restricts_elections: false,
+            has_fixed_vote_deadline: false,
         }
     }
 
@@ -143,6 +151,14 @@ impl ProtocolModel {
     /// rule.
     pub(crate) const fn with_commits_of_own_epoch(self) -> Self {
         ProtocolModel { commits_own_epoch: true, ..self }
+    }
+
+    pub(crate) const fn with_election_restriction(self) -> Self {
+        ProtocolModel { restricts_elections: true, ..self }
+    }
+
+    pub(crate) const fn with_fixed_vote_deadline(self) -> Self {
+        ProtocolModel { has_fixed_vote_deadline: true, ..self }
     }
 
     /// Returns the name of the phase that lists a kind of message.

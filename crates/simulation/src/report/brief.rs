@@ -28,6 +28,10 @@ impl Report {
         put("properties", Value::Object(statuses.collect()));
         let violated = self.properties.iter().find(|property| property.status == super::VIOLATED);
         put("violated", json!(violated.and_then(|property| property.why.as_deref())));
+        let unpromised = self.properties.iter().filter(|property| property.status == super::NOT_PROMISED);
+        let counterexamples =
+            unpromised.filter_map(|property| Some((property.name.to_owned(), json!(property.why.as_ref()?))));
+        put("violated_but_not_promised", Value::Object(counterexamples.collect()));
         put("broken", json!(self.assumptions.first().map(|assumption| assumption.broken)));
         put("stalled", json!(self.stalled.as_ref().map(|stalled| &stalled.why)));
         put("trace_hash", json!(self.trace_hash));

@@ -19,6 +19,7 @@ const MAX_STORED_MESSAGES: usize = 2_000_000;
 const INITIAL_INTERVAL: u32 = 512;
 
 /// One version of a run, determined by its interventions.
+#[derive(Clone)]
 pub struct Branch {
     /// The branch from which it forked, and the event at which it did.
     pub parent: Option<(usize, u32)>,
@@ -106,6 +107,7 @@ impl Branch {
 
 /// A run with a cursor that moves in both directions. An intervention in the past starts a new branch; the old one
 /// stays.
+#[derive(Clone)]
 pub struct Timeline {
     branches: Vec<Branch>,
     current: usize,

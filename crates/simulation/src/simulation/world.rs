@@ -7,6 +7,7 @@
 mod adversary;
 mod byzantine;
 mod connections;
+mod durability;
 mod effects;
 mod expectations;
 mod faults;

@@ -16,6 +16,7 @@ const LOG_TAIL_LENGTH: u64 = 24;
 
 /// An iterator over the annotated events of a run. Besides the world, it retains only the messages in flight and the
 /// events whose effects wait for a disk write.
+#[derive(Clone)]
 pub struct Tracer {
     world: World,
     timer_count: u8,

@@ -7,7 +7,7 @@ pub(super) const MAX_EXHAUSTIVE_NODES: usize = 7;
 
 /// Which alternative a simulated run takes whenever it has a choice. Trying both extremes is a cheap way to reach
 /// different decisions.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum Preference {
     /// The oldest message, and the first result of a random choice.
     First,
@@ -25,7 +25,7 @@ impl Preference {
 }
 
 /// A majority that runs in isolation, and how its steps are scheduled.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) struct Majority {
     /// The node whose timers fire first.
     pub leader: NodeId,
@@ -47,8 +47,11 @@ pub(super) fn quorums(node_count: usize, size: usize) -> impl Iterator<Item = Ma
 
 /// Returns the groups of `size` nodes that include `leader`. Above [`MAX_EXHAUSTIVE_NODES`] nodes, returns only one.
 fn led_by(leader: NodeId, node_count: usize, size: usize, preference: Preference) -> Vec<Majority> {
-    let limit = if node_count > MAX_EXHAUSTIVE_NODES { 1 } else { usize::MAX };
+    if node_count > MAX_EXHAUSTIVE_NODES {
+        let lowest_others = NodeId::all(node_count).filter(|node| *node != leader).take(size - 1);
+        return vec![Majority { leader, group: lowest_others.chain([leader]).collect(), preference }];
+    }
     let all_subsets = (0..1u32 << node_count).map(NodeSet);
     let groups = all_subsets.filter(|group| group.len() == size && group.contains(leader));
-    groups.take(limit).map(|group| Majority { leader, group, preference }).collect()
+    groups.map(|group| Majority { leader, group, preference }).collect()
 }

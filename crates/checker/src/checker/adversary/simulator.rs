@@ -10,6 +10,7 @@ use super::majorities::{Majority, Preference};
 use crate::checker::cluster::history_events::HistoryEvent;
 use crate::checker::cluster::transition_cache::{Envelope, NodeEvent, Transition, TransitionCache};
 use consensus_protocols::protocol::{NodeId, NodeSet};
+use indexmap::IndexMap;
 
 /// The maximum number of steps that an isolated majority gets to reach a decision.
 const MAX_MAJORITY_STEPS: usize = 160;
@@ -38,11 +39,20 @@ pub(super) struct Simulator<'a> {
     pub steps_simulated: usize,
     /// Only decisions after this log index are reported.
     last_decided_index: u64,
+    /// The results of [`Simulator::run_majority`]. Each depends only on the ids of the majority's own members and
+    /// messages, which most steps of the other nodes leave unchanged.
+    majority_runs: IndexMap<(Majority, Vec<u32>), MajorityRun>,
+}
+
+#[derive(Clone, Copy)]
+struct MajorityRun {
+    result: Result<Decision, Undecided>,
+    steps: usize,
 }
 
 impl<'a> Simulator<'a> {
     pub fn new(cache: &'a mut TransitionCache, last_decided_index: u64) -> Self {
-        Simulator { cache, steps_simulated: 0, last_decided_index }
+        Simulator { cache, steps_simulated: 0, last_decided_index, majority_runs: IndexMap::new() }
     }
 
     /// Simulates one step from `config`. If it has several possible results, `preference` selects one.
@@ -53,15 +63,24 @@ impl<'a> Simulator<'a> {
         event: NodeEvent,
         preference: Preference,
     ) -> StepOutcome {
+        self.step_owned(config.clone(), node, event, preference)
+    }
+
+    fn step_owned(
+        &mut self,
+        mut after: Configuration,
+        node: NodeId,
+        event: NodeEvent,
+        preference: Preference,
+    ) -> StepOutcome {
         self.steps_simulated += 1;
-        let mut after = config.clone();
         if let NodeEvent::Deliver(envelope) = event
             && let Some(index) = after.in_flight.iter().position(|message| message.envelope == envelope)
         {
             after.in_flight.remove(index);
         }
 
-        let transitions_id = self.cache.find(config.members[node.index()], event);
+        let transitions_id = self.cache.find(after.members[node.index()], event);
         let transitions = self.cache.transitions(transitions_id);
         let Some(transition) = preference.choose(transitions.iter()) else {
             return StepOutcome { after, decided: None, is_random: false };
@@ -92,6 +111,26 @@ impl<'a> Simulator<'a> {
     /// Returns the decision of a majority if no other node takes a step.
     pub fn run_majority(&mut self, config: &Configuration, majority: Majority) -> Result<Decision, Undecided> {
         let mut config = config.clone();
+        config.in_flight.retain(|message| self.is_within(*message, majority.group));
+        let members = majority.group.iter().map(|node| config.members[node.index()]);
+        let key = (majority, members.chain(config.in_flight.iter().map(|message| message.envelope)).collect());
+        if let Some(known) = self.majority_runs.get(&key) {
+            // The planner's budget counts these steps again, so that its plans do not depend on this table.
+            self.steps_simulated += known.steps;
+            return known.result;
+        }
+        let steps_before = self.steps_simulated;
+        let result = self.simulate_majority(config, majority);
+        self.majority_runs.insert(key, MajorityRun { result, steps: self.steps_simulated - steps_before });
+        result
+    }
+
+    fn is_within(&self, message: InFlightMessage, group: NodeSet) -> bool {
+        let Envelope { from, to, .. } = *self.cache.envelope(message.envelope);
+        group.contains(from) && group.contains(to)
+    }
+
+    fn simulate_majority(&mut self, mut config: Configuration, majority: Majority) -> Result<Decision, Undecided> {
         let mut timeout_rounds = 0;
         let mut steps = 0;
         while timeout_rounds < MAX_MAJORITY_TIMEOUTS {
@@ -100,11 +139,12 @@ impl<'a> Simulator<'a> {
             }
             for (node, event) in self.next_majority_steps(&config, majority, None, &mut timeout_rounds) {
                 steps += 1;
-                let StepOutcome { after, decided, .. } = self.step(&config, node, event, majority.preference);
+                let StepOutcome { after, decided, .. } = self.step_owned(config, node, event, majority.preference);
                 if let Some(decision) = decided {
                     return Ok(decision);
                 }
                 config = after;
+                config.in_flight.retain(|message| self.is_within(*message, majority.group));
             }
         }
         Err(Undecided::Stalled)
@@ -120,10 +160,8 @@ impl<'a> Simulator<'a> {
         withheld: Option<InFlightMessage>,
         timeout_rounds: &mut u32,
     ) -> Vec<(NodeId, NodeEvent)> {
-        let is_deliverable = |message: &&InFlightMessage| {
-            let Envelope { from, to, .. } = *self.cache.envelope(message.envelope);
-            majority.group.contains(from) && majority.group.contains(to) && Some(**message) != withheld
-        };
+        let is_deliverable =
+            |message: &&InFlightMessage| self.is_within(**message, majority.group) && Some(**message) != withheld;
         let deliverable = config.in_flight.iter().filter(is_deliverable);
         if let Some(message) = majority.preference.choose(deliverable) {
             return vec![self.delivery(*message)];

@@ -223,7 +223,8 @@ pub(crate) fn prepare(
         at: requests.targets,
         done: requests.past,
         judged: properties_to_check(scenario, &question.only, &*handlers)?,
-        chosen: question.reductions.learners && handlers.learning_is_passive(),
+        // This reduction counts acceptances up to a majority, so it is unsound for any other quorum.
+        chosen: question.reductions.learners && handlers.learning_is_passive() && info.liveness_condition.majority(),
     };
 
     let mut reductions = question.reductions;

@@ -209,6 +209,8 @@ impl Protocol for Raft {
             Deadline::spread("election_timeout_ms"),
         ])
         .with_commits_of_own_epoch()
+        .with_election_restriction()
+        .with_fixed_vote_deadline()
         .with_presets(&[config::FIGURE_2])
         .with_phases(&[
             ("pre-vote", &["PreVote", "PreVoteResponse"]),

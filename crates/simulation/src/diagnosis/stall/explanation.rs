@@ -237,16 +237,14 @@ fn unstable(world: &World) -> Explanation {
         }
     };
 
-    // Raft's election timeout never grows, so none of its elections can succeed.
-    let is_raft = protocol.model().commits_own_epoch;
-    if is_raft {
+    if protocol.model().has_fixed_vote_deadline {
         return Explanation {
             title: format!("The network is unstable, and {subject} stalls."),
             waiting: format!("{waiting}, but messages take {delays}, and the timeout is {timeout}."),
             ..with_reason("Votes arrive after the election timeout, so no candidate wins.".to_owned())
         };
     }
-    // The timeouts of the other protocols grow, so one of their elections can succeed.
+    // Without such a deadline, an election can still succeed.
     Explanation {
         waiting: format!("{waiting}, but messages take {delays}, and the first timeout is {timeout}."),
         ..with_reason(format!("Whenever answers arrive after the timeout, the nodes start a new {epoch}."))

@@ -102,8 +102,7 @@ fn follows(world: &World, node: NodeId, leader: NodeId) -> bool {
 /// Detects that no available node can win an election, because each needs the vote of a node with a more up-to-date log
 /// (Ongaro and Ousterhout 2014, §5.4.1).
 pub fn outdated_candidates(world: &World) -> Option<RootCause> {
-    let is_raft = world.scenario().protocol.model().commits_own_epoch;
-    if !is_raft {
+    if !world.scenario().protocol.model().restricts_elections {
         return None;
     }
     let candidates = available_without_leader(world)?;

@@ -2,6 +2,7 @@
 //! model checker's crate, because it searches future states.
 
 use super::World;
+use crate::simulation::types::EndReason;
 use consensus_protocols::protocol::NodeId;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -25,6 +26,12 @@ pub trait Adversary {
     ///
     /// The plan depends on `world` and on nothing else, so that a replay takes the same course.
     fn plan(&self, world: &World) -> Vec<Pick>;
+
+    /// Works like [`Adversary::plan`], but returns `None` to end a run for which there is no more time.
+    #[doc(hidden)]
+    fn try_plan(&self, world: &World) -> Option<Vec<Pick>> {
+        Some(self.plan(world))
+    }
 }
 
 /// The adversary of a run, and its next picks.
@@ -57,7 +64,8 @@ impl World {
         self.scheduler.adversary.clone()
     }
 
-    /// Executes the next pick of the adversary. Returns false if it picks nothing.
+    /// Executes the next pick of the adversary, or ends the run if it is out of time. Returns false if it picks
+    /// nothing.
     pub(super) fn follow_adversary(&mut self) -> bool {
         let Some(adversary) = self.scheduler.adversary.clone() else { return false };
         // A new plan may begin with picks that are impossible by now.
@@ -67,7 +75,11 @@ impl World {
                     return true;
                 }
             }
-            self.scheduler.plan = adversary.plan(self).into();
+            let Some(plan) = adversary.try_plan(self) else {
+                self.end(EndReason::Events);
+                return true;
+            };
+            self.scheduler.plan = plan.into();
         }
         false
     }

@@ -43,12 +43,12 @@ impl World {
         if !self.tolerates_partial_cuts() && !self.is_isolated(group) {
             return false;
         }
-        self.uncommitted_configurations().into_iter().all(|members| self.has_connected_majority_of(members))
+        self.uncommitted_configurations().into_iter().all(|members| self.has_connected_quorum_of(members))
     }
 
-    fn has_connected_majority_of(&self, members: NodeSet) -> bool {
+    fn has_connected_quorum_of(&self, members: NodeSet) -> bool {
         let correct = self.honest(self.running()).intersection(self.recovered()).intersection(members);
-        self.largest_group(correct).len() >= majority(members.len())
+        self.largest_group(correct).len() >= self.quorum_of(members)
     }
 
     /// Returns whether every option is enabled that the protocol needs to make progress under partial connectivity.
@@ -88,7 +88,11 @@ impl World {
 
     /// Returns the number of [members](World::members) that the protocol needs for a decision.
     pub fn quorum(&self) -> usize {
-        self.scenario().protocol.quorum(self.members().len(), &self.scenario().settings).unwrap_or(1)
+        self.quorum_of(self.members())
+    }
+
+    fn quorum_of(&self, members: NodeSet) -> usize {
+        self.scenario().protocol.quorum(members.len(), &self.scenario().settings).unwrap_or(1)
     }
 
     /// Returns the protocol's single point of failure (a fixed sequencer), if it has one.

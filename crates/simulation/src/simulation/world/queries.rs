@@ -40,6 +40,7 @@ impl World {
             self.include_excused_nodes(&mut properties, conditions);
         }
         self.add_byzantine_caveat(&mut properties);
+        self.recheck_acknowledged_writes(&mut properties);
         if self.monitor.violated().is_some() && self.scenario.protocol.problem == Problem::Replication {
             self.recheck_agreement(&mut properties, up_members);
         }
