@@ -26,6 +26,14 @@ impl<'a> Assignment<'a> {
         Some(Assignment { name, operator, operand: operand.trim().parse().ok()? })
     }
 
+    /// Returns whether `text` looks like an assignment but cannot be executed, as `x = 2.5` and `x / 2` do.
+    pub fn is_malformed(text: &str) -> bool {
+        let with_known_operators = text.replace(['/', '%', '^', '×', '÷', '−'], "*");
+        let Some((_, operator, operand)) = split(&with_known_operators) else { return false };
+        let is_numeric = operand.contains(char::is_numeric) && !operand.contains(char::is_alphabetic);
+        (operator == '=' || is_numeric) && Assignment::parse(text).is_none()
+    }
+
     /// Returns the new value of the variable, saturating on overflow.
     pub fn apply(self, value: i64) -> i64 {
         match self.operator {

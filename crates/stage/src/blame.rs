@@ -57,6 +57,10 @@ impl Culprit {
         if BrokenGuarantee::of(world)?.event != event {
             return None;
         }
+        // The FLP scheduler would have to plan each replay anew, so name the rule only if there is no other suspect.
+        if world.network().adversarial() {
+            return (world.ledger().broken().is_empty() && world.too_many_liars().is_none()).then_some(rule);
+        }
         Culprit::all(world).contains(&Culprit::MissingRule(rule)).then_some(rule)
     }
 

@@ -3,7 +3,7 @@
 
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
+use consensus_engine::simulation::{Event, EventKind, World};
 use std::rc::Rc;
 
 /// A cache of the past simulation states that the viewer knows of, so that they are not replayed for every frame.
@@ -83,6 +83,19 @@ impl<'a> Perspective<'a> {
                 None => LastSeen::Never,
             },
             _ => LastSeen::Now,
+        }
+    }
+
+    /// Returns the time since a message from `node` last reached the viewer. `seen` is the result of
+    /// [`Perspective::last_seen`], which also counts news that came through other nodes.
+    pub(crate) fn last_heard(&self, node: NodeId, seen: LastSeen) -> LastSeen {
+        let (LastSeen::Ago(age_ms), Some(known)) = (seen, self.at(node)) else { return seen };
+        let shown = (known.now() + age_ms * 1000).max(self.world.now());
+        let is_from_node =
+            |event: &&Event| event.kind == EventKind::Arrive && Some(event.node) == self.viewer() && event.peer == node;
+        match self.world.trace().events.iter().rfind(is_from_node) {
+            Some(arrival) => LastSeen::Ago((shown - arrival.at) / 1000),
+            None => LastSeen::Never,
         }
     }
 }

@@ -22,5 +22,7 @@ mod controls;
 mod entries;
 mod layout;
 mod networks;
+mod planning;
+
 mod reasons;
 mod waves;

@@ -22,7 +22,7 @@ pub struct Arguments {
     /// The challenge, practice set or course file
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     file: String,
-    /// The student's answer: a link, a file containing a link or a scenario, or the word "impossible" to claim that the
+    /// The student's answer: a link, a file containing a link, or the word "impossible" to claim that the
     /// challenge has no solution
     #[arg(value_name = "LINK", value_hint = clap::ValueHint::FilePath)]
     source: Option<String>,

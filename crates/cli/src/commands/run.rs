@@ -6,6 +6,7 @@ use crate::exit::Exit;
 use crate::input::Source;
 use crate::numbers::number;
 use crate::output::{notice, print, print_json};
+use crate::progress::StatusLine;
 use anyhow::{Result, bail};
 use consensus_engine::evaluation;
 use consensus_engine::report::StreamedReport;
@@ -13,6 +14,9 @@ use consensus_engine::scenario::{Condition, bounds};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EndReason, World};
 use consensus_presentation::internal::Culprit;
+
+/// The number of events between two updates of the progress line.
+const EVENTS_PER_UPDATE: u32 = 10_000;
 
 /// Run a scenario and print the report as JSON
 #[derive(clap::Args)]
@@ -78,13 +82,24 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
 /// Runs past the script step `at`, and then until the condition `until` holds. If neither is given, runs for
 /// `max_events` events or to the end. Returns a message if the run ends before `at` or `until` is reached.
 fn simulate(world: &mut World, at: Option<usize>, until: Option<Condition>, max_events: Option<u64>) -> Option<String> {
+    let status = StatusLine::spinner("simulating");
+    let is_slow = world.network().adversarial();
+    if is_slow {
+        status.suspend(|| notice("the adversary plans each event, which can take several seconds per 1,000 events"));
+    }
+    let advance = |world: &mut World| {
+        if is_slow || world.events().is_multiple_of(EVENTS_PER_UPDATE) {
+            status.set_message(|| format!("{} events, {} ms of the run", world.events(), world.now() / 1000));
+        }
+        world.step()
+    };
     if let Some(step) = at {
-        while world.next_step() <= step && world.step() {}
+        while world.next_step() <= step && advance(world) {}
         if world.next_step() <= step {
             return Some(format!("--at: the run ended before step {step} of the script"));
         }
     } else if until.is_none() {
-        while max_events.is_none_or(|max| u64::from(world.events()) < max) && world.step() {}
+        while max_events.is_none_or(|max| u64::from(world.events()) < max) && advance(world) {}
     }
     if let Some(condition) = until
         && !evaluation::run_until(condition, world)

@@ -21,6 +21,7 @@ mod released;
 mod run;
 mod scenario;
 mod snippets;
+mod statements;
 mod storm;
 mod streams;
 mod swarm;

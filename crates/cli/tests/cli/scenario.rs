@@ -32,7 +32,7 @@ fn a_link_becomes_a_scenario_file() {
     let id = session.world().in_flight().next().unwrap().1.id;
     assert!(session.act(Action::HoldMessage { id }));
     let error = run_err(&["scenario", &link::encode(&session.recording()).unwrap()]);
-    assert_eq!(error, "the intervention after event 700: a script has no such step");
+    assert!(error.starts_with("the intervention after event 700: a script has no such step. To keep"), "{error}");
 }
 
 /// The proposals occur at arbitrary times, not only at whole milliseconds.

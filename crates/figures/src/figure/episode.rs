@@ -21,9 +21,10 @@ use crate::spacetime::episodes::{self, Attempt, Episode, Topic, words as episode
 use crate::spacetime::milestones::Milestones;
 use crate::spacetime::transcript::{NodeAction, NodeActionKind, Transcript};
 use crate::spacetime::words::WAITS;
+use consensus_engine::diagnosis::diagnose;
 use consensus_engine::protocol::{Command, NodeId, Problem, Purpose};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
+use consensus_engine::simulation::{MilestoneKind, World};
 use consensus_stage::beats::{self, Beat, BeatClaim};
 use consensus_stage::protocols::narration::MessageRole;
 use consensus_stage::state::run;
@@ -111,7 +112,24 @@ impl Episodes {
     /// Finds the episodes up to the cursor. Without an explicit end, the last ones may continue past the cursor.
     pub fn of(session: &Session, has_explicit_end: bool) -> Episodes {
         let present = session.world();
-        let cursor = present.events();
+        let recent = Episodes::before(session, present.events(), has_explicit_end);
+        if !recent.all.is_empty() || recent.events.start == 0 {
+            return recent;
+        }
+        // The run has long been idle, so search around its last fault, or else around its last result.
+        let last_fault = run::faults(present).next_back().map(|(event, _)| event);
+        let mut milestones = present.trace().milestones.iter();
+        let last_result =
+            milestones.rfind(|milestone| milestone.kind != MilestoneKind::Fault).map(|milestone| milestone.event);
+        let around = |event: u32| {
+            Episodes::before(session, (event + MAX_LOOKBACK_EVENTS / 2).min(present.events()), has_explicit_end)
+        };
+        last_fault.into_iter().chain(last_result).map(around).find(|earlier| !earlier.all.is_empty()).unwrap_or(recent)
+    }
+
+    /// Finds the episodes that begin shortly before the event `cursor`.
+    fn before(session: &Session, cursor: u32, has_explicit_end: bool) -> Episodes {
+        let present = &if cursor < session.world().events() { session.at(cursor) } else { session.world().clone() };
         let start = cursor.saturating_sub(MAX_LOOKBACK_EVENTS);
         let mut transcript = Transcript::new(session, start);
         let mut milestones = Milestones::default();
@@ -125,7 +143,7 @@ impl Episodes {
         let search_start = if start > 0 { start + WARM_UP_EVENTS } else { 0 };
         let mut all = episodes::list(&source, search_start..cursor, present);
 
-        let stall = session.diagnosis().filter(|diagnosis| diagnosis.stuck).map(|diagnosis| diagnosis.why);
+        let stall = diagnose(present).filter(|diagnosis| diagnosis.stuck).map(|diagnosis| diagnosis.why);
         // Faults from event `since` onwards influence which episode is the default.
         let recent = present.trace().events.partition_point(|event| event.at + RECENT_FAULT_US < present.now()) as u32;
         let since = if has_explicit_end { recent.max(start) } else { start };

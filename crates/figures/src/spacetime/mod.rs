@@ -112,10 +112,11 @@ impl Confirmation {
         let problem = protocol.problem;
         // The leader counts towards its own quorum.
         let have = acknowledged.len() + 1;
-        let nodes = session.at(event).members().len();
-        // This round may lack a majority, because some nodes stored the command in an earlier round.
-        let is_majority = 2 * have > nodes && have <= nodes;
-        if !is_majority || acknowledged.is_empty() || problem == Problem::Broadcast {
+        let world = session.at(event);
+        let nodes = world.members().len();
+        // This round may lack a quorum, because some nodes stored the command in an earlier round.
+        let is_quorum = (world.quorum()..=nodes).contains(&have);
+        if !is_quorum || acknowledged.is_empty() || problem == Problem::Broadcast {
             return None;
         }
 

@@ -36,7 +36,7 @@ impl Epochs {
 }
 
 /// For each node, its epochs after each event that has changed them.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct EpochHistory(IndexMap<NodeId, Vec<(u32, Epochs)>>);
 
 impl EpochHistory {

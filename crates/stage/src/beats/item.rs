@@ -55,8 +55,8 @@ pub enum Note {
     ToAll,
     /// The messages of other nodes that a node has counted for its decision.
     Counted(Vec<BeatMessage>),
-    /// In the sender's log, `command` comes before the item's own command.
-    PrecededBy { command: Command, is_uncommitted: bool },
+    /// In the sender's log, `command` is at `position`, before the item's own command.
+    PrecededBy { command: Command, position: u64, is_uncommitted: bool },
     /// The item carries a command at `position` that the sender also has at the index `earlier`.
     Retry { command: Command, position: u64, earlier: u64 },
     /// The sender's other twin sent `command` for the same log index, in `thread`.

@@ -42,7 +42,7 @@ impl Choice {
 }
 
 /// The choices made so far, which carry over from one segment to the next.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Selection {
     threads: BTreeMap<Thread, Choice>,
     /// The ids of the groups of items narrated since the last fault.

@@ -14,6 +14,7 @@ use consensus_engine::learning::deck::Stop;
 use consensus_engine::scenario::{Scheduler, Verb};
 use consensus_engine::session::Session;
 use std::ops::Range;
+use std::rc::Rc;
 
 /// The number of events that are read before a story begins, to learn which rounds are under way.
 const WARM_UP_EVENTS: u32 = 600;
@@ -37,8 +38,10 @@ struct Segment {
 }
 
 /// The beats of a run from one event on.
+#[derive(Clone)]
 pub struct Story {
-    reader: Reader,
+    /// Clones of the story share it until one of them reads on.
+    reader: Rc<Reader>,
     selection: Selection,
     /// The event at which it begins, and the one at which it must end.
     events: Range<u32>,
@@ -60,7 +63,7 @@ impl Story {
         let selection = Selection::default();
         let interventions = session.interventions().len();
         Story {
-            reader,
+            reader: Rc::new(reader),
             selection,
             events,
             beats: Vec::new(),
@@ -184,7 +187,7 @@ impl Story {
                 self.beats.push(beat);
             }
         }
-        self.reader.items.drain(..segment_len);
+        Rc::make_mut(&mut self.reader).items.drain(..segment_len);
         self.is_complete = is_last;
     }
 
@@ -259,7 +262,7 @@ impl Story {
     /// Reads one event. Returns `false` at the end of the run.
     fn read_one(&mut self) -> bool {
         if !self.reader_finished {
-            self.reader_finished = !self.reader.read();
+            self.reader_finished = !Rc::make_mut(&mut self.reader).read();
         }
         !self.reader_finished
     }

@@ -53,7 +53,7 @@ pub enum NodeClaim {
     Spare(usize),
     /// The page shows only what this node can know.
     Knows(NodeId),
-    /// For each other node, the age of its latest event that the viewed node can know of, directly or indirectly.
+    /// For each other node, the time since one of its messages last reached the viewed node.
     LastNews(Vec<(NodeId, LastSeen)>),
     /// A message between two running nodes can be late or lost in this run.
     CannotTell,
@@ -107,5 +107,7 @@ fn last_heard_sentence(others: &[(NodeId, LastSeen)]) -> String {
         LastSeen::Now => node.to_string(),
     };
     let others = others.iter().map(describe).collect::<Vec<_>>().join(", ");
-    format!("Last heard from: {others}. Each row shows the sender’s whole state when it sent that message.")
+    format!(
+        "Last heard from: {others}. Each row shows the newest known state and its age, including news via other nodes."
+    )
 }

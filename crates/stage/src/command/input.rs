@@ -5,8 +5,9 @@ use crate::assignment::Assignment;
 use crate::english::joined;
 pub(crate) use crate::state::requests::sent;
 use crate::state::run;
-use consensus_engine::protocol::{Command, NodeId, Problem};
-use consensus_engine::scenario::{StateMachine, Verb};
+use consensus_engine::protocol::known_settings::INITIAL_MEMBERS;
+use consensus_engine::protocol::{Command, MAX_NODES, NodeId, Problem, SettingValue};
+use consensus_engine::scenario::{Scenario, StateMachine, Verb};
 use consensus_engine::simulation::World;
 use thiserror::Error;
 
@@ -28,6 +29,21 @@ pub enum CommandError {
     /// The run's register or key–value store cannot execute a command such as `x + 1`.
     #[error("The store of this run does no arithmetic, so send a command such as x = 5.")]
     UnsupportedArithmetic,
+    /// The text looks like an assignment, but would leave its variable unchanged.
+    #[error("Only whole numbers count, as in x = 5, x + 1, x - 1 or x * 2.")]
+    MalformedAssignment,
+    /// A membership change was sent to a protocol that has none.
+    #[error("In this playground, {protocol} cannot add or remove nodes.")]
+    FixedMembers { protocol: &'static str },
+    /// A membership change names a node that the run does not have.
+    #[error("There is no n{number}: the last node of this run is {last}.")]
+    UnknownNode { number: u32, last: NodeId, is_addition: bool },
+    /// The node to add is a member already.
+    #[error("{node} is a member already.")]
+    AlreadyMember { node: NodeId },
+    /// The node to remove is not a member.
+    #[error("{node} is not a member.")]
+    NotMember { node: NodeId },
 }
 
 /// Returns whether the visitor has sent a command with this text.
@@ -79,6 +95,12 @@ pub fn proposal(world: &World, typed: &str, node: Option<NodeId>) -> Result<Verb
         let allowed = protocol.values.iter().map(|value| (*value).to_owned()).collect();
         return Err(CommandError::UnsupportedValue { allowed });
     }
+    if run::problem(world) != Problem::Consensus {
+        if Assignment::is_malformed(&text) {
+            return Err(CommandError::MalformedAssignment);
+        }
+        check_membership_change(world, &text)?;
+    }
     // Translate an assignment into the syntax of the engine's register or key–value store, because the engine executes
     // those commands and checks the replies.
     let value = match (world.clients().machine(), Assignment::parse(&text)) {
@@ -88,4 +110,41 @@ pub fn proposal(world: &World, typed: &str, node: Option<NodeId>) -> Result<Verb
         (_, Some(_)) => return Err(CommandError::UnsupportedArithmetic),
     };
     Ok(Verb::Propose { node: node.unwrap_or_else(|| target(world)), value })
+}
+
+/// Fails if `text` is a command such as `add n3` that would not change the members.
+fn check_membership_change(world: &World, text: &str) -> Result<(), CommandError> {
+    let Some((verb @ ("add" | "remove"), number)) = text.split_once(" n") else { return Ok(()) };
+    let Ok(number) = number.parse::<u32>() else { return Ok(()) };
+    let scenario = world.scenario();
+    let is_addition = verb == "add";
+    if scenario.protocol.settings.iter().all(|setting| setting.name != INITIAL_MEMBERS) {
+        return Err(CommandError::FixedMembers { protocol: scenario.protocol.title });
+    }
+    if number >= scenario.nodes.into() {
+        return Err(CommandError::UnknownNode { number, last: NodeId(scenario.nodes - 1), is_addition });
+    }
+    // An earlier change that is still under way may make this one useful.
+    if run::pending_operations(world).any(|operation| operation.command.value.membership().is_some()) {
+        return Ok(());
+    }
+    let node = NodeId(number as u8);
+    match (is_addition, world.members().contains(node)) {
+        (true, true) => Err(CommandError::AlreadyMember { node }),
+        (false, false) => Err(CommandError::NotMember { node }),
+        _ => Ok(()),
+    }
+}
+
+/// Returns a larger scenario in which the node that `error` misses exists, but is not a member yet.
+pub fn with_spare_node(scenario: &Scenario, error: &CommandError) -> Option<Scenario> {
+    let CommandError::UnknownNode { number, is_addition: true, .. } = *error else { return None };
+    if number as usize >= MAX_NODES {
+        return None;
+    }
+    let members = scenario.setup().integer(INITIAL_MEMBERS).min(scenario.nodes.into());
+    let mut larger =
+        Scenario { nodes: number as u8 + 1, title: String::new(), watch: String::new(), ..scenario.clone() };
+    crate::setup::set(&mut larger, INITIAL_MEMBERS, SettingValue::Integer(members));
+    Some(larger)
 }

@@ -13,6 +13,7 @@ use consensus_engine::simulation::World;
 
 pub const FIELD: &str = "Your command";
 pub const HINT: &str = "x = 5, x + 1, x * 2, or any text";
+pub const WITH_SPARE_NODE: &str = "Start a run that has it as a spare node";
 pub const SEND: &str = "Send";
 pub const SINGLE_DECISION: &str = "These nodes decide one value, and keep no log of commands.";
 pub const STATE: &str = "state";

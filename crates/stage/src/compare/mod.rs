@@ -218,6 +218,8 @@ impl Comparing {
     pub fn advance(&mut self, events: u32) -> bool {
         let span = self.comparison.span;
         let Some(run) = &mut self.active else { return self.start_next_run() };
+        // The FLP scheduler needs milliseconds for a single event.
+        let events = if run.world.network().adversarial() { 1 } else { events };
         for _ in 0..events {
             let has_ended = !run.world.step() || run.world.now() >= span;
             let now = if has_ended { span } else { run.world.now() };

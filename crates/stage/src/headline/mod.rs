@@ -124,7 +124,7 @@ impl Summary {
         let world = session.world();
         let situation = Situation { world, cluster };
         if let Some(viewer) = perspective.viewer() {
-            return knowledge(situation, viewer);
+            return knowledge(situation, perspective, viewer);
         }
         if let Some(guarantee) = broken {
             return violated(situation, guarantee);
@@ -146,9 +146,9 @@ impl Summary {
 }
 
 /// Summarises what `viewer` knows about the other nodes.
-fn knowledge(situation: Situation<'_>, viewer: NodeId) -> Summary {
+fn knowledge(situation: Situation<'_>, perspective: &Perspective<'_>, viewer: NodeId) -> Summary {
     let others = situation.cluster.nodes.iter().filter(|node| node.id != viewer);
-    let last_seen: Vec<_> = others.map(|node| (node.id, node.last_seen)).collect();
+    let last_seen: Vec<_> = others.map(|node| (node.id, perspective.last_heard(node.id, node.last_seen))).collect();
     let meaning_of_silence = match network::model(situation.world) {
         Some(bounded @ NetworkClaim::Bounded { .. }) => Statement::from(bounded),
         _ => NodeClaim::CannotTell.into(),

@@ -16,6 +16,7 @@ mod jump;
 mod narrator;
 mod navigate;
 pub mod pace;
+mod planning;
 pub mod scene;
 mod stall;
 mod stops;
@@ -30,6 +31,7 @@ pub use error::StartError;
 pub mod internal {
     pub use super::announcer::{Announcement, Announcer};
     pub use super::narrator::BeatBookmark;
+    pub use super::planning::Planning;
 }
 
 use crate::beats;
@@ -104,7 +106,7 @@ pub struct Player {
 }
 
 /// What a lesson or a challenge asks of the visitor.
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Task {
     /// The challenge whose rules hold for interventions.
     challenge: Option<Rc<Challenge>>,
@@ -158,6 +160,23 @@ impl Player {
             narrator: None,
             changes: ChangeLog::default(),
             last_frame: None,
+        }
+    }
+
+    /// Returns a copy without the caches and the state of the animation.
+    #[doc(hidden)]
+    pub fn snapshot(&self) -> Player {
+        Player {
+            playing: self.playing,
+            speed: self.speed,
+            shown: self.shown,
+            commands: self.commands.clone(),
+            watch: self.watch.clone(),
+            task: self.task.clone(),
+            slide: self.slide.clone(),
+            narrator: self.narrator.clone(),
+            changes: self.changes.clone(),
+            ..Player::new(self.session.clone(), self.options, self.clock)
         }
     }
 

@@ -46,6 +46,7 @@ pub struct BeatBookmark {
 }
 
 /// A story, the current beat in it, and the state of that beat's animation.
+#[derive(Clone)]
 pub struct Narrator {
     story: Story,
     /// The event at which the story began, before any beats were prepended.

@@ -16,7 +16,7 @@ use consensus_engine::scenario::{Intervention, link};
 const MAX_STOPS: usize = 400;
 
 /// The state of a run that is presented as a slide.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct SlideState {
     /// The number of events at which the slide begins. Stepping back ends there.
     beginning: u32,

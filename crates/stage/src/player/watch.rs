@@ -6,7 +6,7 @@ use consensus_engine::scenario::Condition;
 use consensus_engine::session::Session;
 
 /// The conditions, and which of them have held.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Watch {
     conditions: Vec<Condition>,
     /// The incremental evaluation of each condition. Empty until the first poll, and after `invalidate`.

@@ -21,6 +21,7 @@ pub(crate) const VIEW: ProtocolView = ProtocolView {
     message: |_| None,
     label: |_| None,
     vote: None,
+    has_fewer_losses: |_, _, _| false,
     field: |_| None,
     variable: |_, datum, node| (*datum == Datum::Log).then(|| log(node, "log")),
     election: "starts an election",

@@ -10,6 +10,7 @@ use crate::claims::OrderClaim;
 use crate::claims::log::Election;
 use crate::perspective::Perspective;
 use crate::state::cluster::Cluster;
+use consensus_engine::internal::trace::TraceMessage;
 use consensus_engine::protocol::{Datum, NodeId};
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::World;
@@ -26,6 +27,8 @@ pub struct ProtocolView {
     /// Returns what a message votes for, in a word or two, if that is neither its receiver nor the command that it
     /// carries.
     pub vote: Option<fn(&Labelled<'_>) -> Option<String>>,
+    /// Returns whether the candidate of a vote has lost fewer elections in a row than the vote's sender.
+    pub(crate) has_fewer_losses: fn(&World, NodeId, &TraceMessage) -> bool,
     /// Returns the label and display format of a message field. With `None`, only the field's name is shown.
     pub field: fn(&str) -> Option<(&'static str, FieldKind)>,
     /// Describes a node's variable in a sentence. With `None`, its name and raw value are shown.

@@ -84,6 +84,9 @@ impl FaultSchedule {
         setup.retain(|step| !recording.interventions.iter().any(|intervention| intervention.overrides(&step.verb)));
         let source = if recording.interventions.is_empty() {
             recording.scenario
+        } else if recording.scenario.network.scheduler == Scheduler::Adversary {
+            // The time of a fault says little in such a run, and verifying the script would plan the whole run twice.
+            return None;
         } else {
             comparison::try_with_faults(recording).ok()?
         };

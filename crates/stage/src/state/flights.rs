@@ -130,8 +130,8 @@ fn reply_key(message: &Flight<'_>) -> Option<(NodeId, Purpose)> {
 /// none, the session has still advanced, and its current time is returned.
 pub fn next(session: &mut Session) -> u64 {
     let world = session.world();
-    // This many replies form a majority together with the requester. Further ones are not worth stopping for.
-    let replies_needed = usize::from(world.scenario().nodes) / 2;
+    // This many replies form a quorum together with the requester. Further ones are not worth stopping for.
+    let replies_needed = (world.quorum() - 1).max(1);
     let shown_messages = flights(world).filter(|message| is_interesting(world, message));
     let shown_replies: Vec<_> = shown_messages.filter_map(|message| reply_key(&message)).collect();
     let needs_more_replies =

@@ -3,8 +3,9 @@
 
 use crate::beats::reasons;
 use crate::beats::witness::Witness;
+use crate::claims::witness::quorum_among;
 use consensus_engine::properties::Status;
-use consensus_engine::protocol::{Command, NodeId, NodeRole, NodeSet, Problem, Purpose, Wait, majority};
+use consensus_engine::protocol::{Command, NodeId, NodeRole, NodeSet, Problem, Purpose, Wait};
 use consensus_engine::protocols::registry;
 use consensus_engine::simulation::{EventKind, MessageStatus, MilestoneKind, World};
 use consensus_presentation::beats::{Answer, Beat, BeatClaim, Fate, Fault, Fold, Reason, Silence, Tally};
@@ -119,7 +120,9 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
             }
             let answered: NodeSet = witness.arrivals(*node, end).map(|arrival| arrival.peer).chain([*node]).collect();
             ensure!(
-                !elected || answered.len() >= majority(world.members().len()).min(world.scenario().nodes as usize / 2)
+                !elected
+                    || answered.len()
+                        >= quorum_among(world, world.members().len()).min(world.scenario().nodes as usize / 2)
             );
             check_rule_applied(witness, reason, NodeSet::from_iter([*node]))?;
         }
@@ -142,7 +145,7 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
                 ensure!(
                     !stored
                         || holders
-                            >= majority(before.members().len().min(after.members().len()))
+                            >= quorum_among(world, before.members().len().min(after.members().len()))
                                 .saturating_sub(usize::from(world.members().len() != all_nodes(world).count()))
                 );
             }
@@ -337,11 +340,11 @@ fn check_tally(witness: &Witness, beat: &Beat, Tally { have, need, .. }: Tally) 
         ensure!(need <= sizes[1] && have.len() <= beat.messages.len() + 1);
         return Ok(());
     }
-    ensure!((majority(sizes[0].saturating_sub(1))..=majority(sizes[1])).contains(&need));
+    ensure!((quorum_among(world, sizes[0].saturating_sub(1))..=quorum_among(world, sizes[1])).contains(&need));
     ensure!(
         sizes[0] != sizes[1]
             || world.scenario().variant != "correct"
-            || need == majority(sizes[0])
+            || need == quorum_among(world, sizes[0])
             || world.scenario().protocol.id == "raft"
     );
     let name = world.scenario().protocol.message_kinds()[usize::from(*kind)].name;

@@ -3,7 +3,9 @@
 
 use crate::beats::check::Checked;
 use crate::beats::witness::Witness;
+use consensus_engine::erased::cluster::Nodes;
 use consensus_engine::protocol::{Contents, NodeId, NodeSet, Purpose};
+use consensus_engine::protocols::zab::Zab;
 use consensus_engine::simulation::{MessageRecord, World};
 use consensus_presentation::beats::{Beat, Fold, Merit, Reason, Vote};
 
@@ -47,8 +49,17 @@ pub fn votes(witness: &Witness, beat: &Beat, votes: &[Vote]) -> Checked {
         let theirs: (u64, _) = (field("currentEpoch").parse().unwrap(), zxid(&field("zxid")));
         let own = |name| variable(world, *from, name).unwrap();
         let own: (u64, _) = (own("currentEpoch").parse().unwrap(), zxid(&own("history")));
+        let their_losses =
+            fields.iter().find(|(key, _)| *key == "lost elections").map_or(0, |(_, count)| count.parse().unwrap());
+        let state = world
+            .cluster()
+            .any()
+            .downcast_ref::<Nodes<Zab>>()
+            .and_then(|nodes| nodes.members[from.index()].state.as_ref());
+        let own_losses = state.map_or(0, |state| state.own_vote().lost.0);
         match merit {
             None => {}
+            Some(merit) if their_losses < own_losses => ensure!(*merit == Merit::FewerLosses),
             Some(Merit::Epoch) => ensure!(theirs.0 > own.0),
             Some(Merit::Zxid) => ensure!(theirs.0 == own.0 && theirs.1 > own.1),
             Some(Merit::Id) => ensure!(theirs == own && candidate > from),

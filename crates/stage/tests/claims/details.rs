@@ -3,6 +3,7 @@
 
 use crate::claims::Checked;
 use crate::claims::visitor::Moment;
+use crate::claims::witness;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::simulation::{EventKind, MilestoneKind, World};
 use consensus_presentation::details::messages::Messages;
@@ -181,7 +182,7 @@ fn last_commit(moment: &Moment<'_>) -> Checked {
     let Some(found) = Confirmation::of(moment.session, &detail) else { return Ok(()) };
     let mut committed = before.max_delivered_index() + 1..=last;
     ensure!(committed.any(|position| found.acknowledged.iter().all(|node| has_entry(node, position))), "{found:?}");
-    ensure!(found.have == found.acknowledged.len() + 1 && 2 * found.have > before.members().len(), "{found:?}");
+    ensure!(found.have == found.acknowledged.len() + 1 && found.have >= witness::quorum(&before), "{found:?}");
     Ok(())
 }
 

@@ -28,7 +28,7 @@ mod stalls;
 mod steady;
 mod storyboard;
 pub mod visitor;
-mod witness;
+pub mod witness;
 mod wording;
 
 use crate::cases::{Case, cases};

@@ -6,7 +6,7 @@ use crate::claims::visitor::Moment;
 use crate::claims::witness::{self, Delivered, linked};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::scenario::{Model, Verb};
-use consensus_engine::simulation::{EventKind, World};
+use consensus_engine::simulation::{EventKind, MessageStatus, World};
 use consensus_presentation::claims::NodeClaim;
 use consensus_presentation::claims::nodes::QuorumSize;
 use consensus_presentation::perspective::LastSeen;
@@ -62,10 +62,16 @@ pub fn check(claim: &NodeClaim, moment: &Moment<'_>) -> Checked {
         NodeClaim::Spare(more) => ensure!(taking_part.len() == witness::quorum(world) + more),
         NodeClaim::Knows(viewer) => ensure!(moment.view.cluster.perspective == Some(viewer)),
         NodeClaim::LastNews(ref news) => {
-            let known = vector_clock(world, moment.view.cluster.perspective.unwrap());
-            for (node, seen) in news {
-                let age = known[node.index()].map_or(LastSeen::Never, |at| LastSeen::Ago((world.now() - at) / 1000));
-                ensure!(*seen == age, "{node}: {age:?}");
+            let viewer = moment.view.cluster.perspective.unwrap();
+            let known = vector_clock(world, viewer);
+            let age = |at: Option<u64>| at.map_or(LastSeen::Never, |at| LastSeen::Ago((world.now() - at) / 1000));
+            for (node, heard) in news {
+                ensure!(moment.view.cluster.nodes[node.index()].last_seen == age(known[node.index()]), "{node}");
+                let messages =
+                    world.trace().messages.iter().filter(|message| (message.from, message.to) == (*node, viewer));
+                let arrived = messages.filter(|message| message.status == MessageStatus::Arrived);
+                let last_arrival = arrived.map(|message| world.trace().events[message.ended as usize].at).max();
+                ensure!(*heard == age(last_arrival), "{node}: {last_arrival:?}");
             }
         }
         NodeClaim::CannotTell => {

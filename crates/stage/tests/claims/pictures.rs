@@ -3,7 +3,7 @@
 use crate::claims::Checked;
 use crate::claims::letters::{SentMessage, replay};
 use crate::claims::visitor::Moment;
-use crate::claims::witness::is_named;
+use crate::claims::witness::{is_named, quorum_among};
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
 use consensus_engine::simulation::{EventKind, MessageStatus};
 use consensus_presentation::colour::Label;
@@ -50,7 +50,7 @@ fn decisions(shown: &[Option<Label>], moment: &Moment<'_>) -> Checked {
 /// Checks the promises, acceptances and proposal shown for each Paxos ballot.
 fn ballots(attempts: &Attempts, moment: &Moment<'_>) -> Checked {
     let (sent_messages, all) = (replay(moment, |_| {}), moment.witness.all);
-    let quorum = all.len() / 2 + 1;
+    let quorum = quorum_among(moment.world, all.len());
     let begun: BTreeSet<u64> = sent_messages
         .iter()
         .filter(|message| message.kind == "Prepare")

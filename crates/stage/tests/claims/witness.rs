@@ -135,16 +135,7 @@ pub fn linked(world: &World, one: NodeId, other: NodeId) -> bool {
 
 /// Returns the size of a quorum, by the protocol's paper.
 pub fn quorum(world: &World) -> usize {
-    let members = world.members().len();
-    match world.scenario().protocol.id {
-        "ben-or" | "ben-or-log" => members - world.faults().unwrap(),
-        "pbft" => (members + (members - 1) / 3) / 2 + 1,
-        "paxos" | "multi-paxos" | "raft" | "zab" | "vr" => members / 2 + 1,
-        "lamport" => members,
-        // These protocols have no quorums.
-        "best-effort" | "reliable" | "fifo" | "causal" | "sequencer" | "floodset" | "floodset-log" => 1,
-        other => panic!("the oracle does not know the quorums of {other}"),
-    }
+    quorum_among(world, world.members().len())
 }
 
 /// Returns the commands in the log of a node, or on its disk while it is down.
@@ -199,4 +190,17 @@ pub fn faults(world: &World) -> Vec<u64> {
     let restarts =
         world.trace().events.iter().filter(|event| event.kind == Start && event.aux == 1).map(|event| event.at);
     restarts.chain(times(world, &[Crash, Pause, Resume, Partition, Heal, Cut, Join, Drop])).collect()
+}
+
+/// Returns the size of a quorum among `members` nodes. Panics for an unknown protocol.
+pub fn quorum_among(world: &World, members: usize) -> usize {
+    match world.scenario().protocol.id {
+        "ben-or" | "ben-or-log" => members.saturating_sub(world.faults().unwrap()),
+        "pbft" => (members + members.saturating_sub(1) / 3) / 2 + 1,
+        "paxos" | "multi-paxos" | "raft" | "zab" | "vr" => members / 2 + 1,
+        "lamport" | "primary-backup" => members,
+        // These protocols have no quorums.
+        "best-effort" | "reliable" | "fifo" | "causal" | "sequencer" | "floodset" | "floodset-log" => 1,
+        other => panic!("the oracle does not know the quorums of {other}"),
+    }
 }

@@ -35,10 +35,10 @@ pub(super) fn relevant_notes(item: &Item, earlier: &[Beat]) -> Vec<Note> {
 
     let mut notes = Vec::new();
     for (index, note) in item.notes.iter().enumerate() {
-        if let Note::PrecededBy { command, is_uncommitted } = *note {
+        if let Note::PrecededBy { command, position, is_uncommitted } = *note {
             // These notes are in log order. Committed entries up to the last narrated commit need no mention.
             let may_be_skipped = is_uncommitted || last_narrated.is_some_and(|last| index > last);
-            if !may_be_skipped || command.is_noop() || appears_in_recent_message(command, item, earlier) {
+            if !may_be_skipped || command.is_noop() || appears_in_recent_message((position, command), item, earlier) {
                 continue;
             }
         }
@@ -47,9 +47,10 @@ pub(super) fn relevant_notes(item: &Item, earlier: &[Beat]) -> Vec<Note> {
     notes
 }
 
-fn appears_in_recent_message(command: Command, item: &Item, earlier: &[Beat]) -> bool {
+/// Returns whether a narrated message carries this command at this log index. A new leader can move a command.
+fn appears_in_recent_message(entry: (u64, Command), item: &Item, earlier: &[Beat]) -> bool {
     let recent = earlier.iter().rev().take(LOOKBACK_BEATS).flat_map(|beat| &beat.messages);
-    recent.chain(&item.messages).flat_map(BeatMessage::commands).any(|carried| carried == command)
+    recent.chain(&item.messages).any(|message| message.contents.commands.contains(&entry))
 }
 
 /// Returns a note for each vote in `item` that differs from what an `earlier` beat reported. `earlier` is ordered

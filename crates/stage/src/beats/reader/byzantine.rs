@@ -12,7 +12,7 @@ use consensus_engine::protocol::{Command, LogEntry, NodeId};
 use indexmap::IndexMap;
 
 /// What the Byzantine nodes have sent so far.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Equivocations {
     /// Whether the start of the equivocation already has an item, or happened before the reader started.
     pub has_begun: bool,

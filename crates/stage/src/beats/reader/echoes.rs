@@ -16,6 +16,7 @@ use indexmap::IndexMap;
 type Proposal = (u64, u64, Command);
 
 /// The votes on one proposal.
+#[derive(Clone)]
 pub struct Poll {
     /// The chain of narrated events that began with the leader's proposal.
     pub thread: Thread,
@@ -24,7 +25,7 @@ pub struct Poll {
 }
 
 /// The votes on all proposals so far.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Polls {
     by_proposal: IndexMap<Proposal, Poll>,
     /// The size of a quorum, once it is known.

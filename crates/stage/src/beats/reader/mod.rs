@@ -65,7 +65,7 @@ impl GroupKey {
 }
 
 /// Allocates group ids.
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Groups {
     by_key: IndexMap<GroupKey, u32>,
     count: u32,
@@ -85,6 +85,7 @@ impl Groups {
 }
 
 /// Steps through a run, and collects the items of each event.
+#[derive(Clone)]
 pub struct Reader {
     tracer: Tracer,
     /// The items that have not been taken yet.

@@ -19,7 +19,7 @@ const MAX_PRECEDING_ENTRIES: u64 = 16;
 const MAX_RETRIED_COMMANDS: usize = 3;
 
 /// The messages that have arrived.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Arrivals {
     /// The time of the latest arrival, keyed by receiver and sender.
     pub last_heard_us: IndexMap<(NodeId, NodeId), u64>,
@@ -82,6 +82,7 @@ impl Reader {
                 if let Some(entry) = self.entry_of_sender(first, index) {
                     notes.push(Note::PrecededBy {
                         command: entry.command,
+                        position: index,
                         is_uncommitted: index > world.max_delivered_index(),
                     });
                 }

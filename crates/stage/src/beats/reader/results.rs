@@ -31,7 +31,7 @@ const MAX_NORMAL_LAG: u64 = 2;
 const RECENT_ROUNDS: usize = 64;
 
 /// The state that is needed to recognise later results.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Results {
     /// The rules that nodes have applied, with their operands.
     pub applied: IndexSet<(NodeId, &'static str, Vec<String>)>,

@@ -24,7 +24,7 @@ use indexmap::{IndexMap, IndexSet};
 use std::rc::Rc;
 
 /// What the messages of a round have in common.
-#[derive(PartialEq, Eq, Hash)]
+#[derive(Clone, PartialEq, Eq, Hash)]
 pub struct RoundKey {
     /// The kind and the number of their thread.
     pub thread: (ThreadKind, u32),
@@ -39,7 +39,7 @@ pub struct RoundKey {
 }
 
 /// Lookup tables for the indices of rounds, and for the threads of commands.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Index {
     pub by_key: IndexMap<RoundKey, usize>,
     /// The rounds of the messages in flight.
@@ -55,6 +55,7 @@ pub struct Index {
 }
 
 /// A round of messages.
+#[derive(Clone)]
 pub struct Round {
     pub thread: Thread,
     /// The role of the request in its protocol, such as campaigning or replicating commands.

@@ -5,6 +5,7 @@ use super::Reader;
 use crate::beats::claim::{Merit, Vote};
 use crate::beats::item::VoteRecord;
 use crate::beats::reasons;
+use crate::protocols;
 use crate::protocols::narration::RuleUsage;
 use consensus_engine::internal::trace::{TraceEvent, TraceMessage};
 use indexmap::IndexMap;
@@ -22,9 +23,11 @@ impl Reader {
         // A Byzantine node runs as two copies, so it has no single history to compare.
         let is_honest = [from, candidate].iter().all(|node| !self.world().byzantine_nodes().contains(*node));
         let voter_history = if candidate != from && is_honest { (voting.history)(self.world(), from) } else { None };
+        let has_fewer_losses = protocols::view(self.world().scenario().protocol).has_fewer_losses;
         // A history is the node's epoch, followed by the two parts of its last transaction id (zxid).
         let merit =
             voter_history.map(|voter_history| match (candidate_history.cmp(&voter_history), candidate > from) {
+                _ if has_fewer_losses(self.world(), from, last) => Merit::FewerLosses,
                 (Ordering::Greater, _) if candidate_history[0] > voter_history[0] => Merit::Epoch,
                 (Ordering::Greater, _) => Merit::Zxid,
                 (Ordering::Equal, true) => Merit::Id,

@@ -14,6 +14,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     message: words::message,
     label: narration::label,
     vote: Some(narration::vote),
+    has_fewer_losses: narration::has_fewer_losses,
     field: words::field,
     variable: words::variable,
     election_rule: |_| Some(Election::NewestHistory),

@@ -119,6 +119,15 @@ fn history(world: &World, node: NodeId) -> Option<History> {
     Some([own_vote.epoch, own_vote.zxid.epoch, own_vote.zxid.counter].map(u64::from))
 }
 
+/// Returns whether the candidate of a notification has lost fewer elections in a row than `voter`.
+pub(super) fn has_fewer_losses(world: &World, voter: NodeId, message: &TraceMessage) -> bool {
+    let candidate_losses = match message.field("lost elections") {
+        Some(FieldValue::Number(losses)) => *losses,
+        _ => 0,
+    };
+    state_of::<Zab>(world, voter).is_some_and(|state| candidate_losses < state.own_vote().lost.0.into())
+}
+
 /// Returns the key fields for a message's label: the candidate of a vote, or the zxid (id) of a transaction.
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     let text = match sent.kind {

@@ -3,41 +3,20 @@
 //! *Epoch* means a term, ballot or view. A snapshot's [`Picture`] tells the protocol families apart: logs (`Lists`),
 //! Paxos (`Attempts`), broadcasts (`Orders`), FloodSet (`Knowledge`) and Ben-Or (`Votes`).
 
-use super::{Change, IndexedEntry, MAX_GROUPS, MAX_NAMED_VALUES, group_by_holders, values};
+use super::{Change, IndexedEntry, MAX_GROUPS, MAX_NAMED_VALUES, elections, group_by_holders, values};
 use crate::figure::storyboard::snapshot::{DECISION, Entry, Snapshot};
 use crate::figure::storyboard::turning_points;
 use consensus_engine::protocol::{Effect, LivenessCondition, NodeId, NodeSet};
 use consensus_engine::simulation::{EventKind, MessageStatus, MilestoneKind, World};
-use consensus_stage::claims::log::Election;
 use consensus_stage::protocols::ben_or::votes::Reason;
 use consensus_stage::protocols::paxos::attempts::{Attempt, Attempts};
 use consensus_stage::protocols::picture::Picture;
-use consensus_stage::state::cluster::Status;
 use consensus_stage::state::entry_status::EntryStatus;
 use consensus_stage::state::{requests, run};
 use indexmap::IndexMap;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
-
-/// Returns a change if the newest epoch of `before` had a candidate, but a later epoch began before it had a
-/// leader.
-///
-/// A candidate has the status `Asks`. If leadership rotates and the node whose turn it was is down, the epoch is
-/// reported as skipped.
-fn failed_election(before: &Snapshot, after: &Snapshot) -> Option<Change> {
-    let world = &after.world;
-    let epoch = before.newest_epoch();
-    let candidates = before.nodes(|node| node.status == Status::Asks && node.epoch == epoch);
-    let had_leader = world.leaderships().iter().any(|leadership| leadership.epoch == epoch);
-    if after.newest_epoch() <= epoch || epoch == 0 || candidates.is_empty() || had_leader {
-        return None;
-    }
-    let primary = NodeId((epoch % u64::from(world.scenario().nodes)) as u8);
-    let is_round_robin = after.election() == Some(Election::Turns);
-    let is_skipped = is_round_robin && !before.world.up().contains(primary) && !world.up().contains(primary);
-    Some(if is_skipped { Change::Skipped { epoch, primary } } else { Change::NoWinner(vec![epoch]) })
-}
 
 /// Returns the changes between two consecutive snapshots.
 pub fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
@@ -50,9 +29,6 @@ pub fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     }
 
     let has_leaders = matches!(after.picture, Picture::Lists) && !world.scenario().protocol.is_leaderless_log();
-    if has_leaders {
-        changes.extend(failed_election(before, after));
-    }
 
     // A snapshot is taken just before a message fault, so these faults come first.
     let message_faults = turning_points::message_faults(world).into_iter().filter(|(event, _)| events.contains(event));
@@ -101,7 +77,12 @@ fn milestone_changes(before: &Snapshot, after: &Snapshot, has_leaders: bool) -> 
     let mut changes = Vec::new();
     let mut crashed = NodeSet::default();
     let mut violation = None;
+    let failures = if has_leaders { elections::failed(before, after) } else { Vec::new() };
+    let mut failures = failures.into_iter().peekable();
     for milestone in milestones {
+        while let Some((_, failure)) = failures.next_if(|(event, _)| *event <= milestone.event) {
+            changes.push(failure);
+        }
         let event = world.trace().events[milestone.event as usize];
         match milestone.kind {
             // The snapshot shows a partition's sides only if no link has changed since.
@@ -122,6 +103,7 @@ fn milestone_changes(before: &Snapshot, after: &Snapshot, has_leaders: bool) -> 
             _ => {}
         }
     }
+    changes.extend(failures.map(|(_, failure)| failure));
     MilestoneChanges { faults_and_elections: changes, crashed, violation }
 }
 

@@ -5,6 +5,7 @@
 //! An entry is *chosen* once it meets the protocol's commit condition, and *committed* once some node knows that.
 
 mod diff;
+mod elections;
 mod pending;
 
 use super::snapshot::{DECISION, Snapshot};

@@ -11,6 +11,7 @@ use consensus_stage::protocols::broadcast;
 use consensus_stage::protocols::picture::Picture;
 use consensus_stage::state::names::name_commands;
 use consensus_stage::state::violation::BrokenGuarantee;
+use indexmap::IndexSet;
 
 /// Returns the paragraphs below the legend.
 pub fn notes(storyboard: &Storyboard) -> Vec<String> {
@@ -18,7 +19,10 @@ pub fn notes(storyboard: &Storyboard) -> Vec<String> {
     let Some(last) = snapshots().next_back() else { return Vec::new() };
     let stall = snapshots().enumerate().rev().find_map(|(index, snapshot)| stall_note(index, snapshot));
     let violation = snapshots().rev().find_map(violation_note);
-    [violation, byzantine_note(last), broadcast_note(last), stall].into_iter().flatten().collect()
+    [violation, byzantine_note(last), broadcast_note(last), unaccepted_note(last), stall]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 fn violation_note(Snapshot { world, .. }: &Snapshot) -> Option<String> {
@@ -86,6 +90,27 @@ fn broadcast_note(snapshot: &Snapshot) -> Option<String> {
         sentences.extend(broadcast::words::order(orders));
     }
     (!sentences.is_empty()).then(|| sentences.join(" "))
+}
+
+/// Explains the values that proposers wanted, but that no panel shows because no node has accepted them.
+fn unaccepted_note(snapshot: &Snapshot) -> Option<String> {
+    let Picture::Attempts(attempts) = &snapshot.picture else { return None };
+    let chosen = attempts.chosen()?.proposes.as_ref()?;
+    let knows_all_ballots = attempts.shown().count() == attempts.count;
+    let mut sentences = IndexSet::new();
+    for attempt in attempts.shown() {
+        let Some(wanted) = &attempt.wanted else { continue };
+        if attempts.shown().any(|other| other.proposes.as_ref() == Some(wanted) && other.accepted > 0) {
+            continue;
+        }
+        let outcome = if knows_all_ballots {
+            "no node has accepted it".to_owned()
+        } else {
+            format!("{} was chosen", chosen.text)
+        };
+        sentences.insert(format!("{} wanted {}, but {outcome}.", attempt.proposer, wanted.text));
+    }
+    (!sentences.is_empty()).then(|| Vec::from_iter(sentences).join(" "))
 }
 
 fn stall_note(panel_index: usize, snapshot: &Snapshot) -> Option<String> {

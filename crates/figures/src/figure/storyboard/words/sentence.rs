@@ -3,6 +3,7 @@
 
 use super::clause::{clause, committed_user_commands};
 use crate::figure::storyboard::{Change, Panel};
+use consensus_engine::protocol::Problem;
 use consensus_stage::english::{count, upper};
 use consensus_stage::protocols::picture::Picture;
 
@@ -64,7 +65,14 @@ pub fn sentence(panel: &Panel) -> String {
         [] if matches!(panel.snapshot.picture, Picture::Knowledge(_)) && panel.follows.is_some() => {
             "No node learns a new value.".to_owned()
         }
-        [] if panel.follows.is_some() => "No fault and no new entry has followed.".to_owned(),
+        [] if panel.follows.is_some() => {
+            let progress = match panel.snapshot.world.scenario().protocol.problem {
+                Problem::Replication => "new entry",
+                Problem::Consensus => "decision",
+                Problem::Broadcast => "delivery",
+            };
+            format!("No fault and no {progress} has followed.")
+        }
         [] => "This is the start.".to_owned(),
         _ => format!("{}.", upper(&clauses.join("; "))),
     }
