@@ -323,7 +323,10 @@ async fn a_check_runs_on_the_page_if_no_worker_can_start() {
     let page = Page::open(false).await;
     page.click("More").await;
     page.click("Check").await;
-    page.one("#check-states").dyn_into::<HtmlInputElement>().unwrap().set_value("300");
+    let states = page.one("#check-states").dyn_into::<HtmlInputElement>().unwrap();
+    states.set_value("300");
+    states.dispatch_event(&web_sys::Event::new("input").unwrap()).unwrap();
+    page.settle().await;
     page.one("#check-start").dyn_into::<HtmlElement>().unwrap().click();
     page.settle().await;
     while page.text("#check-verdict").is_empty() {

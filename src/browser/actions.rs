@@ -16,6 +16,7 @@ mod homework;
 mod item;
 mod learning;
 mod navigation;
+mod planning;
 mod position;
 mod practice;
 mod snapshot;
@@ -34,7 +35,7 @@ use consensus_engine::internal::accepts_actions;
 use consensus_engine::learning::lesson::Answer;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{self, Scenario, Verb, library};
+use consensus_engine::scenario::{self, Scenario, Scheduler, Verb, library};
 use consensus_presentation::details::Details;
 use consensus_presentation::headline::Try;
 use consensus_presentation::internal::changes::{Outcome, act_together, with_longer_timeouts};
@@ -254,9 +255,12 @@ impl Actions {
     /// Runs until the next message is pending, if the user delivers messages manually. A node may have to finish a disk
     /// write before it replies.
     fn advance_to_pending_message(&self) {
-        if self.playback.read(|session, _| session.world().network().manual()) {
+        let scheduler = self.playback.read(|session, _| session.world().network().config().scheduler);
+        match scheduler {
             // `rest` skips to that point without an animation.
-            if dom::reduced_motion() { self.playback.change(Player::rest) } else { self.playback.play() }
+            Scheduler::Manual if dom::reduced_motion() => self.playback.change(Player::rest),
+            Scheduler::Manual | Scheduler::Adversary => self.play(),
+            Scheduler::Random => {}
         }
     }
 
@@ -289,7 +293,7 @@ impl Actions {
             Try::RestoreRule => self.restore_rule(),
             Try::Protocol(id) => {
                 if let Some(info) = registry::find(id) {
-                    self.start_changed(|scenario| setup::first_run(scenario, info));
+                    self.start_changed(move |scenario| setup::first_run(scenario, info));
                 }
             }
             Try::NextSeed => {
@@ -334,8 +338,10 @@ impl Actions {
         recording.cursor = Some(event.into());
         // The hint on what to watch for describes the previous variant.
         recording.scenario.watch.clear();
-        let opened = self.playback.change(|player| player.try_open(recording));
-        self.report_error(opened.map(|()| self.show_run()));
+        self.change_when_planned(
+            move |player| player.try_open(recording.clone()),
+            |actions, opened| actions.report_error(opened.map(|()| actions.show_run())),
+        );
     }
 
     /// Uses the selected tool on a node.
@@ -357,24 +363,20 @@ impl Actions {
         self.play();
     }
 
-    /// Sends a typed command to `node`, or to the default node. Shows the error and returns `false` if it is rejected.
-    pub fn send(&self, typed: &str, node: Option<NodeId>) -> bool {
-        let proposal = self.playback.read(|session, _| command::input::proposal(session.world(), typed, node));
-        match proposal {
-            Ok(verb) => {
-                self.perform(verb);
-                self.play();
-                true
-            }
-            Err(error) => {
-                self.show_error(error);
-                false
-            }
-        }
+    /// Sends a typed command to `node`, or to the default node.
+    pub fn send(&self, typed: &str, node: Option<NodeId>) -> Result<(), command::input::CommandError> {
+        self.perform(self.playback.read(|session, _| command::input::proposal(session.world(), typed, node))?);
+        self.play();
+        Ok(())
     }
 
     /// Starts a run of `scenario`. On error, the current run is kept.
     pub fn start(&self, scenario: Scenario) -> Result<(), ActionError> {
+        let copy = scenario.clone();
+        if let Some(planning) = self.plan_for(&scenario, move |player| player.try_start(&copy)) {
+            self.defer(planning, move |actions| actions.start_or_report(scenario.clone()));
+            return Ok(());
+        }
         self.start_with(|player| player.try_start(&scenario))
     }
 

@@ -4,6 +4,7 @@
 //! across navigation. A *collection* is the JSON file that defines a course.
 
 use crate::route::{Context, Destination, Route};
+use crate::storage;
 use consensus_presentation::homework::Student;
 use gloo::events::EventListener;
 use gloo::utils::{document, window};
@@ -18,6 +19,9 @@ pub enum HistoryEntry {
 
 /// The path of the collection inside a course exported as one HTML file. Must match `www/scripts/loader/course.mjs`.
 pub const PACKED_COURSE: &str = "lessons/course.json";
+
+/// The storage key of the URL at which this tab last left the page.
+const RELOAD_KEY: &str = "left-at";
 
 thread_local! {
     static CONTEXT: Context = read_context();
@@ -89,6 +93,36 @@ pub fn write_with_progress(route: &Route, entry: HistoryEntry, progress: Option<
 /// Returns the progress that is [stored](write_with_progress) with the current entry of the history.
 pub fn progress() -> Option<String> {
     window().history().ok()?.state().ok()?.as_string()
+}
+
+/// Calls `save`, which writes the URL, as the page unloads. A reload has chosen its URL by then, so the new one is also
+/// kept for [`restore_after_reload`].
+pub fn save_on_leaving(save: impl FnOnce()) {
+    let stale = query_and_fragment();
+    // A bare address stays bare, and opens the home page again.
+    let carries_over = !embedded() && read() != Route::default();
+    save();
+    if carries_over {
+        storage::write_in_tab(RELOAD_KEY, &serde_json::json!([stale, query_and_fragment(), progress()]).to_string());
+    }
+}
+
+/// After a reload, replaces the URL and its progress with those that [`save_on_leaving`] has kept.
+pub fn restore_after_reload() -> Option<()> {
+    let navigation = window().performance()?.get_entries_by_type("navigation").get(0);
+    if embedded() || js_sys::Reflect::get(&navigation, &"type".into()).ok()? != "reload" {
+        return None;
+    }
+    let kept = storage::read_in_tab(RELOAD_KEY)?;
+    let (stale, current, progress): (String, String, Option<String>) = serde_json::from_str(&kept).ok()?;
+    if stale != query_and_fragment() {
+        return None;
+    }
+    window()
+        .history()
+        .ok()?
+        .replace_state_with_url(&progress.into(), "", Some(&format!("./{}{current}", file_name())))
+        .ok()
 }
 
 /// Opens a route in a new tab, as the full page rather than the embedded view.

@@ -8,12 +8,12 @@ mod run_view;
 use crate::actions::{Actions, use_activity};
 use crate::components::{
     announcer, authoring_bar, branches, check, deck, details, figure, focus, glossary, header, headline, help, keys,
-    lookahead, map, more, network_links, pages, partition, playback_bar, settings, share, workbench,
+    lookahead, map, more, network_links, pages, partition, planning, playback_bar, settings, share, workbench,
 };
 use crate::parts::Part;
 use crate::playback::Playback;
 use crate::route::{Destination, Layout};
-use crate::state::{Activity, LookaheadStatus, Overlay, Screen, State, SuspendedRun, WorkbenchStatus};
+use crate::state::{Activity, DeferredAction, LookaheadStatus, Overlay, Screen, State, SuspendedRun, WorkbenchStatus};
 use crate::{address, dom, panic_panel};
 use consensus_presentation::learning::course::Wanted;
 use effects::{stored_theme, use_address, use_goal_notice, use_theme, use_title, use_view_options};
@@ -37,6 +37,7 @@ pub struct AppProps {
 pub fn start() {
     let Some(root) = document().get_element_by_id("app") else { return };
     panic_panel::watch();
+    address::restore_after_reload();
     yew::platform::spawn_local(async move {
         load_first_parts().await;
         let embed = address::embedded();
@@ -122,6 +123,11 @@ pub fn App(properties: &AppProps) -> Html {
                 if shows_single_run && !state.activity().is_some_and(Activity::awaits_answer) {
                     { playback_bar::bar(&actions, &state, embed) }
                 }
+                if let Some(DeferredAction { job, resume }) = &state.deferred {
+                    <aside class="deferred">
+                        { planning::progress(job, resume.clone(), actions.on(Actions::cancel_planning)) }
+                    </aside>
+                }
                 { announcements }
                 <glossary::OpenEntry />
                 { state.overlay.as_ref().map(|overlay| dialog(&actions, &state, overlay)).unwrap_or_default() }
@@ -156,6 +162,7 @@ fn initialise(root: UseForceUpdateHandle, autoplay: bool) -> Actions {
         suspended: SuspendedRun { playing: autoplay, ..SuspendedRun::default() },
         item: None,
         overlay: None,
+        deferred: None,
         tool: None,
         notice: None,
         theme: stored_theme(),

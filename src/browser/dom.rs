@@ -156,7 +156,9 @@ pub fn focus_when_rendered(selector: String) {
             let _ = wasm_bindgen_futures::JsFuture::from(frame).await;
             if frame_number >= FIRST_FOCUS_FRAME {
                 focus(find(&selector));
-                if find::<HtmlElement>(&format!("{selector}:focus")).is_some() {
+                if let Some(focused) = find::<HtmlElement>(&format!("{selector}:focus")) {
+                    // Select the text of a field, as the Tab key does, so that typing replaces it.
+                    focused.dyn_ref().map(HtmlInputElement::select);
                     break;
                 }
             }

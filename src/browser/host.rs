@@ -133,7 +133,7 @@ impl Remote {
     /// Opens the run of a link.
     #[wasm_bindgen(js_name = openLink)]
     pub fn open_link(&self, link: &str) -> Result<(), JsValue> {
-        self.actions.open_link(link, Screen::Run).map_err(to_exception)
+        self.actions.open_link_when_planned(link).map_err(to_exception)
     }
 
     /// Opens a built-in scenario and pauses it, because embedded runs never autoplay.
@@ -194,6 +194,12 @@ impl Remote {
         }
     }
 
+    /// Returns whether the last call waits for the FLP scheduler's plans, and has yet to take effect.
+    #[wasm_bindgen(js_name = isPlanning)]
+    pub fn is_planning(&self) -> bool {
+        self.actions.state().deferred.is_some()
+    }
+
     /// Pauses the run.
     pub fn pause(&self) {
         self.actions.playback.pause();
@@ -201,13 +207,14 @@ impl Remote {
 
     /// Goes to the moment after `event` events.
     pub fn seek(&self, event: u32) {
-        self.actions.playback.change(|player| player.jump_to_event(event));
+        self.actions.change_when_planned(move |player| player.jump_to_event(event), |_, ()| {});
     }
 
     /// Goes to a virtual time.
     #[wasm_bindgen(js_name = seekTime)]
     pub fn seek_time(&self, ms: f64) {
-        self.actions.playback.change(|player| player.jump_to_time((ms * MICROS_PER_MS).round() as u64));
+        let at = (ms * MICROS_PER_MS).round() as u64;
+        self.actions.change_when_planned(move |player| player.jump_to_time(at), |_, ()| {});
     }
 
     /// Goes to the next stop of a run, or to the next step of a lesson. Returns false if there is none.
@@ -288,7 +295,11 @@ impl Remote {
                 true
             }
             (_, Pane::Stage | Pane::Diagram) if state.has_run() && state.activity().is_none() => {
-                self.actions.playback.change(move_player)
+                let Some(planning) = self.actions.plan(move_player) else {
+                    return self.actions.playback.change(move_player);
+                };
+                self.actions.defer(planning, move |actions| _ = actions.playback.change(move_player));
+                true
             }
             _ => false,
         }

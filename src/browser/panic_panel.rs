@@ -53,6 +53,11 @@ fn show(details: &str) -> Option<()> {
         element("h1", "", panic_panel::TITLE, &[]),
         element("p", "", panic_panel::NOTE, &[]),
         run_button,
+        // A sandboxed frame may be unable to open a tab, so the link can also be copied.
+        run_link().and_then(|link| {
+            let url = crate::address::public_page() + &link;
+            element("input", "", "", &[("value", &url), ("readonly", ""), ("aria-label", "Link to the run")])
+        }),
         element("a", "button", panic_panel::RELOAD, &[("href", "?")]),
         element("pre", "", details, &[]),
     ];

@@ -3,6 +3,7 @@
 //! The simulation run itself belongs to [`crate::playback`]. The *stage* is the picture of the nodes, the *playground*
 //! is the main screen with a freely controlled run, and the *workbench* is the editor for user-written protocols.
 
+use crate::components::planning::PlanningJob;
 use crate::courses::{Course, LoadError};
 use crate::drafts::Key;
 use crate::route::{Destination, Layout, Page, Route};
@@ -269,6 +270,13 @@ pub struct Takeover {
     pub event: u32,
 }
 
+/// An action that waits until the FLP scheduler has planned its events.
+#[derive(Clone)]
+pub struct DeferredAction {
+    pub job: PlanningJob,
+    pub resume: yew::Callback<()>,
+}
+
 /// The state of the root component.
 #[derive(Clone)]
 pub struct State {
@@ -283,6 +291,7 @@ pub struct State {
     /// The pinned content. `None` unless the page is embedded in an iframe.
     pub item: Option<PinnedContent>,
     pub overlay: Option<Overlay>,
+    pub deferred: Option<DeferredAction>,
     pub tool: Option<Tool>,
     pub notice: Option<Notice>,
     pub theme: Theme,
@@ -355,6 +364,7 @@ impl State {
     pub fn open(&mut self, screen: Screen) {
         self.layout = Layout::default();
         self.overlay = None;
+        self.deferred = None;
         self.tool = None;
         self.notice = None;
         self.right_answer = None;
@@ -371,6 +381,9 @@ impl State {
 
     /// Stores a new view of the run. Returns whether it differs from the previous view.
     pub fn show(&mut self, view: &View) -> bool {
+        if view.clock.playing || view.hash != self.view.hash {
+            self.deferred = None;
+        }
         let differs = *view != *self.view;
         if differs {
             self.view = share_unchanged_parts(&self.view, view);

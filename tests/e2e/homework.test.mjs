@@ -248,11 +248,14 @@ test("a worksheet is saved with points, as the command line prints it", async ()
   await upload(page, table("", ""));
   assert.equal((await download(page, "Save with points")).toString(), table("10.00", "0.00"));
   await page.getByLabel("Full points").fill("12");
-  await says(page.locator("#worksheet-remarks"), /more than the maximum grade/);
-  assert(await page.locator("#save-worksheet").isDisabled());
+  await page.keyboard.press("Tab");
+  await says(page.locator(".field-error"), /more than the maximum grade/);
+  await page.locator("#save-worksheet").click();
+  await page.locator("#points:focus").waitFor();
   await assertAccessible(page);
-  await page.getByLabel("Full points").fill("4");
-  const printed = headless("grade", join(folder, "file.json"), "--submissions", saved("class.csv", table("", "")), "--worksheet", "--points", "4");
+  await page.getByLabel("Full points").clear();
+  await page.keyboard.type("4,5");
+  const printed = headless("grade", join(folder, "file.json"), "--submissions", saved("class.csv", table("", "")), "--worksheet", "--points", "4.5");
   assert.equal((await download(page, "Save with points")).toString(), printed);
   assertQuiet(page);
   await page.context().close();

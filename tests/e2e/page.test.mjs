@@ -238,6 +238,18 @@ test("what a visitor has done to a run can be replayed with more nodes", async (
   await page.context().close();
 });
 
+test("a reload returns to the moment that a changed run has played to", async () => {
+  const page = await open(stage);
+  await button(page, "Crash the leader").click();
+  await speed(page, "Real time");
+  await goesOn(page, (await moment(page)).event + 200);
+  const { event } = await moment(page);
+  await page.reload();
+  await page.locator("[data-event]").waitFor();
+  assert((await moment(page)).event >= event);
+  await page.context().close();
+});
+
 test("settings apply to a new run, and a wrong one is refused beside its field", async () => {
   const page = await openPaused();
   const before = await moment(page);
@@ -245,9 +257,10 @@ test("settings apply to a new run, and a wrong one is refused beside its field",
   const dialog = page.getByRole("dialog", { name: "Settings of the run" });
   await dialog.getByLabel("Longest delay Δ (ms)").fill("1");
   await button(dialog, "Start the run").click();
-  await says(dialog.getByRole("alert"), /^Shortest delay/);
+  await says(dialog.getByRole("alert"), /^Enter at most 1, or raise “Longest delay/);
   await dialog.getByLabel("Longest delay Δ (ms)").fill("fast");
-  await says(dialog.getByRole("alert"), /whole number/);
+  await page.keyboard.press("Enter");
+  await says(dialog.getByRole("alert").first(), /whole number/);
   assert.deepEqual(await moment(page), before, "the run is kept");
   await dialog.getByLabel("Longest delay Δ (ms)").fill("90");
   await button(dialog, "Start the run").click();

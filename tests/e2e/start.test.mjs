@@ -15,6 +15,7 @@ const partsAfter = (name) => `{${PART_FILES.slice(PART[name] + 1)}}`;
 const notes = (attributes) => `<!doctype html><link rel="icon" href="data:,"><script src="embed.js"></script><consensus-playground ${attributes}></consensus-playground>`;
 const ELEMENTS = { run: 'scenario="zab-epochs"', lesson: 'lesson="paxos"', challenge: 'challenge="nobody-leads"' };
 const pages = Object.fromEntries(Object.entries(ELEMENTS).map(([name, attributes]) => [`/some/sub-path/${name}.html`, notes(attributes)]));
+pages["/some/sub-path/sandboxed.html"] = notes(`${ELEMENTS.run} sandbox`);
 
 let stage;
 before(async () => (stage = await setUp({ pages })));
@@ -168,6 +169,14 @@ test("if the visitor declines that retry, the page links to the run", async (t) 
   page.isOffline = true;
   await page.evaluate(async () => void setTimeout((await import("./playground.js")).position, 0, "1 | 1 | 1"));
   assert.match(await page.locator(".crash a").first().getAttribute("href"), /^#v2\./);
+});
+
+test("a sandboxed frame, which cannot ask for that retry, shows the link to its run", async (t) => {
+  const page = await without(t, "rest.wasm", "sandboxed.html");
+  const frame = await frameOf(elements(page));
+  page.isOffline = true;
+  await frame.evaluate(async () => void setTimeout((await import(new URL("playground.js", location.href))).position, 0, "1 | 1 | 1"));
+  assert.match(await frame.getByLabel("Link to the run").inputValue(), /^http.*#v2\./);
 });
 
 test("keys that wait all count, and an embed's command fails instead of waiting for a missing part", async (t) => {

@@ -43,6 +43,7 @@ pub use {
     consensus_stage::{beats, glossary, player, view},
 };
 
+mod forms;
 mod position;
 mod released;
 mod teaching;
@@ -77,6 +78,10 @@ pub mod internal {
 
     pub mod arrival {
         pub use consensus_stage::details::arrival::*;
+    }
+
+    pub mod forms {
+        pub use crate::forms::*;
     }
 
     pub mod position {

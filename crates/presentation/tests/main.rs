@@ -23,6 +23,7 @@ mod errors;
 mod evidence;
 mod example;
 mod finding;
+mod forms;
 mod glossary;
 mod imports;
 mod learning;

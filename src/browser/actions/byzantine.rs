@@ -10,12 +10,18 @@ use consensus_presentation::setup::liars::{self, NoLeaderError};
 impl Actions {
     /// Makes the leader Byzantine from the current event on, and plays.
     pub fn make_leader_byzantine(&self) {
+        if let Some(planning) = self.plan(|player| liars::try_with_lying_leader(player.session())) {
+            return self.defer(planning, Actions::make_leader_byzantine);
+        }
         self.play_revised_run(self.playback.read(|session, _| liars::try_with_lying_leader(session)));
     }
 
     /// Rewinds to where the nodes became Byzantine, and plays with `audience` receiving the second twin's messages.
     /// `None` makes all nodes honest again.
     pub fn set_twin_audience(&self, audience: Option<NodeSet>) {
+        if let Some(planning) = self.plan(move |player| liars::with_audience(player.session(), audience)) {
+            return self.defer(planning, move |actions| actions.set_twin_audience(audience));
+        }
         self.play_revised_run(Ok(self.playback.read(|session, _| liars::with_audience(session, audience))));
     }
 

@@ -55,6 +55,11 @@ impl Actions {
         let run = self
             .playback
             .read(|session, _| Recording { cursor: Some(session.head().events().into()), ..session.recording() });
+        let copy = run.clone();
+        let takeover = self.takeover();
+        if let Some(planning) = self.plan(move |_| challenge::try_from_run(&copy, takeover, 0)) {
+            return self.defer(planning, move |actions| actions.make_challenge(key));
+        }
         let existing = key.and_then(|key| Some((key, drafts::read(key)?)));
         let Some((key, mut draft)) = existing else {
             let new_draft = challenge::try_from_run(&run, self.takeover(), super::drafts::random_id_suffix());

@@ -22,12 +22,19 @@ impl Actions {
 
     /// Starts the run again without its faults.
     pub fn start_again(&self) {
+        if let Some(planning) = self.plan(changes::start_again) {
+            return self.defer(planning, Actions::start_again);
+        }
         self.report_error(self.start_with(changes::start_again));
     }
 
     /// Applies `change` to the current scenario and starts the result without faults. Shows a notice if the user's
     /// faults cannot be replayed in the new run.
-    pub fn start_changed(&self, change: impl FnOnce(&Scenario) -> Scenario) {
+    pub fn start_changed(&self, change: impl FnOnce(&Scenario) -> Scenario + Clone + 'static) {
+        let copy = change.clone();
+        if let Some(planning) = self.plan(move |player| changes::start_changed(player, copy.clone())) {
+            return self.defer(planning, move |actions| actions.start_changed(change.clone()));
+        }
         let had_changes = self.playback.query(changes::can_start_again);
         match self.start_with(|player| changes::start_changed(player, change)) {
             Err(error) => self.show_error(error),
@@ -40,6 +47,9 @@ impl Actions {
 
     /// Starts the run again with the faults of the previous one.
     pub fn replay_faults(&self) {
+        if let Some(planning) = self.plan(changes::replay_faults) {
+            return self.defer(planning, Actions::replay_faults);
+        }
         match self.start_with(changes::replay_faults) {
             Ok(()) => self.notify(labels::FAULTS_STAY.to_owned()),
             Err(error) => self.show_error(error),

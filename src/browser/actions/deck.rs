@@ -18,6 +18,7 @@ use consensus_presentation::deck::internal::{AnySlide, Deck, Place};
 use consensus_presentation::deck::{Entry, words};
 use consensus_presentation::labels;
 use consensus_presentation::player::Player;
+use consensus_presentation::player::internal::Planning;
 use std::rc::Rc;
 
 /// The storage key of the deck that the user last opened from a file.
@@ -36,6 +37,9 @@ impl Actions {
     pub fn next_beat(&self) {
         let slide = self.slide();
         let play = if slide.is_some() { Player::play_to_next_stop } else { Player::next_beat };
+        if let Some(planning) = self.plan(play) {
+            return self.defer(planning, Actions::next_beat);
+        }
         let has_moved = !self.shows_plain_slide() && self.playback.change(play);
         if has_moved {
             // Pausing skips the animation, and jumps straight to its end.
@@ -70,6 +74,9 @@ impl Actions {
 
     /// Goes to the previous beat, or to the end of the previous slide. Shows a notice if there is neither.
     pub fn previous_beat(&self) {
+        if let Some(planning) = self.plan(Player::previous_beat) {
+            return self.defer(planning, Actions::previous_beat);
+        }
         let slide = self.slide();
         let has_moved = !self.shows_plain_slide() && self.playback.change(Player::previous_beat);
         if has_moved {
@@ -163,6 +170,10 @@ impl Actions {
 
     /// Shows a slide, loads its run if it has one, and moves that run to the point that `location.entry` asks for.
     fn open_slide(&self, location: Place) -> Result<(), ActionError> {
+        if let Some(planning) = self.plan_slide(&location) {
+            self.defer(planning, move |actions| actions.show_slide(location.clone()));
+            return Ok(());
+        }
         let screen = Screen::Slide(location.clone());
         self.set_screen(screen.clone());
         let AnySlide::Run(slide) = location.shown() else { return Ok(()) };
@@ -191,6 +202,25 @@ impl Actions {
             Entry::Beginning | Entry::Link(_) => {}
         }
         Ok(())
+    }
+
+    /// Returns the planning that [`Actions::open_slide`] needs, if any.
+    fn plan_slide(&self, location: &Place) -> Option<Planning> {
+        let AnySlide::Run(slide) = location.shown() else { return None };
+        let text = match (&location.entry, &slide.run) {
+            (Entry::Link(link), _) | (_, Run::Link(link)) => link.clone(),
+            (_, Run::Scenario(scenario)) => scenario.to_json(),
+        };
+        let slide = slide.clone();
+        let entry = location.entry.clone();
+        self.plan_link(&text, move |player| {
+            player.load_slide_narration(&slide);
+            match entry {
+                Entry::Beginning => {}
+                Entry::End => player.last_stop(),
+                Entry::Link(_) => player.resume_slide(0),
+            }
+        })
     }
 
     /// Returns whether a link is a run of the current scenario. The deck may have been edited since the link was made.

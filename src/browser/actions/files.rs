@@ -98,7 +98,7 @@ impl Actions {
     /// Opens a scenario file or a file that contains a link. On error, the screen is unchanged.
     pub fn open_run_file(&self, text: &str) -> Result<(), ActionError> {
         if link::in_file(text) || program::peek(text).is_some() {
-            return self.visit(|| self.open_link(text, Screen::Run));
+            return self.visit(|| self.open_link_when_planned(text));
         }
         self.start(Scenario::try_from_json(text)?)
     }

@@ -206,6 +206,8 @@ impl Actions {
             (Destination::Run | Destination::Set(_), Some(link)) => {
                 if self.leads_to_suspended_run(link) {
                     self.resume_suspended_run();
+                } else if self.plan_link(&route.fragment(), |_| {}).is_some() {
+                    self.load(route.clone());
                 } else {
                     self.open_link(&route.fragment(), Screen::Run)?;
                 }
@@ -263,7 +265,7 @@ impl Actions {
         Ok(())
     }
 
-    /// Opens a route whose files must be loaded first.
+    /// Opens a route whose files must be loaded first, or whose run must be planned.
     fn load(&self, route: Route) {
         self.set_screen(Screen::Loading(route.clone(), None));
         let actions = self.clone();
@@ -273,6 +275,11 @@ impl Actions {
         yew::platform::spawn_local(async move {
             let open = match &route.destination {
                 Destination::Deck(source, slide) => actions.load_slide(source, *slide, route.run.clone()).await,
+                Destination::Run => {
+                    let actions = actions.clone();
+                    let link = route.fragment();
+                    Ok(Box::new(move || actions.open_link_when_planned(&link)) as OpenScreen)
+                }
                 Destination::Set(file) => actions.load_practice_set(file).await,
                 _ => actions.load_activity(&route, has_step_parameter).await,
             };
@@ -282,6 +289,9 @@ impl Actions {
             }
             match open.and_then(|open| open()) {
                 Ok(()) => {
+                    if !actions.finish_planning().await {
+                        return;
+                    }
                     if let Some(progress) = progress {
                         actions.restore_progress(&progress);
                     }

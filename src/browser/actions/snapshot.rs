@@ -88,6 +88,11 @@ impl Actions {
     pub fn restore_snapshot(&self, text: &str) -> Result<(), ActionError> {
         let snapshot: Place = serde_json::from_str(text).map_err(ActionError::Snapshot)?;
         let (route, _) = Route::parse(&snapshot.address);
+        if let Some(planning) = route.run.as_ref().and_then(|link| self.plan_link(link, |_| {})) {
+            let text = text.to_owned();
+            self.defer(planning, move |actions| actions.report_error(actions.restore_snapshot(&text)));
+            return Ok(());
+        }
         let state = self.state();
         if let (Some(progress), Some(step)) = (state.lesson(), snapshot.step) {
             self.restore_step(&progress.lesson, step, &snapshot)?;
@@ -164,14 +169,12 @@ impl Actions {
     fn restore_playback(&self, snapshot: &Place) {
         let select_speed =
             if self.state().activity().is_some() { Player::set_temporary_speed } else { Player::set_speed };
-        self.playback.change(|player| {
-            if let Some(speed) = snapshot.speed {
-                select_speed(player, speed);
-            }
-            if let Some(beat) = snapshot.beat {
-                player.return_to_beat(beat);
-            }
-        });
+        if let Some(speed) = snapshot.speed {
+            self.playback.change(|player| select_speed(player, speed));
+        }
+        if let Some(beat) = snapshot.beat {
+            self.change_when_planned(move |player| player.return_to_beat(beat), |_, ()| {});
+        }
     }
 
     /// Opens a lesson step with the saved answer, feedback and hints.

@@ -17,6 +17,9 @@ use std::rc::Rc;
 impl Actions {
     /// Opens a dialog with suggested questions about the current event, or shows why a lesson cannot use this run.
     pub fn ask_here(&self) {
+        if let Some(planning) = self.plan(|player| Offer::try_at(player.session(), player.shown())) {
+            return self.defer(planning, Actions::ask_here);
+        }
         self.playback.pause();
         let offer = match self.playback.read(Offer::try_at) {
             Ok(offer) => offer,
@@ -43,6 +46,9 @@ impl Actions {
 
     /// Adds a slide that begins at the current moment.
     pub fn add_slide(&self) {
+        if let Some(planning) = self.plan(|player| slide::try_new(player.session(), player.shown())) {
+            return self.defer(planning, Actions::add_slide);
+        }
         self.playback.pause();
         let slide = self.playback.read(slide::try_new);
         self.report_error(slide.map(|slide| self.add_part(Kind::Slides, drafts::latest(Kind::Slides), slide)));

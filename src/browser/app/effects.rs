@@ -50,7 +50,8 @@ pub(super) fn use_address(actions: &Actions, state: &State) {
     use_effect_with((), move |()| {
         let navigator = actions.clone();
         let on_navigate = address::listen(move |route| navigator.show_route(route));
-        let on_leave = EventListener::new(&window(), "pagehide", move |_| actions.save_to_history());
+        let on_leave =
+            EventListener::new(&window(), "pagehide", move |_| address::save_on_leaving(|| actions.save_to_history()));
         move || drop((on_navigate, on_leave))
     });
 }

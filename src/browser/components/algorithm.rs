@@ -125,12 +125,10 @@ fn scroll_to_highlight(code: &Element) {
 /// Renders the step buttons and the menu that selects which node to follow.
 fn controls(actions: &Actions, node: Option<NodeId>, nodes: usize, playing: bool) -> Html {
     let button = |id: &'static str, name: &'static str, change: fn(&mut Player, Option<NodeId>)| {
-        let playback = actions.playback.clone();
-        html! {
-            <button type="button" class="link" {id} onclick={move |_| playback.change(|player| change(player, node))}>
-                { name }
-            </button>
-        }
+        let onclick = actions.on_with((change, node), |actions, (change, node)| {
+            actions.change_when_planned(move |player| change(player, node), |_, ()| {})
+        });
+        html! { <button type="button" class="link" {id} {onclick}>{ name }</button> }
     };
     let onchange = actions.handler(|actions, event: Event| {
         let node = dom::value(&event).parse().ok().map(NodeId);
@@ -305,15 +303,19 @@ impl Listing<'_> {
 
     /// Returns a click handler that moves the run to a step that executes `line`.
     fn run_to(&self, line: &Line) -> Callback<MouseEvent> {
-        let (playback, note, node) = (self.actions.playback.clone(), self.note.clone(), self.node);
+        let (actions, note, node) = (self.actions.clone(), self.note.clone(), self.node);
         let (id, number) = (line.id, line.number);
         Callback::from(move |_| {
-            let message = match playback.change(|player| player.run_to_line(id, node)) {
-                LineFound::Later => None,
-                LineFound::Earlier => Some(words::earlier(number)),
-                LineFound::Nowhere => Some(words::not_reached(number, node)),
+            let note = note.clone();
+            let report = move |actions: &Actions, found| {
+                let message = match found {
+                    LineFound::Later => None,
+                    LineFound::Earlier => Some(words::earlier(number)),
+                    LineFound::Nowhere => Some(words::not_reached(number, node)),
+                };
+                note.set(message.map(|text| SearchNote { text, hash: actions.playback.view().hash }));
             };
-            note.set(message.map(|text| SearchNote { text, hash: playback.view().hash }));
+            actions.change_when_planned(move |player| player.run_to_line(id, node), report);
         })
     }
 

@@ -8,6 +8,7 @@
 //! verdict. For a claim as for a run, `solved` holds the link to hand in.
 
 use super::claim::Examination;
+use super::field::Prompt;
 use super::glossary::Explained;
 use super::headline::{delivery_buttons, tools};
 use super::help::{self, Emphasis};
@@ -28,7 +29,6 @@ use consensus_presentation::learning::course::{Attempt, Why};
 use consensus_presentation::learning::meter::{Meter, meters, play_hint, time};
 use consensus_presentation::learning::words;
 use consensus_presentation::record::internal::next_challenge;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -60,7 +60,7 @@ pub fn Challenge(props: &ChallengeProps) -> Html {
             }
         }
     });
-    let reason_input = use_node_ref();
+
     let earlier_solution_link = use_memo((challenge.clone(), attempt.solved.is_some()), |(challenge, is_solved)| {
         if *is_solved { None } else { learner::solved_link(challenge) }
     });
@@ -70,7 +70,7 @@ pub fn Challenge(props: &ChallengeProps) -> Html {
     }
     let claim_needs_reason = attempt.why != Why::NoClaim && !attempt.why.suffices();
     if claim_needs_reason {
-        return reason_form(&actions, attempt, &reason_input);
+        return reason_form(&actions, attempt);
     }
 
     let is_solved = attempt.met();
@@ -306,7 +306,7 @@ fn solution(actions: &Actions, attempt: &Attempt) -> Html {
 }
 
 /// Renders the header that asks why the goal is impossible: multiple choice if the author gave reasons, or else text.
-fn reason_form(actions: &Actions, attempt: &Attempt, reason_input: &NodeRef) -> Html {
+fn reason_form(actions: &Actions, attempt: &Attempt) -> Html {
     let give_reason = reason_handler(actions, attempt);
     let reasons = &attempt.challenge.why;
     let reason = |index: usize| {
@@ -320,13 +320,7 @@ fn reason_form(actions: &Actions, attempt: &Attempt, reason_input: &NodeRef) -> 
             </li>
         }
     };
-    let onsubmit = {
-        let reason_input = reason_input.clone();
-        give_reason.reform(move |event: SubmitEvent| {
-            event.prevent_default();
-            Why::Written(reason_input.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default())
-        })
-    };
+
     let reply = match attempt.why {
         Why::Chosen(index) => reasons.get(index).map_or("", |reason| &reason.reveal),
         Why::Written(_) => words::WHY_TOO_SHORT,
@@ -341,10 +335,7 @@ fn reason_form(actions: &Actions, attempt: &Attempt, reason_input: &NodeRef) -> 
             <h1>{ words::WHY }</h1>
             <p class="lead">{ reply }</p>
             if reasons.is_empty() {
-                <form class="reason" {onsubmit}>
-                    <label>{ words::WHY_NOTE }<input type="text" ref={reason_input} required=true /></label>
-                    <button type="submit" class="button">{ words::SUBMIT }</button>
-                </form>
+                <Prompt label={words::WHY_NOTE} button={words::SUBMIT} on_submit={give_reason.reform(Why::Written)} />
             } else {
                 <ul class="choices" lang={actions.language(&attempt.challenge.id)}>
                     { for attempt.shuffled(reasons.len()).map(reason) }

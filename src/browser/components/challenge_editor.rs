@@ -5,16 +5,20 @@
 //! the lecturer's later moves are the solution. The editor derives possible goals (*proposals*) from that run.
 
 use super::draft_field::{text_field, typed_field};
+use super::field::{self, Report, TextField};
+use super::planning::use_planning;
 use crate::actions::{Actions, use_actions};
 use crate::dom;
 use crate::drafts::{self, Key};
+use crate::route::Page;
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::challenge::Solution;
-use consensus_engine::scenario::Scenario;
+use consensus_engine::scenario::{Scenario, bounds};
 use consensus_presentation::authoring::Draft;
 use consensus_presentation::authoring::challenge::{self, GROUPS, Goal, Group, Proposal, Review, words};
 use consensus_presentation::authoring::internal::{ChallengeFile, Fields, Limits};
 use consensus_presentation::homework::words::internal::ID_FIELD;
+use consensus_presentation::internal::forms::number::NumberFormat;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -47,10 +51,32 @@ impl EditContext<'_> {
             actions.edit_draft(key, None, |draft| edit(draft, event.target_unchecked_into()));
         })
     }
+
+    /// Returns a callback that calls `edit` with the draft and the new value of a field.
+    fn on_value<T: 'static>(&self, edit: impl Fn(&mut Draft, T) + 'static) -> Callback<T> {
+        let (actions, key) = (self.actions.clone(), self.key);
+        Callback::from(move |value| actions.edit_draft(key, None, |draft| edit(draft, value)))
+    }
+}
+
+/// Renders the form, as soon as the runs that it needs are planned.
+#[component]
+pub fn ChallengeEditor(EditorProps { number, draft }: &EditorProps) -> Html {
+    let actions = use_actions();
+    let plan = |_: &_| {
+        let draft = draft.clone();
+        actions.plan_for(&challenge::scenario(&draft)?, move |_| {
+            challenge::with_quorum_check(&draft, &challenge::proposals(&draft));
+            Review::try_begin(&draft)
+        })
+    };
+    let leave = actions.on(|actions| actions.navigate(Page::Material));
+    let progress = use_planning(challenge::without_texts(draft), plan, leave);
+    progress.unwrap_or_else(|| html! { <Form key={*number} number={*number} draft={draft.clone()} /> })
 }
 
 #[component]
-pub fn ChallengeEditor(EditorProps { number, draft }: &EditorProps) -> Html {
+fn Form(EditorProps { number, draft }: &EditorProps) -> Html {
     let actions = use_actions();
     let context = EditContext { actions: &actions, key: *number, draft };
     // As the key of `Outcome`, this restarts the review after any edit other than to a text.
@@ -60,6 +86,9 @@ pub fn ChallengeEditor(EditorProps { number, draft }: &EditorProps) -> Html {
     let proposals = use_memo(run.clone(), |_| challenge::proposals(draft));
     let needs_quorum_check = use_memo(run.clone(), |_| challenge::with_quorum_check(draft, &proposals).is_some());
     let solution = use_memo((run, draft.notes.clone(), *number), |_| solution(&context));
+    // There is always an empty field for the next hint. None is removed, because it may have the focus.
+    let hint_fields = use_mut_ref(|| 0);
+    hint_fields.replace_with(|count| (challenge::hints(draft).len() + 1).max(*count));
     let Some(scenario) = challenge::scenario(draft) else { return html! {} };
     html! {
         <div class="draft-columns">
@@ -76,7 +105,7 @@ pub fn ChallengeEditor(EditorProps { number, draft }: &EditorProps) -> Html {
                 { (*solution).clone() }
             </div>
             <div>
-                { texts(&context, &file) }
+                { texts(&context, &file, *hint_fields.borrow()) }
                 <div>{ for [html! { <Outcome key={review_key} number={*number} draft={draft.clone()} /> }] }</div>
             </div>
         </div>
@@ -155,22 +184,15 @@ fn quorum_check_offer(&EditContext { actions, key, .. }: &EditContext<'_>) -> Ht
 /// Renders the input for a goal's count or duration. Durations are entered in seconds and stored in milliseconds.
 fn number_field(context: &EditContext<'_>, goal: &Goal) -> Html {
     let Some(number) = goal.number() else { return html! {} };
-    let (label, min_value, scale) =
-        if goal.lasts() { (words::SECONDS, "0.1", 1000.0) } else { (words::NUMBER, "1", 1.0) };
-    let edited_goal = goal.clone();
-    let onchange = context.on_change(move |draft, field| {
-        let entered = (field.value_as_number() * scale).round();
-        if entered >= 1.0 {
-            challenge::set_goal(draft, &edited_goal.with_number(entered as u64));
-        }
-    });
-    html! {
-        <label class="number">
-            <input type="number" id="goal-number" min={min_value} step={min_value} value={words::typed(goal, number)}
-                {onchange} />
-            { label }
-        </label>
-    }
+    let (label, format) = if goal.lasts() {
+        (words::SECONDS, NumberFormat::whole(1, bounds::AT_MS).with_decimals(3).with_unit("s"))
+    } else {
+        (words::NUMBER, NumberFormat::whole(1, bounds::COUNT.into()))
+    };
+    let goal = goal.clone();
+    let on_change = context.on_value(move |draft, number| challenge::set_goal(draft, &goal.with_number(number)));
+    let field = field::number(label, format, number, on_change);
+    html! { <TextField id="goal-number" class="number" report={Report::WhenDone} ..field /> }
 }
 
 /// Renders a checkbox for each group of moves, and the limit on the number of moves.
@@ -186,17 +208,19 @@ fn moves(context: &EditContext<'_>, file: &ChallengeFile, scenario: &Scenario) -
             </li>
         }
     };
-    let limit = context.on_change(|draft, field| challenge::limit_moves(draft, field.value().parse().ok()));
-    let max_moves = Limits::read(&file.limits).interventions.map(|max| max.to_string()).unwrap_or_default();
+    let limit = field::optional_number(
+        words::MOST_MOVES,
+        NumberFormat::whole(1, challenge::MAX_MOVE_LIMIT.into()),
+        Limits::read(&file.limits).interventions.map(u64::from),
+        context.on_value(|draft, max: Option<u64>| challenge::limit_moves(draft, max.map(|max| max as u16))),
+    );
     html! {
         <fieldset>
             <legend><h2>{ words::MOVES }</h2></legend>
             <ul class="allowed">
                 { for GROUPS.iter().filter(|group| group.fits(scenario) || is_allowed(group)).map(group) }
             </ul>
-            <label class="number">
-                <input type="number" min="1" max="1000" value={max_moves} onchange={limit} />{ words::MOST_MOVES }
-            </label>
+            <TextField class="number" report={Report::WhenDone} ..limit />
         </fieldset>
     }
 }
@@ -248,7 +272,7 @@ fn solution(&EditContext { actions, key, draft }: &EditContext<'_>) -> Html {
 }
 
 /// Renders the text fields, and the checkbox that gives each student a personal variant of the challenge.
-fn texts(context: &EditContext<'_>, file: &ChallengeFile) -> Html {
+fn texts(context: &EditContext<'_>, file: &ChallengeFile, hint_fields: usize) -> Html {
     let hints = challenge::hints(context.draft);
     let hint = |index: usize| {
         let (actions, key) = (context.actions.clone(), context.key);
@@ -256,7 +280,9 @@ fn texts(context: &EditContext<'_>, file: &ChallengeFile) -> Html {
             actions.edit_draft(key, Some(&format!("/hints/{index}")), |draft| challenge::set_hint(draft, index, text));
         });
         let text = hints.get(index).cloned();
-        typed_field(&words::hint(index, text.is_some()), text.unwrap_or_default(), words::HINT.most, on_input)
+        let field =
+            typed_field(&words::hint(index, text.is_some()), text.unwrap_or_default(), words::HINT.most, on_input);
+        html! { <div key={index}>{ field }</div> }
     };
     let rule = |index: usize| {
         text_field(context.actions, context.key, &words::rule(index), &format!("/rules/{index}"), words::HINT.most)
@@ -272,7 +298,7 @@ fn texts(context: &EditContext<'_>, file: &ChallengeFile) -> Html {
         <>
             <h2>{ words::WORDS }</h2>
             { for text_fields }
-            <div>{ for (0..=hints.len()).map(hint) }</div>
+            <div>{ for (0..hint_fields).map(hint) }</div>
             if !file.rules.is_empty() {
                 <details open=true><summary>{ words::RULES }</summary>{ for (0..file.rules.len()).map(rule) }</details>
             }
@@ -301,7 +327,11 @@ fn Outcome(EditorProps { number, draft }: &EditorProps) -> Html {
     dom::use_slices(SLICE_MS, advance, move || update.force_update());
     let review = review.borrow();
     let error = review.as_ref().err().map(ToString::to_string).or_else(|| challenge::text_error(draft));
-    let preview = actions.on_with(draft.clone(), |actions, draft| actions.report_error(actions.try_challenge(&draft)));
+    let preview = actions.on_with(draft.clone(), |actions, draft| {
+        if field::check_fields() {
+            actions.report_error(actions.try_challenge(&draft));
+        }
+    });
     html! {
         <section class="outcome" aria-label={words::OUTCOME}>
             <div role="status">

@@ -7,20 +7,25 @@ mod search;
 use self::results::{SearchKind, results_view};
 use self::search::{Search, use_search};
 use super::dialog::Dialog;
+use super::field::{self, TextField};
 use crate::actions::{Actions, use_actions};
 use crate::checker::{Job, Question};
+use crate::dom;
 use consensus_engine::checker::request::CheckRequest;
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Model, Network, Scenario, Scheduler};
 use consensus_presentation::check::words;
+use consensus_presentation::internal::forms::number::NumberFormat;
 use consensus_presentation::player::Player;
 use serde_json::json;
+use std::ops::RangeInclusive;
 use std::rc::Rc;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The number of seeds used to measure how many rounds a randomised protocol needs.
 const SEEDS: u32 = 200;
+
+const DEFAULT_STATES: u32 = 1_000_000;
 
 // The largest search bounds that the dialog accepts.
 const MAX_STATES: u32 = 100_000_000;
@@ -41,34 +46,26 @@ enum Goal {
     Rounds,
 }
 
-/// The dialog's input elements.
-#[derive(Clone)]
+/// The values of the dialog's fields.
+#[derive(Clone, Copy, PartialEq)]
 struct Inputs {
-    crashes: NodeRef,
-    timeouts: NodeRef,
-    states: NodeRef,
-    from_here: NodeRef,
+    crashes: u32,
+    timeouts: u32,
+    states: u32,
+    from_here: bool,
 }
 
 impl Inputs {
-    fn max_states(&self) -> u32 {
-        clamped_value(&self.states, 1, MAX_STATES)
-    }
-
     /// Returns the search bounds as the JSON that the checker takes.
     fn request(&self) -> String {
-        let crashes = clamped_value(&self.crashes, 0, MAX_CRASHES);
-        let timeouts = clamped_value(&self.timeouts, 0, MAX_TIMEOUTS);
-        json!({ "crashes": crashes, "timeouts": timeouts, "states": self.max_states() }).to_string()
+        json!({ "crashes": self.crashes, "timeouts": self.timeouts, "states": self.states }).to_string()
     }
 
     /// Builds the checker's job for `goal` from the values entered.
     fn job(&self, actions: &Actions, goal: Goal) -> Job {
         let starts_at_current_state = match goal {
             Goal::Valence => true,
-            Goal::Violation | Goal::Rounds => {
-                self.from_here.cast::<HtmlInputElement>().is_some_and(|input| input.checked())
-            }
+            Goal::Violation | Goal::Rounds => self.from_here,
         };
         let source = if starts_at_current_state {
             actions.playback.query(Player::source)
@@ -93,31 +90,44 @@ pub struct CheckProps {
 #[component]
 pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
     let actions = use_actions();
-    let inputs =
-        Inputs { crashes: use_node_ref(), timeouts: use_node_ref(), states: use_node_ref(), from_here: use_node_ref() };
+    let timeouts = CheckRequest::usual_timeouts(scenario).into();
+    let inputs = use_state(|| Inputs { crashes: 0, timeouts, states: DEFAULT_STATES, from_here: false });
     let search = use_search(scenario.clone());
     let running = search.is_running();
 
-    let default_timeouts = CheckRequest::usual_timeouts(scenario).to_string();
-    let input = |label: &'static str, id: &'static str, value: &str, node: &NodeRef| {
-        let value = value.to_owned();
-        html! {
-            <label class="row">
-                <span>{ label }</span>
-                <input {id} class="short" type="number" min="0" {value} disabled={running} ref={node} />
-            </label>
+    let current = *inputs;
+    // A verdict must not appear under bounds that it did not use.
+    let update = Callback::from({
+        let search = search.clone();
+        move |changed: Inputs| {
+            if changed != current {
+                search.clear();
+            }
+            inputs.set(changed);
         }
+    });
+    let input = |label, id: &'static str, limits: RangeInclusive<u32>, select: fn(&mut Inputs) -> &mut u32| {
+        let on_change = update.reform(move |value: u64| {
+            let mut changed = current;
+            *select(&mut changed) = value as u32;
+            changed
+        });
+        let format = NumberFormat::whole((*limits.start()).into(), (*limits.end()).into());
+        let field = field::number(label, format, (*select(&mut current.clone())).into(), on_change);
+        html! { <TextField {id} class="in-row" disabled={running} ..field /> }
     };
+    let on_from_here = update.reform(move |event: Event| Inputs { from_here: dom::checked(&event), ..current });
     html! {
         <Dialog title={words::TITLE}>
             <p id="check-subject"><b>{ words::internal::subject(scenario, actions.state().has_run()) }</b></p>
             <p class="soft">{ words::NOTE }</p>
-            { input(words::CRASHES, "check-crashes", "0", &inputs.crashes) }
-            { input(words::TIMEOUTS, "check-timeouts", &default_timeouts, &inputs.timeouts) }
-            { input(words::STATES, "check-states", "1000000", &inputs.states) }
+            { input(words::CRASHES, "check-crashes", 0..=MAX_CRASHES, |inputs| &mut inputs.crashes) }
+            { input(words::TIMEOUTS, "check-timeouts", 0..=MAX_TIMEOUTS, |inputs| &mut inputs.timeouts) }
+            { input(words::STATES, "check-states", 1..=MAX_STATES, |inputs| &mut inputs.states) }
             <label class="row">
                 <span>{ words::HERE }</span>
-                <input id="check-here" type="checkbox" disabled={running} ref={&inputs.from_here} />
+                <input id="check-here" type="checkbox" disabled={running} checked={current.from_here}
+                    onchange={on_from_here} />
             </label>
             if running || search.results.verdict.is_some() {
                 { results_view(&actions, &search.results, *search.kind) }
@@ -129,7 +139,7 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
                 if running {
                     { stop_and_pause_buttons(&search) }
                 } else {
-                    { start_buttons(&actions, scenario, &inputs, &search) }
+                    { start_buttons(&actions, scenario, current, &search) }
                 }
             </div>
         </Dialog>
@@ -158,7 +168,7 @@ fn stop_and_pause_buttons(search: &Search) -> Html {
 }
 
 /// Renders a button for each way of exploring the scenario that applies to its protocol.
-fn start_buttons(actions: &Actions, scenario: &Rc<Scenario>, inputs: &Inputs, search: &Search) -> Html {
+fn start_buttons(actions: &Actions, scenario: &Rc<Scenario>, inputs: Inputs, search: &Search) -> Html {
     let find = |goal| start_on_click(actions, inputs, search, goal);
     let walk = search.on_click(Search::start_random_walks);
     let adversary = actions.on_with(scenario.clone(), restart_with_adversary);
@@ -186,12 +196,13 @@ fn start_buttons(actions: &Actions, scenario: &Rc<Scenario>, inputs: &Inputs, se
 }
 
 /// Returns a click handler that reads the inputs and starts a search for `goal`.
-fn start_on_click(actions: &Actions, inputs: &Inputs, search: &Search, goal: Goal) -> Callback<MouseEvent> {
+fn start_on_click(actions: &Actions, inputs: Inputs, search: &Search, goal: Goal) -> Callback<MouseEvent> {
     let actions = actions.clone();
-    let inputs = inputs.clone();
+
     search.on_click(move |search| {
-        let kind = SearchKind::Bounded { max_states: inputs.max_states() };
-        search.start(kind, inputs.job(&actions, goal));
+        if field::check_fields() {
+            search.start(SearchKind::Bounded { max_states: inputs.states }, inputs.job(&actions, goal));
+        }
     })
 }
 
@@ -199,11 +210,5 @@ fn start_on_click(actions: &Actions, inputs: &Inputs, search: &Search, goal: Goa
 fn restart_with_adversary(actions: &Actions, scenario: Rc<Scenario>) {
     let network = Network::asynchronous(scenario.network.min_us, Scheduler::Adversary);
     actions.close();
-    actions.start_or_report(Scenario { network, ..(*scenario).clone() });
-}
-
-/// Returns the number in `input`, clamped to `min..=max`. Invalid text counts as `min`.
-fn clamped_value(input: &NodeRef, min: u32, max: u32) -> u32 {
-    let entered = input.cast::<HtmlInputElement>().and_then(|input| input.value().trim().parse().ok());
-    entered.unwrap_or(min).clamp(min, max)
+    actions.start_or_report(Scenario { network, opens_at_us: None, ..(*scenario).clone() });
 }

@@ -1,12 +1,12 @@
 //! The input for sending a client command to the cluster, and the line that shows the command's cost in message
 //! delays, messages and disk writes.
 
+use super::field::{Content, TextField};
 use crate::actions::{Actions, use_actions};
 use crate::dom;
 use crate::route::Pane;
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::internal::command::{CommandView, input, words};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -30,31 +30,50 @@ pub fn single_decision_note() -> Html {
 #[component]
 fn Field(FieldProps { node, example }: &FieldProps) -> Html {
     let actions = use_actions();
-    let field = use_node_ref();
+    let text = use_state(String::new);
+    let error = use_state(|| None::<input::CommandError>);
     let node = *node;
     let onsubmit = {
-        let field = field.clone();
+        let actions = actions.clone();
+        let text = text.clone();
+        let error = error.setter();
         move |event: SubmitEvent| {
             event.prevent_default();
-            if let Some(field) = field.cast::<HtmlInputElement>()
-                && actions.send(&field.value(), node)
-            {
-                field.set_value("");
+            let outcome = actions.send(&text, node);
+            if outcome.is_ok() {
+                text.set(String::new());
                 // On a phone, the keyboard and the details panel would hide the command's effect.
                 if dom::media_matches("(max-width: 640px)") {
-                    let _ = field.blur();
+                    if let Some(field) = dom::find::<web_sys::HtmlElement>(".command :focus") {
+                        let _ = field.blur();
+                    }
                     actions.set_details(None);
                 }
             }
+            error.set(outcome.err());
         }
     };
+    let larger_run = error.as_ref().and_then(|error| input::with_spare_node(&actions.playback.scenario(), error));
+    let offer = larger_run.map(|scenario| {
+        let onclick = actions.on_with((scenario, error.setter()), |actions, (scenario, error)| {
+            error.set(None);
+            actions.start_or_report(scenario);
+            dom::focus_when_rendered(".command input".to_owned());
+        });
+        html! { <button type="button" class="link" {onclick}>{ words::WITH_SPARE_NODE }</button> }
+    });
+    let value = (*text).clone();
+    let message = error.as_ref().map(|error| AttrValue::from(error.to_string()));
+    let on_change = move |typed| {
+        text.set(typed);
+        error.set(None);
+    };
     html! {
-        <form class="command" {onsubmit}>
-            <label title={words::HINT}>
-                <span>{ words::FIELD }</span>
-                <input type="text" ref={field} placeholder={example.clone()} autocomplete="off" autocapitalize="none"
-                    spellcheck="false" enterkeyhint="send" translate="no" />
-            </label>
+        <form class="command" title={words::HINT} {onsubmit}>
+            <TextField label={words::FIELD} content={Content::Code} placeholder={example.clone()} {value}
+                error={message} {on_change}>
+                { offer }
+            </TextField>
             <button type="submit">{ node.map_or_else(|| words::SEND.to_owned(), words::send_to) }</button>
         </form>
     }

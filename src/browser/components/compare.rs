@@ -6,6 +6,7 @@
 //! time.
 
 use super::cost_chart::CostChart;
+use super::planning::use_planning;
 use crate::actions::{Actions, use_actions};
 use crate::dom;
 use crate::route::Pane;
@@ -59,7 +60,7 @@ pub fn screen(actions: &Actions, kind: Kind, fault: Option<FaultChoice>) -> Html
             { comparison_tabs(actions, Pane::Compare(kind), Some(fault)) }
             <p class="tabs"><span class="soft">{ words::CHOICES }</span>{ for offered.into_iter().map(fault_tab) }</p>
             // A new key remounts the component, which restarts the simulations.
-            <>{ for [html! { <Runs key={format!("{} {}", kind.id(), fault.id())} {kind} {fault} /> }] }</>
+            <>{ for [html! { <PlannedRuns key={format!("{} {}", kind.id(), fault.id())} {kind} {fault} /> }] }</>
         </section>
     }
 }
@@ -111,6 +112,19 @@ enum SetupError {
 struct RunsProps {
     kind: Kind,
     fault: FaultChoice,
+}
+
+/// Renders the comparison as soon as the run that it starts from is planned.
+#[component]
+fn PlannedRuns(&RunsProps { kind, fault }: &RunsProps) -> Html {
+    let actions = use_actions();
+    let plan = |_: &()| {
+        actions.plan(move |player| {
+            fault.try_applied_to(player.session().recording()).map(|recording| Comparing::try_new(recording, kind))
+        })
+    };
+    let progress = use_planning((), plan, actions.on(|actions| actions.show_pane(Pane::Stage)));
+    progress.unwrap_or_else(|| html! { <Runs {kind} {fault} /> })
 }
 
 /// Simulates the runs of a comparison between frames, and renders the results so far.

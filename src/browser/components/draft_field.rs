@@ -1,11 +1,12 @@
 //! Form controls for editing a draft (a lecturer's lesson, challenge, slides or course, stored as JSON): text areas
 //! with length limits, and a drop-down menu.
 
+use super::field::{Content, TextField};
 use crate::actions::Actions;
 use crate::dom;
 use crate::drafts::{self, Key};
+use consensus_presentation::authoring::steps;
 use consensus_presentation::authoring::steps::texts::Field;
-use consensus_presentation::authoring::{steps, words};
 use serde_json::Value;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -13,8 +14,6 @@ use yew::prelude::*;
 /// The approximate number of characters in one row of a text area.
 const CHARS_PER_ROW: usize = 130;
 const MAX_ROWS: usize = 3;
-/// The character count appears once a text exceeds this share of its limit.
-const SHOW_COUNT_PERCENT: usize = 80;
 
 /// Renders a text area that edits the string at a JSON `pointer` in the draft.
 pub fn text_field(actions: &Actions, key: Key, label: &str, pointer: &str, max_chars: usize) -> Html {
@@ -27,22 +26,10 @@ pub fn text_field(actions: &Actions, key: Key, label: &str, pointer: &str, max_c
 
 /// Renders a text area for one paragraph. Text beyond `max_chars` is flagged rather than cut off, so nothing is lost.
 pub fn typed_field(label: &str, text: String, max_chars: usize, on_input: Callback<String>) -> Html {
-    let char_count = text.chars().count();
-    let is_too_long = char_count > max_chars;
-    let rows = max_chars.div_ceil(CHARS_PER_ROW).min(MAX_ROWS);
-    let oninput = on_input.reform(|event: InputEvent| dom::value(&event).replace('\n', " "));
+    let content = Content::Paragraph(max_chars.div_ceil(CHARS_PER_ROW).min(MAX_ROWS));
     html! {
-        <div class="draft-field">
-            <label>
-                <span>{ label }</span>
-                <textarea rows={rows.to_string()} value={text} aria-invalid={is_too_long.to_string()} {oninput} />
-            </label>
-            <small class={if is_too_long { "alarm" } else { "soft" }} role="status">
-                if char_count * 100 > max_chars * SHOW_COUNT_PERCENT {
-                    { words::characters(char_count, max_chars) }
-                }
-            </small>
-        </div>
+        <TextField class="draft-field" label={label.to_owned()} value={text} {content} {max_chars}
+            on_change={on_input} />
     }
 }
 
@@ -55,7 +42,7 @@ pub fn field(actions: &Actions, key: Key, file: &Value, field: &Field) -> Html {
     let text = field.text(file);
     let word_count = text.split_whitespace().count();
     html! {
-        <div class="step-field">
+        <div key={field.pointer.clone()} class="step-field">
             { typed_field(&field.label, text.to_owned(), field.most_characters, on_input) }
             if let Some(max_words) = field.most_words {
                 <small class={if word_count > max_words { "alarm" } else { "soft" }}>

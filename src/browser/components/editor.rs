@@ -28,8 +28,15 @@ fn header(actions: &Actions, key: Key, draft: &Draft) -> Html {
     let click_handler = |action| actions.on_with(key, action);
     let undo = click_handler(|actions, key| actions.change_draft(key, |draft, history| history.undo(draft)));
     let redo = click_handler(|actions, key| actions.change_draft(key, |draft, history| history.redo(draft)));
-    let save = click_handler(|actions, key| actions.report_error(actions.download_lecturer_copy(key).map(drop)));
-    let hand_out = click_handler(|actions, key| actions.spawn(async move |actions| actions.hand_out_draft(key).await));
+    let if_valid = |action: fn(&Actions, Key)| {
+        actions.on_with((key, action), |actions, (key, action)| {
+            if super::field::check_fields() {
+                action(actions, key);
+            }
+        })
+    };
+    let save = if_valid(|actions, key| actions.report_error(actions.download_lecturer_copy(key).map(drop)));
+    let hand_out = if_valid(|actions, key| actions.spawn(async move |actions| actions.hand_out_draft(key).await));
     let remove = click_handler(|actions, key| {
         drafts::remove(key);
         actions.navigate(Page::Material);

@@ -2,14 +2,18 @@
 
 mod choices;
 
-use self::choices::{Choices, ExportError, FigureType, Format};
+use self::choices::{Choices, ExportError, FigureType, Format, Pictures};
 use super::dialog::Dialog;
-use crate::actions::use_actions;
+use super::field::{self, Report, TextField};
+use super::planning::use_planning;
+use crate::actions::{Actions, use_actions};
 use crate::dom;
 use crate::state::Overlay;
 use consensus_engine::protocol::MessageKind;
+use consensus_engine::scenario::bounds;
 use consensus_presentation::english::upper;
 use consensus_presentation::figure::{Figure, Request, WIDTH_MM, words};
+use consensus_presentation::internal::forms::number::NumberFormat;
 use consensus_presentation::internal::{axis, episodes};
 use yew::prelude::*;
 
@@ -53,10 +57,18 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     let page = use_state(|| 0_usize);
     let preview = use_node_ref();
     use_effect_with(actions.playback.clone(), |playback| playback.pause());
-    let figure = use_memo((*choices).clone(), |choices| choices.pictures(&actions));
+    let plan = |choices: &Choices| {
+        let choices = choices.clone();
+        let reader = actions.clone();
+        actions.plan(move |_| choices.pictures(&reader))
+    };
+    let planning = use_planning((*choices).clone(), plan, actions.on(Actions::close));
+    let figure = use_memo(((*choices).clone(), planning.is_none()), |(choices, is_planned)| {
+        if *is_planned { choices.pictures(&actions) } else { Ok(Pictures::default()) }
+    });
     // Only the end of the figure decides which episodes (sections of the run) there are.
-    let has_episodes = choices.figure_type == FigureType::Spacetime && choices.from.trim().is_empty();
-    let episodes = use_memo((has_episodes, choices.to.clone(), choices.counts_events), |_| {
+    let has_episodes = choices.figure_type == FigureType::Spacetime && choices.from.is_none() && planning.is_none();
+    let episodes = use_memo((has_episodes, choices.to, choices.counts_events), |_| {
         if !has_episodes {
             return words::episodes(&[]);
         }
@@ -68,7 +80,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     });
 
     let save_button = |&format: &Format| {
-        let disabled = figure.is_err() || *is_saving;
+        let disabled = figure.is_err() || *is_saving || planning.is_some();
         let shared = (actions.clone(), (*choices).clone(), figure.clone(), preview.clone());
         let (is_saving, save_error) = (is_saving.clone(), save_error.setter());
         let onclick = move |_| {
@@ -77,6 +89,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
             yew::platform::spawn_local(async move {
                 if let Ok(pictures) = &*figure
                     && !*is_saving
+                    && field::check_fields()
                 {
                     // Only the archive of slides is built asynchronously, and so needs a progress message.
                     is_saving.set(matches!(format, Format::Zip));
@@ -102,6 +115,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     html! {
         <Dialog title={words::TITLE}>
             { form(&choices, &save_error, kinds, &episode_names, slide_slider(&page, page_index, svgs.len())) }
+            { planning.clone() }
             <div class={classes!("figure-preview", (figure_type.has_width() && !choices.as_slide).then_some("long"))}
                 role="group" aria-label={words::TITLE} tabindex="0">
                 if let Some(svg) = svgs.get(page_index) {
@@ -117,7 +131,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     }
 }
 
-/// Renders the inputs that apply to the selected type of figure. Any change clears `save_error`.
+/// Renders the inputs that apply to the selected type of figure.
 fn form(
     choices: &UseStateHandle<Choices>,
     save_error: &UseStateHandle<Option<ExportError>>,
@@ -129,17 +143,10 @@ fn form(
     let has_range = figure_type.has_range();
     let is_diagram = figure_type == FigureType::Spacetime;
     let type_index = FigureType::MENU.iter().position(|(listed, _)| *listed == figure_type).unwrap_or(0);
-    let (_min, _max, default_width_mm) = WIDTH_MM;
+    let (min_width_mm, max_width_mm, default_width_mm) = WIDTH_MM;
 
-    let change = |apply: fn(&mut Choices, &Event)| {
-        let (choices, save_error) = (choices.clone(), save_error.setter());
-        Callback::from(move |event: Event| {
-            let mut updated = (*choices).clone();
-            apply(&mut updated, &event);
-            choices.set(updated);
-            save_error.set(None);
-        })
-    };
+    let change =
+        |apply: fn(&mut Choices, &Event)| on_edit(choices, save_error, move |choices, event| apply(choices, &event));
     let on_kind = change(|choices, event| {
         let (selected, _label) = FigureType::MENU[dom::selected_index(event)];
         choices.figure_type = selected;
@@ -147,13 +154,15 @@ fn form(
     let on_slide = change(|choices, _| choices.as_slide = !choices.as_slide);
     let on_unit = change(|choices, event| {
         choices.counts_events = dom::selected_index(event) == 1;
-        choices.from.clear();
-        choices.to.clear();
+        if !choices.is_range_typed {
+            choices.from = None;
+            choices.to = None;
+        }
         choices.episode = 0;
     });
     let on_episode = change(|choices, event| choices.episode = dom::selected_index(event));
     let on_axis = change(|choices, event| choices.axis = dom::selected_index(event));
-    let on_width = change(|choices, event| choices.width = dom::value(event));
+
     let on_heartbeats = change(|choices, _| choices.heartbeats = !choices.heartbeats);
     let on_hide_outcome = change(|choices, _| choices.hides_outcome = !choices.hides_outcome);
     let on_message = change(|choices, event| {
@@ -167,12 +176,26 @@ fn form(
         let is_omitted = choices.omitted_messages.iter().any(|name| name == kind.name);
         checkbox(kind.name, !is_omitted, on_message.clone())
     };
-    let on_from = change(|choices, event| choices.from = dom::value(event));
-    let on_to = change(|choices, event| {
-        choices.to = dom::value(event);
+    let (to_label, to_placeholder) = if has_range { (words::TO, words::AUTOMATIC) } else { (words::AT, words::NOW) };
+    let number = |label, placeholder: &str, format, value, set: fn(&mut Choices, Option<u64>)| {
+        let field = field::optional_number(label, format, value, on_edit(choices, save_error, set));
+        html! { <TextField placeholder={placeholder.to_owned()} report={Report::WhenDone} ..field /> }
+    };
+    let moment = NumberFormat::whole(0, bounds::AT_MS).with_unit(if choices.counts_events { "" } else { "ms" });
+    let from = number(words::FROM, words::AUTOMATIC, moment, choices.from, |choices, from| {
+        choices.from = from;
+        choices.is_range_typed = true;
+    });
+    let to = number(to_label, to_placeholder, moment, choices.to, |choices, to| {
+        choices.to = to;
+        choices.is_range_typed = true;
         choices.episode = 0;
     });
-    let (to_label, to_placeholder) = if has_range { (words::TO, words::AUTOMATIC) } else { (words::AT, words::NOW) };
+    let width_format = NumberFormat::whole(min_width_mm, max_width_mm).with_unit("mm");
+    let width =
+        number(words::WIDTH, &default_width_mm.to_string(), width_format, choices.width_mm, |choices, width| {
+            choices.width_mm = width
+        });
 
     html! {
         <div class="figure-choices">
@@ -181,15 +204,15 @@ fn form(
                 { select(words::EPISODE, episode_names, choices.episode, on_episode) }
             }
             if has_range {
-                { number_input(words::FROM, words::AUTOMATIC, &choices.from, on_from) }
+                { from }
             }
-            { number_input(to_label, to_placeholder, &choices.to, on_to) }
+            { to }
             { select(words::UNIT, &words::UNITS, choices.counts_events.into(), on_unit) }
             if is_diagram {
                 { select(words::AXIS, &axis::OF_FIGURES, choices.axis, on_axis) }
             }
             if figure_type.has_width() && !choices.as_slide {
-                { number_input(words::WIDTH, &default_width_mm.to_string(), &choices.width, on_width) }
+                { width }
             }
             if is_diagram {
                 <fieldset>
@@ -239,12 +262,18 @@ fn checkbox(label: &'static str, checked: bool, onchange: Callback<Event>) -> Ht
     html! { <label class="check"><input type="checkbox" value={label} {checked} {onchange} />{ label }</label> }
 }
 
-fn number_input(label: &'static str, placeholder: &str, value: &str, onchange: Callback<Event>) -> Html {
-    html! {
-        <label>
-            <span class="soft">{ label }</span>
-            <input class="short" inputmode="numeric" placeholder={placeholder.to_owned()} value={value.to_owned()}
-                {onchange} />
-        </label>
-    }
+/// Returns a callback that applies its value to the choices, and clears `save_error`.
+fn on_edit<T>(
+    choices: &UseStateHandle<Choices>,
+    save_error: &UseStateHandle<Option<ExportError>>,
+    apply: impl Fn(&mut Choices, T) + 'static,
+) -> Callback<T> {
+    let choices = choices.clone();
+    let save_error = save_error.setter();
+    Callback::from(move |value| {
+        let mut updated = (*choices).clone();
+        apply(&mut updated, value);
+        choices.set(updated);
+        save_error.set(None);
+    })
 }

@@ -1,11 +1,12 @@
 //! Runs the linearizability check of a history file in a worker, and renders its progress and its options.
 
+use super::field::{Content, TextField};
 use crate::checker::{Checker, Finding, Job, Question, Update};
 use consensus_engine::properties::linearizable::{Options, Order, Progress};
 use consensus_presentation::clients::history_file::JudgedHistory;
 use consensus_presentation::clients::words;
 use std::rc::Rc;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -70,15 +71,16 @@ pub struct HistoryOptionsProps {
 /// Renders the form for assumptions that a history file leaves open: the initial value and the order of its entries.
 #[component]
 pub fn HistoryOptions(HistoryOptionsProps { change }: &HistoryOptionsProps) -> Html {
-    let (initial, order) = (use_node_ref(), use_node_ref());
+    let initial = use_state(String::new);
+    let order = use_node_ref();
     let onsubmit = {
         let (initial, order) = (initial.clone(), order.clone());
         change.reform(move |event: SubmitEvent| {
             event.prevent_default();
             let mut options = Options::default();
-            let initial_value = initial.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
-            if !initial_value.trim().is_empty() {
-                options.set_initial(&initial_value);
+
+            if !initial.trim().is_empty() {
+                options.set_initial(&initial);
             }
             options.order = order.cast::<HtmlSelectElement>().and_then(|list| Order::from_word(&list.value()).ok());
             options
@@ -89,13 +91,11 @@ pub fn HistoryOptions(HistoryOptionsProps { change }: &HistoryOptionsProps) -> H
             <option {value} selected={value.is_empty()}>{ text }</option>
         }
     };
+    let value = (*initial).clone();
     html! {
         <form class="marking history-options" {onsubmit}>
-            <span>
-                <label for="initial-value">{ words::INITIAL }</label>
-                <input type="text" id="initial-value" ref={initial} placeholder={words::STARTS_EMPTY}
-                    autocapitalize="none" spellcheck="false" />
-            </span>
+            <TextField id="initial-value" class="inline" label={words::INITIAL} content={Content::Code} {value}
+                placeholder={words::STARTS_EMPTY} on_change={move |text| initial.set(text)} />
             <span>
                 <label for="entry-order">{ words::ENTRY_ORDER }</label>
                 <select id="entry-order" ref={order}>{ for words::ENTRY_ORDERS.map(option) }</select>

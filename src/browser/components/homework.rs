@@ -1,6 +1,7 @@
 //! The student's screens for personal homework, whose tasks are derived from the student's ID: the form that asks for
 //! the ID, and the questions of a practice set. A [`Sheet`] holds one student's answers to a set.
 
+use super::field::{Content, Prompt, Validator};
 use super::glossary::Explained;
 use super::{practice, share};
 use crate::actions::{Actions, use_actions};
@@ -13,7 +14,6 @@ use consensus_presentation::learning;
 use consensus_presentation::practice::{Question, words as practice_words};
 use serde_json::json;
 use std::rc::Rc;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The storage key of the most recently entered ID.
@@ -74,40 +74,25 @@ fn id_line(actions: &Actions, student: Option<&Student>) -> Html {
 
 /// Renders the ID form. `id_prompt` is the lecturer's description of which ID to enter.
 fn ask_for_id(id_prompt: Option<&str>, begin: Callback<Student>) -> Html {
-    let field = NodeRef::default();
-    let onsubmit = {
-        let field = field.clone();
-        move |event: SubmitEvent| {
-            event.prevent_default();
-            let Some(field) = field.cast::<HtmlInputElement>() else { return };
-            match Student::try_new(&field.value()) {
-                Ok(student) => {
-                    storage::write(ID_STORAGE_KEY, student.id());
-                    begin.emit(student);
-                }
-                Err(error) => {
-                    field.set_custom_validity(&error.to_string());
-                    field.report_validity();
-                }
-            }
+    let validate = Validator::from(|text: String| match Student::try_new(&text) {
+        Ok(_) => Ok(text),
+        Err(error) => Err(error.to_string().into()),
+    });
+    let on_submit = move |text: String| {
+        if let Ok(student) = Student::try_new(&text) {
+            storage::write(ID_STORAGE_KEY, student.id());
+            begin.emit(student);
         }
     };
-    let oninput = |event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().set_custom_validity("");
     html! {
         <>
             <h1>{ words::PERSONAL }</h1>
             <p class="lead">
                 { id_prompt.is_none().then_some(words::internal::ADDRESS_NOTE) }{ " " }{ words::ID_NOTE }
             </p>
-            <form class="reason" {onsubmit}>
-                <label>
-                    { words::internal::your_id(id_prompt) }
-                    <input type="text" id="student-id" ref={field} required=true autocapitalize="none"
-                        spellcheck="false"
-                        ~defaultValue={storage::read(ID_STORAGE_KEY).unwrap_or_default()} {oninput} />
-                </label>
-                <button type="submit" class="button">{ words::BEGIN }</button>
-            </form>
+            <Prompt id="student-id" label={words::internal::your_id(id_prompt)} content={Content::Code}
+                initial={storage::read(ID_STORAGE_KEY).unwrap_or_default()} button={words::BEGIN} {validate}
+                {on_submit} />
         </>
     }
 }

@@ -1,17 +1,19 @@
 //! The dialog with the settings of the network, the protocol and the workload. It edits a draft of the scenario, and
 //! applying the draft starts a new run.
 
-mod parsing;
+mod form;
 
 use super::dialog::Dialog;
 use crate::actions::use_actions;
 use crate::dom;
 use consensus_engine::protocol::{Problem, Setting, SettingKind, SettingValue};
 use consensus_engine::scenario::preset::Preset;
-use consensus_engine::scenario::{Links, Model, Scenario, Scheduler, StateMachine, default_clients};
+use consensus_engine::scenario::{Links, Model, Scenario, Scheduler, StateMachine, bounds, default_clients};
+use consensus_presentation::internal::forms::number::NumberFormat;
+use consensus_presentation::internal::forms::settings::{self, Conflict};
 use consensus_presentation::setup::setting_words as words;
 use consensus_presentation::setup::{self, LateMessages};
-use parsing::{FieldSetter, ParseError, field_setter, format_percent, integer_setter, ms_setter, percent_setter};
+use form::{Edit, Form};
 use std::iter::once;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -21,154 +23,134 @@ pub struct SettingsProps {
     pub scenario: Rc<Scenario>,
 }
 
-/// Renders the dialog. It cannot be submitted while it shows an error.
+/// The scenario as it is being edited, and why it could not be started.
+struct Draft {
+    scenario: Scenario,
+    /// Whether GST has been above 0 in this dialog. Its field then stays, even while a 0 is typed into it.
+    has_had_gst: bool,
+    conflict: Option<Conflict>,
+}
+
+enum DraftAction {
+    Edit(Edit),
+    Reject(Conflict),
+}
+
+impl Reducible for Draft {
+    type Action = DraftAction;
+
+    fn reduce(self: Rc<Self>, action: DraftAction) -> Rc<Self> {
+        let mut scenario = self.scenario.clone();
+        let has_had_gst = self.has_had_gst || scenario.network.gst_us > 0;
+        let conflict = match action {
+            DraftAction::Edit(edit) => {
+                edit(&mut scenario);
+                None
+            }
+            DraftAction::Reject(conflict) => Some(conflict),
+        };
+        Rc::new(Draft { scenario, has_had_gst, conflict })
+    }
+}
+
+impl Draft {
+    /// Returns the scenario to start, without the title and the description (`watch`), which may no longer be true.
+    fn finished(&self) -> Scenario {
+        let mut scenario = Scenario { title: String::new(), watch: String::new(), ..self.scenario.clone() };
+        // The draft keeps the clients' settings while their number is 0.
+        scenario.clients.take_if(|clients| clients.count == 0 && clients.operations > 0);
+        scenario
+    }
+}
+
 #[component]
 pub fn Settings(SettingsProps { scenario }: &SettingsProps) -> Html {
     let actions = use_actions();
-    let draft = use_state(|| (**scenario).clone());
-    let error = use_state(|| None::<String>);
+    let draft = use_reducer(|| Draft { scenario: (**scenario).clone(), has_had_gst: false, conflict: None });
     let apply = {
-        let (draft, error) = (draft.clone(), error.clone());
+        let draft = draft.clone();
         move |event: SubmitEvent| {
             event.prevent_default();
-            // Clear the title and the description (`watch`), which may not be true of the changed scenario.
-            let next = Scenario { title: String::new(), watch: String::new(), ..(*draft).clone() };
-            if let Err(cause) = actions.start(next) {
-                error.set(Some(words::refusal(&cause.to_string())));
+            let next = draft.finished();
+            let conflict = Conflict::of(&next).or_else(|| {
+                let error = actions.start(next).err()?;
+                Some(Conflict { label: None, message: error.to_string() })
+            });
+            if let Some(conflict) = conflict {
+                draft.dispatch(DraftAction::Reject(conflict));
+                dom::focus_when_rendered("dialog :is([aria-invalid], .refused)".to_owned());
             }
         }
     };
-    let on_edit = {
-        let (draft, error) = (draft.clone(), error.clone());
-        Callback::from(move |FieldEdit { label, setter, text }: FieldEdit| {
-            let mut next = (*draft).clone();
-            match setter(&mut next, &text) {
-                Ok(()) => {
-                    draft.set(next);
-                    error.set(None);
-                }
-                Err(cause) => error.set(Some(format!("{label}: {cause}"))),
-            }
-        })
-    };
-    let form = Form { draft: &draft, on_edit };
+
+    let dispatcher = draft.dispatcher();
+    let on_edit = Callback::from(move |edit| dispatcher.dispatch(DraftAction::Edit(edit)));
+    let form = Form { draft: &draft.scenario, conflict: draft.conflict.as_ref(), on_edit };
     html! {
         <Dialog title={words::TITLE}>
             <form onsubmit={apply}>
                 <p class="soft">{ words::NOTE }</p>
                 <div class="form">
-                    { form.network() }
+                    { form.network(draft.has_had_gst) }
                     { form.protocol() }
                     { form.workload() }
                 </div>
                 <div class="foot">
-                    if let Some(message) = &*error {
-                        <p class="refused" role="alert">{ message }</p>
+                    if let Some(Conflict { label: None, message }) = &draft.conflict {
+                        <p class="refused" role="alert" tabindex="-1">{ message }</p>
                     }
-                    <button type="submit" class="button" disabled={error.is_some()}>{ words::APPLY }</button>
+                    <button type="submit" class="button">{ words::APPLY }</button>
                 </div>
             </form>
         </Dialog>
     }
 }
 
-/// The new text of a field, and the setter that applies it to the draft.
-struct FieldEdit {
-    label: String,
-    setter: FieldSetter,
-    text: String,
-}
-
-/// Renders the form's fields with the values of `draft`.
-struct Form<'a> {
-    draft: &'a Scenario,
-    on_edit: Callback<FieldEdit>,
-}
-
 impl Form<'_> {
-    fn input(&self, label: &str, value: String, setter: FieldSetter) -> Html {
-        let name = label.to_owned();
-        let oninput = self.on_edit.reform(move |event: InputEvent| FieldEdit {
-            label: name.clone(),
-            setter: setter.clone(),
-            text: dom::value(&event),
-        });
-        html! {
-            <label class="row">
-                <span>{ label }</span>
-                <input class="short" inputmode="decimal" data-setting={label.to_owned()} {value} {oninput} />
-            </label>
-        }
-    }
-
-    /// Renders a drop-down menu. `choose` receives the index of the selected option.
-    fn select(
-        &self,
-        label: &str,
-        names: &[&str],
-        chosen: usize,
-        choose: impl Fn(&mut Scenario, usize) + 'static,
-    ) -> Html {
-        let name = label.to_owned();
-        let setter = integer_setter(move |scenario, index| choose(scenario, index as usize));
-        let onchange = self.on_edit.reform(move |event: Event| FieldEdit {
-            label: name.clone(),
-            setter: setter.clone(),
-            text: dom::value(&event),
-        });
-        let option = |(index, name): (usize, &&str)| {
-            // Browsers ignore the `selected` attribute once the user has picked the option. Including it in the key
-            // makes Yew recreate the element.
-            let selected = index == chosen;
-            html! { <option key={format!("{index}{selected}")} value={index.to_string()} {selected}>{ *name }</option> }
-        };
-        html! {
-            <label class="row">
-                <span>{ label }</span>
-                <select data-setting={label.to_owned()} {onchange}>{ for names.iter().enumerate().map(option) }</select>
-            </label>
-        }
-    }
-
     /// Renders the fields that apply to the network model. An asynchronous network has no delay bound Δ, and a
     /// synchronous one has no late, lost or duplicated messages. Only a partially synchronous one has a global
     /// stabilisation time (GST), from which Δ holds.
-    fn network(&self) -> Html {
+    fn network(&self, has_had_gst: bool) -> Html {
         let network = self.draft.network;
-        let ms = |us: u64| (us / 1000).to_string();
+
         let is_partially_synchronous = network.model == Model::PartiallySynchronous;
         let set_links =
             |next: &mut Scenario, index: usize| next.network.links = [Links::AnyOrder, Links::InOrder][index];
-        let set_drift = integer_setter(|next, ppm| next.network.drift_ppm = ppm.try_into().unwrap_or(u32::MAX));
-        let set_delta = ms_setter(|next, us| next.network.delta_us = us);
-        let set_min_delay = ms_setter(|next, us| next.network.min_us = us);
-        let set_gst = ms_setter(|next, us| next.network.gst_us = us);
-        let set_loss = percent_setter(|next, ppm| next.network.loss_ppm = ppm);
-        let set_duplication = percent_setter(|next, ppm| next.network.duplication_ppm = ppm);
+        let drift_format = NumberFormat::whole(0, bounds::DRIFT_PPM.into()).with_unit("ppm");
+        let drift = self.number(words::DRIFT, drift_format, network.drift_ppm.into(), |next, ppm| {
+            next.network.drift_ppm = ppm as u32
+        });
+        let delta =
+            self.time(words::DELTA, 1..=bounds::DELAY_MS, network.delta_us, |next, us| next.network.delta_us = us);
+        let min_delay =
+            self.time(words::MIN, 0..=bounds::DELAY_MS, network.min_us, |next, us| next.network.min_us = us);
+        let gst = self.time(words::GST, 0..=bounds::AT_MS, network.gst_us, |next, us| next.network.gst_us = us);
+        let duplication =
+            self.percent(words::DUPLICATION, network.duplication_ppm, |next, ppm| next.network.duplication_ppm = ppm);
         let loss_label = if is_partially_synchronous { words::LOSS_GST } else { words::LOSS };
         let links_index = usize::from(network.links == Links::InOrder);
         html! {
             <fieldset>
                 <legend>{ words::NETWORK }</legend>
                 if network.model != Model::Asynchronous {
-                    { self.input(words::DELTA, ms(network.delta_us), set_delta) }
+                    { delta }
                 }
-                { self.input(words::MIN, ms(network.min_us), set_min_delay) }
+                { min_delay }
                 if network.model != Model::Synchronous && network.scheduler == Scheduler::Random {
                     { self.late_messages() }
                 }
                 if is_partially_synchronous {
-                    if LateMessages::of(self.draft).is_none() || network.gst_us > 0 {
+                    if LateMessages::of(self.draft).is_none() || network.gst_us > 0 || has_had_gst {
                         <div class="setting">
-                            { self.input(words::GST, ms(network.gst_us), set_gst) }
+                            { gst }
                             <p class="soft">{ words::GST_NOTE }</p>
                         </div>
                     }
-                    { self.input(words::DRIFT, network.drift_ppm.to_string(), set_drift) }
+                    { drift }
                 }
                 if network.model != Model::Synchronous {
-                    { self.input(loss_label, format_percent(network.loss_ppm), set_loss) }
-                    { self.input(words::DUPLICATION, format_percent(network.duplication_ppm), set_duplication) }
+                    { self.percent(loss_label, network.loss_ppm, |next, ppm| next.network.loss_ppm = ppm) }
+                    { duplication }
                     { self.scheduler() }
                 }
                 { self.select(words::LINKS, &[words::ANY_ORDER, words::IN_ORDER], links_index, set_links) }
@@ -203,28 +185,26 @@ impl Form<'_> {
             let late = if is_enabled { LateMessages::usual(next) } else { None };
             setup::set_late_messages(next, late)
         };
-        let time_input = |label, us: u64, set: fn(&mut LateMessages, u64)| {
-            self.input(
-                label,
-                (us / 1000).to_string(),
-                ms_setter(move |next, us| edit_late_messages(next, |late| set(late, us))),
-            )
+        let late_time = |label, limits_ms, us: u64, set: fn(&mut LateMessages, u64)| {
+            self.time(label, limits_ms, us, move |next, us| edit_late_messages(next, |late| set(late, us)))
         };
-        let set_share = percent_setter(move |next, ppm| edit_late_messages(next, |late| late.lateness.share_ppm = ppm));
+        let period = |label, us, set| late_time(label, 0..=bounds::AT_MS, us, set);
+        let delay = |label, us, set| late_time(label, 1..=bounds::DELAY_MS, us, set);
+        let set_share = |next: &mut Scenario, ppm| edit_late_messages(next, |late| late.lateness.share_ppm = ppm);
         html! {
             <>
                 { self.select(words::LATE, &words::LATE_CHOICES, late.is_some().into(), set_enabled) }
                 if let Some(LateMessages { from_us, for_us, lateness }) = late {
                     if let (Some(for_us), Model::PartiallySynchronous) = (for_us, self.draft.network.model) {
-                        { time_input(words::UNSTABLE_FROM, from_us, |late, us| late.from_us = us) }
+                        { period(words::UNSTABLE_FROM, from_us, |late, us| late.from_us = us) }
                         <div class="setting">
-                            { time_input(words::UNSTABLE_FOR, for_us, |late, us| late.for_us = Some(us)) }
+                            { period(words::UNSTABLE_FOR, for_us, |late, us| late.for_us = Some(us)) }
                             <p class="soft">{ words::UNSTABLE_NOTE }</p>
                         </div>
                     }
-                    { self.input(words::LATE_SHARE, format_percent(lateness.share_ppm), set_share) }
-                    { time_input(words::LATE_MIN, lateness.min_us, |late, us| late.lateness.min_us = us) }
-                    { time_input(words::LATE_MAX, lateness.max_us, |late, us| late.lateness.max_us = us) }
+                    { self.percent(words::LATE_SHARE, lateness.share_ppm, set_share) }
+                    { delay(words::LATE_MIN, lateness.min_us, |late, us| late.lateness.min_us = us) }
+                    { delay(words::LATE_MAX, lateness.max_us, |late, us| late.lateness.max_us = us) }
                 }
             </>
         }
@@ -266,33 +246,22 @@ impl Form<'_> {
     fn setting(&self, setting: &'static Setting) -> Html {
         let name = setting.name;
         let label = words::label(setting.name);
-        let configured =
-            self.draft.settings.iter().find(|(configured, _)| *configured == name).map(|(_, value)| *value);
-        let field = match (setting.kind, configured) {
-            (SettingKind::Flag { default }, configured) => {
-                let on = if let Some(SettingValue::Flag(flag)) = configured { flag } else { default };
+        let unit = name.rsplit('_').next().filter(|unit| matches!(*unit, "ms" | "ppm")).unwrap_or_default();
+        let format = |min, max| NumberFormat::whole(min, max).with_unit(unit);
+        let field = match (setting.kind, settings::value(self.draft, name)) {
+            (SettingKind::Integer { min, max, .. }, Some(SettingValue::Integer(value))) => {
+                self.number(&label, format(min, max), value, move |next, value| {
+                    setup::set(next, name, SettingValue::Integer(value))
+                })
+            }
+            (SettingKind::Timeout { min, max, .. }, Some(SettingValue::Range(low, high))) => {
+                self.range(&label, format(min, max), (low, high), move |next, (low, high)| {
+                    setup::set(next, name, SettingValue::Range(low, high))
+                })
+            }
+            (_, value) => {
                 let set = move |next: &mut Scenario, index| setup::set(next, name, SettingValue::Flag(index == 0));
-                self.select(&label, &["on", "off"], (!on).into(), set)
-            }
-            (SettingKind::Integer { default, .. }, configured) => {
-                let value = if let Some(SettingValue::Integer(value)) = configured { value } else { default };
-                let set = field_setter(move |next, text| {
-                    let value = text.trim().parse().map_err(|_| ParseError::Integer)?;
-                    setup::set(next, name, SettingValue::Integer(value));
-                    Ok(())
-                });
-                self.input(&label, value.to_string(), set)
-            }
-            (SettingKind::Timeout { default, .. }, configured) => {
-                let (low, high) =
-                    if let Some(SettingValue::Range(low, high)) = configured { (low, high) } else { default };
-                let set = field_setter(move |next, text| {
-                    let (low, high) = text.split_once(['–', '-']).ok_or(ParseError::Range)?;
-                    let number = |text: &str| text.trim().parse().map_err(|_| ParseError::Range);
-                    setup::set(next, name, SettingValue::Range(number(low)?, number(high)?));
-                    Ok(())
-                });
-                self.input(&label, format!("{low}–{high}"), set)
+                self.select(&label, &["on", "off"], (value == Some(SettingValue::Flag(false))).into(), set)
             }
         };
         html! { <div class="setting">{ field }<p class="soft">{ setting.about.replace('`', "") }</p></div> }
@@ -304,29 +273,32 @@ impl Form<'_> {
             return html! {};
         }
         let clients = self.draft.clients;
-        let set_count = integer_setter(|next, count| {
-            let mut clients = next.clients.unwrap_or_else(default_clients);
-            clients.count = count.try_into().unwrap_or(u16::MAX);
-            next.clients = (count > 0).then_some(clients);
-        });
+        let count = clients.map_or(0, |clients| clients.count);
+        let set_count = |next: &mut Scenario, count: u64| {
+            let clients = next.clients.get_or_insert_with(default_clients);
+            clients.count = count as u16;
+            if count > 0 && clients.operations == 0 {
+                clients.operations = default_clients().operations;
+            }
+        };
         let set_machine = |next: &mut Scenario, index: usize| {
             if let Some(clients) = &mut next.clients {
                 clients.state_machine = MACHINES[index];
             }
         };
-        let set_think_time = ms_setter(|next, us| {
+        let set_think_time = |next: &mut Scenario, us| {
             if let Some(clients) = &mut next.clients {
                 clients.think_us = us;
             }
-        });
+        };
         let machine_index = |machine: StateMachine| MACHINES.iter().position(|other| *other == machine).unwrap_or(0);
         html! {
             <fieldset>
                 <legend>{ words::WORKLOAD }</legend>
-                { self.input(words::CLIENTS, clients.map_or(0, |clients| clients.count).to_string(), set_count) }
-                if let Some(clients) = clients {
+                { self.number(words::CLIENTS, NumberFormat::whole(0, bounds::CLIENTS.into()), count.into(), set_count) }
+                if let Some(clients) = clients.filter(|clients| count > 0 || clients.operations == 0) {
                     { self.select(words::MACHINE, &words::MACHINES, machine_index(clients.state_machine), set_machine) }
-                    { self.input(words::THINK, (clients.think_us / 1000).to_string(), set_think_time) }
+                    { self.time(words::THINK, 0..=bounds::CLIENT_MS, clients.think_us, set_think_time) }
                 }
             </fieldset>
         }

@@ -8,6 +8,7 @@
 //! deserves. `own` is the row's grade under the policy. `saved` is written to the file, and differs from `own` only if
 //! the student has a better quiz attempt.
 
+use super::field::{self, Content, TextField, Validator};
 use crate::download::save;
 use crate::route::{Destination, Route};
 use crate::{address, courses, dom};
@@ -15,10 +16,14 @@ use consensus_engine::InputError;
 use consensus_engine::learning::class::{self, Flag, Mark, Row, Table};
 use consensus_presentation::english::upper;
 use consensus_presentation::homework::Assignment;
+use consensus_presentation::internal::forms::number::NumberFormat;
 use consensus_presentation::marks::worksheet::{Outcome, Points, Policy, Worksheet, WorksheetError, check_links};
 use consensus_presentation::marks::{Submissions, words};
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// The points that a correct answer can get, in hundredths.
+const POINTS: NumberFormat = NumberFormat::whole(1, 100_000_000).with_decimals(2);
 
 #[derive(PartialEq, Properties)]
 pub struct ResultsProps {
@@ -82,6 +87,20 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
         None => marks[row].is_undecided(&[]),
     };
 
+    let validate_points = Validator::from({
+        let parsed = parsed.clone();
+        move |text: String| {
+            let points = POINTS.print(POINTS.parse(&text).map_err(|error| error.to_string())?);
+            if let (_, Ok(worksheet)) = &*parsed {
+                worksheet.points(Points::read(&points).ok()).map_err(|error| to_sentence(&error.to_string()))?;
+            }
+            Ok(points)
+        }
+    });
+    let set_points = {
+        let points_text = points_text.setter();
+        move |text| points_text.set(text)
+    };
     let checkboxes = policy_checkboxes(&policy, &marks, &outcomes, points.is_some());
     let file_name = |kind| words::internal::file_name(assignment.title(), kind);
     let save_points = {
@@ -89,6 +108,7 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
         let (parsed, marks, policy) = (parsed.clone(), marks.clone(), policy.clone());
         move |_| {
             if let (_, Ok(worksheet)) = &*parsed
+                && field::check_fields()
                 && let Some(points) = points
                 && let Ok(filled) = worksheet.fill_by(&marks, points, &policy)
             {
@@ -119,14 +139,10 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
             if submissions.have_several_tasks {
                 <p id="several-tasks"><b>{ to_sentence(words::internal::SEVERAL_TASKS) }</b></p>
             }
-            <p class="marking">
+            <div class="marking">
                 if worksheet.is_ok() {
-                    <label>
-                        { words::POINTS }{ " " }
-                        <input id="points" class="short" inputmode="decimal" value={(*points_text).clone()}
-                            oninput={dom::bind(&points_text, dom::value)}
-                            aria-invalid={points.is_none().then_some("true")} aria-describedby="worksheet-remarks" />
-                    </label>
+                    <TextField id="points" class="inline" label={words::POINTS} content={Content::Decimal}
+                        value={(*points_text).clone()} validate={validate_points} on_change={set_points} />
                 }
                 if submissions.have_times() {
                     <label>
@@ -136,7 +152,7 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
                     </label>
                 }
                 <>{ for checkboxes }</>
-            </p>
+            </div>
             <p class="marking">
                 if worksheet.is_ok() {
                     <button type="button" class="button" id="save-worksheet" disabled={points.is_none()}

@@ -22,6 +22,7 @@ import { paper } from "./paper.js";
  * @property {(place: string) => void} returnTo
  * @property {() => void} beginHere
  * @property {() => void} publish
+ * @property {() => boolean} isPlanning
  * @property {() => void} play
  * @property {() => void} pause
  * @property {(event: number) => void} seek
@@ -55,16 +56,42 @@ export function commands(remote, { height, sight, places, forwardKeys }) {
   /** The times at which the author wants a clicker to stop, from the opening moment on. Empty for the run's own stops. */
   let ownStops = /** @type {number[]} */ ([]);
 
+  /** Waits until the last call has taken effect, which the FLP scheduler can delay. */
+  async function planned() {
+    while (remote.isPlanning()) await new Promise((done) => setTimeout(done, LOADING_MS));
+  }
+
   /** @param {number} event */
-  const seek = (event) => remote.seek(Math.min(Math.max(event, 0), LAST_EVENT));
+  function seek(event) {
+    remote.seek(Math.min(Math.max(event, 0), LAST_EVENT));
+    return planned();
+  }
+
+  /** @param {number} ms */
+  function seekTime(ms) {
+    remote.seekTime(ms);
+    return planned();
+  }
+
+  /**
+   * Calls `move`, which goes to another stop, and returns whether there was one.
+   * @param {() => boolean} move
+   */
+  async function moves(move) {
+    const before = remote.status().event;
+    const hasMoved = move();
+    if (!remote.isPlanning()) return hasMoved;
+    await planned();
+    return remote.status().playing || remote.status().event !== before;
+  }
 
   /**
    * Goes to one of the author's stops. Returns false if there is none, or if the run ends before it.
    * @param {number | undefined} stop
    */
-  function stopAt(stop) {
+  async function stopAt(stop) {
     const before = remote.status().ms;
-    if (stop !== undefined) remote.seekTime(stop);
+    if (stop !== undefined) await seekTime(stop);
     return remote.status().ms !== before;
   }
 
@@ -76,9 +103,10 @@ export function commands(remote, { height, sight, places, forwardKeys }) {
   }
 
   /** @param {Place} place */
-  function returnTo({ text, playing }) {
+  async function returnTo({ text, playing }) {
     try {
       remote.returnTo(text);
+      await planned();
       if (playing) remote.play();
       else remote.pause();
     } catch {
@@ -95,39 +123,40 @@ export function commands(remote, { height, sight, places, forwardKeys }) {
       else if (scenario !== undefined) remote.openShipped(text("scenario", scenario));
       else if (file !== undefined) remote.openFile(bytes(file));
       else if (address !== undefined) await openAddress(text("address", address));
+      await planned();
       await rendered();
       ownStops = [];
       height.reset();
       if (remote.status().kind === "run") {
-        if (opensAt !== undefined) remote.seekTime(opensAt);
+        if (opensAt !== undefined) await seekTime(opensAt);
         remote.beginHere();
         const { ms } = remote.status();
         if (times.length > 0) ownStops = [ms, ...times.filter((stop) => stop > ms)];
       }
       remote.holdItem();
-      if (place) returnTo(/** @type {Place} */ (place));
+      if (place) await returnTo(/** @type {Place} */ (place));
     },
     play: () => remote.play(),
     pause: () => sight.pause(),
     seek({ event, ms }) {
-      if (ms !== undefined) return remote.seekTime(time("seek", ms));
+      if (ms !== undefined) return seekTime(time("seek", ms));
       if (!Number.isInteger(event) || Number(event) < 0) throw "seek expects the number of an event, or a time as ms";
-      seek(Number(event));
+      return seek(Number(event));
     },
     step({ count = 1 }) {
       if (!Number.isInteger(count)) throw "step expects a whole number of events";
-      seek(remote.status().event + Number(count));
+      return seek(remote.status().event + Number(count));
     },
     async next({ play }) {
       const { ms } = remote.status();
       const next = () => (play ? remote.playToNext() : remote.next());
-      const moved = ownStops.length > 0 ? stopAt(ownStops.find((stop) => stop > ms)) : next();
+      const moved = ownStops.length > 0 ? await stopAt(ownStops.find((stop) => stop > ms)) : await moves(next);
       await rendered();
       return moved;
     },
     async previous() {
       const { ms } = remote.status();
-      const moved = ownStops.length > 0 ? stopAt(ownStops.findLast((stop) => stop < ms)) : remote.previous();
+      const moved = ownStops.length > 0 ? await stopAt(ownStops.findLast((stop) => stop < ms)) : await moves(() => remote.previous());
       await rendered();
       return moved;
     },

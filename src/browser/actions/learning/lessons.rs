@@ -14,6 +14,7 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use consensus_presentation::learning::right_answer::RightAnswer;
 use consensus_presentation::player::Player;
+use consensus_presentation::player::internal::Planning;
 use consensus_presentation::record::Record;
 use consensus_presentation::record::internal::{end, next_page, pass};
 use serde_json::json;
@@ -23,12 +24,31 @@ impl Actions {
     /// Shows a lesson at the requested step, or where the learner left off.
     pub fn begin_lesson(&self, lesson: Rc<Lesson>, requested_step: Option<usize>) -> Result<(), ActionError> {
         let step = bookmark::initial_step(&lesson, requested_step);
+        if let Some(planning) = self.plan_step(&lesson, step) {
+            self.defer(planning, move |actions| actions.open_step(lesson.clone(), step));
+            return Ok(());
+        }
         self.set_step(lesson, step)
     }
 
     /// Goes to a step of a lesson.
     pub fn open_step(&self, lesson: Rc<Lesson>, step: usize) {
+        if let Some(planning) = self.plan_step(&lesson, step) {
+            return self.defer(planning, move |actions| actions.open_step(lesson.clone(), step));
+        }
         self.report_error(self.visit(|| self.set_step(lesson, step)));
+    }
+
+    /// Returns the planning that is needed to open a step and to answer its question, if any.
+    fn plan_step(&self, lesson: &Rc<Lesson>, step: usize) -> Option<Planning> {
+        let copy = lesson.clone();
+        self.plan_for(lesson.steps.get(step)?.scenario.as_ref()?, move |_| {
+            if let Ok(Some(mut session)) = copy.try_open(step)
+                && let Exercise::Question(question) = &copy.steps[step].exercise
+            {
+                session.run_until(question.until.clone());
+            }
+        })
     }
 
     /// Shows a step of a lesson with its run. The run starts playing if the step has tasks.

@@ -83,6 +83,14 @@ impl Actions {
         self.open_trusted_link(text, screen)
     }
 
+    /// Opens a link or a scenario file in the playground, as soon as its run is planned.
+    pub fn open_link_when_planned(&self, text: &str) -> Result<(), ActionError> {
+        let Some(planning) = self.plan_link(text, |_| {}) else { return self.open_link(text, Screen::Run) };
+        let text = text.to_owned();
+        self.defer(planning, move |actions| actions.report_error(actions.open_link(&text, Screen::Run)));
+        Ok(())
+    }
+
     /// Opens a link or a scenario file that carries no program, or one that the user has agreed to run.
     pub fn open_trusted_link(&self, text: &str, screen: Screen) -> Result<(), ActionError> {
         let warning = self.open_recording(text)?;

@@ -74,6 +74,11 @@ impl Search {
         self.start(SearchKind::RandomWalks, job);
     }
 
+    /// Removes the results of the last search.
+    pub fn clear(&self) {
+        self.results.dispatch(SearchEvent::Started);
+    }
+
     pub fn stop(&self) {
         self.checker.set(None);
         self.results.dispatch(SearchEvent::Stopped);

@@ -1,11 +1,12 @@
 //! The course editor's table of contents, in which a lecturer reorders, groups and removes the entries of a course.
 
+use super::MAX_LABEL_CHARS;
 use super::{EditContext, set};
+use crate::components::field::TextField;
 use crate::route::Page;
 use crate::{dom, drafts};
 use consensus_presentation::collection::Part;
 use consensus_presentation::outline::{At, Entry, Group, words};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// Renders a section for each kind of entry (a [`Part`]), such as lessons or challenges.
@@ -20,7 +21,7 @@ pub(super) fn list(context: &EditContext) -> Html {
         Some(html! {
             <div key={part.field()} class="course-part">
                 <h3>{ words::heading(part) }</h3>
-                { for groups }
+                <>{ for groups }</>
                 if can_be_grouped(part) {
                     <button type="button" class="link" onclick={add}>{ words::ADD_GROUP }</button>
                 }
@@ -45,13 +46,13 @@ fn can_be_grouped(part: Part) -> bool {
 /// Renders a group's entries, and an input for its title if this kind of entry can be grouped.
 fn group_view(context: &EditContext, group_index: usize, group: &Group) -> Html {
     let id = format!("group-{group_index}");
-    let oninput = {
+    let on_change = {
         let context = context.clone();
-        move |event: InputEvent| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            context.change(Some(&field.id()), |outline| {
+        let id = id.clone();
+        move |title: String| {
+            context.change(Some(&id), |outline| {
                 if let Some(group) = outline.groups.get_mut(group_index) {
-                    group.title = field.value();
+                    group.title = title;
                 }
             });
         }
@@ -59,15 +60,15 @@ fn group_view(context: &EditContext, group_index: usize, group: &Group) -> Html 
     let remove = context.on(|outline| outline.groups.retain(|group| !group.entries.is_empty()));
     let rows = group.entries.iter().enumerate().map(|(index, entry)| entry_row(context, (group_index, index), entry));
     html! {
-        <>
+        <key={group_index}>
             if can_be_grouped(group.part) {
-                <p class="course-line">
-                    <label for={id.clone()} class="soft">{ words::GROUP_TITLE }</label>
-                    <input type="text" {id} maxlength="60" value={group.title.clone()} {oninput} />
+                <div class="course-line">
+                    <TextField {id} class="inline" label={words::GROUP_TITLE} value={group.title.clone()}
+                        max_chars={MAX_LABEL_CHARS} {on_change} />
                     if group.entries.is_empty() {
                         <button type="button" class="link" onclick={remove}>{ words::REMOVE_GROUP }</button>
                     }
-                </p>
+                </div>
             }
             <ol>{ for rows }</ol>
         </>
@@ -101,7 +102,7 @@ fn entry_row(context: &EditContext, location: At, entry: &Entry) -> Html {
     let (group_index, entry_index) = location;
     let problem = context.outline.problem(entry, &context.offers);
     html! {
-        <li id={format!("entry-{group_index}-{entry_index}")} class="course-entry">
+        <li key={entry_index} id={format!("entry-{group_index}-{entry_index}")} class="course-entry">
             <p class="course-line">
                 <span><b>{ &title }</b>{ " " }<span class="soft">{ origin }</span></span>
                 { edit_button }
@@ -117,7 +118,9 @@ fn entry_row(context: &EditContext, location: At, entry: &Entry) -> Html {
             if entry.is_handout() {
                 <p class="refusal">{ words::NO_SOLUTION }</p>
             }
-            { for problem.map(|message| html! { <p class="dead-end">{ message }</p> }) }
+            if let Some(message) = problem {
+                <p class="dead-end">{ message }</p>
+            }
         </li>
     }
 }

@@ -20,6 +20,8 @@ use yew::prelude::*;
 
 const MAX_TITLE_CHARS: usize = 100;
 const MAX_LANGUAGE_TAG_CHARS: usize = 35;
+/// The maximum length of the title of a group or a practice set, and of the prompt for an ID.
+const MAX_LABEL_CHARS: usize = 60;
 
 /// The course being edited, shared by all parts of the editor.
 #[derive(Clone, PartialEq)]

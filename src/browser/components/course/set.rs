@@ -1,7 +1,8 @@
 //! The course editor's form for a set of practice questions: its title, the number of questions of each kind, the
 //! pass mark, and which ID students must enter.
 
-use super::EditContext;
+use super::{EditContext, MAX_LABEL_CHARS};
+use crate::components::field::TextField;
 use crate::dom;
 use consensus_engine::learning::practice::MOST_QUESTIONS;
 use consensus_presentation::authoring::internal::{Fields, SetFile};
@@ -101,15 +102,14 @@ impl SetEditor {
     /// Renders a text input. `write` stores the entered text in the set.
     fn text_input(&self, label: &'static str, value: String, write: fn(&mut SetFile, String)) -> Html {
         let editor = self.clone();
-        let oninput = move |event: InputEvent| {
-            let text = dom::value(&event);
+        let on_change = move |text: String| {
             let field_id = format!("{label} {:?}", editor.location);
             editor.edit(Some(&field_id), |json| SetFile::edit(json, |set| write(set, text)));
         };
         html! {
-            <label class="course-line">
-                <span>{ label }</span><input type="text" maxlength="60" {value} {oninput} />
-            </label>
+            <div class="course-line">
+                <TextField class="inline" {label} {value} max_chars={MAX_LABEL_CHARS} {on_change} />
+            </div>
         }
     }
 }

@@ -5,7 +5,6 @@ use crate::components::png;
 use crate::download;
 use crate::files::JavaScriptError;
 use consensus_engine::protocol::{MessageKind, NodeId};
-use consensus_engine::scenario::bounds;
 use consensus_engine::session::Session;
 use consensus_presentation::figure::internal::has_storyboard;
 use consensus_presentation::figure::{Figure, FigureError, Kind, Moment, Options, Request, Slides, words};
@@ -57,6 +56,8 @@ impl FigureType {
             Kind::Spacetime => FigureType::Spacetime,
             // Only the rows can show what one node knows.
             Kind::Rows if request.kind.is_some() || player.perspective().is_some() => FigureType::Rows,
+            // Deciding on a storyboard may play the whole run, which takes the FLP scheduler minutes.
+            Kind::Rows if player.session().world().network().adversarial() => FigureType::Spacetime,
             Kind::Rows if has_storyboard(player.session()) => FigureType::Storyboard,
             Kind::Rows => FigureType::Spacetime,
         }
@@ -101,6 +102,7 @@ impl Format {
 }
 
 /// A rendered figure: one or more SVG documents, and the advice shown below the preview.
+#[derive(Default)]
 pub(super) struct Pictures {
     pub svgs: Vec<String>,
     pub advice: String,
@@ -109,9 +111,6 @@ pub(super) struct Pictures {
 /// The reason why a figure could not be drawn or saved.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum ExportError {
-    /// A time, an event number or the width is not an integer.
-    #[error("{}", words::NOT_A_MOMENT)]
-    InvalidNumber,
     /// The browser could not convert the figure to PNG.
     #[error("{}", words::NO_PNG)]
     Png,
@@ -125,18 +124,17 @@ pub(super) enum ExportError {
 #[derive(Clone, PartialEq)]
 pub(super) struct Choices {
     pub figure_type: FigureType,
-    /// The start of the range, as typed.
-    pub from: String,
-    /// The end of the range, as typed.
-    pub to: String,
+    pub from: Option<u64>,
+    pub to: Option<u64>,
+    /// Whether the user has entered the range, which a change of its unit must then keep.
+    pub is_range_typed: bool,
     /// Whether `from` and `to` are event numbers rather than milliseconds.
     pub counts_events: bool,
     /// Which episode (a section of the run) the diagram shows; 0 selects the default.
     pub episode: usize,
     /// An index into the axis menu, such as [`AXIS_TIME`].
     pub axis: usize,
-    /// The width as it is typed.
-    pub width: String,
+    pub width_mm: Option<u64>,
     /// The names of the kinds of message that are not drawn.
     pub omitted_messages: Vec<String>,
     pub heartbeats: bool,
@@ -146,16 +144,16 @@ pub(super) struct Choices {
 
 impl Choices {
     pub fn new(request: &Request, player: &Player) -> Choices {
-        let text = |moment| match moment {
-            Some(Moment::Time(us)) => (us / 1000).to_string(),
-            Some(Moment::Event(event)) => event.to_string(),
-            None => String::new(),
+        let number = |moment| match moment {
+            Moment::Time(us) => us / 1000,
+            Moment::Event(event) => event.into(),
         };
         let counts_events = matches!(request.from.or(request.to), Some(Moment::Event(_)));
         Choices {
             figure_type: FigureType::initial(request, player),
-            from: text(request.from),
-            to: text(request.to),
+            from: request.from.map(number),
+            to: request.to.map(number),
+            is_range_typed: false,
             counts_events,
             episode: 0,
             axis: match request.steps {
@@ -163,7 +161,7 @@ impl Choices {
                 Some(false) => AXIS_TIME,
                 Some(true) => AXIS_STEPS,
             },
-            width: String::new(),
+            width_mm: None,
             omitted_messages: Vec::new(),
             heartbeats: false,
             hides_outcome: false,
@@ -171,14 +169,12 @@ impl Choices {
         }
     }
 
-    /// Returns the rendering options. Fails if the width is not a number.
-    fn options(&self, kinds: &[MessageKind]) -> Result<Options, ExportError> {
+    fn options(&self, kinds: &[MessageKind]) -> Options {
         let mut options = Options::default();
         options.slide = self.as_slide;
         if self.figure_type.has_width() {
-            let width = self.width.trim();
-            if !width.is_empty() && !self.as_slide {
-                options.width_mm = Some(width.parse().map_err(|_| ExportError::InvalidNumber)?);
+            if !self.as_slide {
+                options.width_mm = self.width_mm;
             }
             options.storyboard = self.figure_type == FigureType::Storyboard;
             // By default, cover all the events that the scenario demonstrates, wherever playback has stopped.
@@ -191,10 +187,10 @@ impl Choices {
             options.heartbeats = Some(self.heartbeats);
             options.bare = self.hides_outcome;
             options.rounds = self.axis == AXIS_ROUNDS;
-            let uses_episode = self.episode > 0 && self.from.trim().is_empty();
+            let uses_episode = self.episode > 0 && self.from.is_none();
             options.episode = uses_episode.then_some(self.episode);
         }
-        Ok(options)
+        options
     }
 
     /// Returns a file name without extension, made of the run's name, the type of figure and its range.
@@ -202,10 +198,11 @@ impl Choices {
         let name = actions.playback.query(|player| {
             let scenario = player.session().scenario();
             let kind = self.figure_type.name();
-            let from = if self.figure_type.has_range() { self.from.trim() } else { "" };
-            let to = &self.to;
+            let text = |number: Option<u64>| number.map(|number| number.to_string()).unwrap_or_default();
+            let from = if self.figure_type.has_range() { text(self.from) } else { String::new() };
+            let to = text(self.to);
             let unit = if self.counts_events { "events" } else { "ms" };
-            let moments = if from.is_empty() && to.trim().is_empty() {
+            let moments = if from.is_empty() && to.is_empty() {
                 format!("{} ms", player.shown() / 1000)
             } else {
                 format!("{from} {to} {unit}")
@@ -219,37 +216,33 @@ impl Choices {
         words.join("-")
     }
 
-    /// Returns what to draw. `viewer` is the node whose perspective the page shows. Fails if the range is not numeric.
-    fn request(&self, viewer: Option<NodeId>) -> Result<Request, ExportError> {
-        let moment = |text: &str| match text.trim().parse::<u32>() {
-            _ if text.trim().is_empty() => Ok(None),
-            Ok(event) if self.counts_events => Ok(Some(Moment::Event(event))),
-            Ok(ms) => Ok(Some(Moment::Time(u64::from(ms).min(bounds::AT_MS) * 1000))),
-            Err(_) => Err(ExportError::InvalidNumber),
-        };
-        let from = if self.figure_type.has_range() { moment(&self.from)? } else { None };
-        let request = Request { from, to: moment(&self.to)?, ..Request::default() };
+    /// Returns what to draw. `viewer` is the node whose perspective the page shows.
+    fn request(&self, viewer: Option<NodeId>) -> Request {
+        let moment =
+            |number: u64| if self.counts_events { Moment::Event(number as u32) } else { Moment::Time(number * 1000) };
+        let from = if self.figure_type.has_range() { self.from.map(moment) } else { None };
+        let request = Request { from, to: self.to.map(moment), ..Request::default() };
         let steps = match self.axis {
             AXIS_TIME => Some(false),
             AXIS_STEPS => Some(true),
             _ => None,
         };
-        Ok(match self.figure_type {
+        match self.figure_type {
             FigureType::Rows => Request { kind: Some(Kind::Rows), perspective: viewer, ..request },
             FigureType::Spacetime => Request { kind: Some(Kind::Spacetime), steps, ..request },
             FigureType::Storyboard | FigureType::EachBeat => request,
-        })
+        }
     }
 
-    /// Validates the form, and calls `build` with the session, the current time, the request and the options.
+    /// Calls `build` with the session, the current time, the request and the options.
     pub fn with_request<T>(
         &self,
         actions: &Actions,
         build: impl FnOnce(&Session, u64, &Request, &Options) -> Result<T, FigureError>,
     ) -> Result<T, ExportError> {
         actions.playback.query(|player| {
-            let options = self.options(player.session().scenario().protocol.message_kinds())?;
-            Ok(build(player.session(), player.shown(), &self.request(player.perspective())?, &options)?)
+            let options = self.options(player.session().scenario().protocol.message_kinds());
+            Ok(build(player.session(), player.shown(), &self.request(player.perspective()), &options)?)
         })
     }
 

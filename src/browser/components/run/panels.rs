@@ -65,11 +65,11 @@ fn card(
     actions: &Actions,
     id: String,
     chosen: bool,
-    change: impl Fn(&Scenario) -> Scenario + 'static,
+    change: impl Fn(&Scenario) -> Scenario + Clone + 'static,
     content: Html,
 ) -> Html {
     let actions = actions.clone();
-    let onclick = move |_| actions.start_changed(&change);
+    let onclick = move |_| actions.start_changed(change.clone());
     html! {
         <button type="button" class="card" {id} aria-pressed={chosen.to_string()} {onclick}>{ content }</button>
     }

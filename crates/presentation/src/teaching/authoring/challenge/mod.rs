@@ -42,7 +42,8 @@ use serde_json::{Value, json};
 const MAX_TAKEOVER_ATTEMPTS: usize = 40;
 
 /// The highest move limit that a lecturer can set.
-const MAX_MOVE_LIMIT: u16 = 1000;
+#[doc(hidden)]
+pub const MAX_MOVE_LIMIT: u16 = 1000;
 
 /// The number of choices when a student is asked which rule a broken protocol variant omits.
 const RULE_CHOICES: usize = 4;

@@ -6,6 +6,7 @@ use super::{ChallengeError, RULE_CHOICES, random_play, words};
 use crate::teaching::authoring::files::{ChallengeFile, Fields};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::{Challenge, grade, solution};
+use consensus_engine::scenario::Scheduler;
 use consensus_engine::session::Session;
 use serde_json::{Value, json};
 use std::iter::repeat;
@@ -63,7 +64,12 @@ impl Review {
     }
 
     pub fn is_done(&self) -> bool {
-        self.tried >= MAX_ATTEMPTS || self.events >= MAX_TOTAL_EVENTS || self.is_impossible()
+        self.tried >= MAX_ATTEMPTS || self.events >= MAX_TOTAL_EVENTS || self.is_impossible() || self.is_adversarial()
+    }
+
+    /// Returns whether the FLP scheduler picks the events, so that one random attempt would take minutes.
+    fn is_adversarial(&self) -> bool {
+        self.challenge.scenario.network.scheduler == Scheduler::Adversary
     }
 
     /// Returns whether random play wins often.
@@ -84,6 +90,9 @@ impl Review {
     pub fn chance(&self) -> String {
         if self.is_impossible() {
             return String::new();
+        }
+        if self.is_adversarial() {
+            return "Random play is not tried while an adversary delivers the messages.".to_owned();
         }
         if self.is_done() { words::by_chance(self.won, self.tried, self.is_easy()) } else { words::TRYING.to_owned() }
     }
