@@ -7,7 +7,7 @@
 //! html! { <consensus_playground::App embed=true /> }
 //! ```
 //!
-//! The module `js` is the JavaScript API. `browser/mod.rs` has an overview of the modules.
+//! The module `js` is the JavaScript API.
 
 // `wasm-pack test` also builds the unit tests. They only run natively, so compile an empty crate in that case.
 #![cfg(not(all(test, target_arch = "wasm32")))]
@@ -21,5 +21,5 @@ mod released;
 mod route;
 
 #[cfg(target_arch = "wasm32")]
-pub use browser::*;
+pub use browser::{App, AppProps, checker, files, js, start};
 pub use released::*;

@@ -13,10 +13,9 @@ mod history;
 mod options;
 mod position;
 mod table;
-pub(crate) mod workbench;
+pub mod workbench;
 
-use crate::checker;
-use crate::checker::{Finding, Job, Question, Update};
+use crate::browser::platform::checker::{self, Finding, Job, Question, Update};
 use consensus_engine::internal::trace::JsonLines;
 use consensus_engine::scenario::{Action, Condition, ENGINE, Scenario, link};
 use consensus_engine::session::Session;

@@ -1,5 +1,5 @@
 // The site's own files. Everything that is loaded on demand comes through here, so that it also works offline and in the
-// single file. Bundles import this module; Rust reaches the same source through `src/browser/files.rs`.
+// single file. Bundles import this module; Rust reaches the same source through `src/browser/platform/files.rs`.
 
 /**
  * Where the files come from: `loader/hosted.js`, or `loader/packed.js` in the single file. The message of a rejection is a

@@ -2,7 +2,7 @@
 //! callback.
 
 use super::read_text_or_json;
-use crate::files;
+use crate::browser::platform::files;
 use consensus_presentation::collection::Place;
 use js_sys::Function;
 use wasm_bindgen::prelude::*;

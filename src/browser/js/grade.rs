@@ -4,7 +4,7 @@
 //! these. A *handout* is the students' copy of it. Students answer with a link that encodes their work.
 
 use super::options::Options;
-use super::{js_error, read_text, read_text_or_json, table, to_js};
+use super::{collection, js_error, read_text, read_text_or_json, table, to_js};
 use consensus_engine::learning::class;
 use consensus_presentation::homework::{Assignment, ClassList, Handout, Source, Student};
 use consensus_presentation::marks::{Submissions, columns, report, terminal};
@@ -236,7 +236,7 @@ pub(super) fn read_source(file: &JsValue, options: &Options) -> Result<Source, J
     let files = options.get("files");
     let json = read_text_or_json(file, FILE_TYPE_ERROR)?;
     if let Some(find) = files.dyn_ref() {
-        return Source::try_find(&json, &|location| super::collection::load_file(find, location)).map_err(js_error);
+        return Source::try_find(&json, &|location| collection::load_file(find, location)).map_err(js_error);
     }
     let load = |path: &str| {
         let content = Reflect::get(&files, &path.into()).unwrap_or_default();

@@ -1,8 +1,8 @@
 //! Bindings to the code editor and to the sandboxed interpreter that runs user-written protocols. Both are JavaScript
 //! modules that are loaded on demand.
 
-use crate::files::{self, JavaScriptError};
-use crate::js::workbench::HostInterpreter;
+use crate::browser::js::workbench::HostInterpreter;
+use crate::browser::platform::files::{self, JavaScriptError};
 use js_sys::{Array, Promise};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;

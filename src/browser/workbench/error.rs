@@ -1,7 +1,7 @@
 //! The errors of opening a task in the workbench.
 
-use crate::courses::LoadError;
-use crate::files::JavaScriptError;
+use crate::browser::library::courses::LoadError;
+use crate::browser::platform::files::JavaScriptError;
 use consensus_workbench::ExerciseError;
 
 /// The reason why an exercise, or the editor for it, could not be loaded.

@@ -6,11 +6,11 @@
 //! The visitor can edit the code while its run plays. `bench.shows(code)` says whether the editor still holds the code
 //! that ran; lines are highlighted only then. `Summary::for_code` gives a result a second title for after such an edit.
 
-use super::drafts::{Pass, Work};
 use super::summary::{Offer, Summary};
 use super::words;
-use crate::actions::{Actions, Autoplay};
-use crate::dom;
+use crate::browser::library::saved_code::{Pass, Work};
+use crate::browser::platform::dom;
+use crate::browser::play::actions::run::{Actions, Autoplay};
 use consensus_engine::erased::program::{NO_FAILURE, ProgramFailure};
 use consensus_presentation::player::Player;
 use consensus_presentation::workbench::steps::{self, Step, Steps};
@@ -55,7 +55,7 @@ impl Actions {
         self.announce_failure(failed, &code);
     }
 
-    fn highlight_handler(&self, steps: &Steps, error_line: Option<u32>) {
+    pub fn highlight_handler(&self, steps: &Steps, error_line: Option<u32>) {
         let step = step_to_highlight(steps);
         let label = step.map(|step| highlight_label(step.number, step.node)).unwrap_or_default();
         let scroll = error_line.is_some() || self.playback.query(should_scroll_to_handler);
@@ -63,7 +63,7 @@ impl Actions {
     }
 
     /// Clears the stage, and reports why `code` fails to load.
-    pub(super) fn show_code_error(&self, ProgramFailure { sentence, line }: &ProgramFailure, code: &str) {
+    pub fn show_code_error(&self, ProgramFailure { sentence, line }: &ProgramFailure, code: &str) {
         let bench = self.bench();
         self.clear_stage(bench.guest.as_deref());
         self.save_to_history();
@@ -79,13 +79,13 @@ impl Actions {
     }
 
     /// Shows `summary` in the header and scrolls to it, because it may be off screen in a narrow window.
-    pub(super) fn announce_summary(&self, summary: Summary) {
+    pub fn announce_summary(&self, summary: Summary) {
         self.set_summary(summary);
         dom::reveal(".bench > .headline".to_owned());
     }
 
     /// Reports a pass, and stores it if the visitor's own code has solved the exercise.
-    pub(super) fn show_passed_trial(&self, verdict: Verdict, scope: Scope, code: &str) {
+    pub fn show_passed_trial(&self, verdict: Verdict, scope: Scope, code: &str) {
         let bench = self.bench();
         let solves_exercise = scope == Scope::Grade && bench.guest.is_none();
         if solves_exercise {
@@ -102,7 +102,7 @@ impl Actions {
     }
 
     /// Reports a failed trial, and puts its failing run on the stage if there is one.
-    pub(super) fn show_failed_trial(&self, verdict: &Verdict, code: &str) {
+    pub fn show_failed_trial(&self, verdict: &Verdict, code: &str) {
         let Some(Failure { stage, property, line, link, shortest, steps, .. }) = &verdict.failure else { return };
         let Some(link) = link else {
             let summary =
@@ -130,7 +130,7 @@ impl Actions {
     }
 
     /// Describes the failure that the stage shows, with buttons to locate, replay and shorten it.
-    fn announce_failure(&self, report: FailureReport<'_>, code: &str) {
+    pub fn announce_failure(&self, report: FailureReport<'_>, code: &str) {
         let FailureReport { sentence, line, is_violation, shortened, link, note } = report;
         let steps = self.playback.read(|session, _| steps::count(session.world()));
         let mut offers = Vec::from_iter(line.map(Offer::GoTo));

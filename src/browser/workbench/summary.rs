@@ -1,7 +1,7 @@
 //! The content of the header above the protocol editor: the task or a test result, and buttons for the next action.
 
-use super::catalogue::CatalogueEntry;
 use super::words::{Heading, count};
+use crate::browser::library::exercises::CatalogueEntry;
 
 /// The text and the buttons of the header.
 #[derive(Clone, Default)]

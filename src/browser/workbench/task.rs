@@ -2,10 +2,10 @@
 //!
 //! An exercise is built in, or comes from a local file, a lecturer's course or a URL. Errors are messages for the user.
 
-use super::catalogue::{CATALOGUE, CatalogueEntry};
-use super::drafts::Work;
 use super::error::TaskError;
-use crate::courses::{self, LoadError};
+use crate::browser::library::courses::{self, LoadError};
+use crate::browser::library::exercises::{CATALOGUE, CatalogueEntry};
+use crate::browser::library::saved_code::{self, Work};
 use consensus_workbench::{Exercise, ExerciseError};
 
 /// The key prefix of an exercise that was opened from a local file.
@@ -71,6 +71,6 @@ impl Task {
 
     /// Returns whether this code may run without the visitor's consent.
     pub fn trusts(&self, code: &str) -> bool {
-        (self.is_built_in && code == self.starter) || super::drafts::is_own(&self.key, code)
+        (self.is_built_in && code == self.starter) || saved_code::is_own(&self.key, code)
     }
 }

@@ -7,12 +7,12 @@
 //! random walks, and `Grade` does both. The type [`Stage`] is a phase of a trial, unrelated to the picture.
 //! `Stage::First` retries the last failing run.
 
-use super::drafts::{self, Work};
 use super::summary::{Offer, Summary, TestedCode};
 use super::words;
-use crate::actions::{Actions, Autoplay};
-use crate::dom;
-use crate::state::WorkbenchStatus;
+use crate::browser::library::saved_code::{self, Work};
+use crate::browser::navigation::state::WorkbenchStatus;
+use crate::browser::platform::dom;
+use crate::browser::play::actions::run::{Actions, Autoplay};
 use consensus_engine::erased::program::{ProgramFailure, Source};
 use consensus_engine::scenario::{link, program};
 use consensus_engine::session::Session;
@@ -38,20 +38,20 @@ struct TrialPlan {
 
 impl Actions {
     /// Cancels the running trial, if there is one.
-    pub(super) fn cancel_trial(&self) {
+    pub fn cancel_trial(&self) {
         // The loop in `start_trial` ends when it sees that this counter has changed.
         self.change_bench(|bench| bench.tests.generation += 1);
     }
 
     /// Cancels the running trial, and reports that in the header.
-    pub(super) fn stop_trial(&self) {
+    pub fn stop_trial(&self) {
         self.cancel_trial();
         self.announce_summary(Summary::from(words::STOPPED));
     }
 
     /// Remembers the last failing run: in memory for a guest program, and in the browser's storage for the visitor's
     /// own.
-    pub(super) fn set_failing_run(&self, link: Option<String>) {
+    pub fn set_failing_run(&self, link: Option<String>) {
         match self.bench().guest {
             Some(_) => self.change_bench(|bench| bench.tests.failing = link),
             None => Work::update(&self.bench().task.key, |work| work.failing = link),
@@ -59,7 +59,7 @@ impl Actions {
     }
 
     /// Returns the last failing run, if the code has been edited since. Without an edit, the same run would fail again.
-    fn failure_to_retry(&self, code: &str) -> Option<String> {
+    pub fn failure_to_retry(&self, code: &str) -> Option<String> {
         let bench = self.bench();
         let failing =
             if bench.guest.is_some() { bench.tests.failing.clone() } else { Work::of(&bench.task.key).failing };
@@ -67,7 +67,7 @@ impl Actions {
     }
 
     /// Opens the run of a link or a scenario file, whose code the visitor has written or agreed to.
-    pub(super) fn open_run(&self, text: &str, code: &str) {
+    pub fn open_run(&self, text: &str, code: &str) {
         // Stop only for errors in a line of code. The link can supply declarations that the code lacks, and opening the
         // run reports any other error.
         match consensus_workbench::load(&Source::new(code.to_owned(), None)) {
@@ -81,7 +81,7 @@ impl Actions {
     }
 
     /// Shows the beginning of a run, without trying the last failing one.
-    pub(super) fn begin_run(&self, autoplay: Autoplay) {
+    pub fn begin_run(&self, autoplay: Autoplay) {
         if let Some(code) = self.load_code() {
             self.start_run(&code, autoplay);
         }
@@ -130,7 +130,7 @@ impl Actions {
     }
 
     /// Asks the model checker for a failing run of at most `max_steps` steps. If it finds none, the current run stays.
-    pub(super) fn shorten(&self, max_steps: u32) {
+    pub fn shorten(&self, max_steps: u32) {
         let mut summary = self.bench().summary.clone();
         let Some(TestedCode { code, .. }) = summary.tested.clone() else { return };
         self.playback.pause();
@@ -147,7 +147,7 @@ impl Actions {
     }
 
     /// Plays a failing run from its beginning.
-    pub(super) fn replay(&self, link: &str) {
+    pub fn replay(&self, link: &str) {
         self.put_on_stage(link);
         self.playback.change(Player::rewind);
         self.playback.play();
@@ -157,7 +157,7 @@ impl Actions {
     }
 
     /// Loads the code in the editor, and returns it if it may run and has no error.
-    fn load_code(&self) -> Option<String> {
+    pub fn load_code(&self) -> Option<String> {
         let bench = self.bench();
         if !bench.permitted {
             return None;
@@ -165,7 +165,7 @@ impl Actions {
         self.cancel_trial();
         self.playback.pause();
         if bench.guest.is_none() {
-            drafts::record_run(&bench.task.key, &bench.code);
+            saved_code::record_run(&bench.task.key, &bench.code);
         }
         let loaded = match &bench.task.exercise {
             Some(exercise) => exercise.load(&bench.code),
@@ -186,7 +186,7 @@ impl Actions {
     }
 
     /// Puts a new run of `code` on the stage, reusing the current run's scenario where possible.
-    pub(super) fn start_run(&self, code: &str, autoplay: Autoplay) {
+    pub fn start_run(&self, code: &str, autoplay: Autoplay) {
         let bench = self.bench();
         let manual = self.playback.read(|session, _| session.world().network().manual());
         let reuse_scenario = bench.tests.reuse_scenario && self.running_code().is_some() && !manual;
@@ -216,7 +216,7 @@ impl Actions {
     ///
     /// Calls `on_done` with the verdict, or with `None` if the trial finishes `plan.only_phase` without one. Does
     /// not call it if the trial is cancelled or cannot start.
-    fn start_trial(
+    pub fn start_trial(
         &self,
         code: String,
         plan: TrialPlan,

@@ -1,5 +1,5 @@
 // The visits from which the profile is recorded. A function goes into the first part whose visits execute it. The visits must
-// cover the addresses that `src/browser/parts.rs` assigns to a part, and the controls that `www/scripts/loader/held-input.js` does.
+// cover the addresses that `src/browser/platform/parts.rs` assigns to a part, and the controls that `www/scripts/loader/held-input.js` does.
 /* global driver */
 import { readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";

@@ -10,7 +10,7 @@ import { all, exportsOf, functionsOf, readModule, segmentsOf } from "./module.mj
 import { readProfile } from "./profile.mjs";
 import { functionNames, functionSizes, withoutNames } from "./sections.mjs";
 
-/** The import of `src/browser/parts.rs` that adds a missing part. */
+/** The import of `src/browser/platform/parts.rs` that adds a missing part. */
 const LOAD = "loadBlocking";
 const START = "__wbindgen_start";
 /** The module from which a part imports the exports of the earlier ones. */

@@ -7,7 +7,7 @@ import { paper } from "./paper.js";
 /** @import { Sight } from "./sight.js" */
 
 /**
- * The page, as `src/browser/host.rs` offers it.
+ * The page, as `src/browser/embed/host.rs` offers it.
  * @typedef {object} Remote
  * @property {() => Status} status
  * @property {() => string | undefined} refusal

@@ -1,4 +1,4 @@
-// The page's side of a frame: it obeys the page around it, and reports to it. `src/browser/host.rs` loads this in frames only.
+// The page's side of a frame: it obeys the page around it, and reports to it. `src/browser/embed/host.rs` loads this in frames only.
 import { loadCodeFor } from "./code.js";
 import { promptCollector } from "./collector.js";
 import { commands } from "./commands.js";

@@ -2,7 +2,7 @@
 import { checksum } from "./checksum.mjs";
 import { HOME } from "./names.mjs";
 
-/** The path of the course's collection among the packed files. `src/browser/courses.rs` has it, too. */
+/** The path of the course's collection among the packed files. `src/browser/library/courses.rs` has it, too. */
 export const COURSE = "lessons/course.json";
 
 /** The name of the `meta` element that names the service worker of a course's folder. */

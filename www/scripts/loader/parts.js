@@ -8,7 +8,7 @@ import { PART } from "./names.mjs";
  * @property {(part: number) => WebAssembly.Module} compileBlocking
  */
 
-/** A running program. `src/browser/parts.rs` calls its methods. It sends the event `added` for each part. */
+/** A running program. `src/browser/platform/parts.rs` calls its methods. It sends the event `added` for each part. */
 export class Parts extends EventTarget {
   #source;
   /** @type {WebAssembly.Module[]} The parts that have been added, in their order. */

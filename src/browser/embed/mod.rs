@@ -1,0 +1,4 @@
+//! Control of the playground by a page that embeds it.
+
+pub mod host;
+mod item;

@@ -1,0 +1,364 @@
+//! The Compare screen. It plays the same faults in several runs, for example one per protocol, and draws the runs on a
+//! shared time axis. A dot plot beside each run shows how its total stall time varies with the random seed.
+//!
+//! [`Comparing`] runs the simulations and fills in a [`Comparison`], which has one [`Bar`] of results per row. A
+//! *stall* is an interval without commits. A run *misses* a fault that targets the leader if it has no leader at that
+//! time.
+
+use super::cost_chart::CostChart;
+use crate::browser::platform::dom;
+use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::play::planning::use_planning;
+use crate::route::Pane;
+use consensus_engine::comparison::ComparisonError;
+use consensus_presentation::compare::internal::{headline, missed_fault, missed_faults, row_order};
+use consensus_presentation::compare::{
+    Bar, Comparing, Comparison, Fault, FaultChoice, FaultChoiceError, Kind, Mark, words,
+};
+use consensus_presentation::internal::command;
+use yew::prelude::*;
+
+/// The time budget for simulation per frame.
+const SLICE_MS: f64 = 12.0;
+/// The number of events simulated between two checks of that budget.
+const EVENTS_PER_BATCH: u32 = 500;
+
+/// The maximum width of a timeline, in pixels. A narrow window gets a shorter axis, so that the text keeps its size.
+const MAX_WIDTH: f64 = 620.0;
+const HEIGHT: f64 = 62.0;
+const BAR_TOP: f64 = 18.0;
+const BAR_HEIGHT: f64 = 22.0;
+/// The lower end of the vertical line that marks a fault or a violation.
+const MARKER_BOTTOM: f64 = BAR_TOP + BAR_HEIGHT + 4.0;
+const FAULT_ROW_HEIGHT: f64 = 26.0;
+// The offsets of a fault's label and bar from the top of its row.
+const LABEL_BASELINE: f64 = 13.0;
+const FAULT_BAR_TOP: f64 = 17.0;
+
+const DOT_PLOT_WIDTH: f64 = 260.0;
+const DOT_PLOT_MARGIN: f64 = 6.0;
+const DOT_AXIS_Y: f64 = HEIGHT - 15.0;
+const LOWEST_DOT_Y: f64 = DOT_AXIS_Y - 5.0;
+/// A dot's radius as a fraction of its height in a stack. It is below one half, so that dots do not touch.
+const DOT_RADIUS: f64 = 0.45;
+const MAX_DOT_HEIGHT: f64 = 9.0;
+/// The end of the dot plot's axis. Longer stalls fall into the last bin.
+const MAX_STALL_US: u64 = 6_000_000;
+const BIN_US: u64 = 200_000;
+const SECOND_US: u64 = 1_000_000;
+
+/// Renders a comparison of runs. Uses the default fault unless `fault` is available for this `kind`.
+pub fn screen(actions: &Actions, kind: Kind, fault: Option<FaultChoice>) -> Html {
+    let offered = FaultChoice::offered(&actions.playback.read(|session, _| session.recording()), kind);
+    let fault = fault.filter(|fault| offered.contains(fault)).unwrap_or(offered[0]);
+    let fault_tab = |choice: FaultChoice| {
+        let choose =
+            actions.on_with(choice, |actions, choice| actions.update(|state| state.layout.fault = Some(choice)));
+        tab(words::choice(choice), choice == fault, choose)
+    };
+    html! {
+        <section class="compare" aria-labelledby="compare-title">
+            { comparison_tabs(actions, Pane::Compare(kind), Some(fault)) }
+            <p class="tabs"><span class="soft">{ words::CHOICES }</span>{ for offered.into_iter().map(fault_tab) }</p>
+            // A new key remounts the component, which restarts the simulations.
+            <>{ for [html! { <PlannedRuns key={format!("{} {}", kind.id(), fault.id())} {kind} {fault} /> }] }</>
+        </section>
+    }
+}
+
+/// Renders the screen with the cost of a command.
+pub fn costs(actions: &Actions) -> Html {
+    html! {
+        <section class="compare">
+            { comparison_tabs(actions, Pane::Costs, None) }<CostChart />{ back_button(actions) }
+        </section>
+    }
+}
+
+/// Renders a tab for each kind of comparison. `fault` is the currently selected fault.
+fn comparison_tabs(actions: &Actions, selected: Pane, fault: Option<FaultChoice>) -> Html {
+    let runs = Kind::of(&actions.playback.scenario()).into_iter().map(|kind| (words::kind(kind), Pane::Compare(kind)));
+    let tabs = runs.chain([(command::words::CHART, Pane::Costs)]);
+    let tabs = tabs.map(|(name, pane)| tab(name, pane == selected, actions.on_with((pane, fault), switch)));
+    html! { <p class="tabs"><span class="soft">{ words::KINDS }</span>{ for tabs }</p> }
+}
+
+/// Switches to another comparison. The network comparison has a different default fault, so pass on the current one.
+fn switch(actions: &Actions, (pane, fault): (Pane, Option<FaultChoice>)) {
+    if pane == Pane::Compare(Kind::Networks) {
+        actions.update(|state| state.layout.fault = fault);
+    }
+    actions.show_pane(pane);
+}
+
+fn tab(name: &'static str, chosen: bool, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="tab" aria-pressed={chosen.to_string()} {onclick}>{ name }</button> }
+}
+
+fn back_button(actions: &Actions) -> Html {
+    let onclick = actions.on_with(Pane::Stage, Actions::show_pane);
+    html! { <p class="foot"><button type="button" class="link" {onclick}>{ words::BACK }</button></p> }
+}
+
+/// The reason why the runs of a comparison could not be set up.
+#[derive(Debug, thiserror::Error)]
+enum SetupError {
+    #[error(transparent)]
+    Fault(#[from] FaultChoiceError),
+    #[error(transparent)]
+    Comparison(ComparisonError),
+}
+
+#[derive(PartialEq, Properties)]
+struct RunsProps {
+    kind: Kind,
+    fault: FaultChoice,
+}
+
+/// Renders the comparison as soon as the run that it starts from is planned.
+#[component]
+fn PlannedRuns(&RunsProps { kind, fault }: &RunsProps) -> Html {
+    let actions = use_actions();
+    let plan = |_: &()| {
+        actions.plan(move |player| {
+            fault.try_applied_to(player.session().recording()).map(|recording| Comparing::try_new(recording, kind))
+        })
+    };
+    let progress = use_planning((), plan, actions.on(|actions| actions.show_pane(Pane::Stage)));
+    progress.unwrap_or_else(|| html! { <Runs {kind} {fault} /> })
+}
+
+/// Simulates the runs of a comparison between frames, and renders the results so far.
+#[component]
+fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
+    let actions = use_actions();
+    let runner = use_mut_ref(|| {
+        let recording = actions.playback.read(|session, _| session.recording());
+        Comparing::try_new(fault.try_applied_to(recording)?, kind).map_err(SetupError::Comparison)
+    });
+    let comparison = use_state(|| None::<Comparison>);
+    let section = use_node_ref();
+    let (available_width, _) = dom::use_size(&section);
+    let width = available_width.clamp(MAX_WIDTH / 2.0, MAX_WIDTH);
+    use_effect_with((), {
+        let playback = actions.playback.clone();
+        move |()| playback.pause()
+    });
+    let advance = {
+        let runner = runner.clone();
+        move || runner.borrow_mut().as_mut().is_ok_and(|runner| runner.advance(EVENTS_PER_BATCH))
+    };
+    let publish = {
+        let (runner, comparison) = (runner.clone(), comparison.clone());
+        move || {
+            let latest = runner.borrow().as_ref().ok().map(|runner| runner.comparison.clone());
+            if *comparison != latest {
+                comparison.set(latest);
+            }
+        }
+    };
+    dom::use_slices(SLICE_MS, advance, publish);
+
+    let setup = runner.borrow();
+    let error = setup.as_ref().err().map(ToString::to_string);
+    // The comparison can be shown once every run has a stall time (`still`) for its first seed.
+    let complete = comparison.as_ref().filter(|comparison| comparison.bars.iter().all(|bar| !bar.still.is_empty()));
+    let content = match (&*setup, complete) {
+        (Ok(runs), Some(comparison)) => Some((headline(runs, kind), rows(&actions, runs, comparison, kind, width))),
+        _ => None,
+    };
+    html! {
+        <div ref={section}>
+            if let Some(((title, lead), rows)) = content {
+                <h1 id="compare-title">{ title }</h1>
+                <p class="lead">{ lead }</p>
+                { legend() }
+                { rows }
+            } else {
+                <h1 id="compare-title" role={error.as_ref().map(|_| "alert")}>
+                    { error.unwrap_or_else(|| words::WAIT.to_owned()) }
+                </h1>
+            }
+            { back_button(&actions) }
+        </div>
+    }
+}
+
+fn legend() -> Html {
+    let (solid, solid_meaning) = words::SOLID;
+    let (dotted, dotted_meaning) = words::DOTTED;
+    html! {
+        <div class="legend soft">
+            <span>{ words::WATCH }</span>
+            <span>
+                <b>{ solid }</b>
+                { " " }
+                { solid_meaning }
+                { " " }
+                <b class="alarm">{ dotted }</b>
+                { " " }
+                { dotted_meaning }
+            </span>
+            <span><b>{ words::STILL }</b>{ " " }{ words::DOTS }</span>
+        </div>
+    }
+}
+
+/// Renders a row for the shared faults, one for each run, and one for each protocol that could not be compared.
+fn rows(actions: &Actions, runs: &Comparing, comparison: &Comparison, kind: Kind, width: f64) -> Html {
+    let order = row_order(runs, kind);
+    html! {
+        <ol class="runs">
+            if !comparison.faults.is_empty() {
+                { faults(comparison, width) }
+            }
+            <>{ for order.into_iter().map(|index| run_row(actions, runs, comparison, kind, index, width)) }</>
+            for protocol in runs.left_out() {
+                <li><p><b>{ protocol.title }</b></p><p class="soft">{ words::LEFT_OUT }</p></li>
+            }
+        </ol>
+    }
+}
+
+/// Renders one run: its name, its timeline with remarks, and its dot plot.
+fn run_row(actions: &Actions, runs: &Comparing, comparison: &Comparison, kind: Kind, index: usize, width: f64) -> Html {
+    let bar = &comparison.bars[index];
+    let stalls = words::stalls(runs.stalls(index), comparison.span);
+    let violated_at = runs.violated_at(index);
+    let missed = missed_faults(runs, index);
+    let violation = violated_at.and_then(|at| words::violation(bar, at));
+    let remarks: Vec<_> = missed.iter().map(missed_fault).chain(violation).chain(stalls).collect();
+    let (name, note) = words::bar(bar, kind);
+    html! {
+        <li key={name.clone()}>
+            <div>
+                <button type="button" class="link"
+                    onclick={actions.on_with((*bar.scenario).clone(), Actions::start_or_report)}>
+                    { name }
+                </button>
+                <p class="soft">{ note }</p>
+            </div>
+            <div>
+                { timeline(comparison, bar, &missed, violated_at, width) }
+                for (when, reason) in remarks {
+                    <p class="stalls"><b class="alarm">{ when }</b>{ " " }{ reason }</p>
+                }
+            </div>
+            { stall_dot_plot(bar) }
+            <span class="hidden">{ words::described(bar) }</span>
+        </li>
+    }
+}
+
+/// Draws the faults that all runs share, as the top row on the same time axis.
+fn faults(comparison: &Comparison, width: f64) -> Html {
+    let marks = comparison.marks(width);
+    let height = marks.iter().map(|mark| mark.row + 1).max().unwrap_or(0) as f64 * FAULT_ROW_HEIGHT;
+    let mark = |Mark { row, line: (from, to), label, text: (label_x, _), .. }: Mark| {
+        let top = row as f64 * FAULT_ROW_HEIGHT;
+        let px = |length: f64| format!("{length:.1}");
+        html! {
+            <>
+                <text x={px(label_x)} y={px(top + LABEL_BASELINE)}>{ label }</text>
+                <rect class="lasts" x={px(from)} y={px(top + FAULT_BAR_TOP)} width={px(to - from)} height="5" />
+            </>
+        }
+    };
+    html! {
+        <li class="faults">
+            <div>
+                <p><b>{ words::FAULTS }</b></p>
+                <p class="soft">{ words::later_faults(comparison) }</p>
+            </div>
+            <svg viewBox={format!("0 0 {width} {height}")} aria-hidden="true">{ for marks.into_iter().map(mark) }</svg>
+            <span class="hidden">{ words::faults_described(comparison) }</span>
+        </li>
+    }
+}
+
+/// Draws the timeline of a run: when it committed commands, when each fault began, when the network delayed messages,
+/// and when a property was violated. The `missed` faults did not occur in this run and are omitted.
+fn timeline(comparison: &Comparison, bar: &Bar, missed: &[Fault], violated_at: Option<u64>, axis_width: f64) -> Html {
+    let x = |at: u64| format!("{:.1}", at as f64 / comparison.span as f64 * axis_width);
+    let width = |from: u64, to: u64| x(to - from);
+
+    // The run makes progress between its stalls (`gaps`): from the end of one to the start of the next.
+    let starts = std::iter::once(bar.begins).chain(bar.gaps.iter().map(|(_, to)| *to));
+    let ends = bar.gaps.iter().map(|(from, _)| *from).chain([comparison.span]);
+    let progress_intervals = starts.zip(ends).filter(|(from, to)| from < to);
+    let middle = BAR_TOP + BAR_HEIGHT / 2.0;
+
+    // Labels start slightly after their marker: about 4 px at the full width.
+    let label_offset_us = comparison.span / 150;
+    let onset = |fault: &Fault| html! { <path class="onset" d={format!("M{} 0V{MARKER_BOTTOM}", x(fault.from))} /> };
+    let delay_band = |fault: &Fault| {
+        html! {
+            <>
+                <rect class="trouble" x={x(fault.from)} y="0" width={width(fault.from, fault.to)}
+                    height={HEIGHT.to_string()} />
+                <text x={x(fault.from + label_offset_us)} y="13">{ words::fault(&fault.verb) }</text>
+            </>
+        }
+    };
+    // Axis labels are left-aligned, so one in the last tenth would overflow.
+    let last_labelled_second = (comparison.span - comparison.span / 10) / SECOND_US;
+    let seconds = (0..=last_labelled_second).step_by(2).map(|second| {
+        let at = second * SECOND_US;
+        html! { <text class="second" x={x(at)} y={(HEIGHT - 2.0).to_string()}>{ words::seconds(at) }</text> }
+    });
+    let visible_faults =
+        comparison.faults.iter().filter(|fault| fault.from < comparison.span && !missed.contains(fault));
+    html! {
+        <svg class="bar" viewBox={format!("0 0 {axis_width} {HEIGHT}")} aria-hidden="true">
+            { for bar.network_faults(comparison.span).iter().map(delay_band) }
+            { for visible_faults.map(onset) }
+            { for progress_intervals.map(|(from, to)| html! {
+                <rect class="going" x={x(from)} y={BAR_TOP.to_string()} width={width(from, to)}
+                    height={BAR_HEIGHT.to_string()} rx="3" />
+            }) }
+            { for bar.gaps.iter().map(|(from, to)| html! {
+                <path class="gap" d={format!("M{} {middle}H{}", x(*from), x(*to))} />
+            }) }
+            if let Some(at) = violated_at {
+                <path class="onset" d={format!("M{} 0V{MARKER_BOTTOM}", x(at))} />
+                <text x={x(at + label_offset_us)} y="13">{ words::VIOLATION }</text>
+            }
+            { for seconds }
+        </svg>
+    }
+}
+
+/// Draws a dot for each seed at its total stall time. The first seed, which the timeline shows, is highlighted.
+fn stall_dot_plot(bar: &Bar) -> Html {
+    let stall_times = &bar.still;
+    let bin_of = |stall_us: &u64| (*stall_us).min(MAX_STALL_US) / BIN_US;
+    let x = |bin: u64| {
+        bin as f64 / (MAX_STALL_US / BIN_US) as f64 * (DOT_PLOT_WIDTH - 2.0 * DOT_PLOT_MARGIN) + DOT_PLOT_MARGIN
+    };
+    let dots_below = |run: usize| {
+        let bin = bin_of(&stall_times[run]);
+        stall_times[..run].iter().filter(|other| bin_of(other) == bin).count()
+    };
+    // Shrink the dots until the tallest stack fits.
+    let tallest_stack = (0..stall_times.len()).map(dots_below).max().unwrap_or(0) + 1;
+    let dot_height = (HEIGHT / tallest_stack as f64).min(MAX_DOT_HEIGHT);
+    let dot = |(run, stall_us): (usize, &u64)| {
+        let cx = x(bin_of(stall_us)).to_string();
+        let cy = (LOWEST_DOT_Y - dots_below(run) as f64 * dot_height).to_string();
+        html! { <circle class={(run == 0).then_some("this")} {cx} {cy} r={(dot_height * DOT_RADIUS).to_string()} /> }
+    };
+    let second = |second: u64| {
+        html! {
+            <text class="second" x={x(second * SECOND_US / BIN_US).to_string()} y={(HEIGHT - 2.0).to_string()}>
+                { words::seconds(second * SECOND_US) }
+            </text>
+        }
+    };
+    html! {
+        <svg class="spread" viewBox={format!("0 -30 {DOT_PLOT_WIDTH} {:.0}", HEIGHT + 30.0)} aria-hidden="true">
+            <path class="ground" d={format!("M0 {DOT_AXIS_Y}H{DOT_PLOT_WIDTH}")} />
+            { for stall_times.iter().enumerate().map(dot) }
+            { for [0, 2, 4].map(second) }
+        </svg>
+    }
+}

@@ -1,0 +1,162 @@
+//! The screen that audits a message log written by the user's own Raft implementation. It shows the verdict, filters,
+//! and a space–time diagram with one row per event.
+
+mod diagram;
+mod events;
+
+use crate::browser::platform::dom;
+use crate::browser::widgets::file::{Files, OpenFiles, ReadError};
+use crate::browser::widgets::link::{self, Link};
+use crate::route::Destination;
+use consensus_presentation::internal::message_log::{self, Naming, OpenError, Opened, words};
+use events::{Events, SharedLog};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use yew::prelude::*;
+
+thread_local! {
+    /// The log that the user opened. It is kept here so that it survives navigating to another screen.
+    static CACHED_LOG: RefCell<Option<Rc<Opened>>> = const { RefCell::new(None) };
+}
+
+/// The reason why a log could not be shown.
+#[derive(Debug, thiserror::Error)]
+enum LogError {
+    #[error(transparent)]
+    Read(#[from] ReadError),
+    #[error(transparent)]
+    Open(#[from] OpenError),
+}
+
+/// Renders the audit of the user's log, or of an example until the user opens one.
+#[component]
+pub fn MessageLog() -> Html {
+    // `None` while the files are being read.
+    let opened = use_state(|| match CACHED_LOG.with_borrow(Clone::clone) {
+        Some(log) => Some(Ok(log)),
+        None => Some(Opened::example().map(Rc::new).map_err(LogError::Open)),
+    });
+    let open = {
+        let opened = opened.setter();
+        Callback::from(move |files: Files| {
+            let opened = opened.clone();
+            CACHED_LOG.take();
+            opened.set(None);
+            yew::platform::spawn_local(async move {
+                dom::yield_to_event_loop().await;
+                let result = files.map_err(LogError::Read).and_then(|files| Ok(Rc::new(Opened::read(files)?)));
+                CACHED_LOG.set(result.as_ref().ok().cloned());
+                opened.set(Some(result));
+            });
+        })
+    };
+
+    let log = opened.as_ref().and_then(|result| result.as_ref().ok().cloned());
+    // Unlike `open`, this skips the loading state, so that the form stays mounted and keeps the focus.
+    let rename = {
+        let (opened, log) = (opened.setter(), log.clone());
+        Callback::from(move |names: Vec<Naming>| {
+            let result = log.as_ref().map(|log| log.renamed(names).map(Rc::new).map_err(LogError::Open));
+            CACHED_LOG.set(result.as_ref().and_then(|result| result.as_ref().ok().cloned()));
+            opened.set(result);
+        })
+    };
+
+    let names = log.as_ref().map(|log| log.names.clone()).filter(|names| !names.is_empty());
+    let is_example = CACHED_LOG.with_borrow(Option::is_none);
+    let origin = log.as_ref().map(|log| words::origin(log, is_example)).unwrap_or_default();
+    let (title, lead) = match &*opened {
+        Some(Ok(log)) => words::verdict(&log.report),
+        Some(Err(error)) => (words::NOT_OPENED.to_owned(), error.to_string()),
+        None => (words::READING.to_owned(), String::new()),
+    };
+    // The proven violation of a Raft rule, or else the first suspected one.
+    let finding = log.as_ref().and_then(|log| log.focus());
+    let notes = log.as_deref().map(words::notes).unwrap_or_default();
+    let notices = log.as_ref().map(|opened| opened.log.notices()).unwrap_or_default();
+    let list_item = |text: &String| html! { <li>{ text }</li> };
+    // The key resets the filters when the log changes.
+    let events =
+        log.clone().map(|log| html! { <Events key={Rc::as_ptr(&log) as usize} opened={SharedLog(log.clone())} /> });
+    html! {
+        <section class="message-log">
+            <p class="run">{ origin }</p>
+            <div role="status">
+                <h1>{ title }</h1>
+                <p class="lead">{ lead }</p>
+                <ul class="log-notes">{ for notes.iter().map(list_item) }</ul>
+            </div>
+            <p class="aids">
+                <OpenFiles label={words::OPEN} accept=""
+                    max_bytes={message_log::MAX_BYTES} class="button" multiple=true {open} />
+                if let Some(finding) = finding {
+                    <Link class="link" to={Destination::Scenario(finding.scenario.to_owned())}>{ words::WHY }</Link>
+                }
+                { link::manual("logging.html", "logging your Raft", "link", words::HOW.into()) }
+                <span class="soft">{ words::PRIVATE }</span>
+            </p>
+            if let Some(names) = names {
+                <NamesForm {names} {rename} />
+            }
+            <div>{ for events }</div>
+            <ul class="soft log-notes">{ for notices.iter().map(list_item) }</ul>
+        </section>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct NamesFormProps {
+    names: Vec<Naming>,
+    rename: Callback<Vec<Naming>>,
+}
+
+/// Renders a form that maps each unrecognised name in the log to one that the audit knows.
+#[component]
+fn NamesForm(NamesFormProps { names, rename }: &NamesFormProps) -> Html {
+    // The selections that have not been submitted yet, keyed by index into `names`.
+    let changes = use_mut_ref(BTreeMap::<usize, Option<&'static str>>::new);
+    let onsubmit = {
+        let (names, changes, rename) = (names.clone(), changes.clone(), rename.clone());
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            let mut names = names.clone();
+            for (index, meaning) in changes.take() {
+                let (_, stored_meaning) = &mut names[index];
+                *stored_meaning = meaning;
+            }
+            rename.emit(names);
+        }
+    };
+    let menu = |(index, (unknown, chosen)): (usize, &Naming)| {
+        let changes = changes.clone();
+        let meanings = unknown.meanings();
+        let onchange = move |event: Event| {
+            // The first option leaves the name unmapped.
+            let meaning = dom::selected_index(&event).checked_sub(1).map(|option| meanings[option]);
+            changes.borrow_mut().insert(index, meaning);
+        };
+        html! {
+            <label>
+                <span>
+                    <code translate="no">{ &unknown.name }</code>{ " " }<small>{ words::kind_of_name(unknown) }</small>
+                </span>
+                <select {onchange}>
+                    <option selected={chosen.is_none()}>{ words::NO_MEANING }</option>
+                    for meaning in meanings {
+                        <option translate="no" selected={*chosen == Some(*meaning)}>{ *meaning }</option>
+                    }
+                </select>
+            </label>
+        }
+    };
+    html! {
+        <form class="log-names" {onsubmit}>
+            <fieldset>
+                <legend>{ words::UNKNOWN_NAMES }</legend>
+                { for names.iter().enumerate().map(menu) }
+            </fieldset>
+            <button class="button">{ words::CHECK_AGAIN }</button>
+        </form>
+    }
+}

@@ -1,0 +1,12 @@
+//! The scenarios, the map, Compare, the model checker, and imported histories and message logs.
+
+pub mod check;
+pub mod clients;
+pub mod compare;
+mod cost_chart;
+mod history_check;
+pub mod map;
+pub mod message_log;
+mod rounds;
+pub mod scenarios;
+mod thumbnail;

@@ -1,0 +1,235 @@
+//! Actions for presenting: stepping through a run and through the slides of a deck, as with a presentation clicker.
+//!
+//! A *beat* is one narrated step of a run. A slide shows either a run or, if it is *plain*, static content. A [`Place`]
+//! identifies a slide and the point at which to enter it.
+//!
+//! Outside a deck, a click plays to the next beat. On a slide, it plays to the next *stop*. The stops are the points
+//! that the slide's author chose or, by default, the beats until they start to repeat. After the last stop comes the
+//! next slide, and after the last slide the course's next deck.
+
+use crate::browser::library::courses;
+use crate::browser::navigation::error::ActionError;
+use crate::browser::navigation::state::Screen;
+use crate::browser::platform::{dom, storage};
+use crate::browser::play::actions::run::Actions;
+use crate::browser::shell::router::OpenScreen;
+use crate::route::{Pane, Route};
+use consensus_engine::learning::deck::Run;
+use consensus_engine::scenario::link;
+use consensus_presentation::deck::internal::{AnySlide, Deck, Place};
+use consensus_presentation::deck::{Entry, words};
+use consensus_presentation::labels;
+use consensus_presentation::player::Player;
+use consensus_presentation::player::internal::Planning;
+use std::rc::Rc;
+
+/// The storage key of the deck that the user last opened from a file.
+const DECK_KEY: &str = "deck";
+
+/// A direction in which to move through a deck.
+#[derive(Clone, Copy)]
+pub enum Direction {
+    Back,
+    Forward,
+}
+
+impl Actions {
+    /// Plays to the run's next beat or the slide's next stop. After the last stop, goes to the next slide. Shows a
+    /// notice if there is nowhere to go.
+    pub fn next_beat(&self) {
+        let slide = self.slide();
+        let play = if slide.is_some() { Player::play_to_next_stop } else { Player::next_beat };
+        if let Some(planning) = self.plan(play) {
+            return self.defer(planning, Actions::next_beat);
+        }
+        let has_moved = !self.shows_plain_slide() && self.playback.change(play);
+        if has_moved {
+            // Pausing skips the animation, and jumps straight to its end.
+            if dom::reduced_motion() {
+                self.playback.pause();
+            }
+            return self.set_notice(None);
+        }
+        match slide {
+            Some(location) => self.show_slide_or_notify(
+                self.adjacent_slide(&location, Direction::Forward, Entry::Beginning),
+                words::LAST,
+            ),
+            None => self.notify(self.conclude_narration()),
+        }
+    }
+
+    /// Returns a notice that says why there is no next beat: the run has ended, is stalled, or has no beat nearby. If
+    /// the run stalls, also moves playback to the stall, so that the headline (the text above the nodes) shows the
+    /// cause.
+    pub fn conclude_narration(&self) -> String {
+        if let Some(end_of_run_notice) = self.playback.change(Player::end_of_run_notice) {
+            return end_of_run_notice.to_owned();
+        }
+        let Some(stall) = self.playback.change(Player::show_stall) else { return labels::NO_STOP_NEAR.to_owned() };
+        let state = self.state();
+        let notice = if stall.stuck { labels::STALLED } else { labels::NO_STOP_NEAR };
+        // Lessons, challenges and the other panes have no headline, so their notice must include the cause.
+        let has_headline = state.activity().is_none() && state.layout.pane == Pane::Stage;
+        if has_headline { notice.to_owned() } else { format!("{} {notice}", stall.why) }
+    }
+
+    /// Goes to the previous beat, or to the end of the previous slide. Shows a notice if there is neither.
+    pub fn previous_beat(&self) {
+        if let Some(planning) = self.plan(Player::previous_beat) {
+            return self.defer(planning, Actions::previous_beat);
+        }
+        let slide = self.slide();
+        let has_moved = !self.shows_plain_slide() && self.playback.change(Player::previous_beat);
+        if has_moved {
+            return self.set_notice(None);
+        }
+        match slide {
+            Some(location) => {
+                self.show_slide_or_notify(self.adjacent_slide(&location, Direction::Back, Entry::End), words::FIRST)
+            }
+            None => self.notify(labels::AT_START.to_owned()),
+        }
+    }
+
+    pub fn shows_plain_slide(&self) -> bool {
+        self.slide().is_some_and(|location| location.plain().is_some())
+    }
+
+    pub fn slide(&self) -> Option<Place> {
+        match &self.state().screen {
+            Screen::Slide(location) => Some(location.clone()),
+            _ => None,
+        }
+    }
+
+    /// Returns the next or the previous slide. At either end of a deck, continues in the course's adjacent deck.
+    pub fn adjacent_slide(&self, location: &Place, direction: Direction, entry: Entry) -> Option<Place> {
+        let offset: isize = match direction {
+            Direction::Back => -1,
+            Direction::Forward => 1,
+        };
+        if let Some(in_same_deck) = location.turned(offset, entry.clone()) {
+            return Some(in_same_deck);
+        }
+
+        let course = self.state().course.clone()?.ok()?;
+        let deck_index = course.decks.iter().position(|deck| deck.source == location.deck.source)?;
+        let deck = course.decks.get(deck_index.checked_add_signed(offset)?)?.clone();
+        let slide = match direction {
+            Direction::Back => deck.slides.len() - 1,
+            Direction::Forward => 0,
+        };
+        Some(Place { deck, slide, entry })
+    }
+
+    pub fn show_slide_or_notify(&self, location: Option<Place>, message: &str) {
+        match location {
+            Some(location) => self.show_slide(location),
+            None => self.notify(message.to_owned()),
+        }
+    }
+
+    /// Navigates to a slide.
+    pub fn show_slide(&self, location: Place) {
+        self.report_error(self.visit(|| self.open_slide(location)));
+    }
+
+    /// Shows the first slide of a deck.
+    pub fn open_deck(&self, deck: Rc<Deck>) {
+        self.show_slide(Place { deck, slide: 0, entry: Entry::Beginning });
+    }
+
+    /// Stores the text of a deck from a local file, so that the deck survives a reload.
+    pub fn store_deck(&self, text: &str) {
+        storage::write(DECK_KEY, text);
+    }
+
+    /// Leaves the deck, and opens the current slide's run in the playground.
+    pub fn leave_deck(&self) {
+        self.navigate(Route { run: self.shown_route().ok().and_then(|route| route.run), ..Route::default() });
+    }
+
+    /// Loads the deck at `source`, or the stored one if `source` is empty, and returns a closure that opens `slide`.
+    /// `link` encodes the state of the slide's run before a reload.
+    pub async fn load_slide(
+        &self,
+        source: &str,
+        slide: usize,
+        link: Option<String>,
+    ) -> Result<OpenScreen, ActionError> {
+        let deck = if source.is_empty() {
+            let text = storage::read(DECK_KEY).ok_or(ActionError::DeckNotStored)?;
+            courses::read_deck(&text, "").await?.ok_or(ActionError::DeckNotStored)?
+        } else {
+            courses::load_deck(source).await?
+        };
+        let slide = slide.min(deck.slides.len() - 1);
+        let entry = link.map_or(Entry::Beginning, Entry::Link);
+        let actions = self.clone();
+        Ok(Box::new(move || actions.open_slide(Place { deck, slide, entry })))
+    }
+
+    /// Shows a slide, loads its run if it has one, and moves that run to the point that `location.entry` asks for.
+    pub fn open_slide(&self, location: Place) -> Result<(), ActionError> {
+        if let Some(planning) = self.plan_slide(&location) {
+            self.defer(planning, move |actions| actions.show_slide(location.clone()));
+            return Ok(());
+        }
+        let screen = Screen::Slide(location.clone());
+        self.set_screen(screen.clone());
+        let AnySlide::Run(slide) = location.shown() else { return Ok(()) };
+        // Show the error but stay on the slide, so that the lecturer can still advance to the next one.
+        match &slide.run {
+            Run::Link(link) => self.report_error(self.open_link(link, screen.clone())),
+            Run::Scenario(scenario) => {
+                let started = self.playback.change(|player| player.try_start(scenario));
+                self.report_error(started.map(|()| self.show_run()));
+            }
+        }
+        // Load the author's caption and stops, and then mark the current event as the slide's beginning.
+        self.playback.change(|player| player.load_slide_narration(slide));
+        self.playback.change(Player::begin_slide);
+        match &location.entry {
+            // The presenter has stepped back from the following slide.
+            Entry::End => self.playback.change(Player::last_stop),
+            // The page was reloaded partway through the slide. Opening the saved link replaces the player's run, so the
+            // caption, the stops and the beginning must be set again.
+            Entry::Link(link) if self.matches_current_scenario(link) => {
+                let beginning = self.playback.query(Player::beginning);
+                self.open_link(link, screen)?;
+                self.playback.change(|player| player.load_slide_narration(slide));
+                self.playback.change(|player| player.resume_slide(beginning));
+            }
+            Entry::Beginning | Entry::Link(_) => {}
+        }
+        Ok(())
+    }
+
+    /// Returns the planning that [`Actions::open_slide`] needs, if any.
+    pub fn plan_slide(&self, location: &Place) -> Option<Planning> {
+        let AnySlide::Run(slide) = location.shown() else { return None };
+        let text = match (&location.entry, &slide.run) {
+            (Entry::Link(link), _) | (_, Run::Link(link)) => link.clone(),
+            (_, Run::Scenario(scenario)) => scenario.to_json(),
+        };
+        let slide = slide.clone();
+        let entry = location.entry.clone();
+        self.plan_link(&text, move |player| {
+            player.load_slide_narration(&slide);
+            match entry {
+                Entry::Beginning => {}
+                Entry::End => player.last_stop(),
+                Entry::Link(_) => player.resume_slide(0),
+            }
+        })
+    }
+
+    /// Returns whether a link is a run of the current scenario. The deck may have been edited since the link was made.
+    pub fn matches_current_scenario(&self, link: &str) -> bool {
+        // Encoding may omit parts of a scenario, so encode and decode the current one too before comparing.
+        let scenario = |link: &str| link::try_decode(link).ok().map(|(recording, _)| recording.scenario);
+        let current = self.link().ok().and_then(|link| scenario(&link));
+        current.is_some() && current == scenario(link)
+    }
+}

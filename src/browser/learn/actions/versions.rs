@@ -1,0 +1,47 @@
+//! Tracks which versions of each challenge the learner has solved, so that the page can warn when a lecturer has
+//! changed a challenge since. A [`Stamp`] identifies a version, and is included in submitted links.
+
+use crate::browser::library::learner;
+use crate::browser::platform::storage;
+use consensus_engine::learning::class::claims;
+use consensus_engine::learning::internal::Stamp;
+use consensus_engine::learning::{Challenge, grade};
+use consensus_engine::scenario::link;
+
+fn storage_key(challenge: &Challenge) -> String {
+    format!("solved versions:{}", challenge.id)
+}
+
+/// Records the current version as solved. Keeps earlier ones, because two courses may use the same challenge id.
+pub fn record_solved(challenge: &Challenge) {
+    let solved = storage::read(&storage_key(challenge)).unwrap_or_default();
+    let version = Stamp::of(challenge).version;
+    if !solved.contains(&version) {
+        storage::write(&storage_key(challenge), &format!("{solved}{version} "));
+    }
+}
+
+/// Returns whether the learner has solved some version of the challenge, but not this one.
+pub fn has_changed(challenge: &Challenge) -> bool {
+    storage::read(&storage_key(challenge)).is_some_and(|solved| !solved.contains(&Stamp::of(challenge).version))
+}
+
+/// Returns whether the learner's solution was for another version. Earlier releases stored no version, so the saved
+/// solution is also graded again.
+pub fn is_outdated(challenge: &Challenge) -> bool {
+    if !learner::record().has_challenge(&challenge.id) {
+        return false;
+    }
+    has_changed(challenge) || learner::solved_link(challenge).is_some_and(|saved| fails_grading(challenge, &saved))
+}
+
+/// Returns whether the run in a link misses the goal. A claim that the challenge is impossible is not graded.
+fn fails_grading(challenge: &Challenge, text: &str) -> bool {
+    !claims(text) && link::try_decode(text).is_ok_and(|(run, _)| !grade(challenge, &run).met)
+}
+
+/// Returns whether the link in `text` was submitted for another version of the challenge.
+pub fn is_for_other_version(challenge: &Challenge, text: &str) -> bool {
+    let stamp = link::best(text).as_ref().and_then(Stamp::read);
+    stamp.is_some_and(|stamp| stamp.version != Stamp::of(challenge).version)
+}

@@ -1,0 +1,436 @@
+//! The header of the challenge screen: the task, its limits, the controls and the verdict.
+//!
+//! A challenge asks the learner to steer a run to a goal, or to *claim* that the goal is impossible and give a reason.
+//! A *handout* is a challenge given as homework. It contains no solution, so the page cannot judge such a claim.
+//!
+//! A claim goes through three states of the [`Attempt`]. First `why` is `Why::Owed`, and the header asks for a reason.
+//! Once the reason suffices, `claimed` is set while the model checker verifies the claim. Finally `grade` has the
+//! verdict. For a claim as for a run, `solved` holds the link to hand in.
+
+use super::claim::Examination;
+use super::help::{self, Emphasis};
+use super::homework;
+use crate::browser::library::{courses, learner};
+use crate::browser::navigation::sections;
+use crate::browser::navigation::state::{Activity, Overlay, Tool};
+use crate::browser::platform::{address, dom};
+use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::play::headline::{delivery_buttons, tools};
+use crate::browser::widgets::field::Prompt;
+use crate::browser::widgets::glossary::Explained;
+use crate::browser::widgets::link::Link;
+use crate::route::{Destination, Filter, Page};
+use consensus_engine::learning::challenge::Solution;
+use consensus_engine::learning::class::claims;
+use consensus_engine::learning::grade::Reason;
+use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::scenario::{Action as Intervention, Verb};
+use consensus_presentation::homework::words as homework_words;
+use consensus_presentation::interventions;
+use consensus_presentation::learning::course::{Attempt, Why};
+use consensus_presentation::learning::meter::{Meter, meters, play_hint, time};
+use consensus_presentation::learning::words;
+use consensus_presentation::record::internal::next_challenge;
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct ChallengeProps {
+    pub attempt: Attempt,
+    pub tool: Option<Tool>,
+    /// The current event. It only triggers a render, which updates the counters.
+    pub event: u32,
+    /// Whether the run is playing. It only triggers a render, which updates the hint to press Play.
+    pub playing: bool,
+    /// Whether delivery is manual and messages are waiting.
+    pub by_hand: bool,
+    pub notes: help::Notes,
+}
+
+/// Renders the header for the current state of the attempt.
+#[component]
+pub fn Challenge(props: &ChallengeProps) -> Html {
+    let ChallengeProps { attempt, by_hand, notes, .. } = props;
+    let actions = use_actions();
+    let Attempt { challenge, grade, .. } = attempt;
+    let lang = || actions.language(&challenge.id);
+    use_effect_with((), {
+        let (actions, attempt) = (actions.clone(), attempt.clone());
+        move |()| {
+            // The page was opened from a link that contains a claim, so check that claim.
+            if !attempt.challenge.handout && attempt.grade.is_none() && attempt.solved.as_deref().is_some_and(claims) {
+                submit_claim(&actions, &attempt);
+            }
+        }
+    });
+
+    let earlier_solution_link = use_memo((challenge.clone(), attempt.solved.is_some()), |(challenge, is_solved)| {
+        if *is_solved { None } else { learner::solved_link(challenge) }
+    });
+
+    if attempt.helped.watching {
+        return solution(&actions, attempt);
+    }
+    let claim_needs_reason = attempt.why != Why::NoClaim && !attempt.why.suffices();
+    if claim_needs_reason {
+        return reason_form(&actions, attempt);
+    }
+
+    let is_solved = attempt.met();
+    let activity = Activity::Challenge(attempt.clone());
+    // The reason why the goal can no longer be reached from this state, if that is certain.
+    let dead_end = &notes.dead_end;
+    html! {
+        <section class="headline lesson" aria-label={words::CHALLENGE}>
+            <p class="where">
+                <b>{ words::CHALLENGE }</b>
+                <span>{ challenge.scenario.protocol.title }</span>
+                if is_solved {
+                    { task(&actions, attempt) }
+                }
+                { homework::owner(&actions, challenge) }
+                { all_challenges_link(&actions) }
+            </p>
+            if is_solved {
+                <h1 class="right">{ words::SOLVED }</h1>
+                // The author's explanation (`after`) is withheld in homework, and until the quiz below is answered
+                // correctly.
+                if attempt.reveals() {
+                    <p class="lead" lang={lang()}><Explained text={challenge.after.clone()} /></p>
+                }
+                if let (Why::Chosen(_), Some(reason)) = (&attempt.why, challenge.why.first()) {
+                    <p class="soft" lang={lang()}>{ &reason.reveal }</p>
+                }
+                if let Why::Written(reason) = &attempt.why {
+                    <p class="soft">{ words::your_reason(reason) }</p>
+                }
+                { missing_rule_quiz(&actions, attempt) }
+            } else {
+                <h1 lang={lang()}>{ &challenge.title }</h1>
+                <p class="lead" lang={lang()}><Explained text={challenge.mission.clone()} /></p>
+                <div>
+                    if attempt.is_unjudged() {
+                        <p><b>{ homework_words::CLAIMED }</b>{ " " }{ homework_words::CLAIM_UNJUDGED }</p>
+                    } else if let Some(cause) = dead_end {
+                        <p class="dead-end"><b>{ words::DEAD_END }</b>{ " " }{ cause }</p>
+                    }
+                </div>
+                if let Some(grade) = grade {
+                    <ul class="reasons">{ for grade.reasons.iter().map(|reason| failure_reason(&actions, reason)) }</ul>
+                }
+                { progress_and_limits(&actions, attempt, *by_hand, dead_end.is_some()) }
+                { help::rejection(notes) }
+                { help::hints(&activity, lang()) }
+            }
+            <Examination attempt={attempt.clone()} />
+            <div class="controls">
+                { main_buttons(&actions, props, &activity) }
+                { secondary_buttons(&actions, props, &activity, (*earlier_solution_link).clone()) }
+            </div>
+        </section>
+    }
+}
+
+/// Renders the tools for steering the run or, once the challenge is solved, the buttons to hand it in and go on.
+fn main_buttons(actions: &Actions, props: &ChallengeProps, activity: &Activity) -> Html {
+    let ChallengeProps { attempt, tool, by_hand, notes, .. } = props;
+    let challenge = &attempt.challenge;
+    let is_solved = attempt.met();
+    let hand_in = actions.on(|actions| actions.open(Overlay::HandIn));
+    let next = if is_solved { next_challenge_button(actions, attempt) } else { None };
+    // Homework must be handed in before the student goes on.
+    let is_hand_in_secondary = next.is_some() && !challenge.handout;
+    html! {
+        <div class="try">
+            if notes.dead_end.is_some() {
+                { help::restart_button(actions, activity, Emphasis::Primary) }
+            } else if !is_solved {
+                { delivery_buttons(actions, *by_hand) }
+                { tools(actions, *tool, Some(&challenge.allow)) }
+            }
+            if attempt.solved.is_some() {
+                <button type="button" class={classes!("button", is_hand_in_secondary.then_some("second"))}
+                    id="hand-in" onclick={hand_in}>
+                    { words::HAND_IN }
+                </button>
+            }
+            { next }
+        </div>
+    }
+}
+
+/// Renders the buttons for repairs, for starting again, for help, and for claiming that the goal is impossible.
+fn secondary_buttons(
+    actions: &Actions,
+    props: &ChallengeProps,
+    activity: &Activity,
+    earlier_solution_link: Option<String>,
+) -> Html {
+    let ChallengeProps { attempt, notes, .. } = props;
+    let Attempt { challenge, claimed, .. } = attempt;
+    let is_solved = attempt.met();
+
+    let open_solved = |link: String| {
+        let onclick = actions
+            .on_with((challenge.clone(), link), |actions, (challenge, link)| actions.open_solved(challenge, &link));
+        html! { <button type="button" class="link" id="open-solved" {onclick}>{ words::OPEN_SOLVED }</button> }
+    };
+    let repair = |(label, verb): (String, Verb)| {
+        html! {
+            <button type="button" class="link" onclick={actions.on_with(verb, Actions::perform)}>{ label }</button>
+        }
+    };
+    let has_intervened = actions.playback.read(|session, _| !session.interventions().is_empty());
+    let rewind = actions.on_with(attempt.clone(), |actions, attempt| actions.back_to_last_chance(&attempt));
+    let claim_note = if challenge.handout { homework_words::CLAIM_NOTE } else { words::CLAIM_NOTE };
+    // A new claim has no reason yet.
+    let claim = reason_handler(actions, attempt).reform(|_: MouseEvent| Why::Owed);
+
+    html! {
+        <div class="aids">
+            { for earlier_solution_link.map(open_solved) }
+            if notes.dead_end.is_none() {
+                if !is_solved {
+                    { for repairs(actions).into_iter().map(repair) }
+                }
+                { help::restart_button(actions, activity, Emphasis::Secondary) }
+            }
+            if !is_solved {
+                if has_intervened && attempt.open() && !challenge.handout {
+                    <button type="button" class="link" onclick={rewind}>
+                        { if notes.dead_end.is_some() { words::GO_BACK } else { words::RESCUE } }
+                    </button>
+                }
+                { help::next_help_button(actions, activity) }
+                <button type="button" class="link" id="claim" disabled={*claimed} title={claim_note}
+                    onclick={claim}>
+                    { if *claimed { words::EXAMINING } else { words::CLAIM } }
+                </button>
+            }
+        </div>
+    }
+}
+
+/// Renders the progress towards the goal, the elapsed time, and how much of each limit is used.
+fn progress_and_limits(actions: &Actions, attempt: &Attempt, by_hand: bool, is_dead_end: bool) -> Html {
+    let challenge = &attempt.challenge;
+    let counters = actions.playback.read(|session, _| challenge.counters(session.world().interventions()));
+    html! {
+        <div class="standing">
+            if !is_dead_end {
+                { for actions.playback.query(|player| meters(&challenge.goal, player)).iter().map(meter) }
+            }
+            <p class="limits">
+                if !by_hand {
+                    <span>{ actions.playback.query(time) }</span>
+                }
+                for counter in counters {
+                    <span>{ words::counter(counter.name, counter.used, counter.most) }</span>
+                }
+                if let Some(late) = challenge.limits.late_us {
+                    <span>{ words::late(late) }</span>
+                }
+                if let Some(hint) = actions.playback.query(play_hint) && !is_dead_end && !attempt.is_unjudged() {
+                    <b id="play-hint">{ hint }</b>
+                }
+            </p>
+        </div>
+    }
+}
+
+/// Renders a button that opens the course's next unsolved challenge. Embeds and stand-alone handouts have none.
+fn next_challenge_button(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Option<Html> {
+    let is_stand_alone_handout = challenge.handout && !courses::is_custom();
+    if address::embedded() || is_stand_alone_handout {
+        return None;
+    }
+    let course = actions.state().course.clone()?.ok()?;
+    let next = next_challenge(&learner::record(), &course.listed_challenges().collect::<Vec<_>>(), &challenge.id)?;
+    let onclick = actions.on_with(Destination::Challenge(next.id.clone()), Actions::navigate);
+    let class = if challenge.handout { "button second" } else { "button" };
+    let label = words::internal::next_challenge(&next.title);
+    Some(html! { <button type="button" {class} id="next-challenge" {onclick}>{ label }</button> })
+}
+
+/// Renders the progress of one part of the goal. Screen readers skip the bar, because the text repeats it.
+fn meter(Meter { text, progress, .. }: &Meter) -> Html {
+    html! {
+        <p class="goal-meter">
+            if let Some((done, total)) = progress {
+                <progress aria-hidden="true" value={done.to_string()} max={total.to_string()} />
+            }
+            <span>{ text }</span>
+        </p>
+    }
+}
+
+/// Renders the title and the mission in one line.
+fn task(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Html {
+    html! { <span lang={actions.language(&challenge.id)}>{ &challenge.title }{ ": " }{ &challenge.mission }</span> }
+}
+
+fn all_challenges_link(actions: &Actions) -> Html {
+    html! {
+        if actions.state().only_item_route().is_none() {
+            <Link class="link" to={Page::Challenges(Filter::default())}>
+                { sections::words::ALL_CHALLENGES }
+            </Link>
+        }
+    }
+}
+
+/// Renders the header while the learner watches the author's solution.
+fn solution(actions: &Actions, attempt: &Attempt) -> Html {
+    let challenge = &attempt.challenge;
+    let activity = Activity::Challenge(attempt.clone());
+    let possible = matches!(challenge.solution, Solution::Steps(_));
+    html! {
+        <section class="headline lesson" aria-label={words::CHALLENGE}>
+            <p class="where">
+                <b>{ words::CHALLENGE }</b>
+                { task(actions, attempt) }
+                { all_challenges_link(actions) }
+            </p>
+            <h1>{ words::SOLUTION }</h1>
+            if possible {
+                <p class="lead">{ words::SOLUTION_NOTE }{ " " }{ words::NOT_SOLVED_BY_WATCHING }</p>
+                { help::solution(actions) }
+            } else {
+                <p class="lead"><b>{ words::IMPOSSIBLE }</b>{ " " }{ &challenge.after }</p>
+            }
+            <div class="controls">
+                <div class="try">{ help::restart_button(actions, &activity, Emphasis::Primary) }</div>
+                if possible {
+                    <div class="aids">{ help::skip_button(actions) }</div>
+                }
+            </div>
+        </section>
+    }
+}
+
+/// Renders the header that asks why the goal is impossible: multiple choice if the author gave reasons, or else text.
+fn reason_form(actions: &Actions, attempt: &Attempt) -> Html {
+    let give_reason = reason_handler(actions, attempt);
+    let reasons = &attempt.challenge.why;
+    let reason = |index: usize| {
+        let chosen = attempt.why == Why::Chosen(index);
+        html! {
+            <li key={index}>
+                <button type="button" class="card" aria-pressed={chosen.to_string()}
+                    onclick={give_reason.reform(move |_| Why::Chosen(index))}>
+                    { &reasons[index].text }
+                </button>
+            </li>
+        }
+    };
+
+    let reply = match attempt.why {
+        Why::Chosen(index) => reasons.get(index).map_or("", |reason| &reason.reveal),
+        Why::Written(_) => words::WHY_TOO_SHORT,
+        Why::NoClaim | Why::Owed => "",
+    };
+    html! {
+        <section class="headline lesson" aria-label={words::CHALLENGE}>
+            <p class="where">
+                <b>{ words::CHALLENGE }</b>
+                { task(actions, attempt) }
+            </p>
+            <h1>{ words::WHY }</h1>
+            <p class="lead">{ reply }</p>
+            if reasons.is_empty() {
+                <Prompt label={words::WHY_NOTE} button={words::SUBMIT} on_submit={give_reason.reform(Why::Written)} />
+            } else {
+                <ul class="choices" lang={actions.language(&attempt.challenge.id)}>
+                    { for attempt.shuffled(reasons.len()).map(reason) }
+                </ul>
+            }
+            <div class="try">
+                <button type="button" class="link" onclick={give_reason.reform(|_| Why::NoClaim)}>
+                    { words::WITHDRAW }
+                </button>
+            </div>
+        </section>
+    }
+}
+
+/// Returns the repairs that the challenge allows, with their labels: restarting a node, and healing the network.
+fn repairs(actions: &Actions) -> Vec<(String, Verb)> {
+    let mut repairs = actions.playback.read(|session, _| {
+        let world = session.world();
+        let crashed = NodeId::all(world.scenario().nodes.into()).filter(|node| !world.up().contains(*node));
+        let restart = |node| (interventions::restart(NodeSet::of(node)), Verb::Restart { node, disk_lost: false });
+        let heal = (!world.network().is_fully_connected()).then(|| (interventions::HEAL.to_owned(), Verb::Heal));
+        crashed.map(restart).chain(heal).collect::<Vec<_>>()
+    });
+    repairs.retain(|(_, verb)| actions.playback.query(|player| player.allows(&Intervention::Step(verb.clone()))));
+    repairs
+}
+
+/// Renders one reason why the attempt failed, with a button that jumps to the relevant event.
+fn failure_reason(actions: &Actions, reason: &Reason) -> Html {
+    let seek_button = reason.event.map(|event| {
+        let playback = actions.playback.clone();
+        html! { <button type="button" class="link" onclick={move |_| playback.seek(event + 1)}>{ words::SEE }</button> }
+    });
+    html! { <li>{ &reason.sentence }{ " " }{ for seek_button }</li> }
+}
+
+/// Asks the learner which rule was removed from the protocol that they have just broken. Rule 0 is the right answer.
+fn missing_rule_quiz(actions: &Actions, attempt: &Attempt) -> Html {
+    let rules = &attempt.challenge.rules;
+    if rules.is_empty() {
+        return html! {};
+    }
+    let rule = |index: usize| {
+        let onclick = actions.on_with(Attempt { rule: Some(index), ..attempt.clone() }, |actions, attempt| {
+            actions.set_attempt(attempt);
+            // The feedback appears above the choices.
+            dom::scroll_to_top();
+        });
+        let chosen = attempt.rule == Some(index);
+        html! {
+            <li key={index}>
+                <button type="button" class="card" aria-pressed={chosen.to_string()} {onclick}>
+                    { &rules[index] }
+                </button>
+            </li>
+        }
+    };
+    let restore = actions.on(Actions::restore_rule);
+    html! {
+        <>
+            <p class="say">
+                <b>{ attempt.rule_reply() }</b>
+                if attempt.rule == Some(0) {
+                    <button type="button" class="link" onclick={restore}>{ words::RESTORE }</button>
+                }
+            </p>
+            <ul class="choices" lang={actions.language(&attempt.challenge.id)}>
+                { for attempt.shuffled(rules.len()).map(rule) }
+            </ul>
+        </>
+    }
+}
+
+/// Returns the handler that receives the learner's reason for claiming that the goal is impossible.
+fn reason_handler(actions: &Actions, attempt: &Attempt) -> Callback<Why> {
+    let (actions, attempt) = (actions.clone(), attempt.clone());
+    Callback::from(move |why: Why| {
+        if attempt.challenge.handout {
+            actions.claim_unjudged(&attempt);
+            return;
+        }
+        match attempt.challenge.solution {
+            // The challenge is solvable, so the claim fails whatever the reason is.
+            Solution::Steps(_) => submit_claim(&actions, &attempt),
+            Solution::Impossible { .. } if why.suffices() => {
+                submit_claim(&actions, &Attempt { why, ..attempt.clone() })
+            }
+            Solution::Impossible { .. } => actions.set_attempt(Attempt { why, ..attempt.clone() }),
+        }
+    })
+}
+
+/// Records the claim that the goal is impossible. [`Examination`] then checks it.
+fn submit_claim(actions: &Actions, attempt: &Attempt) {
+    actions.set_attempt(Attempt { claimed: true, ..attempt.clone() });
+}

@@ -1,0 +1,288 @@
+//! The header of the lesson screen, above the running cluster. It shows the current step of the lesson (a text, a
+//! question, tasks or a list of challenges) and the buttons for navigation and help.
+//!
+//! A step is `finished` once the learner has nothing left to do in it. The last step summarises the lesson if the
+//! author has listed takeaways. A *dead end* is a state of the run from which the step's tasks can no longer be
+//! completed.
+
+mod question;
+
+use super::help::{self, Emphasis};
+use super::takeaways;
+use crate::browser::library::learner;
+use crate::browser::navigation::state::{Activity, LessonProgress, State};
+use crate::browser::platform::address;
+use crate::browser::play::actions::run::Actions;
+use crate::browser::play::headline::{delivery_buttons, tools};
+use crate::browser::widgets::glossary::Explained;
+use crate::browser::widgets::link::Link;
+use crate::route::{Destination, Page};
+use consensus_engine::learning::Challenge;
+use consensus_engine::learning::lesson::{Exercise, Practice, Task};
+use consensus_presentation::learning::course::pages;
+use consensus_presentation::learning::words::{self, internal as path_words};
+use consensus_presentation::practice::Kind;
+use consensus_presentation::record::internal::open_steps;
+use consensus_presentation::scenarios::moment::first_sentence;
+use question::question_view;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Renders the header. `by_hand` says whether delivery is manual and messages are waiting.
+pub fn lesson(actions: &Actions, progress: &LessonProgress, state: &State, by_hand: bool, notes: &help::Notes) -> Html {
+    let LessonProgress { lesson, step, .. } = progress;
+    let lang = || actions.language(&lesson.id);
+    let activity = Activity::Lesson(progress.clone());
+    let unfinished_steps = steps_to_retry(progress, state);
+    html! {
+        <section class="headline lesson" aria-label={words::LESSON}>
+            <p class="where">
+                <b lang={lang()}>{ &lesson.title }</b>
+                <span>{ words::step(*step, pages(lesson)) }</span>
+                if *step > 0 {
+                    <button type="button" class="link" onclick={go_to_step(actions, progress, step - 1)}>
+                        { words::PREVIOUS }
+                    </button>
+                }
+                <Link class="link" to={Page::Lessons}>{ words::ALL }</Link>
+            </p>
+            if !unfinished_steps.is_empty() {
+                <p class="not-done">{ path_words::not_done(&unfinished_steps) }</p>
+            }
+            { exercise(actions, progress, state, notes.dead_end.as_deref()) }
+            if has_open_tasks(progress, state) {
+                { help::rejection(notes) }
+                { help::hints(&activity, lang()) }
+            }
+            { controls(actions, progress, state, by_hand, notes, &unfinished_steps) }
+        </section>
+    }
+}
+
+/// Returns whether the learner is still working on the tasks of the current step.
+fn has_open_tasks(progress: &LessonProgress, state: &State) -> bool {
+    let tasks_done = &state.view.held;
+    matches!(progress.exercise(), Exercise::Tasks { .. }) && !progress.finished(tasks_done) && !progress.helped.watching
+}
+
+/// Returns the unfinished steps to offer at the end of the lesson. An embed offers none, as it may show a single step.
+fn steps_to_retry(progress: &LessonProgress, state: &State) -> Vec<usize> {
+    let is_at_end = progress.is_last() && progress.finished(&state.view.held);
+    if !is_at_end || address::embedded() {
+        return Vec::new();
+    }
+    let mut steps = open_steps(&learner::record(), &progress.lesson);
+    // The current step has its own retry button.
+    steps.retain(|step| *step != progress.step);
+    steps
+}
+
+fn go_to_step(actions: &Actions, progress: &LessonProgress, step: usize) -> Callback<MouseEvent> {
+    actions.on_with((progress.lesson.clone(), step), |actions, (lesson, step)| actions.open_step(lesson, step))
+}
+
+/// Renders the main buttons (CSS class `try`) and the secondary buttons (`aids`).
+fn controls(
+    actions: &Actions,
+    progress: &LessonProgress,
+    state: &State,
+    by_hand: bool,
+    notes: &help::Notes,
+    unfinished_steps: &[usize],
+) -> Html {
+    let activity = Activity::Lesson(progress.clone());
+    let finished = progress.finished(&state.view.held);
+    let shows_solution = progress.helped.watching;
+    let has_open_tasks = has_open_tasks(progress, state);
+    let has_intervened = state.view.held_after > 0;
+    // Offer the question again once it is graded, or if the learner has changed the run, which may then never grade it.
+    let can_ask_again = progress.feedback.is_some() || (progress.answered() && has_intervened);
+
+    // Moving on is secondary while the learner has something else to do.
+    let is_next_secondary = has_open_tasks || shows_solution || !unfinished_steps.is_empty();
+    let next_class = if finished && !is_next_secondary { "button" } else { "link" };
+    let next = next_button(actions, progress, finished, next_class);
+
+    html! {
+        <div class="controls">
+            <div class="try">
+                if shows_solution || notes.dead_end.is_some() {
+                    { help::restart_button(actions, &activity, Emphasis::Primary) }
+                } else if has_open_tasks {
+                    { delivery_buttons(actions, by_hand) }
+                    { tools(actions, state.tool, None) }
+                }
+                if let Some(step) = unfinished_steps.first() {
+                    <button type="button" class="button" id="retry" onclick={go_to_step(actions, progress, *step)}>
+                        { path_words::retry_step(*step) }
+                    </button>
+                }
+                if !is_next_secondary {
+                    { next.clone() }
+                }
+            </div>
+            <div class="aids">
+                if has_open_tasks {
+                    { help::next_help_button(actions, &activity) }
+                    if has_intervened && notes.dead_end.is_none() {
+                        { help::restart_button(actions, &activity, Emphasis::Secondary) }
+                    }
+                } else if shows_solution && !finished {
+                    { help::skip_button(actions) }
+                }
+                if is_next_secondary {
+                    { next }
+                }
+                if can_ask_again {
+                    <button type="button" class="link" onclick={go_to_step(actions, progress, progress.step)}>
+                        { words::ASK_AGAIN }
+                    </button>
+                }
+                if progress.shows_summary() {
+                    <Link class="link" id="remember" to={Page::Remember}>{ words::REMEMBER_ALL }</Link>
+                }
+            </div>
+        </div>
+    }
+}
+
+fn next_button(actions: &Actions, progress: &LessonProgress, finished: bool, class: &'static str) -> Html {
+    let label = if progress.is_last() {
+        words::FINISH
+    } else if finished {
+        words::NEXT
+    } else {
+        words::SKIP
+    };
+    let onclick = actions
+        .on_with((progress.lesson.clone(), progress.step), |actions, (lesson, step)| actions.next_step(lesson, step));
+    html! { <button type="button" {class} id="next-step" {onclick} key={label}>{ label }</button> }
+}
+
+/// Renders the content of the current step. `dead_end` is the reason why its tasks can no longer be completed.
+fn exercise(actions: &Actions, progress: &LessonProgress, state: &State, dead_end: Option<&str>) -> Html {
+    let text = &progress.current().text;
+    let lang = || actions.language(&progress.lesson.id);
+    match progress.exercise() {
+        Exercise::Question(question) => question_view(actions, progress, question, state.right_answer.as_ref()),
+        Exercise::Tasks { tasks, after, .. } => tasks_view(actions, progress, tasks, after, &state.view.held, dead_end),
+        Exercise::Read if progress.shows_summary() => {
+            html! { <><h1>{ words::REMEMBER }</h1>{ takeaways::takeaways(&progress.lesson, lang(), true) }</> }
+        }
+        Exercise::Read => {
+            let (first, rest) = first_sentence(text);
+            html! {
+                <>
+                    <h1 lang={lang()}>{ first }</h1>
+                    <p class="lead" lang={lang()}><Explained text={rest.to_owned()} /></p>
+                </>
+            }
+        }
+        Exercise::Challenges(ids) => challenges_view(actions, progress, state, ids),
+    }
+}
+
+/// Renders a checklist of tasks. Once all are done, the author's `conclusion` replaces the instructions.
+fn tasks_view(
+    actions: &Actions,
+    progress: &LessonProgress,
+    tasks: &[Task],
+    conclusion: &str,
+    tasks_done: &[bool],
+    dead_end: Option<&str>,
+) -> Html {
+    let text = &progress.current().text;
+    let lang = || actions.language(&progress.lesson.id);
+    let shows_solution = progress.helped.watching;
+    let all_done = progress.finished(tasks_done);
+    let (title, lead) = match dead_end {
+        _ if shows_solution => (words::SOLUTION, words::SOLUTION_NOTE),
+        Some(cause) => (words::DEAD_END, cause),
+        None if all_done => (words::ALL_DONE, text.as_str()),
+        None => (words::YOUR_TURN, text.as_str()),
+    };
+    let lead = if all_done && !conclusion.is_empty() { conclusion.to_owned() } else { lead.to_owned() };
+    let lead_lang = if shows_solution { None } else { lang() };
+    let task = |(index, task): (usize, &Task)| {
+        let done = tasks_done.get(index) == Some(&true);
+        html! {
+            <li class={classes!(done.then_some("done"))}>
+                { &task.text }
+                if done {
+                    <span class="hidden" lang="en">{ words::DONE }</span>
+                }
+            </li>
+        }
+    };
+    html! {
+        <>
+            <h1>{ title }</h1>
+            <p class="lead" lang={lead_lang}><Explained text={lead} /></p>
+            <ul class="tasks" lang={lang()}>{ for tasks.iter().enumerate().map(task) }</ul>
+            if shows_solution {
+                { help::solution(actions) }
+            }
+        </>
+    }
+}
+
+/// Renders cards for the step's practice questions and for the challenges with these `ids`.
+fn challenges_view(actions: &Actions, progress: &LessonProgress, state: &State, ids: &[String]) -> Html {
+    let text = &progress.current().text;
+    let lang = || actions.language(&progress.lesson.id);
+    let all_challenges = state.course.iter().flatten().flat_map(|course| course.all_challenges());
+    let challenges: Vec<_> = all_challenges.filter(|challenge| ids.contains(&challenge.id)).collect();
+    let practice = &progress.current().practice;
+    let title = if challenges.len() + practice.len() == 1 { words::TRY_ONE } else { words::TRY_IT };
+    html! {
+        <>
+            if progress.shows_summary() {
+                <h1>{ words::REMEMBER }</h1>
+                { takeaways::takeaways(&progress.lesson, lang(), true) }
+                <h2>{ title }</h2>
+            } else {
+                <h1>{ title }</h1>
+            }
+            if !text.is_empty() {
+                <p class="lead" lang={lang()}><Explained text={text.clone()} /></p>
+            }
+            <ul class="choices offered">
+                { for practice.iter().filter_map(|practice| practice_card(actions, practice)) }
+                { for challenges.into_iter().map(|challenge| challenge_card(actions, progress, challenge)) }
+            </ul>
+        </>
+    }
+}
+
+/// Renders a card that opens practice questions, or returns `None` if their kind is unknown.
+fn practice_card(actions: &Actions, &Practice { kind, seed }: &Practice) -> Option<Html> {
+    let kind = Kind::find(kind)?;
+    let Kind { title, about, .. } = kind;
+    let actions = actions.clone();
+    Some(html! {
+        <li>
+            <button type="button" class="card" onclick={move |_| actions.open_practice(kind, seed)}>
+                <b>{ words::practice(title) }</b><span>{ *about }</span>
+            </button>
+        </li>
+    })
+}
+
+/// Renders a card that opens a challenge. On the last step, clicking it also ends the lesson.
+fn challenge_card(actions: &Actions, progress: &LessonProgress, challenge: &Rc<Challenge>) -> Html {
+    let lang = actions.language(&challenge.id);
+    let (actions, id, progress) = (actions.clone(), challenge.id.clone(), progress.clone());
+    let onclick = move |_: MouseEvent| {
+        if progress.is_last() {
+            actions.end_lesson(&progress.lesson);
+        }
+        actions.navigate(Destination::Challenge(id.clone()));
+    };
+    html! {
+        <li>
+            <button type="button" class="card" {lang} {onclick}>
+                <b>{ &challenge.title }</b><span>{ &challenge.mission }</span>
+            </button>
+        </li>
+    }
+}

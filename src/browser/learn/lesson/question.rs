@@ -1,0 +1,121 @@
+//! A question in a lesson. The learner predicts what the cluster will do, and the run then plays on to show the result.
+
+use crate::browser::navigation::state::LessonProgress;
+use crate::browser::play::actions::run::Actions;
+use crate::browser::widgets::glossary::Explained;
+use consensus_engine::learning::lesson::{Answer, Answers, Question};
+use consensus_presentation::learning::right_answer::RightAnswer;
+use consensus_presentation::learning::words;
+use consensus_presentation::player::Player;
+use yew::prelude::*;
+
+/// Renders a question in one of three states: unanswered, answered while the run plays to its result, or graded.
+pub(super) fn question_view(
+    actions: &Actions,
+    progress: &LessonProgress,
+    question: &Question,
+    right_answer: Option<&RightAnswer>,
+) -> Html {
+    let lang = || actions.language(&progress.lesson.id);
+    let learner_answer = progress.answer.as_ref().map(|answer| match (&question.answers, answer) {
+        (Answers::Choices(choices), Answer::Choice(index)) => {
+            choices.get(*index).map(|choice| choice.text.clone()).unwrap_or_default()
+        }
+        (_, answer) => answer.to_string(),
+    });
+    if let Some(feedback) = &progress.feedback {
+        let learner_answer = if matches!(question.answers, Answers::Moment { .. }) { None } else { learner_answer };
+        let verdict = if feedback.right { words::RIGHT } else { words::WRONG };
+        return html! {
+            <>
+                <h1 class={if feedback.right { "right" } else { "wrong" }}>{ verdict }</h1>
+                <p class="lead" lang={lang()}><Explained text={feedback.text.clone()} /></p>
+                if let Some(right_answer) = right_answer {
+                    { correction(progress, question, right_answer, learner_answer, lang()) }
+                } else if let Some(learner_answer) = learner_answer {
+                    <p class="soft">{ words::your_answer(&learner_answer) }</p>
+                }
+            </>
+        };
+    }
+    let skip_to_result = actions.on(|actions| actions.playback.change(Player::skip_until_conditions_hold));
+    let answer_with_moment =
+        actions.on_with(progress.clone(), |actions, progress| actions.answer_with_current_event(&progress));
+    let choice = |(index, text): (usize, &str)| {
+        html! {
+            <li>
+                <button type="button" class="card" onclick={actions.on_with(Answer::Choice(index), Actions::answer)}>
+                    { text }
+                </button>
+            </li>
+        }
+    };
+    html! {
+        <>
+            <h1 lang={lang()}>{ &question.ask }</h1>
+            <p class="lead" lang={lang()}><Explained text={progress.current().text.clone()} /></p>
+            if let Some(learner_answer) = learner_answer && progress.answered() {
+                <p class="say">
+                    <b>{ words::your_answer(&learner_answer) }</b>
+                    <button type="button" class="link" onclick={skip_to_result}>{ words::HURRY }</button>
+                </p>
+            } else {
+                { match &question.answers {
+                    Answers::Node { .. } => html! { <p class="say"><b>{ words::CLICK_A_NODE }</b></p> },
+                    Answers::Order { .. } => html! { <p class="say"><b>{ words::CLICK_IN_ORDER }</b></p> },
+                    Answers::Command { .. } => html! { <p class="say"><b>{ words::CLICK_A_COMMAND }</b></p> },
+                    Answers::Choices(choices) => html! {
+                        <ul class="choices" lang={lang()}>
+                            { for choices.iter().map(|choice| &*choice.text).enumerate().map(choice) }
+                        </ul>
+                    },
+                    Answers::Moment { .. } => html! {
+                        <p class="say">
+                            <button type="button" class="button" id="moment" onclick={answer_with_moment}>
+                                { words::THIS_MOMENT }
+                            </button>
+                        </p>
+                    },
+                } }
+            }
+        </>
+    }
+}
+
+/// Repeats the question after a wrong answer, marking the right answer and the learner's.
+fn correction(
+    progress: &LessonProgress,
+    question: &Question,
+    right_answer: &RightAnswer,
+    learner_answer: Option<String>,
+    lang: Option<String>,
+) -> Html {
+    let choice = |(index, text): (usize, &str)| {
+        let mark = if right_answer.has_choice(index) {
+            Some(("right", words::RIGHT_ANSWER))
+        } else {
+            (progress.answer == Some(Answer::Choice(index))).then_some(("mistaken", words::YOUR_ANSWER))
+        };
+        html! {
+            <li class="card">if let Some((class, label)) = mark { <b {class} lang="en">{ label }</b> }{ text }</li>
+        }
+    };
+    html! {
+        <div class="corrected">
+            <p>
+                <b lang={lang.clone()}>{ &question.ask }</b>
+                if !matches!(question.answers, Answers::Choices(_)) {
+                    { " " }<span class="right">{ &right_answer.sentence }</span>
+                    if let Some(learner_answer) = learner_answer {
+                        { " " }<span class="mistaken">{ words::your_answer(&learner_answer) }</span>
+                    }
+                }
+            </p>
+            if let Answers::Choices(choices) = &question.answers {
+                <ul class="choices" {lang}>
+                    { for choices.iter().map(|choice| &*choice.text).enumerate().map(choice) }
+                </ul>
+            }
+        </div>
+    }
+}

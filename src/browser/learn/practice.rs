@@ -1,0 +1,289 @@
+//! The practice screens: the list of question kinds, and a multiple-choice question that is generated from a seed.
+
+mod facts;
+
+pub use facts::table;
+
+use crate::browser::library::learner;
+use crate::browser::navigation::sections::words::{ALL_PRACTICE, EDIT_STATE};
+use crate::browser::navigation::state::Drill;
+use crate::browser::platform::{address, dom};
+use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::widgets::glossary::Explained;
+use crate::browser::widgets::link::Link;
+use crate::route::{Destination, Page};
+use consensus_engine::session::Explanation;
+use consensus_presentation::learning::words::{RIGHT_ANSWER, YOUR_ANSWER, internal::MISSED};
+use consensus_presentation::practice::internal::{Posed, pose};
+use consensus_presentation::practice::{Kind, Question, words};
+use consensus_presentation::record;
+use consensus_presentation::topics::{TOPICS, Topic};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Renders the kinds of question with the learner's results, topic by topic.
+pub fn kinds(actions: &Actions) -> Html {
+    let results = learner::record();
+    let kind = |kind: &'static Kind| {
+        let actions = actions.clone();
+        let score = results.score(kind);
+        html! {
+            <li>
+                <button type="button" data-practice={kind.id} onclick={move |_| actions.open_practice(kind, None)}>
+                    <span>
+                        <b>{ kind.title }</b><span class="soft">{ kind.about }</span>
+                        if score.answered > 0 {
+                            <small>{ record::words::score(score) }</small>
+                        }
+                    </span>
+                </button>
+            </li>
+        }
+    };
+    let topic = |topic: &'static Topic| {
+        let score = results.topic_score(topic);
+        html! {
+            <div data-topic={topic.id}>
+                <h2>{ topic.title }</h2>
+                if score.answered > 0 {
+                    <p class="score">
+                        <meter aria-hidden="true" value={score.right.to_string()} max={score.answered.to_string()} />
+                        { record::words::score(score) }
+                        if score.is_weak() {
+                            <b class="alarm">{ record::words::WEAK }</b>
+                        }
+                    </p>
+                }
+                <ul>{ for Kind::of(topic).map(kind) }</ul>
+            </div>
+        }
+    };
+    html! {
+        <section class="lessons">
+            <h1 id="practice">{ words::TITLE }</h1>
+            <p class="lead">{ words::ABOUT }</p>
+            <div class="map">{ for TOPICS.iter().filter(|topic| Kind::of(topic).next().is_some()).map(topic) }</div>
+            <p class="foot soft">
+                { record::words::RESULTS_NOTE }{ " " }{ record::words::mistakes(results.mistakes().len()) }
+            </p>
+        </section>
+    }
+}
+
+/// Renders the screen with the question of a seed.
+pub fn screen(actions: &Actions, Drill { kind, seed, lesson }: &Drill) -> Html {
+    let back = match lesson.clone() {
+        Some((lesson, step)) => {
+            let onclick = actions.on_with((lesson, step), |actions, (lesson, step)| actions.open_step(lesson, step));
+            html! { <button type="button" class="link" {onclick}>{ words::BACK_TO_LESSON }</button> }
+        }
+        None if address::embedded() => html! {},
+        None => html! { <Link class="link" to={Page::Practice}>{ ALL_PRACTICE }</Link> },
+    };
+    html! { <Practice key={kind.id} kind={*kind} seed={*seed}>{ back }</Practice> }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct PracticeProps {
+    kind: &'static Kind,
+    seed: u64,
+    /// The link back to the lesson or the list.
+    children: Html,
+}
+
+#[derive(PartialEq)]
+struct LastAnswer {
+    seed: u64,
+    /// Whether the answer counted towards the score. A repeated answer to the same question does not.
+    was_counted: bool,
+}
+
+/// Renders the question for `seed` and records the answer. The next question uses the next seed.
+#[component]
+fn Practice(PracticeProps { kind, seed, children }: &PracticeProps) -> Html {
+    let actions = use_actions();
+    let kind = *kind;
+    let seed = *seed;
+    let posed = use_memo(seed, |seed| pose(kind, *seed).map(Rc::new));
+    let last_answer = use_state(|| None);
+    let score = learner::record().score(kind);
+    let is_repeat = *last_answer == Some(LastAnswer { seed, was_counted: false });
+    let on_answer = Callback::from(move |is_correct| {
+        let was_counted = learner::update(|record| record.answer(kind, seed, is_correct));
+        last_answer.set(Some(LastAnswer { seed, was_counted }));
+    });
+    let on_next = Callback::from(move |()| actions.open_practice(kind, Some(seed.wrapping_add(1))));
+    let href = address::shareable_url(&Destination::Practice(kind.id.to_owned(), Some(seed.to_string())).into());
+    html! {
+        <section class="practice" aria-label={words::PRACTICE}>
+            <p class="where">
+                <b>{ words::PRACTICE }</b>
+                if score.answered > 0 {
+                    <span>{ record::words::score(score) }</span>
+                }
+                <a class="link" {href} target={address::embedded().then_some("_blank")}>{ words::LINK }</a>
+                { children.clone() }
+            </p>
+            if let Some(posed) = (*posed).clone() {
+                <Exercise key={seed} {posed} next={words::NEXT} {on_answer} {on_next} />
+                if is_repeat {
+                    <p class="soft">{ record::words::ANSWERED_BEFORE }</p>
+                }
+            } else {
+                <h1>{ words::NO_QUESTION }</h1>
+                <p><button type="button" class="button" onclick={on_next.reform(|_| ())}>{ words::NEXT }</button></p>
+            }
+        </section>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct ExerciseProps {
+    pub posed: Rc<Posed>,
+    /// The label of the button that continues after the answer.
+    pub next: &'static str,
+    /// Called with whether the answer is correct.
+    pub on_answer: Callback<bool>,
+    pub on_next: Callback<()>,
+}
+
+/// Renders a question with its choices and, once it is answered, the verdict and explanation.
+#[component]
+pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProps) -> Html {
+    let actions = use_actions();
+    let question = &posed.question;
+    let chosen = use_state(Vec::<usize>::new);
+    let answered = use_state(|| false);
+    let heading = use_node_ref();
+    let outcome = use_node_ref();
+
+    let announcement = answered.then(|| format!("{} {}", words::verdict(question, &chosen), question.why));
+    use_effect_with(announcement, {
+        let actions = actions.clone();
+        move |announcement| actions.update(|state| state.practice_verdict.clone_from(announcement))
+    });
+    // Move the focus to the new content, which also scrolls it into view on a phone.
+    use_effect_with(if *answered { outcome.clone() } else { heading.clone() }, |target| {
+        if dom::may_take_focus() {
+            dom::focus(target.cast());
+        }
+    });
+
+    let submit = {
+        let (posed, answered, on_answer) = (posed.clone(), answered.setter(), on_answer.clone());
+        Callback::from(move |chosen: Vec<usize>| {
+            answered.set(true);
+            on_answer.emit(chosen == posed.question.answer);
+        })
+    };
+
+    let choice = |(index, text): (usize, &String)| {
+        let selected = chosen.contains(&index);
+        let show_as_correct = *answered && question.answer.contains(&index);
+        let toggled = toggle_choice(&chosen, index);
+        let chosen = chosen.setter();
+        let submit = submit.clone();
+        let is_multi_select = question.several;
+        let onclick = move |_| {
+            chosen.set(toggled.clone());
+            if !is_multi_select {
+                submit.emit(toggled.clone());
+            }
+        };
+        let (mark, label) = match (*answered && selected, show_as_correct) {
+            (true, true) => (Some("right"), None),
+            (true, false) => (Some("mistaken"), Some(YOUR_ANSWER)),
+            (false, true) => (Some("missed"), Some(if is_multi_select { MISSED } else { RIGHT_ANSWER })),
+            (false, false) => (None, None),
+        };
+        html! {
+            <li>
+                <button type="button" class={classes!("card", mark)} aria-pressed={selected.to_string()}
+                    disabled={*answered} {onclick}>
+                    { text }
+                    if let Some(label) = label {
+                        <small>{ label }</small>
+                    }
+                </button>
+            </li>
+        }
+    };
+
+    let watch = actions.on_with(posed.clone(), |actions, posed| actions.watch_question(&posed.question));
+    let check = actions.on_with((submit.clone(), (*chosen).clone()), |_, (submit, chosen)| submit.emit(chosen));
+    html! {
+        <>
+            <h1 ref={heading} tabindex="-1">{ &question.ask }</h1>
+            <p class="lead"><Explained text={question.given.clone()} /></p>
+            <div class="exercise">
+                { table(&question.table) }
+                <div>
+                    if question.several {
+                        <p class="soft">{ words::SELECT }</p>
+                    }
+                    <ul class={classes!("answers", question.several.then_some("several"))}>
+                        { for question.choices.iter().enumerate().map(choice) }
+                    </ul>
+                    if *answered {
+                        // The label keeps screen readers from reading the verdict again on focus.
+                        <div class="outcome" role="group" aria-label={words::OUTCOME} ref={outcome} tabindex="-1">
+                            { verdict(question, &chosen) }
+                            <p class="onward">
+                                <button type="button" class="button" onclick={on_next.reform(|_| ())}>{ *next }</button>
+                                if question.run.is_some() {
+                                    <button type="button" class="link" onclick={watch}>{ words::WATCH }</button>
+                                }
+                                if let Some(position) = &posed.position {
+                                    <Link class="link" to={Page::position(position.to_string())}>{ EDIT_STATE }</Link>
+                                }
+                            </p>
+                            { for question.explanation.iter().map(applied_rules) }
+                        </div>
+                    } else if question.several {
+                        <p class="onward">
+                            <button type="button" class="button" onclick={check}>{ words::CHECK }</button>
+                        </p>
+                    }
+                </div>
+            </div>
+        </>
+    }
+}
+
+/// Returns the sorted list `chosen` with `index` added, or removed if it was present.
+fn toggle_choice(chosen: &[usize], index: usize) -> Vec<usize> {
+    let mut toggled = chosen.to_vec();
+    match toggled.binary_search(&index) {
+        Ok(offset) => _ = toggled.remove(offset),
+        Err(offset) => toggled.insert(offset, index),
+    }
+    toggled
+}
+
+fn verdict(question: &Question, chosen: &[usize]) -> Html {
+    html! {
+        <>
+            <h2>{ words::verdict(question, chosen) }</h2>
+            <p><Explained text={question.why.clone()} before={question.given.clone()} /></p>
+            if let Some(mistake) = &question.mistake {
+                <p class="soft">{ words::mistake(question, mistake, chosen) }</p>
+            }
+        </>
+    }
+}
+
+/// Renders the lines of pseudocode that the handler executed, each with the values that determined its outcome.
+fn applied_rules(explanation: &Explanation) -> Html {
+    html! {
+        if !explanation.reasons.is_empty() {
+            <section class="applied">
+                <h3>{ words::rule(explanation.event.node) }</h3>
+                <ol>
+                    for reason in &explanation.reasons {
+                        <li><code>{ reason.line.text.trim_start() }</code><span>{ &reason.sentence }</span></li>
+                    }
+                </ol>
+            </section>
+        }
+    }
+}

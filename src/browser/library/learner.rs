@@ -1,0 +1,63 @@
+//! Stores the learner's progress in the current course in the browser.
+//!
+//! Every change rereads the stored record, so that tabs do not overwrite each other's progress.
+
+use super::courses::store;
+use crate::browser::platform::storage;
+use consensus_engine::learning::Challenge;
+use consensus_engine::learning::grade::belongs;
+use consensus_engine::scenario::link;
+use consensus_presentation::homework::student_of;
+use consensus_presentation::record::Record;
+
+/// The storage key of the record. `store` scopes it to the current course.
+const RECORD_KEY: &str = "progress";
+
+/// The storage key of a snapshot of the record that all courses shared in earlier releases. A lecturer's course starts
+/// from this snapshot.
+const LEGACY_RECORD_KEY: &str = "shared progress";
+
+/// Returns what the learner has done so far.
+pub fn record() -> Record {
+    // Prefer this course's record. Fall back to the legacy snapshot, or to its source if no snapshot exists yet.
+    let text = [&store::scoped_key(RECORD_KEY), LEGACY_RECORD_KEY, RECORD_KEY].into_iter().find_map(storage::read);
+    Record::from_json(&text.unwrap_or_default())
+}
+
+/// Applies `change` to the record, and stores the result.
+pub fn update<T>(change: impl FnOnce(&mut Record) -> T) -> T {
+    // Take the snapshot before the first write can change the formerly shared record.
+    if storage::read(LEGACY_RECORD_KEY).is_none() {
+        storage::write(LEGACY_RECORD_KEY, &storage::read(RECORD_KEY).unwrap_or_default());
+    }
+    let mut record = record();
+    let result = change(&mut record);
+    store::write(RECORD_KEY, &record.to_json());
+    result
+}
+
+/// Returns whether the record will survive a reload.
+pub fn is_persisted() -> bool {
+    storage::is_persisted(&store::scoped_key(RECORD_KEY))
+}
+
+/// Marks a challenge as solved, and stores the link to the solving run. The link is stored outside the record, so that
+/// an exported progress file does not contain it.
+pub fn solve_challenge(challenge: &Challenge, link: Option<&str>) {
+    update(|record| record.solve_challenge(&challenge.id));
+    if let Some(link) = link {
+        store::write(&solution_key(challenge), link);
+    }
+}
+
+/// Returns the link with which this student last solved a challenge, unless its scenario has changed since.
+pub fn solved_link(challenge: &Challenge) -> Option<String> {
+    let stored_link = store::read(&solution_key(challenge))?;
+    let (recording, _) = link::try_decode(&stored_link).ok()?;
+    belongs(challenge, &recording).then_some(stored_link)
+}
+
+fn solution_key(challenge: &Challenge) -> String {
+    let student = student_of(&challenge.scenario);
+    format!("solved:{}:{}", challenge.id, student.as_ref().map_or("", |student| student.key()))
+}

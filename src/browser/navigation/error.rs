@@ -1,0 +1,93 @@
+//! The errors of the user's actions. The page displays them, usually as a notice.
+
+use crate::browser::library::courses::LoadError;
+use crate::browser::platform::files::JavaScriptError;
+use consensus_engine::input::FileError;
+use consensus_engine::learning::DocumentError;
+use consensus_engine::learning::class::TableError;
+use consensus_engine::protocol::SettingsError;
+use consensus_engine::scenario::{JsonError, RecordingError, ScenarioError};
+use consensus_presentation::authoring::challenge::ChallengeError;
+use consensus_presentation::authoring::{self, DraftError, SaveError};
+use consensus_presentation::clients::history_file::HistoryFileError;
+use consensus_presentation::homework::{self, HandoutError, StudentIdError};
+use consensus_presentation::outline::{self, CourseError, StudentsCopyError};
+use consensus_presentation::player::StartError;
+use consensus_presentation::{deck, labels, learning, marks, practice};
+use consensus_workbench::ExerciseError;
+
+/// The reason why an action, such as opening a URL or a file, has failed.
+#[derive(Debug, thiserror::Error)]
+pub enum ActionError {
+    #[error("No scenario called “{name}” comes with the playground. Choose one under Explore.")]
+    UnknownScenario { name: String },
+    #[error("No protocol called “{id}” comes with the playground.")]
+    UnknownProtocol { id: String },
+    #[error("The glossary has no run for “{id}”.")]
+    UnknownExample { id: String },
+    #[error("{}", practice::words::unknown_kind(.id))]
+    UnknownPracticeKind { id: String },
+    #[error("{}", practice::words::bad_seed(.text))]
+    InvalidSeed { text: String },
+    /// The course has no lesson or challenge with the id in the URL.
+    #[error("{}", learning::words::NOT_IN_COLLECTION)]
+    NotInCourse,
+    #[error("{}", homework::words::no_set(.file))]
+    NotAPracticeSet { file: String },
+    /// An HTML file is not a copy of the playground with a course in it.
+    #[error("{}", outline::words::NO_COURSE)]
+    NoCourseInFile,
+    /// An embedded playground cannot show this kind of file.
+    #[error("{}", labels::host::OTHER_FILE)]
+    NotEmbeddable,
+    #[error("{}", deck::words::NOT_STORED)]
+    DeckNotStored,
+    #[error("{}", authoring::words::NO_DRAFT)]
+    DraftNotStored,
+    #[error("{}", marks::words::NOT_STORED)]
+    ProgressNotStored,
+    /// A text in a draft is invalid. The message comes from `texts::lesson_mistake` or `texts::deck_mistake`.
+    #[error("{message}")]
+    DraftText { message: String },
+    /// A snapshot of the visitor's progress could not be written or parsed.
+    #[error(transparent)]
+    Snapshot(serde_json::Error),
+    #[error(transparent)]
+    Load(#[from] LoadError),
+    #[error(transparent)]
+    JavaScript(#[from] JavaScriptError),
+    #[error(transparent)]
+    File(#[from] FileError),
+    #[error(transparent)]
+    Json(#[from] JsonError),
+    #[error(transparent)]
+    Scenario(#[from] ScenarioError),
+    #[error(transparent)]
+    Recording(#[from] RecordingError),
+    #[error(transparent)]
+    Settings(#[from] SettingsError),
+    #[error(transparent)]
+    Start(#[from] StartError),
+    #[error(transparent)]
+    Document(#[from] DocumentError),
+    #[error(transparent)]
+    Table(#[from] TableError),
+    #[error(transparent)]
+    History(#[from] HistoryFileError),
+    #[error(transparent)]
+    Exercise(#[from] ExerciseError),
+    #[error(transparent)]
+    Draft(#[from] DraftError),
+    #[error(transparent)]
+    Save(#[from] SaveError),
+    #[error(transparent)]
+    Challenge(#[from] ChallengeError),
+    #[error(transparent)]
+    Course(#[from] CourseError),
+    #[error(transparent)]
+    StudentsCopy(#[from] StudentsCopyError),
+    #[error(transparent)]
+    Handout(#[from] HandoutError),
+    #[error(transparent)]
+    StudentId(#[from] StudentIdError),
+}

@@ -1,0 +1,256 @@
+//! Paints the messages in flight on the *stage*, the picture of the nodes: their paths, icons and labels, and the timer
+//! countdowns.
+//!
+//! The geometry of each frame comes from a [`Flow`]. A [`Way`] is an emphasised path between two nodes.
+
+use super::{Paint, Scene, Surface, icons};
+use crate::browser::platform::dom;
+use consensus_engine::protocol::NodeId;
+use consensus_presentation::geometry::Point;
+use consensus_presentation::internal::waves::{WaveLabels, WaveLines};
+use consensus_presentation::player::pace::SLOW;
+use consensus_presentation::stage::inboxes::Inboxes;
+use consensus_presentation::stage::layout::{Arc, End, Flow, Gutter, LINE, Way, WayKind};
+use consensus_presentation::stage::traffic::Traffic;
+use std::cell::{Cell, RefCell};
+use std::f64::consts::{FRAC_PI_2, PI};
+use std::rc::Rc;
+use yew::Callback;
+
+/// The distance within which the pointer selects a message, in pixels.
+const HIT_RADIUS: f64 = 32.0;
+/// The dash pattern of a network link that is cut.
+const CUT_LINK_DASHES: &[f64] = &[2.0, 7.0];
+/// The opacity of the ring around a node that the narration is about.
+const RING_OPACITY: f64 = 0.22;
+/// The width of that ring, as a fraction of the node's diameter.
+const RING_WIDTH_RATIO: f64 = 0.14;
+const MAX_RING_WIDTH: f64 = 9.0;
+/// The font size divided by the line width of a `Way`. Lines grow with the font, which is larger on a projector.
+const FONT_TO_LINE_RATIO: f64 = 7.5;
+const MIN_LINE_WIDTH: f64 = 1.8;
+const TEXT_HALO_WIDTH: f64 = 6.0;
+
+// Sizes as multiples of the line width of a `Way`.
+const THIN_PATH_WIDTH: f64 = 0.8;
+const CROSS_LINE_WIDTH: f64 = 1.7;
+const CROSS_ARM_LENGTH: f64 = 3.6;
+const ARROWHEAD_LENGTH: f64 = 5.5;
+
+/// The state shared between the stage component and its painter.
+#[derive(Default)]
+pub struct Shared {
+    /// The area beside the nodes in which messages travel, from the stage's last layout.
+    pub gutter: RefCell<Gutter>,
+    pointer: Cell<Option<Point>>,
+    /// The message under the pointer when it last moved. Messages that pass under a stationary pointer are ignored.
+    pointed: Cell<Option<u32>>,
+    /// The geometry of the last frame, for hit testing.
+    flow: RefCell<Flow>,
+}
+
+impl Shared {
+    /// Returns the message in flight near a point.
+    pub fn hit(&self, point: Point) -> Option<u32> {
+        self.flow.borrow().hit(point, HIT_RADIUS)
+    }
+
+    /// Records the position of the pointer. `None` means that it has left the stage.
+    pub fn point_at(&self, point: Option<Point>) {
+        self.pointer.set(point);
+        self.pointed.set(point.and_then(|point| self.flow.borrow().pointed(point, HIT_RADIUS)));
+    }
+}
+
+/// The data that the painter passes to the stage component, which renders it as DOM elements.
+#[derive(Clone, Default, PartialEq)]
+pub struct Report {
+    pub inboxes: Inboxes,
+    /// The captions for the groups of messages in flight.
+    pub waves: WaveLabels,
+    pub is_playing: bool,
+    /// Whether the run plays so fast that an animation would outlast the step that it shows.
+    pub is_fast: bool,
+}
+
+/// The painter of the messages in flight.
+pub struct MessagePainter {
+    surface: Surface,
+    shared: Rc<Shared>,
+    /// Called in each frame that updates the components, and on each repaint while paused.
+    on_report: Callback<Report>,
+    waves: WaveLines,
+    /// The node last hovered over. It is kept while the pointer moves on to that node's messages.
+    receiver: Option<NodeId>,
+}
+
+impl MessagePainter {
+    pub fn new(surface: Surface, shared: Rc<Shared>, on_report: Callback<Report>) -> MessagePainter {
+        MessagePainter { surface, shared, on_report, waves: WaveLines::default(), receiver: None }
+    }
+}
+
+impl Paint for MessagePainter {
+    fn paint(&mut self, scene: &Scene<'_>) {
+        let mut narration = scene.narration;
+        let pointer = self.shared.pointer.get();
+        self.receiver = pointer.and_then(|point| self.shared.gutter.borrow().node_at(point).or(self.receiver));
+        narration.pointed = self.shared.pointed.get();
+        narration.receiver = self.receiver.or(narration.receiver);
+        let traffic = Traffic::of(scene, narration);
+        // A paused run is painted only when something has changed, such as the pointer.
+        if scene.publishes || !narration.playing {
+            self.on_report.emit(Report {
+                inboxes: traffic.inboxes().clone(),
+                waves: self.waves.update(scene, narration, &traffic, dom::now()),
+                is_playing: narration.playing,
+                is_fast: narration.playing && scene.speed > SLOW,
+            });
+        }
+        let gutter = self.shared.gutter.borrow();
+        let flow = Flow::of(&gutter, &traffic);
+        if self.surface.clear() {
+            self.paint_flow(scene, &flow, gutter.font);
+        }
+        self.shared.flow.replace(flow);
+    }
+}
+
+impl MessagePainter {
+    fn paint_flow(&self, scene: &Scene<'_>, flow: &Flow, font_size: f64) {
+        let ctx = &self.surface.ctx;
+        let palette = scene.palette;
+        ctx.set_text_baseline("middle");
+        ctx.set_line_cap("round");
+        ctx.set_line_join("round");
+        self.paint_highlights(scene, flow);
+        let width = (font_size / FONT_TO_LINE_RATIO).max(MIN_LINE_WIDTH);
+        ctx.set_stroke_style_str(&palette.way);
+        ctx.set_line_width(THIN_PATH_WIDTH * width);
+        ctx.begin_path();
+        for arc in &flow.paths {
+            self.add_arc(arc);
+        }
+        ctx.stroke();
+        for way in &flow.ways {
+            self.paint_way(scene, way, width);
+        }
+        icons::paint(&self.surface, palette, &flow.marks);
+        self.paint_countdowns_and_labels(scene, flow, font_size);
+    }
+
+    fn paint_highlights(&self, scene: &Scene<'_>, flow: &Flow) {
+        let ctx = &self.surface.ctx;
+        let palette = scene.palette;
+        ctx.set_fill_style_str(&palette.vote);
+        ctx.set_global_alpha(RING_OPACITY);
+        for disc in &flow.highlighted {
+            let ring_width = (RING_WIDTH_RATIO * disc.width).min(MAX_RING_WIDTH);
+            self.surface.circle(disc.middle().x, disc.middle().y, disc.width / 2.0 + ring_width);
+            ctx.fill();
+        }
+        ctx.set_global_alpha(1.0);
+    }
+
+    fn paint_countdowns_and_labels(&self, scene: &Scene<'_>, flow: &Flow, font_size: f64) {
+        let ctx = &self.surface.ctx;
+        let palette = scene.palette;
+        if flow.labels.is_empty() && flow.countdowns.is_empty() {
+            return;
+        }
+        ctx.set_font(&format!("400 {font_size:.1}px {}", palette.font));
+        let line_height = LINE * font_size;
+        for countdown in &flow.countdowns {
+            let bar = countdown.bar;
+            let area = countdown.area;
+            ctx.set_fill_style_str(&palette.vote);
+            self.surface.rounded_rect(bar.x, bar.y, bar.width, bar.height, bar.height / 2.0);
+            ctx.fill();
+            self.paint_text(scene, &countdown.words, "right", Point { x: area.right(), y: area.y + line_height / 2.0 });
+        }
+        for label in &flow.labels {
+            let area = label.area;
+            let icon = flow.marks[label.mark].area;
+            // Align the text towards its icon, so that it stays close even if the font is narrower than expected.
+            let (align, x) = if area.right() <= icon.x {
+                ("right", area.right())
+            } else if area.x >= icon.right() {
+                ("left", area.x)
+            } else {
+                ("center", area.middle().x)
+            };
+            for (index, text) in label.lines.iter().enumerate() {
+                self.paint_text(scene, text, align, Point { x, y: area.y + (index as f64 + 0.5) * line_height });
+            }
+        }
+    }
+
+    /// Paints a line of text with a halo in the background colour, so that no path runs through the characters.
+    fn paint_text(&self, scene: &Scene<'_>, text: &str, align: &str, point: Point) {
+        let ctx = &self.surface.ctx;
+        ctx.set_text_align(align);
+        ctx.set_line_width(TEXT_HALO_WIDTH);
+        ctx.set_stroke_style_str(&scene.palette.paper);
+        let _ = ctx.stroke_text(text, point.x, point.y);
+        ctx.set_fill_style_str(&scene.palette.ink);
+        let _ = ctx.fill_text(text, point.x, point.y);
+    }
+
+    fn paint_way(&self, scene: &Scene<'_>, Way { arc, kind, end, .. }: &Way, width: f64) {
+        let ctx = &self.surface.ctx;
+        let palette = scene.palette;
+        let colour = match *kind {
+            WayKind::Message(glyph, colour) => icons::colour(palette, glyph, colour),
+            _ => &palette.way,
+        };
+        ctx.set_stroke_style_str(colour);
+        ctx.set_line_width(width);
+        if let End::Stop(fraction) = *end {
+            // The message is lost partway: end its path with a cross.
+            self.stroke_polyline(arc.points(0.0, fraction));
+            ctx.set_line_width(CROSS_LINE_WIDTH * width);
+            return icons::cross(&self.surface, arc.at(fraction), CROSS_ARM_LENGTH * width, &palette.no);
+        }
+        ctx.begin_path();
+        self.add_arc(arc);
+        if *kind == WayKind::Cut {
+            self.surface.dash(CUT_LINK_DASHES);
+            ctx.stroke();
+            return self.surface.dash(&[]);
+        }
+        ctx.stroke();
+        if *end == End::Arrowhead {
+            let length = ARROWHEAD_LENGTH * width;
+            let tip = arc.at(1.0);
+            ctx.begin_path();
+            // Align the arrowhead with the curve at the arrowhead's midpoint.
+            let midpoint_fraction = 1.0 - length / 2.0 / arc.length();
+            icons::arrowhead(&self.surface, tip, arc.direction(midpoint_fraction), length);
+            ctx.set_fill_style_str(colour);
+            ctx.fill();
+        }
+    }
+
+    /// Adds an arc, which consists of two quarter ellipses, to the current path.
+    fn add_arc(&self, arc: &Arc) {
+        let ctx = &self.surface.ctx;
+        let [(first, first_radius_x, signed_radius_y), (second, second_radius_x, _)] = arc.quarters();
+        let radius_y = signed_radius_y.abs();
+        let upwards = signed_radius_y < 0.0;
+        let add_quarter = |centre: Point, radius_x: f64, from: f64, to: f64| {
+            let _ = ctx.ellipse_with_anticlockwise(centre.x, centre.y, radius_x, radius_y, 0.0, from, to, !upwards);
+        };
+        // The canvas measures angles clockwise from the right. The arc starts at the top of the first ellipse (or the
+        // bottom, going upwards), and joins the second ellipse at its leftmost point, the angle π.
+        let start_angle = PI + FRAC_PI_2 * signed_radius_y.signum();
+        ctx.move_to(first.x, first.y - signed_radius_y);
+        add_quarter(first, first_radius_x, start_angle, PI);
+        add_quarter(second, second_radius_x, PI, 2.0 * PI - start_angle);
+    }
+
+    fn stroke_polyline(&self, points: impl Iterator<Item = Point>) {
+        self.surface.ctx.begin_path();
+        points.for_each(|point| self.surface.ctx.line_to(point.x, point.y));
+        self.surface.ctx.stroke();
+    }
+}

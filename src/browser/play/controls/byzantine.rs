@@ -1,0 +1,93 @@
+//! The controls for Byzantine faults. A Byzantine node (a *liar*) equivocates by running as two twins (*faces*), each
+//! of which talks to a different group of honest nodes. The user can make the leader Byzantine and choose the groups.
+
+use crate::browser::navigation::state::Overlay;
+use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::widgets::dialog::Dialog;
+use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_presentation::internal::controls::words::byzantine_note;
+use consensus_presentation::setup::liars;
+use yew::prelude::*;
+
+/// With more honest nodes than this, the dialog uses two columns.
+const MAX_SINGLE_COLUMN_NODES: usize = 7;
+
+/// Renders a button that makes the leader Byzantine, or opens the dialog if a node already is. Returns `None` if the
+/// scenario does not support Byzantine nodes, and in a lesson that has none.
+pub fn button(actions: &Actions, id: &'static str, class: &'static str) -> Option<Html> {
+    let scenario = actions.playback.scenario();
+    let has_byzantine_nodes = scenario.setup().has_byzantine_nodes();
+    let is_allowed = has_byzantine_nodes || actions.state().lesson().is_none();
+    if !liars::are_possible(&scenario) || !is_allowed {
+        return None;
+    }
+    Some(html! {
+        if has_byzantine_nodes {
+            <button type="button" {id} {class} aria-haspopup="dialog"
+                onclick={actions.on(|actions| actions.open(Overlay::Twins))}>{ liars::TITLE }</button>
+        } else {
+            <button type="button" {id} {class} onclick={actions.on(Actions::make_leader_byzantine)}>
+                { liars::make_lie(scenario.protocol) }
+            </button>
+        }
+    })
+}
+
+/// Renders [`button`] for a list of actions, with an explanation of the fault.
+pub fn explained_button(actions: &Actions, id: &'static str) -> Option<Html> {
+    let button = button(actions, id, "")?;
+    let note = actions.playback.read(|session, _| byzantine_note(session.scenario().protocol));
+    Some(html! { <>{ button }<p class="byzantine-note">{ note }</p></> })
+}
+
+/// Renders the dialog that assigns each honest node to one of the two twins.
+#[component]
+pub fn TwinsDialog() -> Html {
+    let actions = use_actions();
+    let audiences = actions.playback.read(|session, _| session.world().byzantine_config().audiences);
+    // The nodes that talk to the second twin. All other honest nodes talk to the first.
+    let second_group = use_state(|| audiences[1]);
+    let row = |node: NodeId| {
+        let option = |(twin, name): (usize, &'static str)| {
+            let second_group = second_group.clone();
+            let checked = usize::from(second_group.contains(node)) == twin;
+            let chosen = if twin == 0 {
+                second_group.difference(NodeSet::of(node))
+            } else {
+                second_group.union(NodeSet::of(node))
+            };
+            let onchange = move |_| second_group.set(chosen);
+            html! {
+                <label>
+                    <input type="radio" name={format!("face-{}", node.0)} {checked} {onchange} /><span>{ name }</span>
+                </label>
+            }
+        };
+        html! {
+            <fieldset>
+                <legend>{ liars::hears(node) }</legend>{ for liars::FACES.into_iter().enumerate().map(option) }
+            </fieldset>
+        }
+    };
+    let honest = audiences[0].union(audiences[1]);
+    let chosen = *second_group;
+    let apply = actions.on_with(Some(chosen), Actions::set_twin_audience);
+    html! {
+        <Dialog title={liars::TITLE}>
+            <p class="soft">{ liars::NOTE }</p>
+            <div class={classes!("groups", (honest.len() > MAX_SINGLE_COLUMN_NODES).then_some("many"))}>
+                { for honest.iter().map(row) }
+            </div>
+            <div class="foot">
+                if chosen.is_empty() {
+                    <p class="soft">{ liars::ONE_FACE }</p>
+                }
+                <button type="button" class="link" onclick={actions.on(|actions| actions.set_twin_audience(None))}>
+                    { liars::STOP }
+                </button>
+                <button type="button" class="button" disabled={chosen.is_empty()}
+                    onclick={apply}>{ liars::APPLY }</button>
+            </div>
+        </Dialog>
+    }
+}

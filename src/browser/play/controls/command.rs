@@ -1,0 +1,104 @@
+//! The input for sending a client command to the cluster, and the line that shows the command's cost in message
+//! delays, messages and disk writes.
+
+use crate::browser::platform::dom;
+use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::widgets::field::{Content, TextField};
+use crate::route::Pane;
+use consensus_engine::protocol::NodeId;
+use consensus_presentation::internal::command::{CommandView, input, words};
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+struct FieldProps {
+    /// The node that gets the command; `None` leaves the choice to the client.
+    node: Option<NodeId>,
+    /// The command that an empty field sends.
+    example: String,
+}
+
+/// Renders the command input. It sends to `node`, or lets the simulated client choose if that is `None`.
+pub fn field(actions: &Actions, node: Option<NodeId>) -> Html {
+    html! { <Field {node} example={actions.playback.read(|session, _| input::example(session.world()))} /> }
+}
+
+/// Renders the note that replaces the field for a protocol without commands, so that the buttons keep their positions.
+pub fn single_decision_note() -> Html {
+    html! { <p class="command single-decision">{ words::SINGLE_DECISION }</p> }
+}
+
+#[component]
+fn Field(FieldProps { node, example }: &FieldProps) -> Html {
+    let actions = use_actions();
+    let text = use_state(String::new);
+    let error = use_state(|| None::<input::CommandError>);
+    let node = *node;
+    let onsubmit = {
+        let actions = actions.clone();
+        let text = text.clone();
+        let error = error.setter();
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            let outcome = actions.send(&text, node);
+            if outcome.is_ok() {
+                text.set(String::new());
+                // On a phone, the keyboard and the details panel would hide the command's effect.
+                if dom::media_matches("(max-width: 640px)") {
+                    if let Some(field) = dom::find::<web_sys::HtmlElement>(".command :focus") {
+                        let _ = field.blur();
+                    }
+                    actions.set_details(None);
+                }
+            }
+            error.set(outcome.err());
+        }
+    };
+    let larger_run = error.as_ref().and_then(|error| input::with_spare_node(&actions.playback.scenario(), error));
+    let offer = larger_run.map(|scenario| {
+        let onclick = actions.on_with((scenario, error.setter()), |actions, (scenario, error)| {
+            error.set(None);
+            actions.start_or_report(scenario);
+            dom::focus_when_rendered(".command input".to_owned());
+        });
+        html! { <button type="button" class="link" {onclick}>{ words::WITH_SPARE_NODE }</button> }
+    });
+    let value = (*text).clone();
+    let message = error.as_ref().map(|error| AttrValue::from(error.to_string()));
+    let on_change = move |typed| {
+        text.set(typed);
+        error.set(None);
+    };
+    html! {
+        <form class="command" title={words::HINT} {onsubmit}>
+            <TextField label={words::FIELD} content={Content::Code} placeholder={example.clone()} {value}
+                error={message} {on_change}>
+                { offer }
+            </TextField>
+            <button type="submit">{ node.map_or_else(|| words::SEND.to_owned(), words::send_to) }</button>
+        </form>
+    }
+}
+
+/// Renders the cost of the user's last command. Outside an embed, adds a button that compares all protocols.
+pub fn cost(actions: &Actions, commands: &CommandView, embed: bool) -> Html {
+    let Some((client, cost)) = &commands.cost else { return html! {} };
+    let (subject, metrics) = words::cost(client, *cost);
+    let compare = actions.on(|actions| {
+        actions.show_pane(Pane::Costs);
+        dom::focus_when_rendered("#cost-chart".to_owned());
+    });
+    html! {
+        <section class="command-cost" aria-label={words::COST}>
+            <span class="soft">{ subject }</span>
+            for (number, unit) in metrics {
+                <span><b>{ number }</b>{ " " }{ unit }</span>
+            }
+            if let Some(note) = words::cost_note(client, *cost) {
+                <span class="soft">{ note }</span>
+            }
+            if !embed {
+                <button type="button" class="link" onclick={compare}>{ words::COMPARE }</button>
+            }
+        </section>
+    }
+}

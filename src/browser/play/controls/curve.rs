@@ -1,0 +1,254 @@
+//! The timeline in the playback bar. It plots the number of committed commands over time, marks elections and faults,
+//! and serves as the slider for seeking. A [`ProgressChart`] holds the plotted data.
+
+use crate::browser::platform::dom;
+use crate::browser::play::actions::run::use_actions;
+use consensus_presentation::geometry::px;
+use consensus_presentation::timeline::curve::{Mark, MarkKind, ProgressChart};
+use consensus_presentation::timeline::words;
+use std::ops::Range;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+// Lengths are in pixels, and y grows downwards.
+const HEIGHT: f64 = 62.0;
+const MIN_WIDTH: f64 = 100.0;
+/// The y coordinate of the time axis. Its markers extend 7 px up and down, and labels stay outside that band.
+const AXIS_Y: f64 = 36.0;
+const CURVE_TOP: f64 = 18.0;
+/// How far the curve rises per command, unless it must be scaled down to fit.
+const MAX_STEP_HEIGHT: f64 = 2.2;
+const MIN_LABEL_GAP: f64 = 3.0;
+/// The width of a character in a wide font, as a fraction of the font size.
+const CHAR_WIDTH_EM: f64 = 0.6;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct CurveProps {
+    pub story: Rc<ProgressChart>,
+    /// The number of events so far.
+    pub events: u32,
+}
+
+/// The state of playback when the pointer went down on the slider.
+#[derive(Clone, Copy, Default)]
+struct BeforeDrag {
+    event: u32,
+    was_playing: bool,
+}
+
+/// Renders the plot, and the range input that seeks in it.
+#[component]
+pub fn Curve(CurveProps { story, events }: &CurveProps) -> Html {
+    let playback = use_actions().playback;
+    let container = use_node_ref();
+    let (width, _) = dom::use_size(&container);
+    // Measure again when the width changes, because projector mode changes the font size as well.
+    let char_width = *use_memo(width, |_| {
+        container.cast::<Element>().map_or(0.0, |container| CHAR_WIDTH_EM * dom::font_size(&container))
+    });
+    let width = width.max(MIN_WIDTH);
+    let plot = Plot { data: story, width, char_width };
+
+    let stalled_since = story.still_since;
+    let count_label = match stalled_since {
+        Some(since) => words::nothing_for(story.now.saturating_sub(since)),
+        None => words::count(story.problem, story.count),
+    };
+    let cursor = plot.x(story.now);
+    let LabelPlacement { anchor, label_x, label_y, cursor_top } = plot.place_cursor_label(&count_label);
+
+    let oninput = {
+        let playback = playback.clone();
+        move |event: InputEvent| {
+            if let Ok(time_ms) = dom::value(&event).parse::<u64>() {
+                playback.change(|player| player.seek_time(time_ms * 1000));
+            }
+        }
+    };
+    let before_drag = use_mut_ref(BeforeDrag::default);
+    let onpointerdown = {
+        let (playback, before_drag, event) = (playback.clone(), before_drag.clone(), *events);
+        move |_| *before_drag.borrow_mut() = BeforeDrag { event, was_playing: playback.playing() }
+    };
+    // The browser cancels the pointer when a touch turns into scrolling. Undo the accidental seek.
+    let onpointercancel = move |_| {
+        let BeforeDrag { event, was_playing } = *before_drag.borrow();
+        playback.seek(event);
+        if was_playing {
+            playback.play();
+        }
+    };
+    html! {
+        <div class="story" ref={container}>
+            <svg viewBox={format!("0 0 {width:.0} {HEIGHT}")} aria-hidden="true">
+                { for story.stretches.iter().map(|interval| html! {
+                    <rect class="stretch" x={px(plot.x(interval.from))} y="2"
+                        width={px(plot.x(interval.to) - plot.x(interval.from))} height={px(AXIS_Y - 2.0)} />
+                }) }
+                if let Some(gst) = story.gst {
+                    <path class="gst" d={format!("M{:.1} {cursor_top}V{}", plot.x(gst), AXIS_Y + 6.0)} />
+                }
+                <path class="ground" d={format!("M0 {AXIS_Y}H{width:.1}")} />
+                <path class="rise" d={plot.curve_path()} />
+                if let Some(since) = stalled_since {
+                    <path class="flat" d={format!("M{:.1} {:.1}H{cursor:.1}", plot.x(since), plot.y(story.count))} />
+                }
+                { markers_and_labels(&plot) }
+                <path class="now" d={format!("M{cursor:.1} {cursor_top}V{AXIS_Y}")} />
+                <circle class="now" cx={px(cursor)} cy={px(AXIS_Y)} r="5.5" />
+                <text class={classes!("count", anchor)} x={px(label_x)} y={px(label_y)}>{ &count_label }</text>
+            </svg>
+            <input id="scrub" type="range" min="0" max={(story.span / 1000).to_string()} step="1"
+                value={(story.now / 1000).to_string()} aria-label={words::SCRUB}
+                aria-valuetext={format!("{}, {count_label}", words::at(story.now, *events))} {oninput}
+                {onpointerdown} {onpointercancel} />
+        </div>
+    }
+}
+
+/// Maps times and command counts to coordinates.
+struct Plot<'a> {
+    data: &'a ProgressChart,
+    width: f64,
+    char_width: f64,
+}
+
+/// The location of the label at the cursor, which is the vertical line at the current time.
+struct LabelPlacement {
+    /// Which end of the text is at `label_x`: `"start"` or `"end"`.
+    anchor: &'static str,
+    label_x: f64,
+    label_y: f64,
+    cursor_top: f64,
+}
+
+impl Plot<'_> {
+    fn x(&self, time_us: u64) -> f64 {
+        time_us as f64 / self.data.span as f64 * self.width
+    }
+
+    fn y(&self, count: u64) -> f64 {
+        let max_count = self.data.steps.last().map_or(0, |(_, count)| *count).max(1) as f64;
+        let step_height = MAX_STEP_HEIGHT.min((AXIS_Y - CURVE_TOP) / max_count);
+        AXIS_Y - count as f64 * step_height
+    }
+
+    fn text_width(&self, text: &str) -> f64 {
+        self.char_width * text.len() as f64
+    }
+
+    /// Returns the SVG path of the step curve.
+    fn curve_path(&self) -> String {
+        let mut path = format!("M0 {AXIS_Y}");
+        for (at, count) in &self.data.steps {
+            path += &format!("H{:.1}V{:.1}", self.x(*at), self.y(*count));
+        }
+        let simulated_until = self.data.head;
+        path += &format!("H{:.1}", self.x(simulated_until));
+        path
+    }
+
+    /// Puts the label to the right of the cursor if it fits, else to the left, else above a shortened cursor.
+    fn place_cursor_label(&self, label: &str) -> LabelPlacement {
+        const CURSOR_GAP: f64 = 10.0;
+        const CURVE_GAP: f64 = 6.0;
+        const EDGE_MARGIN: f64 = 2.0;
+        // These limits keep the text inside the picture and clear of the markers on the axis.
+        const MIN_BASELINE: f64 = 11.0;
+        const MAX_BASELINE: f64 = AXIS_Y - 15.0;
+
+        let cursor = self.x(self.data.now);
+        let label_width = self.text_width(label);
+        let label_y = (self.y(self.data.count) - CURVE_GAP).clamp(MIN_BASELINE, MAX_BASELINE);
+        if cursor + (CURSOR_GAP + EDGE_MARGIN) + label_width <= self.width {
+            return LabelPlacement { anchor: "start", label_x: cursor + CURSOR_GAP, label_y, cursor_top: EDGE_MARGIN };
+        }
+        if cursor - CURSOR_GAP >= label_width {
+            return LabelPlacement { anchor: "end", label_x: cursor - CURSOR_GAP, label_y, cursor_top: EDGE_MARGIN };
+        }
+        let label_x = (cursor - label_width / 2.0).min(self.width - label_width).max(0.0);
+        LabelPlacement { anchor: "start", label_x, label_y: CURVE_TOP - CURVE_GAP, cursor_top: CURVE_TOP }
+    }
+
+    /// Returns the left edge of the label that is centred on the global stabilisation time (GST), if the run has one.
+    fn gst_label_left(&self) -> Option<f64> {
+        let label_width = self.text_width(words::GST);
+        let centred = self.x(self.data.gst?) - label_width / 2.0;
+        // The label is in capitals, so reserve an extra character for it.
+        let max_left = self.width - label_width - self.char_width;
+        Some(centred.min(max_left).max(0.0))
+    }
+}
+
+/// The row of labels below the time axis.
+struct LabelRow<'a> {
+    plot: &'a Plot<'a>,
+    occupied: Vec<Range<f64>>,
+}
+
+impl LabelRow<'_> {
+    /// Draws a label, unless it would overflow or overlap one that was added earlier.
+    fn try_add(&mut self, left: f64, text: &str, class: Option<&'static str>) -> Option<Html> {
+        let right = left + self.plot.text_width(text);
+        let is_free =
+            self.occupied.iter().all(|other| right + MIN_LABEL_GAP <= other.start || other.end + MIN_LABEL_GAP <= left);
+        let fits = right <= self.plot.width && is_free;
+        if !fits {
+            return None;
+        }
+        self.occupied.push(left..right);
+        Some(html! { <text class={classes!("below", class)} x={px(left)} y={px(HEIGHT - 4.0)}>{ text }</text> })
+    }
+}
+
+/// Draws the event markers on the time axis, with as many labels as fit. The GST is labelled first, then the intervals
+/// of network trouble, and then the events.
+fn markers_and_labels(plot: &Plot<'_>) -> Html {
+    const GAP_BEFORE_GST: f64 = 4.0;
+    const MARKER_HALF_WIDTH: f64 = 5.0;
+
+    let ProgressChart { marks, stretches: intervals, now, .. } = plot.data;
+    let mut labels = LabelRow { plot, occupied: Vec::new() };
+    let mut elements = Vec::new();
+
+    let gst_left = plot.gst_label_left();
+    if let Some(left) = gst_left {
+        elements.extend(labels.try_add(left, &format!("{} ", words::GST), Some("strong")));
+    }
+
+    for interval in intervals.iter().rev() {
+        // If an interval starts with a network cut, show only the label of the cut, which is more specific.
+        if marks.iter().any(|mark| mark.at == interval.from && mark.kind == MarkKind::Cut) {
+            continue;
+        }
+        let text = words::stretch(interval.kind);
+        // The label must end before the GST label, even if the interval is short.
+        let max_left = gst_left.unwrap_or(plot.width) - plot.text_width(text) - GAP_BEFORE_GST;
+        let left = plot.x(interval.from).min(max_left).max(0.0);
+        elements.extend(labels.try_add(left, text, Some("network")));
+    }
+
+    // The most recent events have priority. A label shifts left if it would overflow.
+    let (past, future) = marks.split_at(marks.partition_point(|mark| mark.at <= *now));
+    for mark in past.iter().rev().chain(future) {
+        let text = words::mark(mark.kind, mark.node);
+        elements.push(marker(mark, plot.x(mark.at)));
+        let max_left = (plot.width - plot.text_width(&text)).floor().max(0.0);
+        let left = (plot.x(mark.at) - MARKER_HALF_WIDTH).min(max_left);
+        elements.extend(labels.try_add(left, &text, None));
+    }
+    html! { <>{ for elements }</> }
+}
+
+/// Draws a hexagon for an election, a cross for a crash, a tick for a repair or cut, and two bars for a violation.
+fn marker(mark: &Mark, x: f64) -> Html {
+    let (class, d) = match mark.kind {
+        MarkKind::Elected => ("elected", format!("M{x:.1} {}l6 3.5v7l-6 3.5-6-3.5v-7z", AXIS_Y - 7.0)),
+        MarkKind::Crashed => ("fault", format!("M{:.1} {}l10 10m0-10l-10 10", x - 5.0, AXIS_Y - 5.0)),
+        MarkKind::Restarted | MarkKind::Healed => ("fault mended", format!("M{x:.1} {}v10", AXIS_Y - 5.0)),
+        MarkKind::Cut => ("fault", format!("M{x:.1} {}v14", AXIS_Y - 7.0)),
+        MarkKind::Violated => ("fault", format!("M{:.1} {}h12m-12 6h12", x - 6.0, AXIS_Y - 3.0)),
+    };
+    html! { <path {class} {d} /> }
+}

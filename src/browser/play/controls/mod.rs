@@ -1,0 +1,13 @@
+//! The controls that set up, play and change a run.
+
+pub mod branches;
+pub mod byzantine;
+pub mod changes;
+pub mod command;
+mod curve;
+pub mod network;
+pub mod network_links;
+pub mod partition;
+pub mod playback_bar;
+pub mod run_sentence;
+pub mod settings;

@@ -1,0 +1,100 @@
+//! The dialog in which the user partitions the network by assigning each node to a group.
+
+use crate::browser::play::actions::run::use_actions;
+use crate::browser::widgets::dialog::Dialog;
+use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::scenario::Verb;
+use consensus_engine::simulation::letters;
+use consensus_presentation::details::words;
+use consensus_presentation::network::cuts;
+use consensus_presentation::stage::cluster::{Cluster, Node};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Larger clusters get a more compact layout.
+const MAX_NODES_IN_WIDE_LAYOUT: usize = 7;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct PartitionProps {
+    pub cluster: Rc<Cluster>,
+}
+
+/// Renders a row of radio buttons per node, preset to the current partition or else to a suggested one.
+#[component]
+pub fn Partition(PartitionProps { cluster }: &PartitionProps) -> Html {
+    let actions = use_actions();
+    let groups = use_state(|| match actions.playback.read(|session, _| cuts::groups(session.world())) {
+        current if current.len() > 1 => group_indices(&current, cluster),
+        _ => suggested_groups(cluster),
+    });
+    // Nodes that were cut off one by one can need more groups than the dialog usually offers.
+    let group_count = *use_state(|| groups.iter().map(|group| group + 1).fold(words::GROUPS.len(), usize::max));
+    let row = |node: &Node| {
+        let id = node.id;
+        let option = |group: usize| {
+            let groups = groups.clone();
+            let checked = groups[id.index()] == group;
+            let onchange = move |_| {
+                let mut next = (*groups).clone();
+                next[id.index()] = group;
+                groups.set(next);
+            };
+            html! {
+                <label>
+                    <input type="radio" name={format!("group-{}", id.0)} {checked} {onchange} />
+                    <span>{ letters(group as u32).to_uppercase() }</span>
+                </label>
+            }
+        };
+        html! {
+            <fieldset>
+                <legend>{ words::group_of(id) }</legend>
+                { for (0..group_count).map(option) }
+            </fieldset>
+        }
+    };
+    let is_single_group = node_sets(&groups).len() < 2;
+    let apply = {
+        let groups = groups.clone();
+        move |_| {
+            actions.close();
+            actions.perform(Verb::Partition { groups: node_sets(&groups) });
+        }
+    };
+    html! {
+        <Dialog title={words::PARTITION}>
+            <p class="soft">{ words::PARTITION_NOTE }</p>
+            <div class={classes!("groups", (cluster.nodes.len() > MAX_NODES_IN_WIDE_LAYOUT).then_some("many"))}>
+                { for cluster.nodes.iter().map(row) }
+            </div>
+            <div class="foot">
+                if is_single_group {
+                    <p class="soft">{ words::ONE_GROUP }</p>
+                }
+                <button type="button" class="button" disabled={is_single_group} onclick={apply}>
+                    { words::APPLY }
+                </button>
+            </div>
+        </Dialog>
+    }
+}
+
+/// Returns, for each node, the index of its group in `groups`.
+fn group_indices(groups: &[NodeSet], cluster: &Cluster) -> Vec<usize> {
+    cluster.nodes.iter().map(|node| groups.iter().position(|group| group.contains(node.id)).unwrap_or(0)).collect()
+}
+
+/// Returns a group index per node that puts the leader in the largest possible minority, the most instructive case.
+fn suggested_groups(cluster: &Cluster) -> Vec<usize> {
+    let node_count = cluster.nodes.len();
+    let leader = cluster.leaders().first().map_or(0, |leader| leader.id.index());
+    let minority_size = (node_count.div_ceil(2) - 1).max(1);
+    let offset_from_leader = |node: usize| (node + node_count - leader) % node_count;
+    (0..node_count).map(|node| usize::from(offset_from_leader(node) >= minority_size)).collect()
+}
+
+/// Converts a group index per node into one set per non-empty group.
+fn node_sets(groups: &[usize]) -> Vec<NodeSet> {
+    let members = |group| NodeId::all(groups.len()).filter(|node| groups[node.index()] == group).collect();
+    (0..groups.len().max(words::GROUPS.len())).map(members).filter(|set: &NodeSet| !set.is_empty()).collect()
+}

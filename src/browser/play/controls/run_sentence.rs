@@ -1,0 +1,119 @@
+//! Shows the run's configuration as a sentence, such as "Raft on 5 nodes over a partially synchronous network." The
+//! protocol, the node count and the network model are buttons, each of which opens a panel of alternatives.
+
+mod panels;
+
+use super::{changes, network};
+use crate::browser::navigation::state::Overlay;
+use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::widgets::glossary::Explained;
+use consensus_engine::scenario::Scenario;
+use consensus_presentation::internal::{is_about_clocks, is_about_delays};
+use consensus_presentation::network::{NetworkStatus, Outlook, Timing, words as network_words};
+use consensus_presentation::setup::words;
+use consensus_presentation::timeline::clock::Clock;
+use panels::{Panel, model_panel, protocol_panel, size_panel};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct RunSentenceProps {
+    pub scenario: Rc<Scenario>,
+    pub overlay: Option<Overlay>,
+    /// The playback clock. If it is `None`, the network status is omitted.
+    #[prop_or_default]
+    pub clock: Option<Rc<Clock>>,
+    /// Whether the page shows the global state, rather than what a single node knows.
+    #[prop_or(true)]
+    pub shows_global_state: bool,
+}
+
+/// Renders the sentence and, below it, the panel that is open.
+#[component]
+pub fn RunSentence(RunSentenceProps { scenario, overlay, clock, shows_global_state }: &RunSentenceProps) -> Html {
+    let actions = use_actions();
+    let menu_button = |id: &'static str, text: String, hint: &'static str, panel: Overlay| {
+        let is_open = overlay.as_ref() == Some(&panel);
+        let onclick = if is_open { actions.on(Actions::close) } else { actions.on_with(panel, Actions::open) };
+        // Keep browsers from translating protocol names such as "Raft".
+        let translate = (id == "protocol").then_some("no");
+        html! {
+            <button type="button" {id} class="menu" title={hint} {translate} aria-expanded={is_open.to_string()}
+                {onclick}>
+                { text }
+            </button>
+        }
+    };
+    let title = scenario.protocol.title;
+    let title = if scenario.variant == "correct" { title.to_owned() } else { words::without_rule(title) };
+
+    let playback = &actions.playback;
+    // Whether the network model's delay bound holds: always so far (`Kept`), not now, again, or never again (`Ended`).
+    let timing = playback.read(|session, time_us| Timing::of(session.world(), time_us));
+    let status = if clock.is_some() && *shows_global_state {
+        playback.read(|session, time_us| NetworkStatus::of(session.world(), time_us))
+    } else {
+        None
+    };
+    let remaining_guarantees = playback.read(|session, _| Outlook::of(session.world(), timing));
+    // The fault that currently suspends the delay bound, if any.
+    let lapse = playback.read(|session, time_us| session.world().lapse_cause(time_us));
+    let indicators = playback.read(|session, _| network::Indicators {
+        delays: is_about_delays(session.world()),
+        clocks: is_about_clocks(session.world()),
+    });
+
+    // The sentence says whether the delay bound currently holds only if delays matter to this run.
+    let described_timing = if indicators.delays { timing } else { Timing::Kept };
+    let model = scenario.network.model;
+    let [article, adjective, ending] = network_words::name(model, described_timing);
+    let [_summary, first_promise, ..] = words::promises(model);
+    let hint = if matches!(timing, Timing::Ended { .. }) { words::MODELS } else { first_promise };
+
+    html! {
+        <>
+            <div class="run-line">
+                <p class="run" aria-label={words::LABEL}>
+                    { menu_button("protocol", title, words::PROTOCOLS, Overlay::Protocols) }{ words::ON }
+                    { menu_button("nodes", words::nodes(scenario.nodes), words::NODES, Overlay::Nodes) }
+                    { words::OVER }
+                    { article }
+                    { menu_button("network", adjective.to_owned(), hint, Overlay::Models) }{ words::NETWORK }{ ending }
+                    // `watch` is the author's description of what to look for in the run.
+                    if !scenario.watch.is_empty() {
+                        { " " }{ menu_button("story", words::about(&scenario.title), words::STORY, Overlay::Story) }
+                    }
+                </p>
+                <div class="run-side">
+                    if let Some(status) = status.as_ref() && (indicators.delays || indicators.clocks) {
+                        { network::status(status, lapse, indicators) }
+                    }
+                    if clock.is_some() {
+                        { changes::buttons(&actions) }
+                    }
+                </div>
+            </div>
+            if let Some((warning, note)) = network_words::note(scenario.protocol, timing, remaining_guarantees) {
+                <p class={classes!("outside", warning.map(|_| "unsafe"))} id="outside">
+                    if let Some(warning) = warning {
+                        <b><span aria-hidden="true">{ "!" }</span>{ warning }</b>{ " " }
+                    }
+                    { note }
+                </p>
+            }
+            {
+                match overlay {
+                    Some(Overlay::Protocols) => protocol_panel(&actions, scenario),
+                    Some(Overlay::Nodes) => size_panel(&actions, scenario),
+                    Some(Overlay::Models) => model_panel(&actions, scenario, status.as_ref()),
+                    Some(Overlay::Story) => html! {
+                        <Panel key="story" title={words::STORY}>
+                            <p class="lead"><Explained text={scenario.watch.clone()} /></p>
+                        </Panel>
+                    },
+                    _ => html! {},
+                }
+            }
+        </>
+    }
+}

@@ -1,0 +1,165 @@
+//! The panels in which the user picks a protocol, a cluster size or a network model. Each choice starts a new run.
+
+use crate::browser::navigation::state::Overlay;
+use crate::browser::platform::dom;
+use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::play::controls::network;
+use crate::browser::shell::focus;
+use crate::browser::widgets::glossary::Terms;
+use crate::route::{Destination, Page};
+use consensus_engine::erased::AnyProtocol;
+use consensus_engine::protocols::registry;
+use consensus_engine::scenario::{Model, Scenario};
+use consensus_presentation::labels::dialog;
+use consensus_presentation::network::NetworkStatus;
+use consensus_presentation::setup::{self, words};
+use consensus_presentation::{map, workbench};
+use yew::prelude::*;
+
+/// The cluster sizes that the user can choose from.
+const CLUSTER_SIZES: [u8; 9] = [1, 2, 3, 4, 5, 7, 9, 15, 25];
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct PanelProps {
+    pub title: &'static str,
+    /// Whether the panel links to the overview map of protocols and network models.
+    #[prop_or_default]
+    pub links_to_map: bool,
+    pub children: Html,
+}
+
+/// Renders a panel that takes the focus when it mounts and closes on Escape. Give each panel its own key, so that
+/// switching panels mounts a new one and moves the focus.
+#[component]
+pub fn Panel(PanelProps { title, links_to_map, children }: &PanelProps) -> Html {
+    let actions = use_actions();
+    let node = use_node_ref();
+    focus::use_first_focus(&node);
+    let onkeydown = actions.handler(|actions, event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            actions.close();
+        }
+    });
+    let settings = actions.on(|actions| actions.open(Overlay::Settings));
+    html! {
+        <section class="panel" role="dialog" aria-label={*title} ref={node} {onkeydown}>
+            <div class="head">
+                <h2>{ *title }</h2>
+                if *links_to_map {
+                    <button type="button" class="link" id="map"
+                        onclick={actions.on(|actions| actions.navigate(Page::MAP))}>
+                        { map::words::OPEN }
+                    </button>
+                }
+                <button type="button" class="link" id="settings" onclick={settings}>{ words::MORE }</button>
+                <button type="button" class="icon" aria-label={dialog::CLOSE} onclick={actions.on(Actions::close)}>
+                    { "×" }
+                </button>
+            </div>
+            { children.clone() }
+        </section>
+    }
+}
+
+/// Renders an option that applies `change` to the scenario and starts a new run.
+fn card(
+    actions: &Actions,
+    id: String,
+    chosen: bool,
+    change: impl Fn(&Scenario) -> Scenario + Clone + 'static,
+    content: Html,
+) -> Html {
+    let actions = actions.clone();
+    let onclick = move |_| actions.start_changed(change.clone());
+    html! {
+        <button type="button" class="card" {id} aria-pressed={chosen.to_string()} {onclick}>{ content }</button>
+    }
+}
+
+pub fn protocol_panel(actions: &Actions, scenario: &Scenario) -> Html {
+    let protocol = |info: &'static AnyProtocol| {
+        let change_scenario = move |scenario: &Scenario| setup::first_run(scenario, info);
+        let content = html! { <><b translate="no">{ info.title }</b><span>{ info.about }</span></> };
+        card(actions, format!("protocol-{}", info.id), info.id == scenario.protocol.id, change_scenario, content)
+    };
+    let group = |family: setup::Family| {
+        let class = format!("of-{}", family.protocols().count());
+        html! {
+            <div {class}>
+                <h3>{ family.title() }</h3><div class="cards">{ for family.protocols().map(protocol) }</div>
+            </div>
+        }
+    };
+    html! {
+        <Panel key="protocols" title={words::PROTOCOLS} links_to_map=true>
+            <div class="families">
+                { for setup::Family::all().map(group) }
+                <div class="of-1">
+                    <h3>{ workbench::words::YOURS }</h3>
+                    <div class="cards">
+                        <button type="button" class="card" id="protocol-own"
+                            aria-pressed={workbench::is_javascript(scenario.protocol).to_string()}
+                            onclick={actions.on(|actions| actions.navigate(workbench_destination(actions)))}>
+                            <b>{ workbench::words::WRITE }</b><span>{ workbench::words::ABOUT }</span>
+                        </button>
+                    </div>
+                </div>
+            </div>
+            <Terms text={registry::ALL.iter().map(|info| info.about).collect::<Vec<_>>().join(" ")} />
+        </Panel>
+    }
+}
+
+/// Returns the destination of the workbench, where users write their own protocol. An open exercise stays open.
+fn workbench_destination(actions: &Actions) -> Destination {
+    match actions.state().screen.destination() {
+        open @ Destination::Workbench(_) => open,
+        _ => Destination::Workbench(String::new()),
+    }
+}
+
+pub fn size_panel(actions: &Actions, scenario: &Scenario) -> Html {
+    let size_card = |nodes: u8| {
+        let change_scenario = move |scenario: &Scenario| setup::resized(scenario, nodes);
+        card(actions, format!("nodes-{nodes}"), nodes == scenario.nodes, change_scenario, html! { <b>{ nodes }</b> })
+    };
+    let reseed = actions.on_with(scenario.clone(), |actions, current| {
+        actions.start_or_report(Scenario { seed: dom::random_seed(), ..current })
+    });
+    html! {
+        <Panel key="nodes" title={words::NODES}>
+            <div class="cards numbers">{ for CLUSTER_SIZES.map(size_card) }</div>
+            <p class="foot">
+                <button type="button" class="link" id="another" onclick={reseed}>{ words::AGAIN }</button>
+            </p>
+        </Panel>
+    }
+}
+
+pub fn model_panel(actions: &Actions, scenario: &Scenario, status: Option<&NetworkStatus>) -> Html {
+    let model_card = |model: Model| {
+        let [summary, promises @ ..] = words::promises(model);
+        let change_scenario = move |scenario: &Scenario| setup::with_model(scenario, model);
+        let line =
+            |(name, text): (&'static str, &'static str)| html! { <span class="promise"><i>{ name }</i>{ text }</span> };
+        let content = html! {
+            <>
+                <b>{ consensus_presentation::english::upper(words::model(model)) }</b>
+                <span>{ summary }</span>
+                <network::ModelPicture {model} />
+                { for words::PROMISE_NAMES.into_iter().zip(promises).map(line) }
+            </>
+        };
+        card(actions, format!("network-{}", model as u8), model == scenario.network.model, change_scenario, content)
+    };
+    let descriptions =
+        setup::MODELS.map(|model| format!("{} {}", words::model(model), words::promises(model).join(" ")));
+    html! {
+        <Panel key="models" title={words::MODELS} links_to_map=true>
+            <div class="cards three">{ for setup::MODELS.map(model_card) }</div>
+            <Terms text={descriptions.join(" ")} />
+            <p class="soft foot">{ words::DOTS }</p>
+            { for status.map(|status| network::details(actions, status)) }
+        </Panel>
+    }
+}

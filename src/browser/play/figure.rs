@@ -1,0 +1,279 @@
+//! The dialog that exports the run as a figure, with options, a preview and a download button for each file format.
+
+mod choices;
+
+use super::actions::run::{Actions, use_actions};
+use super::planning::use_planning;
+use crate::browser::navigation::state::Overlay;
+use crate::browser::platform::dom;
+use crate::browser::widgets::dialog::Dialog;
+use crate::browser::widgets::field::{self, Report, TextField};
+use choices::{Choices, ExportError, FigureType, Format, Pictures};
+use consensus_engine::protocol::MessageKind;
+use consensus_engine::scenario::bounds;
+use consensus_presentation::english::upper;
+use consensus_presentation::figure::{Figure, Request, WIDTH_MM, words};
+use consensus_presentation::internal::forms::number::NumberFormat;
+use consensus_presentation::internal::{axis, episodes};
+use yew::prelude::*;
+
+/// Renders a button that opens the dialog with the type of figure that best suits the run.
+pub fn opener() -> Html {
+    html! { <p><Opener request={Callback::from(|()| Request::default())} /></p> }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct OpenerProps {
+    /// Returns the figure with which the dialog opens.
+    pub request: Callback<(), Request>,
+}
+
+/// Renders a button that opens the dialog with the requested figure.
+#[component]
+pub fn Opener(OpenerProps { request }: &OpenerProps) -> Html {
+    let actions = use_actions();
+    let request = request.clone();
+    let onclick = move |_| actions.open(Overlay::Figure(request.emit(())));
+    html! { <button type="button" class="link" {onclick}>{ words::OPEN }</button> }
+}
+
+/// Encodes an SVG document as a `data:` URL.
+pub fn svg_data_url(svg: &str) -> String {
+    format!("data:image/svg+xml;charset=utf-8,{}", String::from(js_sys::encode_uri_component(svg)))
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct FigureDialogProps {
+    pub request: Request,
+}
+
+/// Renders the dialog. It pauses the run, so that the saved files match the preview.
+#[component]
+pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
+    let actions = use_actions();
+    let choices = use_state(|| actions.playback.query(|player| Choices::new(request, player)));
+    let save_error = use_state(|| None::<ExportError>);
+    let is_saving = use_state(|| false);
+    let page = use_state(|| 0_usize);
+    let preview = use_node_ref();
+    use_effect_with(actions.playback.clone(), |playback| playback.pause());
+    let plan = |choices: &Choices| {
+        let choices = choices.clone();
+        let reader = actions.clone();
+        actions.plan(move |_| choices.pictures(&reader))
+    };
+    let planning = use_planning((*choices).clone(), plan, actions.on(Actions::close));
+    let figure = use_memo(((*choices).clone(), planning.is_none()), |(choices, is_planned)| {
+        if *is_planned { choices.pictures(&actions) } else { Ok(Pictures::default()) }
+    });
+    // Only the end of the figure decides which episodes (sections of the run) there are.
+    let has_episodes = choices.figure_type == FigureType::Spacetime && choices.from.is_none() && planning.is_none();
+    let episodes = use_memo((has_episodes, choices.to, choices.counts_events), |_| {
+        if !has_episodes {
+            return words::episodes(&[]);
+        }
+        let with_default_episode = Choices { episode: 0, ..(*choices).clone() };
+        let names = with_default_episode.with_request(&actions, |session, now_us, request, options| {
+            Ok(episodes(&Figure::try_with(session, now_us, request, options)?))
+        });
+        words::episodes(&names.unwrap_or_default())
+    });
+
+    let save_button = |&format: &Format| {
+        let disabled = figure.is_err() || *is_saving || planning.is_some();
+        let shared = (actions.clone(), (*choices).clone(), figure.clone(), preview.clone());
+        let (is_saving, save_error) = (is_saving.clone(), save_error.setter());
+        let onclick = move |_| {
+            let (actions, choices, figure, preview) = shared.clone();
+            let (is_saving, save_error) = (is_saving.clone(), save_error.clone());
+            yew::platform::spawn_local(async move {
+                if let Ok(pictures) = &*figure
+                    && !*is_saving
+                    && field::check_fields()
+                {
+                    // Only the archive of slides is built asynchronously, and so needs a progress message.
+                    is_saving.set(matches!(format, Format::Zip));
+                    save_error.set(choices.save(&actions, format, &pictures.svgs, &preview).await.err());
+                    is_saving.set(false);
+                }
+            });
+        };
+        html! { <button type="button" class="button second" {disabled} {onclick}>{ format.label() }</button> }
+    };
+    let figure_type = choices.figure_type;
+    let (svgs, advice) = match &*figure {
+        Ok(pictures) => (pictures.svgs.as_slice(), pictures.advice.as_str()),
+        Err(_) => (&[][..], ""),
+    };
+    let page_index = (*page).min(svgs.len().saturating_sub(1));
+    let kinds = actions.playback.read(|session, _| session.scenario().protocol.message_kinds());
+    let error = match &*figure {
+        Ok(_) => save_error.as_ref().map(ExportError::to_string),
+        Err(error) => Some(error.to_string()),
+    };
+    let episode_names = Vec::from_iter(episodes.iter().map(String::as_str));
+    html! {
+        <Dialog title={words::TITLE}>
+            { form(&choices, &save_error, kinds, &episode_names, slide_slider(&page, page_index, svgs.len())) }
+            { planning.clone() }
+            <div class={classes!("figure-preview", (figure_type.has_width() && !choices.as_slide).then_some("long"))}
+                role="group" aria-label={words::TITLE} tabindex="0">
+                if let Some(svg) = svgs.get(page_index) {
+                    <img ref={preview.clone()} alt={words::PREVIEW} src={svg_data_url(svg)} />
+                }
+            </div>
+            <p class="soft figure-advice" role="status">{ if *is_saving { words::SAVING_SLIDES } else { advice } }</p>
+            if let Some(error) = error {
+                <p class="refused" role="alert">{ upper(error.trim_end_matches('.')) }{ "." }</p>
+            }
+            <div class="foot">{ for figure_type.formats().iter().map(save_button) }</div>
+        </Dialog>
+    }
+}
+
+/// Renders the inputs that apply to the selected type of figure.
+fn form(
+    choices: &UseStateHandle<Choices>,
+    save_error: &UseStateHandle<Option<ExportError>>,
+    kinds: &[MessageKind],
+    episode_names: &[&str],
+    slide_slider: Option<Html>,
+) -> Html {
+    let figure_type = choices.figure_type;
+    let has_range = figure_type.has_range();
+    let is_diagram = figure_type == FigureType::Spacetime;
+    let type_index = FigureType::MENU.iter().position(|(listed, _)| *listed == figure_type).unwrap_or(0);
+    let (min_width_mm, max_width_mm, default_width_mm) = WIDTH_MM;
+
+    let change =
+        |apply: fn(&mut Choices, &Event)| on_edit(choices, save_error, move |choices, event| apply(choices, &event));
+    let on_kind = change(|choices, event| {
+        let (selected, _label) = FigureType::MENU[dom::selected_index(event)];
+        choices.figure_type = selected;
+    });
+    let on_slide = change(|choices, _| choices.as_slide = !choices.as_slide);
+    let on_unit = change(|choices, event| {
+        choices.counts_events = dom::selected_index(event) == 1;
+        if !choices.is_range_typed {
+            choices.from = None;
+            choices.to = None;
+        }
+        choices.episode = 0;
+    });
+    let on_episode = change(|choices, event| choices.episode = dom::selected_index(event));
+    let on_axis = change(|choices, event| choices.axis = dom::selected_index(event));
+
+    let on_heartbeats = change(|choices, _| choices.heartbeats = !choices.heartbeats);
+    let on_hide_outcome = change(|choices, _| choices.hides_outcome = !choices.hides_outcome);
+    let on_message = change(|choices, event| {
+        let toggled = dom::value(event);
+        match choices.omitted_messages.iter().position(|name| *name == toggled) {
+            Some(index) => _ = choices.omitted_messages.remove(index),
+            None => choices.omitted_messages.push(toggled),
+        }
+    });
+    let message_checkbox = |kind: &MessageKind| {
+        let is_omitted = choices.omitted_messages.iter().any(|name| name == kind.name);
+        checkbox(kind.name, !is_omitted, on_message.clone())
+    };
+    let (to_label, to_placeholder) = if has_range { (words::TO, words::AUTOMATIC) } else { (words::AT, words::NOW) };
+    let number = |label, placeholder: &str, format, value, set: fn(&mut Choices, Option<u64>)| {
+        let field = field::optional_number(label, format, value, on_edit(choices, save_error, set));
+        html! { <TextField placeholder={placeholder.to_owned()} report={Report::WhenDone} ..field /> }
+    };
+    let moment = NumberFormat::whole(0, bounds::AT_MS).with_unit(if choices.counts_events { "" } else { "ms" });
+    let from = number(words::FROM, words::AUTOMATIC, moment, choices.from, |choices, from| {
+        choices.from = from;
+        choices.is_range_typed = true;
+    });
+    let to = number(to_label, to_placeholder, moment, choices.to, |choices, to| {
+        choices.to = to;
+        choices.is_range_typed = true;
+        choices.episode = 0;
+    });
+    let width_format = NumberFormat::whole(min_width_mm, max_width_mm).with_unit("mm");
+    let width =
+        number(words::WIDTH, &default_width_mm.to_string(), width_format, choices.width_mm, |choices, width| {
+            choices.width_mm = width
+        });
+
+    html! {
+        <div class="figure-choices">
+            { select(words::KIND, &FigureType::MENU.map(|(_, label)| label), type_index, on_kind) }
+            if episode_names.len() > 1 {
+                { select(words::EPISODE, episode_names, choices.episode, on_episode) }
+            }
+            if has_range {
+                { from }
+            }
+            { to }
+            { select(words::UNIT, &words::UNITS, choices.counts_events.into(), on_unit) }
+            if is_diagram {
+                { select(words::AXIS, &axis::OF_FIGURES, choices.axis, on_axis) }
+            }
+            if figure_type.has_width() && !choices.as_slide {
+                { width }
+            }
+            if is_diagram {
+                <fieldset>
+                    <legend class="soft">{ words::MESSAGES }</legend>
+                    { for kinds.iter().map(message_checkbox) }
+                    { checkbox(words::HEARTBEATS, choices.heartbeats, on_heartbeats) }
+                </fieldset>
+                { checkbox(words::BARE, choices.hides_outcome, on_hide_outcome) }
+            }
+            if figure_type != FigureType::EachBeat {
+                { checkbox(words::AS_SLIDE, choices.as_slide, on_slide) }
+            } else if let Some(slider) = slide_slider {
+                { slider }
+            }
+        </div>
+    }
+}
+
+/// Renders the slider that selects which of `count` slides to preview, or returns `None` if there are none.
+fn slide_slider(page: &UseStateHandle<usize>, page_index: usize, count: usize) -> Option<Html> {
+    if count == 0 {
+        return None;
+    }
+    let on_page: Callback<InputEvent> =
+        dom::bind(page, |event| dom::value(event).parse::<usize>().map_or(0, |number| number - 1));
+    Some(html! {
+        <label>
+            <span class="soft">{ words::slide_of(page_index + 1, count) }</span>
+            <input type="range" min="1" max={count.to_string()} value={(page_index + 1).to_string()}
+                oninput={on_page} />
+        </label>
+    })
+}
+
+fn select(label: &'static str, names: &[&str], selected: usize, onchange: Callback<Event>) -> Html {
+    let option =
+        |(index, name): (usize, &&str)| html! { <option selected={index == selected}>{ name.to_string() }</option> };
+    html! {
+        <label>
+            <span class="soft">{ label }</span>
+            <select {onchange}>{ for names.iter().enumerate().map(option) }</select>
+        </label>
+    }
+}
+
+fn checkbox(label: &'static str, checked: bool, onchange: Callback<Event>) -> Html {
+    html! { <label class="check"><input type="checkbox" value={label} {checked} {onchange} />{ label }</label> }
+}
+
+/// Returns a callback that applies its value to the choices, and clears `save_error`.
+fn on_edit<T>(
+    choices: &UseStateHandle<Choices>,
+    save_error: &UseStateHandle<Option<ExportError>>,
+    apply: impl Fn(&mut Choices, T) + 'static,
+) -> Callback<T> {
+    let choices = choices.clone();
+    let save_error = save_error.setter();
+    Callback::from(move |value| {
+        let mut updated = (*choices).clone();
+        apply(&mut updated, value);
+        choices.set(updated);
+        save_error.set(None);
+    })
+}

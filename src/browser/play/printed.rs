@@ -1,0 +1,58 @@
+//! Replaces the view of the simulation with an SVG figure during printing. The canvas cannot be printed: it is drawn
+//! for the screen's size and colours, and stays blank in an iframe that has never been scrolled into view.
+
+use super::actions::run::use_actions;
+use super::print;
+use crate::browser::platform::address;
+use consensus_presentation::figure::Request;
+use gloo::events::EventListener;
+use gloo::utils::window;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct PrintedProps {
+    /// Describes the figure to draw. Called when printing starts.
+    pub request: Callback<(), Request>,
+}
+
+/// Renders the print version of the nodes' rows or, in an embed, the figure that best suits the run. The figure has no
+/// title, because the page's headline is printed above it.
+pub fn rows() -> Html {
+    let request = Callback::from(|()| Request { title: Some(String::new()), ..Request::default() });
+    html! { <Printed {request} /> }
+}
+
+/// Renders the figure's container, which is empty except during printing.
+#[component]
+pub fn Printed(PrintedProps { request }: &PrintedProps) -> Html {
+    let actions = use_actions();
+    let container = use_node_ref();
+    let playback = actions.playback.clone();
+    let latest_request = use_mut_ref(|| request.clone());
+    latest_request.replace(request.clone());
+    use_effect_with(container.clone(), move |container| {
+        let listeners = container.cast::<Element>().map(|container| {
+            let target = container.clone();
+            // The browser prints as soon as the listeners have returned, so this cannot wait for a render.
+            let before_print = EventListener::new(&window(), "beforeprint", move |_| {
+                let request = latest_request.borrow().emit(());
+                let may_choose_figure = actions.state().activity().is_none() && request.kind.is_none();
+                let svg = playback.query(|player| {
+                    if may_choose_figure && address::embedded() {
+                        print::best_figure(player, request.title)
+                    } else {
+                        print::figure(player, request)
+                    }
+                });
+                target.set_inner_html(&svg.unwrap_or_default());
+                // Update the headline, so that it describes the same moment as the figure.
+                playback.publish();
+            });
+            let after_print = EventListener::new(&window(), "afterprint", move |_| container.set_inner_html(""));
+            (before_print, after_print)
+        });
+        move || drop(listeners)
+    });
+    html! { <div class="printed" ref={container}></div> }
+}

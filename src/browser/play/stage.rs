@@ -1,0 +1,268 @@
+//! The *stage*, the main view of the cluster. Each node has a row, with its inbox on the left and its log on the right.
+//! A canvas underneath animates the messages. [`consensus_presentation::stage::layout`] computes all coordinates and
+//! returns them as a `Board`.
+
+mod ballots;
+mod columns;
+mod commands;
+pub mod evidence;
+mod inbox;
+mod known_values;
+mod legend;
+pub mod logs;
+mod notes;
+mod orders;
+mod painter;
+mod picture;
+mod pointer;
+mod positioning;
+mod row;
+mod rows;
+mod votes;
+mod waves;
+mod work;
+
+pub use evidence::evidence;
+
+use super::actions::run::use_actions;
+use super::canvas::{Report, Shared};
+use crate::browser::navigation::state::Tool;
+use crate::browser::platform::dom;
+use columns::use_name_width;
+use consensus_engine::protocol::{NodeId, Problem};
+use consensus_presentation::details::Details;
+use consensus_presentation::internal::command::CommandView;
+use consensus_presentation::protocols::faces::TwinStates;
+use consensus_presentation::protocols::picture::Picture;
+use consensus_presentation::protocols::work::OpenWork;
+use consensus_presentation::stage::cluster::Cluster;
+use consensus_presentation::stage::evidence::Evidence;
+use consensus_presentation::stage::inboxes::Inboxes;
+use consensus_presentation::stage::layout::{Board, Content, Room, Sizes};
+use consensus_presentation::stage::logs::Logs;
+use consensus_presentation::stage::violation::BrokenGuarantee;
+use consensus_presentation::stage::words;
+use picture::{headings, node_row};
+use pointer::PointerHandlers;
+use rows::{Highlights, Rows};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct StageProps {
+    pub cluster: Rc<Cluster>,
+    pub logs: Rc<Logs>,
+    /// What to draw beside the nodes: their logs, or a protocol's own visualisation, such as the ballots of Paxos.
+    pub picture: Rc<Picture>,
+    pub problem: Problem,
+    /// The action, such as a crash, that a click on a node applies.
+    pub tool: Option<Tool>,
+    /// The details panel that is open beside the stage.
+    pub details: Option<Details>,
+    /// The violated property to show with the logs.
+    pub violation: Option<Rc<BrokenGuarantee>>,
+    /// Facts about the nodes, such as terms and timers. `None` beside the space–time diagram.
+    #[prop_or_default]
+    pub evidence: Option<Rc<Evidence>>,
+    /// What the nodes have not delivered yet, if the protocol shows that.
+    #[prop_or_default]
+    pub work: Option<OpenWork>,
+    /// The twins that simulate each Byzantine node, and which nodes hear from which twin.
+    #[prop_or_default]
+    pub twins: Option<TwinStates>,
+    /// The nodes' states, and the client that is drawn.
+    #[prop_or_default]
+    pub commands: Rc<CommandView>,
+    /// The nodes that the learner picked as a prediction, in the order picked.
+    #[prop_or_default]
+    pub predicted_nodes: Vec<NodeId>,
+    /// The nodes that are the right answer to a question.
+    #[prop_or_default]
+    pub correct_nodes: Vec<NodeId>,
+    /// Whether the learner answers a question by a click on a command.
+    #[prop_or_default]
+    pub asks_for_command: bool,
+    /// Whether the run has solved a challenge.
+    #[prop_or_default]
+    pub solved: bool,
+    /// The space–time diagram, which replaces the messages in flight to the left of the nodes.
+    #[prop_or_default]
+    pub past: Option<Html>,
+}
+
+impl StageProps {
+    /// Collects the input for the layout. `opened` is the node whose inbox is open.
+    fn content<'a>(&'a self, inboxes: &'a Inboxes, opened: Option<NodeId>) -> Content<'a> {
+        let mut content = Content::new(&self.cluster, &self.logs, &self.picture, self.problem, inboxes);
+        content.broken = self.violation.as_deref();
+        content.opened = opened;
+        content.bets = &self.predicted_nodes;
+        content.work = self.work.as_ref();
+        content.faces = self.twins.as_ref();
+        content.numbered = matches!(self.details, Some(Details::Algorithm(_) | Details::Node(_)));
+        content.unrolled = self.past.is_some();
+        content.commands = Some(&*self.commands);
+        content.evidence = self.evidence.as_deref();
+        content
+    }
+
+    fn shows_logs(&self) -> bool {
+        *self.picture == Picture::Lists
+    }
+
+    fn highlights(&self) -> Highlights {
+        let violation = if self.shows_logs() { self.violation.as_ref() } else { None };
+        let disagreement = violation.and_then(|violation| violation.disagreement.as_ref());
+        let sides = disagreement.into_iter().flat_map(|disagreement| &disagreement.sides);
+        Highlights {
+            inspected: if let Some(Details::Node(node)) = self.details { Some(node) } else { None },
+            predicted_nodes: self.predicted_nodes.clone(),
+            correct: self.correct_nodes.clone(),
+            disagreeing: sides.map(|(node, _)| *node).collect(),
+        }
+    }
+
+    /// Returns the CSS classes for the stage's current layout and mode.
+    fn classes(&self, sizes: &Sizes, report: &Report, highlights: &Highlights) -> Classes {
+        let has_role_above_log = sizes.head > 0.0;
+        let has_work_below_row = sizes.below > 0.0;
+        classes!(
+            "stage",
+            if sizes.many { "many" } else { "few" },
+            sizes.compact.then_some("compact"),
+            has_role_above_log.then_some("headed"),
+            sizes.term_beside.then_some("term-beside"),
+            report.inboxes.by_hand.then_some("by-hand"),
+            report.is_fast.then_some("fast"),
+            has_work_below_row.then_some("work-below"),
+            self.tool.is_some().then_some("choosing"),
+            (!highlights.disagreeing.is_empty()).then_some("disagreement"),
+            self.past.is_some().then_some("unrolled"),
+        )
+    }
+}
+
+/// The sizes that the layout assumes until the stage has been measured, in pixels.
+const DEFAULT_WIDTH: f64 = 1000.0;
+const DEFAULT_HEIGHT: f64 = 400.0;
+const DEFAULT_FONT_SIZE: f64 = 13.5;
+
+/// Measures the available space, computes the layout and renders the stage.
+#[component]
+pub fn Stage(props: &StageProps) -> Html {
+    let StageProps { cluster, logs, picture, tool, violation, twins, commands, past: diagram, .. } = props;
+    let actions = use_actions();
+    let stage = use_node_ref();
+    let rows = use_node_ref();
+    let canvas = use_node_ref();
+    // The node whose inbox is open.
+    let opened = use_state_eq(|| None::<NodeId>);
+    let shared = use_memo((), |()| Shared::default());
+    // The canvas painter tracks the messages, and reports back which are waiting in each inbox.
+    let report = painter::use_painter(&canvas, &shared);
+    let inboxes = &report.inboxes;
+    let playing = report.is_playing;
+
+    let measured = positioning::use_available_space(&rows);
+    let content = props.content(inboxes, *opened);
+    let shows_terms = content.shows_terms();
+    let open_work = content.open_work();
+    let space = measured.unwrap_or(Room::new(DEFAULT_WIDTH, DEFAULT_HEIGHT, DEFAULT_FONT_SIZE));
+    let board = use_board(content, space, playing);
+    positioning::use_sizes(&stage, &board);
+
+    // Scroll an opened inbox into view. This must come after `use_sizes`, which makes the page tall enough for it.
+    use_effect_with(board.tray.map(|(node, _)| node), |tray| {
+        if tray.is_some() {
+            dom::reveal(".tray".to_owned());
+        }
+    });
+    // Tell the painter the gutter: the area beside the nodes in which messages travel.
+    painter::use_gutter(&shared, &board, measured.is_some());
+    inbox::use_auto_close(&opened, board.tray.is_some(), props.solved);
+    let has_result = props.solved || !props.correct_nodes.is_empty();
+    use_reveal_result(board.sizes.compact && has_result);
+
+    let pictures: Option<Vec<Html>> = if props.shows_logs() {
+        None
+    } else {
+        Some(NodeId::all(cluster.nodes.len()).map(|node| node_row(picture, node, &actions)).collect())
+    };
+    let pointer = PointerHandlers { actions, shared, rows: rows.clone() };
+    let highlights = props.highlights();
+    let class = props.classes(&board.sizes, &report, &highlights);
+    let guarantee = violation.as_ref().map(|violation| notes::broken_guarantee(violation, twins.as_ref()));
+    html! {
+        <section {class} aria-label={words::LABEL} ref={stage} onclick={pointer.on_click(tool.is_some())}
+            onpointermove={pointer.on_move()} onpointerleave={pointer.on_leave()}>
+            { diagram.clone() }
+            if diagram.is_none() {
+                <waves::Waves labels={report.waves.clone()} />
+            }
+            { headings(picture) }
+            <div class="board" ref={rows}>
+                if diagram.is_none() {
+                    <canvas ref={canvas} aria-hidden="true"></canvas>
+                }
+                <Rows board={board.clone()} cluster={cluster.clone()} logs={logs.clone()} twins={twins.clone()}
+                    evidence={props.evidence.clone()} inboxes={inboxes.clone()} {pictures} {highlights} tool={*tool}
+                    {shows_terms} {playing} animates={playing && !report.is_fast}
+                    asks_for_command={props.asks_for_command} on_open={opened.setter()} />
+                { notes::render(&board) }
+                { commands::render(&board, commands) }
+                // An `if` block always counts as one child. If the number of children changed, Yew would recreate the
+                // canvas.
+                if let Some(open) = open_work {
+                    { work::render(&board, open) }
+                }
+                // The violated guarantee goes beside the rows if the layout has space there, and otherwise below them.
+                if let Some(area) = board.aside {
+                    <positioning::Placed class="aside" {area}>{ guarantee.clone() }</positioning::Placed>
+                }
+            </div>
+            // Screen readers get these facts from each node's accessible name.
+            <p class="footnotes" aria-hidden="true">{ board.footnotes.join(" ") }</p>
+            { picture::notes(picture) }
+            if let Some(open) = open_work && !board.work.is_empty() {
+                <p class="work-key">{ open.stage_key }{ " " }{ words::ONE_RECEIVER }</p>
+            }
+            if board.aside.is_none() {
+                { guarantee }
+            }
+            if diagram.is_none() {
+                <legend::LegendView legend={board.legend.clone()} />
+            }
+        </section>
+    }
+}
+
+/// Scrolls the rows into view when a result appears on a phone, where its text pushes the last rows under the playback
+/// controls.
+#[hook]
+fn use_reveal_result(has_result_on_phone: bool) {
+    use_effect_with(has_result_on_phone, |has_result| {
+        // An iframe must not scroll the page that embeds it.
+        if *has_result && dom::may_take_focus() {
+            dom::reveal(".board".to_owned());
+            // Reveal the verdict last, so that it stays visible if there is no space for both.
+            dom::reveal("h1".to_owned());
+        }
+    });
+}
+
+/// Lays out the stage. It remembers the widest name and the recent entries of the legend, so that neither flickers.
+#[hook]
+fn use_board(content: Content<'_>, room: Room, playing: bool) -> Rc<Board> {
+    let earlier_name = use_name_width(&content, room.width);
+    let recent = use_mut_ref(legend::RecentEntries::default);
+    let earlier_entries = recent.borrow_mut().entries(playing);
+    // The new binding has a lifetime that is short enough to borrow these entries.
+    let mut content = content;
+    content.earlier_name = earlier_name;
+    content.earlier_entries = &earlier_entries;
+    let board = Board::of(&content, room);
+    if playing {
+        recent.borrow_mut().record(&board.legend);
+    }
+    Rc::new(board)
+}

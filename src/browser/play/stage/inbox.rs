@@ -1,0 +1,232 @@
+//! Renders a node's inbox. Pending messages appear as cards in the node's row, and can be expanded into a full list,
+//! the *tray*, below the row.
+
+use super::positioning::use_area;
+use super::row::focus_node;
+use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::play::panels::messages::other_actions;
+use crate::browser::shell::focus::use_first_focus;
+use crate::browser::widgets::symbols::{Mark, colour_class, mark};
+use consensus_engine::protocol::NodeId;
+use consensus_engine::scenario::Action;
+use consensus_presentation::details::messages::{MessageLine, Messages};
+use consensus_presentation::details::{self, Details};
+use consensus_presentation::geometry::Rect;
+use consensus_presentation::stage::inboxes::Waiting;
+use consensus_presentation::stage::signs::{Glyph, Sign};
+use consensus_presentation::stage::{layout, words};
+use yew::prelude::*;
+
+/// Closes the open inbox once it is empty and therefore no longer shown. Also closes it when a challenge is solved, so
+/// that all rows are visible with the result.
+#[hook]
+pub fn use_auto_close(opened: &UseStateHandle<Option<NodeId>>, is_shown: bool, solved: bool) {
+    let setter = opened.setter();
+    use_effect_with((**opened, is_shown), move |(_, is_shown)| {
+        if !is_shown {
+            setter.set(None);
+        }
+    });
+    let setter = opened.setter();
+    use_effect_with(solved, move |solved| {
+        if *solved {
+            setter.set(None);
+        }
+    });
+}
+
+/// Renders the icon for a message.
+pub fn message_icon(sign: &Sign) -> Html {
+    let colour = colour_class(sign.colour);
+    match (sign.glyph, &sign.name) {
+        (Glyph::Command, Some(name)) => {
+            html! { <span class={classes!("carried", colour)}><span>{ name.to_string() }</span></span> }
+        }
+        (Glyph::Command, None) => html! { <span class="carried begins"></span> },
+        (Glyph::Commit, _) => {
+            let class = if sign.colour.is_some() { colour } else { "sample".to_owned() };
+            html! { <span class={classes!("commit", class)}></span> }
+        }
+        (Glyph::Ask, _) => mark(Mark::Ask),
+        (Glyph::Yes, _) => mark(Mark::Yes),
+        (Glyph::No, _) => mark(Mark::No),
+        (Glyph::Stored, _) => mark(Mark::Stored),
+        _ => mark(Mark::Plain),
+    }
+}
+
+/// Converts `area` to the coordinates of the row whose top edge is at `row_top`.
+fn relative_to_row(area: Rect, row_top: f64) -> Rect {
+    Rect::new(area.x, area.y - row_top, area.width, area.height)
+}
+
+/// Returns the accessible name and the click handler of a message's button. A click delivers the message if the user
+/// may do so, and otherwise opens its details.
+fn message_button(actions: &Actions, message: &Waiting, by_hand: bool) -> (String, Callback<MouseEvent>) {
+    let actions = actions.clone();
+    let id = message.id;
+    let delivers = by_hand && actions.playback.query(|player| player.allows(&Action::DeliverMessage { id }));
+    let onclick = Callback::from(move |_: MouseEvent| {
+        if delivers {
+            actions.intervene(Action::DeliverMessage { id });
+        } else {
+            actions.playback.pause();
+            actions.set_details(Some(Details::Message(id)));
+        }
+    });
+    (words::card(message, delivers), onclick)
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct InboxProps {
+    pub inbox: layout::Inbox,
+    /// The pending messages. Must not be empty.
+    pub messages: Vec<Waiting>,
+    /// Whether the user delivers the messages manually.
+    pub by_hand: bool,
+    /// The y coordinate of the row's top edge.
+    pub row_top: f64,
+    /// Whether the tray is open.
+    pub open: bool,
+    pub on_open: UseStateSetter<Option<NodeId>>,
+}
+
+/// Renders the cards and an arrow from them to the node. With manual delivery, clicking the arrow opens the tray.
+#[component]
+pub fn Inbox(InboxProps { inbox, messages, by_hand, row_top, open, on_open }: &InboxProps) -> Html {
+    let actions = use_actions();
+    let node = messages[0].to;
+    let arrow = use_area(relative_to_row(inbox.arrow.unwrap_or_default(), *row_top));
+    let toggle = {
+        let (playback, on_open) = (actions.playback.clone(), on_open.clone());
+        let (open, by_hand) = (*open, *by_hand);
+        Callback::from(move |_: MouseEvent| {
+            // Pause on opening, or the messages would be delivered while the user reads them.
+            if !open && !by_hand {
+                playback.pause();
+            }
+            on_open.set((!open).then_some(node));
+        })
+    };
+    let card = |card: &layout::Card| {
+        // A card shows either one message with its icon, or a count of messages. Clicking a count toggles the tray.
+        let single_message = messages.iter().find(|message| card.face.sign.is_some() && card.messages == [message.id]);
+        let key = single_message.map_or_else(|| "count".to_owned(), |message| message.id.to_string());
+        let (name, onclick) = match single_message {
+            Some(message) => message_button(&actions, message, *by_hand),
+            None => (words::open_inbox(node), toggle.clone()),
+        };
+        html! {
+            <Card {key} card={card.clone()} row_top={*row_top} {name} {onclick}
+                expanded={single_message.is_none().then_some(*open)} />
+        }
+    };
+    html! {
+        <>
+            <ul class="inbox" aria-label={words::inbox(node)}>{ for inbox.cards.iter().map(card) }</ul>
+            <span class="placed points" ref={arrow}>
+                if *by_hand && inbox.has_opener() {
+                    <button type="button" aria-label={words::open_inbox(node)} title={words::open_inbox(node)}
+                        aria-expanded={open.to_string()} onclick={toggle}></button>
+                }
+            </span>
+        </>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct CardProps {
+    card: layout::Card,
+    row_top: f64,
+    name: String,
+    onclick: Callback<MouseEvent>,
+    /// Whether the tray is open, for a card that shows a message count. `None` for a single message.
+    expanded: Option<bool>,
+}
+
+#[component]
+fn Card(CardProps { card, row_top, name, onclick, expanded }: &CardProps) -> Html {
+    let element = use_area(relative_to_row(card.area, *row_top));
+    let shows_count = expanded.is_some();
+    let content = &card.face;
+    let class = classes!(
+        if shows_count { "letters" } else { "letter" },
+        card.late.then_some("overdue"),
+        // None of the card's messages can have an effect.
+        card.idle.then_some("idle"),
+        card.two_lines.then_some("two-lines")
+    );
+    let label = if shows_count { format!("{} {}: {name}", content.title, content.sender) } else { name.clone() };
+    html! {
+        <li class="placed" ref={element}>
+            <button type="button" {class} title={name.clone()}
+                aria-expanded={expanded.map(|expanded| expanded.to_string())} {onclick}>
+                <span class="hidden">{ label }</span>
+                <span class="what" aria-hidden="true">
+                    { content.sign.as_ref().map(message_icon) }
+                    if !content.title.is_empty() {
+                        <span>{ &content.title }</span>
+                    }
+                </span>
+                if !content.kinds.is_empty() {
+                    <span aria-hidden="true">{ &content.kinds }</span>
+                }
+                if !content.sender.is_empty() {
+                    <span class="sender" aria-hidden="true">{ &content.sender }</span>
+                }
+            </button>
+        </li>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct TrayProps {
+    pub area: Rect,
+    /// The pending messages. Must not be empty.
+    pub messages: Vec<Waiting>,
+    pub by_hand: bool,
+    pub row_top: f64,
+    pub on_open: UseStateSetter<Option<NodeId>>,
+}
+
+/// Lists all of a node's pending messages, each with a description and action buttons.
+#[component]
+pub fn Tray(TrayProps { area, messages, by_hand, row_top, on_open }: &TrayProps) -> Html {
+    let actions = use_actions();
+    let element = use_area(relative_to_row(*area, *row_top));
+    use_first_focus(&element);
+    let ids: Vec<u32> = messages.iter().map(|message| message.id).collect();
+    let lines = actions.playback.read(|session, time_us| Messages::among(session.world(), time_us, &ids));
+    let list_item = |line: &MessageLine| {
+        let message = messages.iter().find(|message| message.id == line.id)?;
+        let (name, onclick) = message_button(&actions, message, *by_hand);
+        let show_details = actions.on_with(Some(Details::Message(line.id)), Actions::set_details);
+        Some(html! {
+            <li key={line.id}>
+                <button type="button" class="letter" title={name.clone()} {onclick}>
+                    <span class="hidden">{ name }{ ": " }</span>
+                    <span aria-hidden="true">{ message_icon(&message.sign) }</span><span>{ &line.sentence }</span>
+                </button>
+                <p class="action-list">
+                    { other_actions(&actions, line, *by_hand) }
+                    if *by_hand {
+                        <button type="button" onclick={show_details}>{ details::words::LABEL }</button>
+                    }
+                </p>
+            </li>
+        })
+    };
+    let on_open = on_open.clone();
+    let node = messages[0].to;
+    let onkeydown = move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            focus_node(node);
+            on_open.set(None);
+        }
+    };
+    html! {
+        <ul class="placed tray" aria-label={words::inbox(node)} ref={element} {onkeydown}>
+            { for lines.iter().filter_map(list_item) }
+        </ul>
+    }
+}

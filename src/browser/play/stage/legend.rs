@@ -1,0 +1,70 @@
+//! The legend below the nodes' rows, which explains the styles of log entries and the message icons in view.
+
+use super::inbox::message_icon;
+use super::positioning::Placed;
+use crate::browser::platform::dom;
+use consensus_presentation::internal::EntryKey;
+use consensus_presentation::stage::layout::{Entry, Legend, Sample};
+use consensus_presentation::stage::signs::Sign;
+use consensus_presentation::stage::words;
+use yew::prelude::*;
+
+/// How long an entry stays in the legend after its symbol has disappeared. This prevents flicker during playback.
+const LINGER_MS: f64 = 8000.0;
+
+/// The recently needed legend entries, each with the wall-clock time when it was last needed, in milliseconds.
+#[derive(Default)]
+pub struct RecentEntries(Vec<(Entry, f64)>);
+
+impl RecentEntries {
+    /// Drops the expired entries and returns the rest. Pausing playback expires them all.
+    pub fn entries(&mut self, playing: bool) -> Vec<Entry> {
+        let now = dom::now();
+        self.0.retain(|(_, last_needed)| playing && now - last_needed < LINGER_MS);
+        self.0.iter().map(|(entry, _)| entry.clone()).collect()
+    }
+
+    /// Records the entries that `legend` needs now.
+    pub fn record(&mut self, legend: &Legend) {
+        let now = dom::now();
+        self.0.retain(|(entry, _)| !legend.needed.contains(entry));
+        self.0.extend(legend.needed.iter().map(|entry| (entry.clone(), now)));
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct LegendViewProps {
+    pub legend: Legend,
+}
+
+/// Renders each entry at the coordinates that the layout computed.
+#[component]
+pub fn LegendView(LegendViewProps { legend }: &LegendViewProps) -> Html {
+    html! {
+        <footer class="key">
+            for (area, entry) in &legend.entries {
+                <Placed key={entry.words.as_str()} area={*area}>{ render_entry(entry) }</Placed>
+            }
+        </footer>
+    }
+}
+
+fn render_entry(Entry { sample, words, .. }: &Entry) -> Html {
+    let cell = |class: &'static str| html! { <span class={classes!("cell", class)}></span> };
+    let condition = EntryKey::condition(words);
+    let (sample, title) = match *sample {
+        Sample::Caption => {
+            return html! { <b title={(words == words::CAPTION).then_some(words::TOTAL_ORDER)}>{ words }</b> };
+        }
+        Sample::Committed => (cell("sample confirmed"), condition),
+        Sample::Unheard => (cell("sample unheard"), condition),
+        Sample::Uncommitted => (cell("sample waiting"), condition),
+        Sample::Replaced => (cell("sample waiting replaced"), None),
+        Sample::NoOp => (cell("begins"), Some(words::NO_COMMAND)),
+        Sample::Again => (cell("sample again"), None),
+        Sample::Lost => (cell("lost"), None),
+        Sample::Sign(glyph) => (message_icon(&Sign::bare(glyph)), None),
+        _ => (html! {}, None),
+    };
+    html! { <>{ sample }<span {title}>{ words }</span></> }
+}

@@ -1,0 +1,71 @@
+//! Renders the annotations between and across the nodes' rows: partition boundaries (*walls*), commit lines, text notes
+//! and the violated property.
+
+use super::positioning::Placed;
+use crate::browser::widgets::symbols::quorum_dots;
+use consensus_presentation::protocols::faces::TwinStates;
+use consensus_presentation::stage::layout::{Board, Note, NoteKind};
+use consensus_presentation::stage::violation::BrokenGuarantee;
+use consensus_presentation::stage::words;
+use yew::prelude::*;
+
+/// Renders the annotations of a layout. An *audience* is a frame around one twin of a Byzantine node and the nodes that
+/// receive its messages.
+pub fn render(board: &Board) -> Html {
+    html! {
+        <>
+            <>for frame in &board.audiences {
+                <Placed class="audience" area={*frame} />
+            }</>
+            <>for wall in &board.walls {
+                <Placed class="wall" area={*wall} />
+            }</>
+            <>for line in &board.commit_lines {
+                <Placed class={classes!("line", line.stands_still.then_some("still"))} area={line.area} />
+            }</>
+            <>{ for board.notes.iter().map(note) }</>
+            if let Some(area) = board.unequal {
+                <Placed class="unequal" {area}><span aria-hidden="true">{ "≠" }</span></Placed>
+            }
+        </>
+    }
+}
+
+fn note(note: &Note) -> Html {
+    let class = match note.kind {
+        NoteKind::Side(_) => "side",
+        NoteKind::Wall => "on-wall",
+        NoteKind::Committed => "line-label",
+        NoteKind::Waits(true) => "waits alarm",
+        NoteKind::Waits(false) => "waits",
+        NoteKind::Index => "index",
+        NoteKind::Said => "said",
+        _ => "reaches",
+    };
+    // These notes make sense only next to the log entries they label. Screen readers get the facts from the entries.
+    let is_visual_only = matches!(note.kind, NoteKind::Committed | NoteKind::Waits(_) | NoteKind::Index);
+    html! {
+        <Placed class={classes!("remark", class)} area={note.area}>
+            for (bold, regular) in &note.lines {
+                <p aria-hidden={is_visual_only.then_some("true")}>
+                    if let NoteKind::Side(Some((have, need))) = note.kind {
+                        { quorum_dots(have, need) }
+                    }
+                    <b>{ bold }</b>{ regular }
+                </p>
+            }
+        </Placed>
+    }
+}
+
+/// Renders the name, statement and citation of the violated property.
+pub fn broken_guarantee(guarantee: &BrokenGuarantee, twins: Option<&TwinStates>) -> Html {
+    let [title, statement, citation] = words::broken(guarantee, twins);
+    html! {
+        <aside class="broken-guarantee" aria-label={words::BROKEN}>
+            <h2>{ title }</h2>
+            <p>{ statement }</p>
+            <p class="soft">{ citation }</p>
+        </aside>
+    }
+}

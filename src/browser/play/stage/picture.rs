@@ -1,0 +1,43 @@
+//! Dispatches to the protocol-specific visualisation (`Picture`) of the nodes' rows. Each has column headings, content
+//! beside every node, and notes below. Plain logs (`Picture::Lists`) are rendered by the rows themselves.
+
+use super::{ballots, known_values, orders, votes};
+use crate::browser::play::actions::run::Actions;
+use consensus_engine::protocol::NodeId;
+use consensus_presentation::protocols::broadcast::held_back;
+use consensus_presentation::protocols::picture::Picture;
+use yew::prelude::*;
+
+/// Renders the headings above the rows.
+pub fn headings(picture: &Picture) -> Html {
+    match picture {
+        Picture::Lists | Picture::Orders(_) => html! {},
+        Picture::Attempts(attempts) => ballots::headings(attempts),
+        Picture::Knowledge(knowledge) => known_values::headings(knowledge),
+        Picture::Votes(votes) => votes::headings(votes),
+    }
+}
+
+/// Renders the notes below the rows.
+pub fn notes(picture: &Picture) -> Html {
+    match picture {
+        Picture::Lists => html! {},
+        Picture::Knowledge(knowledge) => known_values::notes(knowledge),
+        Picture::Attempts(attempts) => ballots::notes(attempts),
+        Picture::Votes(votes) => votes::notes(votes),
+        Picture::Orders(orders) => orders::notes(orders),
+    }
+}
+
+/// Renders the content of one node's row.
+pub fn node_row(picture: &Picture, node: NodeId, actions: &Actions) -> Html {
+    match picture {
+        Picture::Lists => html! {},
+        Picture::Attempts(attempts) => ballots::node_row(attempts, node),
+        Picture::Knowledge(knowledge) => known_values::node_row(knowledge, node),
+        Picture::Votes(votes) => votes::node_row(votes, node),
+        Picture::Orders(orders) => {
+            orders::node_row(orders, node, actions.playback.read(|session, _| held_back::note(session.world(), node)))
+        }
+    }
+}

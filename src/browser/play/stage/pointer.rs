@@ -1,0 +1,66 @@
+//! Handles clicks and hovering on the *stage*, the view of the nodes. Messages in flight are drawn on a canvas, so they
+//! are found by hit testing.
+
+use crate::browser::play::actions::run::Actions;
+use crate::browser::play::canvas::Shared;
+use consensus_presentation::details::Details;
+use consensus_presentation::geometry::Point;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The handlers of the stage's pointer events.
+#[derive(Clone)]
+pub struct PointerHandlers {
+    pub actions: Actions,
+    pub shared: Rc<Shared>,
+    /// The element that layout coordinates are relative to.
+    pub rows: NodeRef,
+}
+
+impl PointerHandlers {
+    /// Returns a handler that explains the clicked log entry or opens the clicked message. Messages do not open while
+    /// the user is picking a node.
+    pub fn on_click(&self, is_picking_node: bool) -> Callback<MouseEvent> {
+        let handlers = self.clone();
+        Callback::from(move |event: MouseEvent| {
+            let PointerHandlers { actions, shared, .. } = &handlers;
+            let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+            let closest = |selector: &str| target.as_ref().and_then(|target| target.closest(selector).ok()?);
+            let log_index = closest(".cell").and_then(|cell| cell.get_attribute("data-position")?.parse().ok());
+            if let Some(log_index) = log_index {
+                return actions.explain_command(log_index);
+            }
+            if let Some(id) = handlers.position(&event).and_then(|point| shared.hit(point))
+                && !is_picking_node
+                && closest("button, .tray").is_none()
+            {
+                actions.playback.pause();
+                return actions.set_details(Some(Details::Message(id)));
+            }
+            // Touch screens cannot hover, so a tap shows the fields of a message whose details are no longer available.
+            handlers.hover(handlers.position(&event));
+        })
+    }
+
+    pub fn on_move(&self) -> Callback<PointerEvent> {
+        let handlers = self.clone();
+        Callback::from(move |event: PointerEvent| handlers.hover(handlers.position(&event)))
+    }
+
+    pub fn on_leave(&self) -> Callback<PointerEvent> {
+        let handlers = self.clone();
+        Callback::from(move |_| handlers.hover(None))
+    }
+
+    fn hover(&self, point: Option<Point>) {
+        self.shared.point_at(point);
+        self.actions.playback.repaint();
+    }
+
+    fn position(&self, event: &MouseEvent) -> Option<Point> {
+        let bounds = self.rows.cast::<Element>()?.get_bounding_client_rect();
+        Some(Point { x: f64::from(event.client_x()) - bounds.x(), y: f64::from(event.client_y()) - bounds.y() })
+    }
+}

@@ -1,0 +1,143 @@
+//! Renders one node's row: its button, its role, its inbox and its log.
+//!
+//! A Byzantine node is simulated by two *twins* that talk to different peers. The second twin gets an extra row.
+
+use super::positioning::use_area;
+use crate::browser::navigation::state::Tool;
+use crate::browser::platform::dom;
+use crate::browser::play::actions::run::use_actions;
+use consensus_engine::protocol::NodeId;
+use consensus_presentation::details::Details;
+use consensus_presentation::geometry::Rect;
+use consensus_presentation::stage::cluster::{Node, Status};
+use consensus_presentation::stage::layout::{RoleKind, RoleLine};
+use consensus_presentation::stage::words;
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct RowProps {
+    pub node: Node,
+    pub area: Rect,
+    pub role: Vec<RoleLine>,
+    pub inbox: Html,
+    /// The node's description for screen readers.
+    pub name: String,
+    /// The tool that a click applies to the node. Without one, a click toggles the node's details.
+    pub tool: Option<Tool>,
+    /// Whether the Tab key stops at this node. The arrow keys reach the others.
+    pub is_tab_stop: bool,
+    pub set_tab_stop: UseStateSetter<NodeId>,
+    pub node_count: usize,
+    /// Whether the node's details panel is open.
+    pub is_inspected: bool,
+    /// Whether the learner picked this node as a prediction.
+    pub is_predicted: bool,
+    /// Whether this node is the correct answer to a question.
+    pub is_correct: bool,
+    /// Whether this node and another have committed conflicting commands.
+    pub disagrees: bool,
+    /// Tells screen readers which twin this node receives messages from.
+    pub twin_description: Option<String>,
+    pub children: Html,
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct TwinRowProps {
+    pub node: Node,
+    pub area: Rect,
+    pub role: Vec<RoleLine>,
+    pub children: Html,
+}
+
+/// Renders the row of a Byzantine node's second twin. The node's button is in the row above.
+#[component]
+pub fn TwinRow(TwinRowProps { node, area, role, children }: &TwinRowProps) -> Html {
+    let element = use_area(*area);
+    html! {
+        <li class={classes!("lane", "second-face", status_class(node.status))} ref={element}>
+            <span class="node" aria-hidden="true">{ node.id.to_string() }</span>
+            <span class="role">{ for role.iter().map(role_line) }</span>
+            { children.clone() }
+        </li>
+    }
+}
+
+fn status_class(status: Status) -> &'static str {
+    match status {
+        Status::Leads => "leads",
+        Status::Asks | Status::Recovers => "asks",
+        Status::Crashed => "down",
+        Status::NotStarted => "early",
+        Status::Paused => "paused",
+        Status::Follows => "follows",
+    }
+}
+
+fn role_line(line: &RoleLine) -> Html {
+    match line.kind {
+        RoleKind::Status => html! { <b>{ &line.text }</b> },
+        kind => html! { <small class={(kind == RoleKind::Bet).then_some("own-bet")}>{ &line.text }</small> },
+    }
+}
+
+/// Moves the focus to a node.
+pub fn focus_node(node: NodeId) {
+    dom::focus(dom::find(&format!("#node-{}", node.0)));
+}
+
+/// Renders a node's row, with the children as its log.
+#[component]
+pub fn Row(props: &RowProps) -> Html {
+    let actions = use_actions();
+    let element = use_area(props.area);
+    let RowProps { node, name, tool, node_count, .. } = props;
+    let id = node.id;
+    let tool = *tool;
+    let node_count = *node_count;
+    let onclick = {
+        let set_tab_stop = props.set_tab_stop.clone();
+        let is_inspected = props.is_inspected;
+        move |_: MouseEvent| {
+            set_tab_stop.set(id);
+            match tool {
+                Some(tool) => actions.use_tool(tool, id),
+                None => actions.set_details((!is_inspected).then_some(Details::Node(id))),
+            }
+        }
+    };
+    let onkeydown = {
+        let set_tab_stop = props.set_tab_stop.clone();
+        move |event: KeyboardEvent| {
+            let next = match event.key().as_str() {
+                "ArrowDown" => (id.index() + 1) % node_count,
+                "ArrowUp" => (id.index() + node_count - 1) % node_count,
+                _ => return,
+            };
+            event.prevent_default();
+            set_tab_stop.set(NodeId(next as u8));
+            focus_node(NodeId(next as u8));
+        }
+    };
+    let label = match &props.twin_description {
+        Some(twin) => format!("{name}, {twin}"),
+        None => name.clone(),
+    };
+    let class = classes!(
+        "lane",
+        status_class(node.status),
+        props.is_predicted.then_some("bet"),
+        props.is_correct.then_some("right-node"),
+        props.disagrees.then_some("disagrees")
+    );
+    let tooltip = node.reaches.map(words::reaches);
+    html! {
+        <li {class} ref={element}>
+            <button type="button" class="node" id={format!("node-{}", id.0)} aria-label={label} title={tooltip}
+                tabindex={if props.is_tab_stop { "0" } else { "-1" }} aria-expanded={props.is_inspected.to_string()}
+                {onclick} {onkeydown}>{ id.to_string() }</button>
+            <span class="role" aria-hidden="true">{ for props.role.iter().map(role_line) }</span>
+            { props.inbox.clone() }
+            { props.children.clone() }
+        </li>
+    }
+}

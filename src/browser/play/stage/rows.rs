@@ -1,0 +1,139 @@
+//! Renders the rows of all nodes, each with its inbox and its log. A Byzantine node is simulated by two twins
+//! (`TwinStates`), and has a row for each.
+
+use super::inbox::{Inbox, Tray};
+use super::logs::List;
+use super::row::{Row, TwinRow};
+use crate::browser::navigation::state::Tool;
+use consensus_engine::protocol::NodeId;
+use consensus_presentation::internal::EntryKey;
+use consensus_presentation::protocols::faces::TwinStates;
+use consensus_presentation::stage::cluster::{Cluster, Status};
+use consensus_presentation::stage::evidence::Evidence;
+use consensus_presentation::stage::inboxes::Inboxes;
+use consensus_presentation::stage::layout::{self, Board};
+use consensus_presentation::stage::logs::Logs;
+use consensus_presentation::stage::words;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct RowsProps {
+    pub board: Rc<Board>,
+    pub cluster: Rc<Cluster>,
+    pub logs: Rc<Logs>,
+    pub twins: Option<TwinStates>,
+    pub evidence: Option<Rc<Evidence>>,
+    pub inboxes: Inboxes,
+    /// Protocol-specific content for each row, indexed by node. `None` if the rows show logs.
+    pub pictures: Option<Vec<Html>>,
+    pub highlights: Highlights,
+    pub tool: Option<Tool>,
+    /// Whether each entry shows its term.
+    pub shows_terms: bool,
+    /// Whether playback is running.
+    pub playing: bool,
+    /// Whether new entries are animated.
+    pub animates: bool,
+    /// Whether the learner answers a question by a click on a command.
+    pub asks_for_command: bool,
+    /// Opens the inbox of a node, or closes the open one.
+    pub on_open: UseStateSetter<Option<NodeId>>,
+}
+
+/// The nodes whose rows are highlighted.
+#[derive(PartialEq)]
+pub struct Highlights {
+    /// The node whose details panel is open.
+    pub inspected: Option<NodeId>,
+    /// The nodes that the learner picked as a prediction.
+    pub predicted_nodes: Vec<NodeId>,
+    /// The nodes that are the correct answer to a question.
+    pub correct: Vec<NodeId>,
+    /// The nodes that have committed different commands.
+    pub disagreeing: Vec<NodeId>,
+}
+
+/// Renders the rows. The Tab key stops at one node, and the arrow keys move to the others.
+#[component]
+pub fn Rows(props: &RowsProps) -> Html {
+    let RowsProps {
+        board,
+        cluster,
+        logs,
+        twins,
+        pictures,
+        highlights,
+        tool,
+        shows_terms,
+        playing,
+        asks_for_command,
+        ..
+    } = props;
+    let tab_stop = use_state_eq(|| NodeId(0));
+    // The protocol's word for an epoch, such as "term". Protocol-specific content labels its own epochs.
+    let epoch_word = if pictures.is_none() { cluster.epoch_word } else { "" };
+    let terms = shows_terms.then_some(epoch_word);
+    let columns: Rc<[u64]> = logs.columns.as_slice().into();
+    let entry_key = EntryKey::of(cluster);
+    // Each of `logs.lines` is a commit line, drawn `after` that many columns.
+    let committed_columns = logs.lines.iter().map(|line| line.after).max().unwrap_or(0);
+    let node_row = |row: &layout::Row| {
+        let id = row.node;
+        let node = &cluster.nodes[row.node.index()];
+        // Omit countdowns during playback, or a screen reader would announce the focused node again on every tick.
+        let name = match &props.evidence {
+            Some(evidence) => evidence.describe(node, |fact| !(*playing && fact.counts_down())),
+            None => words::node(node, epoch_word),
+        };
+        html! {
+            <Row key={id.0} node={node.clone()} area={row.area} role={row.role.clone()} inbox={inbox(props, row)}
+                {name} tool={*tool} node_count={cluster.nodes.len()}
+                is_tab_stop={*tab_stop == id} set_tab_stop={tab_stop.setter()}
+                twin_description={twins.as_ref().map(|twins| words::hears(twins.heard_by(id), false))}
+                is_inspected={highlights.inspected == Some(id)} disagrees={highlights.disagreeing.contains(&id)}
+                is_predicted={highlights.predicted_nodes.contains(&id)} is_correct={highlights.correct.contains(&id)}>
+                if let Some(pictures) = pictures {
+                    { pictures[id.index()].clone() }
+                } else {
+                    <List list={logs.lists[id.index()].clone()} columns={columns.clone()} {terms} {entry_key}
+                        {committed_columns} animates={props.animates}
+                        holders={logs.holders.iter().find(|holders| holders.leader == id).copied()}
+                        asked={*asks_for_command && node.status != Status::Crashed} />
+                }
+            </Row>
+        }
+    };
+    let twin_row = |id: NodeId| {
+        let row = board.second_faces.iter().find(|row| row.node == id)?;
+        let twin = twins.as_ref()?.second_of(id)?;
+        Some(html! {
+            <TwinRow key={format!("second-{id}")} node={twin.node.clone()} area={row.area} role={row.role.clone()}>
+                <List list={twin.list.clone()} columns={columns.clone()} {terms} {entry_key} {committed_columns}
+                    animates={props.animates}
+                    holders={None} is_second_twin=true />
+            </TwinRow>
+        })
+    };
+    let rows = board.rows.iter().flat_map(|row| std::iter::once(node_row(row)).chain(twin_row(row.node)));
+    html! { <ol class="rows">{ for rows }</ol> }
+}
+
+/// Renders a row's pending messages as cards and, if the inbox is open, as a full list (the tray).
+fn inbox(RowsProps { board, inboxes, on_open, .. }: &RowsProps, row: &layout::Row) -> Html {
+    let messages = || inboxes.of(row.node).cloned().collect::<Vec<_>>();
+    let tray = board.tray.filter(|(node, _)| *node == row.node).map(|(_, area)| area);
+    let by_hand = inboxes.by_hand;
+    let row_top = row.area.y;
+    html! {
+        <>
+            if !row.inbox.cards.is_empty() {
+                <Inbox inbox={row.inbox.clone()} messages={messages()} {by_hand} {row_top} open={tray.is_some()}
+                    on_open={on_open.clone()} />
+            }
+            if let Some(area) = tray {
+                <Tray {area} messages={messages()} {by_hand} {row_top} on_open={on_open.clone()} />
+            }
+        </>
+    }
+}

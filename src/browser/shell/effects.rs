@@ -1,0 +1,151 @@
+//! The root component's hooks that keep the URL, the title, the colour scheme and the player in sync with the state.
+
+use crate::browser::navigation::sections;
+use crate::browser::navigation::state::{Activity, Screen, State, Theme};
+use crate::browser::platform::{address, dom, storage};
+use crate::browser::play::actions::run::Actions;
+use crate::browser::play::playback::Playback;
+use crate::route::Page;
+use consensus_engine::protocol::Problem;
+use consensus_presentation::player::goal::RunUntil;
+use consensus_presentation::timeline;
+use gloo::events::EventListener;
+use gloo::timers::callback::Timeout;
+use gloo::utils::{document, window};
+use std::cell::RefCell;
+use yew::prelude::*;
+
+/// Changes less than this far apart are written to the URL together, this long after the last one.
+const URL_DEBOUNCE_MS: u32 = 150;
+
+/// Navigates when the URL changes, and saves the run in the URL when it is paused or changed, or the user leaves.
+#[hook]
+pub(super) fn use_address(actions: &Actions, state: &State) {
+    let actions = actions.clone();
+    let clock = &state.view.clock;
+    let has_rendered = use_mut_ref(|| false);
+    let changed_at = use_mut_ref(|| f64::NEG_INFINITY);
+
+    // The effect runs again whenever one of these values changes.
+    let paused_at = if clock.playing {
+        None
+    } else {
+        let beat_count = actions.playback.query(|player| player.narrated_beats().len());
+        Some((clock.event, clock.now, beat_count))
+    };
+    let answer = state.lesson().map(|progress| (progress.answer.clone(), progress.feedback.is_some()));
+    let progress = state.activity().map(|activity| (state.visit, activity.helped(), answer));
+    use_effect_with((paused_at, clock.changes, state.layout, progress), {
+        let actions = actions.clone();
+        move |&(paused_at, changes, layout, ref progress)| {
+            let layout_changed = layout != address::read().layout;
+            // On the first render, the URL already describes the run.
+            let is_first_render = !has_rendered.replace(true);
+            // Playback alone does not update the URL. A pause, an intervention (counted by `changes`), a new layout, or
+            // progress in a lesson or challenge does.
+            let needs_saving = paused_at.is_some() || changes > 0 || layout_changed || progress.is_some();
+            let timer = if needs_saving && !is_first_render { save_debounced(actions, &changed_at) } else { None };
+            move || drop(timer)
+        }
+    });
+    use_effect_with((), move |()| {
+        let navigator = actions.clone();
+        let on_navigate = address::listen(move |route| navigator.show_route(route));
+        let on_leave =
+            EventListener::new(&window(), "pagehide", move |_| address::save_on_leaving(|| actions.save_to_history()));
+        move || drop((on_navigate, on_leave))
+    });
+}
+
+/// Saves the run in the URL now or, if the previous change was very recent, returns a timer that will. Writing the URL
+/// costs as much as rendering a frame, which is too slow while the user drags the timeline.
+fn save_debounced(actions: Actions, changed_at: &RefCell<f64>) -> Option<Timeout> {
+    let now = dom::now();
+    let previous_change = changed_at.replace(now);
+    if now - previous_change < f64::from(URL_DEBOUNCE_MS) {
+        return Some(Timeout::new(URL_DEBOUNCE_MS, move || actions.save_to_history()));
+    }
+    actions.save_to_history();
+    None
+}
+
+/// Sets the document title, which also labels the history entry, to the name of the screen.
+#[hook]
+pub(super) fn use_title(state: &State) {
+    let default_title = use_memo((), |()| document().title());
+    let title = document_title(state, state.course_title().unwrap_or(&default_title));
+    let dependencies = (state.visit, state.layout.pane, state.course_title().map(str::to_owned));
+    use_effect_with(dependencies, move |_| document().set_title(&title));
+}
+
+fn document_title(state: &State, site_title: &str) -> String {
+    match &state.screen {
+        Screen::Page(Page::Lessons) if state.course_title().is_some() => site_title.to_owned(),
+        Screen::Slide(location) => location.deck.title.clone(),
+        Screen::Activity(Activity::Lesson(progress)) => format!("{} – {site_title}", progress.lesson.title),
+        Screen::Activity(Activity::Challenge(attempt)) => format!("{} – {site_title}", attempt.challenge.title),
+        _ => match sections::feature_of(state) {
+            Some(feature) => format!("{} – {site_title}", feature.title),
+            None => site_title.to_owned(),
+        },
+    }
+}
+
+const THEME_KEY: &str = "theme";
+
+pub(super) fn stored_theme() -> Theme {
+    match storage::read(THEME_KEY).as_deref() {
+        Some("light") => Theme::Light,
+        Some("dark") => Theme::Dark,
+        _ => Theme::System,
+    }
+}
+
+/// Applies and saves the colour scheme, and repaints the canvases, which cache colours from the style sheet.
+#[hook]
+pub(super) fn use_theme(theme: Theme, playback: &Playback) {
+    let playback = playback.clone();
+    use_effect_with(theme, move |theme| {
+        let name = match theme {
+            Theme::System => None,
+            Theme::Light => Some("light"),
+            Theme::Dark => Some("dark"),
+        };
+        dom::set_root_attribute("data-theme", name);
+        // An iframe gets its scheme from the host page, which must not overwrite the user's saved choice.
+        if !address::embedded() && storage::read(THEME_KEY).as_deref().unwrap_or_default() != name.unwrap_or_default() {
+            storage::write(THEME_KEY, name.unwrap_or_default());
+        }
+        playback.reload_colours();
+        let media_query = window().match_media("(prefers-color-scheme: dark)").ok().flatten();
+        let listener = media_query
+            .map(|media_query| EventListener::new(&media_query, "change", move |_| playback.reload_colours()));
+        move || drop(listener)
+    });
+}
+
+/// Shows a notice when a "run until" request reaches or misses its goal.
+#[hook]
+pub(super) fn use_goal_notice(actions: &Actions, run_until: Option<RunUntil>, problem: Problem) {
+    let actions = actions.clone();
+    use_effect_with(run_until, move |run_until| {
+        if let Some(RunUntil::Reached(goal) | RunUntil::Missed(goal)) = *run_until {
+            let is_reached = matches!(run_until, Some(RunUntil::Reached(_)));
+            actions.notify(timeline::words::run_until(goal, problem, is_reached));
+        }
+    });
+}
+
+/// Tells the player which side panel and node perspective its views must describe.
+#[hook]
+pub(super) fn use_view_options(actions: &Actions, state: &State) {
+    use_effect_with((state.layout.details, state.layout.perspective, state.visit), {
+        let playback = actions.playback.clone();
+        move |&(details, perspective, _)| {
+            playback.set_options(|options| {
+                options.details = details;
+                options.perspective = perspective;
+            });
+        }
+    });
+}

@@ -1,0 +1,15 @@
+//! The root component, with the header, routing, search and everything else that combines the sections.
+
+mod announcer;
+pub mod app;
+mod effects;
+pub mod focus;
+mod header;
+mod keys;
+mod licences;
+mod more;
+mod pages;
+pub mod router;
+mod run_view;
+mod search;
+pub mod share;

@@ -1,0 +1,258 @@
+//! Actions that detect the type of a user's file from its content, and open it on the matching screen.
+//!
+//! A *collection* is the JSON file of a course. A *draft* is a lecturer's editable item, stored in the browser, and a
+//! *handout* is the students' copy of it, without solutions.
+//!
+//! There are three entry points. `open_file` is for lecturers, and prefers to edit a file. `open_course_file` opens it
+//! for use instead, as a student would. `open_embedded_file` accepts only what an iframe can show.
+
+use super::course::drafted_assignments;
+use crate::browser::learn::actions::homework::{is_handout, markable_assignments, open_for_marking};
+use crate::browser::library::courses::{self, OpenedCourse};
+use crate::browser::library::drafts::{self, Key};
+use crate::browser::library::learner;
+use crate::browser::navigation::error::ActionError;
+use crate::browser::navigation::sections;
+use crate::browser::navigation::state::Screen;
+use crate::browser::play::actions::run::Actions;
+use crate::browser::teach::single_file;
+use crate::browser::workbench::task::Task;
+use crate::route::{Destination, Page};
+use consensus_engine::input;
+use consensus_engine::learning::Document;
+use consensus_engine::learning::class::Table;
+use consensus_engine::learning::practice::PracticeSet;
+use consensus_engine::scenario::{Scenario, bounds, json, link, program};
+use consensus_presentation::authoring::internal::{Fields, Header};
+use consensus_presentation::authoring::{Draft, Kind};
+use consensus_presentation::collection::Part;
+use consensus_presentation::homework::{Assignment, Source};
+use consensus_presentation::marks::Class;
+use consensus_presentation::outline::{self, Outline};
+use consensus_presentation::record::{self, Record};
+use std::rc::Rc;
+
+const HTML_SIGNATURE: &[u8] = b"<!doctype html";
+const ZIP_SIGNATURE: &[u8] = b"PK";
+
+/// Returns the JSON in a file, or `None` if it has none. For an exported HTML or ZIP file, returns the course inside,
+/// or just the item if the course only wraps a single item.
+async fn extract_json(bytes: &[u8]) -> Result<Option<String>, ActionError> {
+    let is_html = bytes.get(..HTML_SIGNATURE.len()).is_some_and(|start| start.eq_ignore_ascii_case(HTML_SIGNATURE));
+    if !is_html && !bytes.starts_with(ZIP_SIGNATURE) {
+        return Ok(input::try_text(bytes).ok().filter(|text| json::resembles(text)).map(|text| text.into_owned()));
+    }
+    let Some(text) = single_file::course_in(bytes).await? else {
+        // A ZIP file may be a spreadsheet, for which a later step has a better error message.
+        return if is_html { Err(ActionError::NoCourseInFile) } else { Ok(None) };
+    };
+    unwrap_single_item(text).map(Some)
+}
+
+/// Returns the JSON of the only item in the course `text`, if the course is just a wrapper: it has that item's title,
+/// and no draft of its own. Otherwise returns `text`.
+fn unwrap_single_item(text: String) -> Result<String, ActionError> {
+    let all_drafts = drafts::all();
+    let file = json::try_parse(text.as_bytes())?;
+    let course = outline::try_reopen(&text, &all_drafts)?;
+    let items: Vec<_> = Part::ALL.into_iter().flat_map(|part| part.items(&file)).collect();
+    let [item] = items[..] else { return Ok(text) };
+
+    let is_wrapper = item["title"] == file["title"] && outline::find_existing_draft(&course, &all_drafts).is_none();
+    Ok(if is_wrapper { item.to_string() } else { text })
+}
+
+/// Returns the draft from which the handout of a challenge was made. The draft may have changed since.
+fn source_draft(handout: &str) -> Option<Key> {
+    let all_drafts = drafts::all();
+    let outline = Outline::read(&outline::try_reopen(handout, &all_drafts).ok()?);
+    let entry = outline.entries().next()?;
+    if entry.draft.is_some() {
+        return entry.draft;
+    }
+
+    // No current draft matches, so look among the versions that were handed out.
+    let is_source = |key: &Key| drafts::handed_out(*key).is_some_and(|version| version.file["id"] == entry.item["id"]);
+    all_drafts.into_iter().map(|(key, _)| key).find(is_source)
+}
+
+/// Returns the assignments that submissions can be marked against, in order of preference: files opened since the page
+/// loaded stay first, and drafts precede the site's challenges and handouts.
+fn marking_candidates(course: &courses::Course) -> Vec<Assignment> {
+    let mut candidates = markable_assignments(course.all_challenges().cloned());
+    let ranks_after_drafts = |assignment: &Assignment| {
+        assignment.challenge().is_some_and(|challenge| challenge.handout || courses::site_has_challenge(challenge))
+    };
+    let index = candidates.iter().position(ranks_after_drafts).unwrap_or(candidates.len());
+    let (handouts, originals): (Vec<_>, Vec<_>) = drafted_assignments().into_iter().partition(is_handout);
+    candidates.splice(index..index, originals);
+    candidates.extend(handouts);
+    candidates.extend(course.practice.iter().cloned().map(Assignment::Practice));
+    candidates
+}
+
+impl Actions {
+    /// Spawns an asynchronous task, and shows its error as a notice if it fails.
+    pub fn spawn(&self, task: impl AsyncFnOnce(&Actions) -> Result<(), ActionError> + 'static) {
+        let actions = self.clone();
+        yew::platform::spawn_local(async move { actions.report_error(task(&actions).await) });
+    }
+
+    /// Opens a scenario file or a file that contains a link. On error, the screen is unchanged.
+    pub fn open_run_file(&self, text: &str) -> Result<(), ActionError> {
+        if link::in_file(text) || program::peek(text).is_some() {
+            return self.visit(|| self.open_link_when_planned(text));
+        }
+        self.start(Scenario::try_from_json(text)?)
+    }
+
+    /// Opens any file for a lecturer, in its editor if it has one. On the *Marking* page, makes the file's assignments
+    /// available for marking instead.
+    pub async fn open_file(&self, bytes: &[u8]) -> Result<(), ActionError> {
+        let Some(text) = extract_json(bytes).await? else { return self.open_course_file(bytes).await };
+        input::try_check_size(text.len() as u64, bounds::FILE_BYTES)?;
+        let file = json::try_parse(text.as_bytes())?;
+        // `part` is the kind of course item in the file, or `None` if the file is not a single item.
+        let part = Part::of(&file);
+        match part {
+            Some(Part::Scenario) => return self.open_run_file(&text),
+            Some(Part::Exercise) => {
+                self.navigate(Destination::Workbench(Task::store(text.as_bytes())?));
+                return Ok(());
+            }
+            // A course has a title. Other JSON, such as saved progress, has no editor.
+            None if file.get("title").is_none() => return self.open_course_file(bytes).await,
+            _ => {}
+        }
+
+        let screen = self.state().screen.clone();
+        if screen.destination() == Destination::Page(Page::Marking) {
+            let source = open_for_marking(&text).await?;
+            if !source.assignments.is_empty() {
+                return self.continue_marking(&screen, &source).await;
+            }
+        }
+
+        // A handout cannot be edited, so open the draft that it was made from, if this browser has it.
+        let header = Header::read(&file);
+        if header.handout
+            && let Some(key) = source_draft(&text)
+        {
+            self.navigate(Page::Draft(key.to_string()));
+            return Ok(());
+        }
+        // Without an editor for the file, offer to export it for students.
+        if header.handout || part == Some(Part::Practice) {
+            return self.open_handout_screen(&text).await;
+        }
+        self.open_in_editor(&text)
+    }
+
+    /// Marks the open submissions again, now that the assignments in `source` are known. If no submissions are open,
+    /// asks for them.
+    pub async fn continue_marking(&self, screen: &Screen, source: &Source) -> Result<(), ActionError> {
+        if let Screen::Marks(class) = screen
+            && let Some(table) = &class.file
+        {
+            return self.open_course_file(table).await;
+        }
+        self.notify(sections::words::open_for_marking(source.title()));
+        Ok(())
+    }
+
+    pub fn open_in_editor(&self, text: &str) -> Result<(), ActionError> {
+        let draft = Draft::try_from_file(text)?;
+        if draft.kind == Kind::Course {
+            return self.edit_course(text);
+        }
+        self.open_draft(draft);
+        Ok(())
+    }
+
+    /// Marks a table of students' submissions, and shows the marks.
+    pub async fn open_submissions(&self, bytes: &[u8]) -> Result<(), ActionError> {
+        let table = Table::try_read(bytes)?;
+        // If the course fails to load, challenges opened from files are enough for marking.
+        let course = courses::with_site_edits(self.course().await.unwrap_or_default()).await;
+        let mut class = Class::of(table, &marking_candidates(&course));
+        class.file = Some(bytes.into());
+        self.visit_screen(Screen::Marks(Rc::new(class)));
+        Ok(())
+    }
+
+    /// Opens a lesson, a challenge, a practice set, a collection, saved progress, or a table of students' submissions.
+    pub async fn open_course_file(&self, bytes: &[u8]) -> Result<(), ActionError> {
+        let text = input::try_text(bytes)?;
+        self.set_notice(None);
+        if !json::resembles(&text) {
+            return self.open_submissions(bytes).await;
+        }
+        match self.open_if_activity(&text)? {
+            Some(Document::Collection(_)) => self.open_collection(&text).await,
+            Some(Document::Progress(_)) => self.import_progress(&text),
+            _ => Ok(()),
+        }
+    }
+
+    /// Opens a collection as a course, or as a slide deck if it contains only scenarios.
+    pub async fn open_collection(&self, text: &str) -> Result<(), ActionError> {
+        let file = json::try_parse(text.as_bytes())?;
+        let is_course = Part::ALL.iter().any(|part| *part != Part::Scenario && file.get(part.field()).is_some());
+        if is_course {
+            let opened = OpenedCourse { text: text.to_owned(), draft: None };
+            return self.show_course(opened, Destination::Page(Page::Lessons)).await;
+        }
+        if let Some(deck) = courses::read_deck(text, "").await? {
+            self.store_deck(text);
+            self.open_deck(deck);
+        }
+        Ok(())
+    }
+
+    /// Merges an exported progress file into the learner's record.
+    pub fn import_progress(&self, text: &str) -> Result<(), ActionError> {
+        let added = learner::update(|record| record.merge(&Record::from_json(text)));
+        self.navigate(Page::Lessons);
+        if !learner::is_persisted() {
+            return Err(ActionError::ProgressNotStored);
+        }
+        self.notify(record::words::merged(added));
+        Ok(())
+    }
+
+    /// Opens a file that the host page has passed to this iframe. An embedded run starts paused.
+    pub fn open_embedded_file(&self, bytes: &[u8]) -> Result<(), ActionError> {
+        input::try_check_size(bytes.len() as u64, bounds::FILE_BYTES)?;
+        let text = input::try_text(bytes)?;
+        let scenario_fields = ["protocol", "nodes", "script"];
+        let is_run = match json::try_parse(text.as_bytes()) {
+            Ok(file) => scenario_fields.iter().any(|field| file.get(field).is_some()),
+            // The text may be a link. If it is not, the scenario parser reports the syntax error.
+            Err(_) => true,
+        };
+        if is_run {
+            self.open_run_file(&text)?;
+            self.playback.pause();
+            return Ok(());
+        }
+        match self.open_if_activity(&text)? {
+            None => Ok(()),
+            Some(_) => Err(ActionError::NotEmbeddable),
+        }
+    }
+
+    /// Opens a lesson, a challenge or a practice set and returns `None`. Any other document is returned unopened.
+    pub fn open_if_activity(&self, text: &str) -> Result<Option<Document>, ActionError> {
+        if json::try_parse(text.as_bytes()).is_ok_and(|json| PracticeSet::resembles(&json)) {
+            self.visit(|| self.open_practice_set(text).unwrap_or(Ok(())))?;
+            return Ok(None);
+        }
+        match Document::try_from_json(text)? {
+            Document::Lesson(lesson) => self.visit(|| self.begin_lesson(Rc::new(*lesson), Some(0)))?,
+            Document::Challenge(challenge) => self.visit(|| self.set_challenge(Rc::new(*challenge)))?,
+            other => return Ok(Some(other)),
+        }
+        courses::store_file(text);
+        Ok(None)
+    }
+}

@@ -1,0 +1,103 @@
+//! The authoring bar. Above a run, it has the buttons with which a lecturer turns that run into a challenge, a lesson
+//! step or a slide. While the lecturer previews a draft as a student, it links back to the editor.
+
+use super::steps;
+use crate::browser::library::drafts::{self, Key};
+use crate::browser::navigation::sections;
+use crate::browser::navigation::state::{Activity, Screen, State};
+use crate::browser::play::actions::run::Actions;
+use crate::browser::widgets::link::Link;
+use crate::route::Page;
+use consensus_engine::session::Session;
+use consensus_presentation::authoring::internal::{Fields, Header};
+use consensus_presentation::authoring::{Kind, challenge, words};
+use yew::prelude::*;
+
+/// Renders the authoring tools or the link to the editor, depending on the screen.
+pub fn bar(actions: &Actions, state: &State) -> Html {
+    let (kind, name) = match &state.screen {
+        Screen::Run if state.authoring.is_some() => return tools(actions, state),
+        Screen::Activity(Activity::Lesson(progress)) => (Kind::Lesson, progress.lesson.id.clone()),
+        Screen::Activity(Activity::Challenge(attempt)) => (Kind::Challenge, attempt.challenge.id.clone()),
+        Screen::Identify(challenge) => (Kind::Challenge, challenge.id.clone()),
+        Screen::Slide(location) => (Kind::Slides, location.deck.title.clone()),
+        _ => return html! {},
+    };
+    html! { <EditorLink {kind} {name} /> }
+}
+
+fn tools(actions: &Actions, state: &State) -> Html {
+    html! {
+        <section class="making" aria-label={words::BAR}>
+            { challenge_tools(actions, state) }
+            { steps::buttons(actions) }
+            <Link class="link" to={Page::Material}>{ sections::words::MATERIAL }</Link>
+            <button type="button" class="icon" aria-label={words::CLOSE_BAR}
+                onclick={actions.on(|actions| actions.set_authoring(None))}>
+                { "×" }
+            </button>
+        </section>
+    }
+}
+
+/// Renders the buttons that mark the *takeover* (the event at which students take control) and create the challenge.
+fn challenge_tools(actions: &Actions, state: &State) -> Html {
+    let takeover_label = actions.takeover().map(|event| {
+        let takeover_time = |session: &Session| match event.checked_sub(1) {
+            Some(previous) => session.head().trace().events[previous as usize].at,
+            None => 0,
+        };
+        // A run with manual delivery has no meaningful time.
+        let is_timed = !state.view.cluster.manual;
+        let time = is_timed.then(|| actions.playback.read(|session, _| takeover_time(session)));
+        challenge::words::marked(time)
+    });
+    let make_button = |id: &'static str, label: &'static str, key: Option<Key>| {
+        html! {
+            <button type="button" class="tool" {id} onclick={actions.on_with(key, Actions::make_challenge)}>
+                { label }
+            </button>
+        }
+    };
+    html! {
+        <>
+            <span class="soft wide">{ challenge::words::FIRST_MOVE }</span>
+            <button type="button" class="tool" id="takeover" aria-pressed={takeover_label.is_some().to_string()}
+                title={challenge::words::MARK_NOTE}
+                onclick={actions.on(Actions::mark_takeover)}>
+                { takeover_label.unwrap_or_else(|| challenge::words::MARK.to_owned()) }
+            </button>
+            if let Some(key) = state.authoring.and_then(|authoring| authoring.draft) {
+                { make_button("replace-run", challenge::words::REPLACE, Some(key)) }
+            } else {
+                { make_button("make-challenge", challenge::words::MAKE, None) }
+            }
+        </>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct EditorLinkProps {
+    kind: Kind,
+    /// The title of a slide deck, or the id of a lesson or challenge.
+    name: String,
+}
+
+/// Renders a link to the editor if a draft of this kind and name exists.
+#[component]
+fn EditorLink(EditorLinkProps { kind, name }: &EditorLinkProps) -> Html {
+    let name_of = |Header { id, title, .. }| if *kind == Kind::Slides { Some(title) } else { id };
+    let matching_draft = drafts::all()
+        .into_iter()
+        .find(|(_, draft)| draft.kind == *kind && name_of(Header::read(&draft.file)).as_ref() == Some(name));
+    html! {
+        if let Some((key, _)) = matching_draft {
+            <p class="making way-back">
+                <span>{ words::AS_STUDENT }</span>
+                <Link class="link" id="back-to-editor" to={Page::Draft(key.to_string())}>
+                    { words::BACK_TO_EDITOR }
+                </Link>
+            </p>
+        }
+    }
+}

@@ -1,0 +1,120 @@
+//! The course editor, in which a lecturer selects lessons, challenges and other material, and puts them in order.
+//! The course is stored in the browser as a [`Draft`], and its [`Outline`] is the list of selected entries.
+
+mod contents;
+mod offers;
+mod set;
+
+use super::draft_field::{text_field, typed_field};
+use crate::browser::library::courses;
+use crate::browser::library::drafts::{self, Key};
+use crate::browser::navigation::sections;
+use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::route::{Destination, Page};
+use consensus_presentation::authoring::{self, Draft};
+use consensus_presentation::collection::Part;
+use consensus_presentation::deck::internal::words::PRINT;
+use consensus_presentation::learning::words::LOADING;
+use consensus_presentation::outline::{Offer, Outline, words};
+use std::rc::Rc;
+use yew::prelude::*;
+
+const MAX_TITLE_CHARS: usize = 100;
+const MAX_LANGUAGE_TAG_CHARS: usize = 35;
+/// The maximum length of the title of a group or a practice set, and of the prompt for an ID.
+const MAX_LABEL_CHARS: usize = 60;
+
+/// The course being edited, shared by all parts of the editor.
+#[derive(Clone, PartialEq)]
+struct EditContext {
+    actions: Actions,
+    key: Key,
+    draft: Rc<Draft>,
+    outline: Rc<Outline>,
+    /// The built-in items that can be added to the course.
+    offers: Rc<Vec<Offer>>,
+}
+
+impl EditContext {
+    /// Applies `change` to the outline. Consecutive changes with the same `field_id` form one undo step.
+    fn change(&self, field_id: Option<&str>, change: impl FnOnce(&mut Outline)) {
+        self.actions.edit_draft(self.key, field_id, |draft| {
+            let mut outline = Outline::read(draft);
+            change(&mut outline);
+            outline.write(draft);
+        });
+    }
+
+    /// Returns an event handler that applies `change` to the outline.
+    fn on<E>(&self, change: impl Fn(&mut Outline) + 'static) -> Callback<E> {
+        let context = self.clone();
+        Callback::from(move |_| context.change(None, &change))
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct EditorProps {
+    /// The key under which the draft is stored.
+    pub number: Key,
+    pub draft: Rc<Draft>,
+}
+
+#[component]
+pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
+    let actions = use_actions();
+    let key = *number;
+    let drafts = drafts::all();
+    let stored = Outline::read(draft);
+    let mut outline = stored.clone();
+    outline.refresh(&drafts);
+    // Entries that link to other drafts may have changed. Save those updates without adding an undo step.
+    use_effect_with((outline != stored).then(|| outline.clone()), {
+        let actions = actions.clone();
+        move |refreshed| {
+            if let Some(outline) = refreshed {
+                actions.change_draft(key, |draft, _| outline.write(draft));
+            }
+        }
+    });
+    let Some(offers) = offers::use_offers(&actions) else { return html! { <p class="soft">{ LOADING }</p> } };
+    let context =
+        EditContext { actions: actions.clone(), key, draft: draft.clone(), outline: Rc::new(outline), offers };
+    let language = draft.file["language"].as_str().unwrap_or_default().to_owned();
+    let set_language = Callback::from({
+        let actions = actions.clone();
+        move |text: String| {
+            let tag = Some(text.trim()).filter(|tag| !tag.is_empty());
+            actions.edit_draft(key, Some("/language"), |draft| draft.set("/language", tag.into()));
+        }
+    });
+    let preview = |label: &'static str, destination: Destination| {
+        let onclick = actions.on_with((key, destination), |actions, (key, destination)| {
+            actions.spawn(async move |actions| actions.preview_course(key, destination).await)
+        });
+        html! { <button type="button" class="button second" {onclick}>{ label }</button> }
+    };
+    let first_deck = Destination::Deck(format!("{}1", courses::IN_COURSE), 0);
+    let has_deck = context.outline.entries().any(|entry| entry.part == Part::Deck);
+    let present_button = has_deck.then(|| preview(sections::words::PRESENT, first_deck));
+    html! {
+        <>
+            <p class="onward">
+                { present_button }
+                { preview(PRINT, Destination::Page(Page::Print(String::new()))) }
+                { preview(authoring::challenge::words::TRY, Destination::Page(Page::Lessons)) }
+            </p>
+            { text_field(&actions, key, words::TITLE, "/title", MAX_TITLE_CHARS) }
+            { typed_field(words::internal::LANGUAGE, language, MAX_LANGUAGE_TAG_CHARS, set_language) }
+            <div class="course-editor">
+                <section aria-label={words::CHOOSE}>
+                    <h2>{ words::CHOOSE }</h2>
+                    <offers::Offers context={context.clone()} />
+                </section>
+                <section aria-label={words::ORDER}>
+                    <h2>{ words::ORDER }</h2>
+                    { contents::list(&context) }
+                </section>
+            </div>
+        </>
+    }
+}

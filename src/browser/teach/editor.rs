@@ -1,0 +1,75 @@
+//! The screen for editing a draft (a lecturer's lesson, challenge, slides or course). It renders the common toolbar,
+//! and below it the editor for that kind of draft.
+
+use super::{challenge_editor, course, steps};
+use crate::browser::library::drafts::{self, Key};
+use crate::browser::play::actions::run::Actions;
+use crate::browser::widgets::field;
+use crate::route::Page;
+use consensus_presentation::authoring::{Draft, Kind, words};
+use consensus_presentation::outline;
+use yew::prelude::*;
+
+/// Renders the editor for the draft whose `key` is in the URL, or an error if there is no such draft.
+pub fn editor(actions: &Actions, key: &str) -> Html {
+    let Some((key, draft)) = key.parse().ok().and_then(|key| Some((key, drafts::read(key)?))) else {
+        return html! { <section class="lessons"><h1 role="alert">{ words::NO_DRAFT }</h1></section> };
+    };
+    let content = match draft.kind {
+        Kind::Challenge => html! { <challenge_editor::ChallengeEditor number={key} draft={draft.clone()} /> },
+        Kind::Lesson => steps::lesson_editor(actions, key, &draft.file),
+        Kind::Slides => steps::slides_editor(actions, key, &draft.file),
+        Kind::Course => html! { <course::Editor number={key} draft={std::rc::Rc::new(draft.clone())} /> },
+        _ => html! {},
+    };
+    html! { <section class="lessons draft">{ header(actions, key, &draft) }{ content }</section> }
+}
+
+/// Renders the draft's title and toolbar, with a warning if the browser cannot store the draft.
+fn header(actions: &Actions, key: Key, draft: &Draft) -> Html {
+    let click_handler = |action| actions.on_with(key, action);
+    let undo = click_handler(|actions, key| actions.change_draft(key, |draft, history| history.undo(draft)));
+    let redo = click_handler(|actions, key| actions.change_draft(key, |draft, history| history.redo(draft)));
+    let if_valid = |action: fn(&Actions, Key)| {
+        actions.on_with((key, action), |actions, (key, action)| {
+            if field::check_fields() {
+                action(actions, key);
+            }
+        })
+    };
+    let save = if_valid(|actions, key| actions.report_error(actions.download_lecturer_copy(key).map(drop)));
+    let hand_out = if_valid(|actions, key| actions.spawn(async move |actions| actions.hand_out_draft(key).await));
+    let remove = click_handler(|actions, key| {
+        drafts::remove(key);
+        actions.navigate(Page::Material);
+    });
+    let history = drafts::history(key);
+    html! {
+        <>
+            <p class="where"><b>{ words::kind(draft.kind) }</b></p>
+            <h1>{ draft.title() }</h1>
+            <p class="draft-tools">
+                <button type="button" class="button" id="hand-out" onclick={hand_out}>
+                    { outline::words::internal::HAND_OUT }
+                </button>
+                <button type="button" class="tool" id="undo-draft" aria-disabled={(!history.can_undo()).to_string()}
+                    onclick={undo}>
+                    { words::UNDO }
+                </button>
+                <button type="button" class="tool" id="redo-draft" aria-disabled={(!history.can_redo()).to_string()}
+                    onclick={redo}>
+                    { words::REDO }
+                </button>
+                <button type="button" class="tool" id="save-draft" title={words::SAVE_NOTE} onclick={save}>
+                    { words::SAVE }
+                </button>
+                <button type="button" class="tool" id="remove-draft" onclick={remove}>{ words::REMOVE }</button>
+                if drafts::is_persisted(key) {
+                    <span class="soft">{ words::KEPT }</span>
+                } else {
+                    <b class="alarm" role="alert">{ words::NOT_KEPT }</b>
+                }
+            </p>
+        </>
+    }
+}

@@ -1,0 +1,191 @@
+//! The editor in which a lecturer changes a draft slide deck.
+//!
+//! A slide either plays part of a run or is *plain*, with only text and a table. A run is narrated in steps called
+//! *beats*, and a *stop* is a beat at which the presentation pauses.
+//!
+//! An [`Outline`] lists the beats of a slide's run, and the points at which the slide can begin. Its `stops` method
+//! returns one item per beat up to the slide's end: `[None, Some(0), Some(1)]` plays through the first beat, and pauses
+//! at the other two.
+
+use super::list::PartList;
+use crate::browser::library::drafts::Key;
+use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::teach::draft_field::{Choice, field, fields};
+use consensus_engine::learning::internal::PlainSlide;
+use consensus_presentation::authoring::Kind;
+use consensus_presentation::authoring::internal::{ADD_PLAIN_SLIDE, Extent, Fields, SlideFile, new_plain_slide};
+use consensus_presentation::authoring::steps::slide::{self, Outline, Point};
+use consensus_presentation::authoring::steps::{SlideError, texts, words};
+use serde_json::Value;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Renders the editor for the draft stored under `key`, whose JSON is `file`.
+pub fn editor(actions: &Actions, key: Key, file: &Value) -> Html {
+    let form = Callback::from(move |(file, index)| html! { <SlideForm draft={key} {file} {index} /> });
+    let add_plain = actions.on_with(key, |actions, key| actions.add_part(Kind::Slides, Some(key), new_plain_slide()));
+    html! {
+        <>
+            { fields(actions, key, file, &texts::of_deck()) }
+            <div class="step-editor">
+                <PartList {key} draft={key} kind={Kind::Slides} file={file.clone()} {form}>
+                    <p class="aids">
+                        <button type="button" class="link" onclick={add_plain}>{ ADD_PLAIN_SLIDE }</button>
+                    </p>
+                </PartList>
+            </div>
+        </>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct SlideFormProps {
+    pub draft: Key,
+    pub file: Value,
+    pub index: usize,
+}
+
+/// Renders the form for the slide at `index`: its caption, and either its range and stops or its plain content.
+#[component]
+pub fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) -> Html {
+    let actions = use_actions();
+    let key = *draft;
+    let entry = slide::slides(file).get(*index).unwrap_or(&Value::Null);
+    let link = SlideFile::read(entry).link;
+    let outline = use_memo(link.clone(), |_| Outline::try_of(entry).map(Rc::new));
+    let edit_error = use_state(|| None);
+    let replace = Callback::from({
+        let actions = actions.clone();
+        let json_pointer = format!("/scenarios/{index}");
+        let edit_error = edit_error.clone();
+        move |changed: Result<Value, SlideError>| {
+            let result = changed.map(|slide| actions.edit_draft(key, None, |draft| draft.set(&json_pointer, slide)));
+            edit_error.set(result.err());
+        }
+    });
+    if PlainSlide::resembles(entry) {
+        return plain_form(&actions, key, file, *index, &replace);
+    }
+    let content = match &*outline {
+        // The entry is a bare run. It must be converted to a slide with a caption before it can have stops.
+        _ if link.is_none() => {
+            let entry = entry.clone();
+            let onclick = replace.reform(move |_| slide::try_with_caption(&entry));
+            html! { <button type="button" class="tool" {onclick}>{ words::GIVE_CAPTION }</button> }
+        }
+        Err(error) => html! { <p class="alarm">{ error.to_string() }</p> },
+        Ok(outline) => html! {
+            <>
+                { range_menus(outline, entry, &replace) }
+                { stop_checkboxes(outline, entry, &replace) }
+                { narration_fields(&actions, key, file, *index, outline) }
+            </>
+        },
+    };
+    html! {
+        <div class="step-form">
+            { fields(&actions, key, file, &texts::of_slide(file, *index)) }
+            { content }
+            if let Some(error) = &*edit_error {
+                <p class="alarm" role="alert">{ error.to_string() }</p>
+            }
+        </div>
+    }
+}
+
+/// A callback that receives the edited slide, or the reason why the edit failed.
+type ReplaceSlide = Callback<Result<Value, SlideError>>;
+
+/// Renders the form of a slide without a run.
+fn plain_form(actions: &Actions, key: Key, file: &Value, index: usize, replace: &ReplaceSlide) -> Html {
+    let slide = &slide::slides(file)[index];
+    let size_menu = |extent: Extent| {
+        let sizes = extent.choices();
+        let options: Vec<String> = sizes.iter().map(usize::to_string).collect();
+        let chosen = sizes.partition_point(|size| *size < extent.of(slide));
+        let slide = slide.clone();
+        let choose = replace.reform(move |index: usize| Ok(extent.resized(&slide, sizes[index])));
+        html! { <Choice label={extent.label()} {options} {chosen} {choose} /> }
+    };
+    let all_fields = texts::of_slide(file, index);
+    let columns = Extent::Columns.of(slide);
+    // The order is: the caption and the text, then two fields per definition, then the table's cells.
+    let (heading, rest) = all_fields.split_at(2);
+    let (definitions, cells) = rest.split_at(2 * Extent::Definitions.of(slide));
+    html! {
+        <div class="step-form">
+            { fields(actions, key, file, heading) }
+            { size_menu(Extent::Definitions) }
+            <div class="slide-fields">{ fields(actions, key, file, definitions) }</div>
+            { size_menu(Extent::Rows) }
+            if columns > 0 {
+                { size_menu(Extent::Columns) }
+                <div class="slide-fields" data-columns={columns.to_string()}>{ fields(actions, key, file, cells) }</div>
+            }
+        </div>
+    }
+}
+
+/// Renders the menus that select where in the run the slide begins and ends.
+fn range_menus(outline: &Rc<Outline>, slide: &Value, replace: &ReplaceSlide) -> Html {
+    let labels = |points: &[Point]| points.iter().map(|point| point.label.clone()).collect::<Vec<_>>();
+    let begin = replace.reform({
+        let (outline, slide) = (outline.clone(), slide.clone());
+        move |index: usize| slide::try_beginning_at(&slide, outline.beginnings[index].event)
+    });
+    let end = replace.reform({
+        let (outline, slide) = (outline.clone(), slide.clone());
+        move |length| Ok(outline.ending_after(&slide, length))
+    });
+    let beginning = outline.beginnings.partition_point(|point| point.event < outline.beginning);
+    let ends = [vec![words::ONE_PICTURE.to_owned()], labels(&outline.beats)].concat();
+    html! {
+        <>
+            <Choice label={words::BEGINS} options={labels(&outline.beginnings)} chosen={beginning} choose={begin} />
+            <Choice label={words::ENDS} options={ends} chosen={outline.stops(slide).len()} choose={end} />
+        </>
+    }
+}
+
+/// Renders a checkbox for each beat that makes it a stop. The last beat is always a stop.
+fn stop_checkboxes(outline: &Rc<Outline>, slide: &Value, replace: &ReplaceSlide) -> Html {
+    let stops = outline.stops(slide);
+    let beat = |(index, stop): (usize, &Option<usize>)| {
+        let onchange = replace.reform({
+            let (outline, slide) = (outline.clone(), slide.clone());
+            move |_: Event| Ok(outline.toggled(&slide, index))
+        });
+        html! {
+            <label>
+                <input type="checkbox" checked={stop.is_some()} disabled={index + 1 == stops.len()} {onchange} />
+                { &outline.beats[index].label }
+            </label>
+        }
+    };
+    html! {
+        if !stops.is_empty() {
+            <fieldset class="slide-stops">
+                <legend>{ words::STOPS }</legend>{ for stops.iter().enumerate().map(beat) }
+            </fieldset>
+        }
+    }
+}
+
+/// Renders a field for the lecturer's own narration at each stop, together with the generated narration.
+fn narration_fields(actions: &Actions, key: Key, file: &Value, index: usize, outline: &Outline) -> Html {
+    let stops = outline.stops(&slide::slides(file)[index]);
+    let stop_field = |(point, stop): (&Point, &Option<usize>)| {
+        let mut narration = texts::of_stop(index, (*stop)?);
+        narration.label = format!("{} ({})", narration.label, point.label);
+        Some(html! { <>{ field(actions, key, file, &narration) }<small class="soft">{ &point.explanation }</small></> })
+    };
+    html! {
+        if !stops.is_empty() {
+            <details class="step-details">
+                <summary>{ words::OWN_WORDS }</summary>
+                <p class="soft">{ words::OWN_WORDS_NOTE }</p>
+                { for outline.beats.iter().zip(&stops).filter_map(stop_field) }
+            </details>
+        }
+    }
+}

@@ -1,0 +1,36 @@
+//! A modal dialog. The browser keeps the focus inside and closes it with Escape.
+
+use crate::browser::play::actions::run::{Actions, use_actions};
+use consensus_presentation::labels;
+use web_sys::HtmlDialogElement;
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct DialogProps {
+    pub title: AttrValue,
+    pub children: Html,
+}
+
+/// Renders a dialog that is open while it is mounted. A function that returns a `Dialog` must give it a key.
+/// Otherwise Yew reuses the previous dialog's component, and the effect that opens it does not run again.
+#[component]
+pub fn Dialog(DialogProps { title, children }: &DialogProps) -> Html {
+    let actions = use_actions();
+    let node = use_node_ref();
+    use_effect_with(node.clone(), |node| {
+        if let Some(dialog) = node.cast::<HtmlDialogElement>() {
+            let _ = dialog.show_modal();
+        }
+    });
+    let onclose = actions.handler(|actions, _: Event| actions.close());
+    html! {
+        <dialog ref={node} aria-labelledby="dialog-title" {onclose}>
+            <div class="head">
+                <h2 id="dialog-title">{ title }</h2>
+                <button type="button" class="icon" aria-label={labels::dialog::CLOSE}
+                    onclick={actions.on(Actions::close)}>{ "×" }</button>
+            </div>
+            { children.clone() }
+        </dialog>
+    }
+}

@@ -1,0 +1,9 @@
+//! Small components that several sections use.
+
+pub mod dialog;
+pub mod field;
+pub mod file;
+pub mod filter;
+pub mod glossary;
+pub mod link;
+pub mod symbols;

@@ -1,0 +1,122 @@
+//! The code column of the *workbench*, where users write a protocol in JavaScript. It shows the exercise's task and
+//! hints above the editor. The editor holds either the user's draft or a read-only *guest* program from a link or file.
+
+use crate::browser::library::saved_code;
+use crate::browser::navigation::state::Overlay;
+use crate::browser::platform::download::save;
+use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::widgets::link::Link;
+use crate::browser::workbench::model::{Note, Trust, Workbench};
+use crate::browser::workbench::words;
+use crate::route::{Destination, Page};
+use consensus_workbench::Exercise;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The tab that shows the task. Tab `n` after it shows the `n`th hint.
+const TASK_TAB: usize = 0;
+
+/// A snapshot of the workbench. Every change creates a new one, so comparing pointers is enough.
+pub struct SharedWorkbench(pub Rc<Workbench>);
+
+impl PartialEq for SharedWorkbench {
+    fn eq(&self, other: &SharedWorkbench) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct CodeProps {
+    pub bench: SharedWorkbench,
+}
+
+#[component]
+pub fn Code(CodeProps { bench: SharedWorkbench(bench) }: &CodeProps) -> Html {
+    let actions = use_actions();
+    let editor = use_memo((), |()| Html::VRef(bench.editor.element()));
+    // The exercise's key and its open tab. Only one tab is open at a time, to leave space for the code.
+    let open_tab = use_state(|| None::<(String, usize)>);
+    let key = &bench.task.key;
+    let exercise = bench.task.exercise.as_ref();
+    let download = {
+        let name = format!("{}.js", exercise.map_or("protocol", |exercise| &exercise.id));
+        let code = bench.code.clone();
+        move |_| save(&name, &code)
+    };
+    let current_tab = open_tab.as_ref().filter(|(open_key, _)| open_key == key).map(|(_, tab)| *tab);
+    let tab_button = |tab: usize| {
+        let is_open = current_tab == Some(tab);
+        let next = if is_open { None } else { Some((key.clone(), tab)) };
+        let open_tab = open_tab.setter();
+        html! {
+            <button type="button" aria-expanded={is_open.to_string()} onclick={move |_| open_tab.set(next.clone())}>
+                { if tab == TASK_TAB { words::TASK.to_owned() } else { words::hint(tab) } }
+            </button>
+        }
+    };
+    let title =
+        if bench.guest.is_some() { words::THEIRS } else { exercise.map_or(words::YOURS, |exercise| &exercise.title) };
+    html! {
+        <section class="bench-code" aria-label={words::CODE}>
+            <div class="head">
+                <h2>{ title }</h2>
+                <div class="links">
+                    if bench.guest.is_some() {
+                        { replace_button(&actions, words::COPY, &bench.code) }
+                        <Link class="link" to={Destination::Workbench(key.clone())}>{ words::MY_DRAFT }</Link>
+                    } else {
+                        <Link class="link" to={Page::Exercises}>{ words::EXERCISES }</Link>
+                        <button type="button" class="link"
+                            onclick={actions.on(|actions| actions.open(Overlay::Templates))}>
+                            { words::TEMPLATES }
+                        </button>
+                        <button type="button" class="link" onclick={download}>{ words::SAVE }</button>
+                    }
+                </div>
+            </div>
+            if let Some(exercise) = exercise && bench.guest.is_none() {
+                <div class="task">
+                    <div class="toggles">{ for (0..=exercise.hints.len()).map(tab_button) }</div>
+                    { for current_tab.map(|tab| tab_content(exercise, tab, bench.summary.shows_task)) }
+                </div>
+            }
+            { (*editor).clone() }
+            <div class="below">
+                { status_note(&actions, bench) }
+                <p class="leave">{ words::LEAVE }</p>
+            </div>
+        </section>
+    }
+}
+
+/// Renders a button that replaces the user's draft with `code`.
+fn replace_button(actions: &Actions, label: &'static str, code: &str) -> Html {
+    let onclick = actions.on_with(code.to_owned(), |actions, code| actions.replace_draft(&code, Trust::Untrusted));
+    html! { <button type="button" class="link" {onclick}>{ label }</button> }
+}
+
+/// Renders the note below the editor, followed by a warning if the draft is not stored.
+fn status_note(actions: &Actions, bench: &Workbench) -> Html {
+    let is_unsaved = bench.guest.is_none() && !saved_code::is_persisted(&bench.task.key);
+    let note = match &bench.note {
+        Some(Note::Text(text)) => html! { text },
+        Some(Note::Replaced(previous_code)) => {
+            html! { <>{ words::REPLACED }{ " " }{ replace_button(actions, words::RESTORE, previous_code) }</> }
+        }
+        None if bench.guest.is_some() => html! { words::READ_ONLY },
+        None => html! { if !is_unsaved { { words::KEPT } } },
+    };
+    html! { <p class="note" role="status">{ note }if is_unsaved { { " " }{ words::NOT_KEPT } }</p> }
+}
+
+/// Renders the task or a hint. Omits the first of the task's paragraphs if the header already shows it.
+fn tab_content(exercise: &Exercise, tab: usize, intro_in_header: bool) -> Html {
+    let text = tab.checked_sub(1).and_then(|hint| exercise.hints.get(hint)).unwrap_or(&exercise.task);
+    let paragraphs: Vec<&str> = text.lines().filter(|line| !line.is_empty()).collect();
+    let skipped = usize::from(tab == TASK_TAB && intro_in_header && paragraphs.len() > 1);
+    html! {
+        <div class="text" tabindex="0" key={tab}>
+            { for paragraphs[skipped..].iter().map(|paragraph| html! { <p>{ *paragraph }</p> }) }
+        </div>
+    }
+}

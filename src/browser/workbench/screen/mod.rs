@@ -1,0 +1,150 @@
+//! The *workbench* screen, where users write a protocol in JavaScript and test it. The verdict and the test buttons are
+//! at the top, the code is on the left, and the running cluster (the *stage*) and its steps are on the right.
+
+mod code;
+pub mod exercises;
+mod steps;
+pub mod templates;
+
+use super::model::Workbench;
+use super::summary::Offer;
+use super::words;
+use crate::browser::library::saved_code::Work;
+use crate::browser::navigation::state::{State, WorkbenchStatus};
+use crate::browser::play::actions::run::Actions;
+use crate::browser::play::headline::{deliver_all_button, notice_line, tools};
+use crate::browser::widgets::glossary::Explained;
+use consensus_presentation::workbench::{self as run, words as run_words};
+use consensus_workbench::Scope;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Renders the screen. `by_hand` is true if messages are waiting for the user to deliver them manually.
+pub fn screen(actions: &Actions, state: &State, stage: Html, by_hand: bool) -> Html {
+    let notice = state.notice.as_ref().map(|notice| notice_line(actions, notice));
+    // The header (`summary`) has no title while an exercise is loading.
+    let Some(bench) = state.workbench.as_ref().filter(|bench| !bench.summary.title.is_empty()) else {
+        return html! { <><h1>{ run_words::LOADING }</h1>{ notice }</> };
+    };
+    let headline = &state.view.headline;
+    let clock = &state.view.clock;
+    let (lead_start, lead_rest) = &headline.lead;
+    let lead = format!("{lead_start} {lead_rest}").trim().to_owned();
+    let suggestion = headline.suggestion.clone().map(|suggestion| {
+        let actions = actions.clone();
+        let action = suggestion.what;
+        html! {
+            <button type="button" class="link"
+                onclick={move |_| actions.follow_suggestion(&action)}>{ suggestion.label }</button>
+        }
+    });
+    let duplicate_class = duplicate_report_class(actions, bench);
+
+    html! {
+        <>
+            <div class="bench">
+                { header(actions, bench) }
+                <code::Code bench={code::SharedWorkbench(bench.clone())} />
+            </div>
+            if state.bench == WorkbenchStatus::Running {
+                <section class="bench-run" aria-label={run_words::RUN}>
+                    <h2><Explained text={headline.title.clone()} /></h2>
+                    <div class="aids">
+                        if !lead.is_empty() {
+                            <p class={classes!("soft", duplicate_class)}>{ lead }</p>
+                        }
+                        { suggestion }
+                        { deliver_all_button(actions, by_hand && headline.broken.is_none()) }
+                        if headline.broken.is_none() && !clock.over {
+                            { tools(actions, state.tool, None) }
+                        }
+                        { notice }
+                    </div>
+                    { stage }
+                    <steps::StepList hash={state.view.hash.clone()} playing={clock.playing}
+                        run={Rc::as_ptr(&state.scenario) as usize} />
+                </section>
+            } else {
+                <div class="bench-run">{ notice }</div>
+            }
+        </>
+    }
+}
+
+/// Returns a CSS class for the run's description if the header already reports the same error or violation.
+fn duplicate_report_class(actions: &Actions, bench: &Workbench) -> Option<&'static str> {
+    let is_in_header = |text: Option<String>| text.is_some_and(|text| bench.summary.lead.contains(&text));
+    actions.playback.read(|session, _| {
+        let world = session.world();
+        if is_in_header(world.failure().map(|failure| failure.sentence)) {
+            Some("told-error")
+        } else if bench.summary.tested.is_some() && is_in_header(run::violation(world)) {
+            Some("told-violation")
+        } else {
+            None
+        }
+    })
+}
+
+/// Renders the task or the verdict, the suggested next actions (offers), and the buttons that run and test the code.
+fn header(actions: &Actions, bench: &Workbench) -> Html {
+    let summary = &bench.summary;
+    // A verdict gets a different title once the code that it judged has been edited.
+    let outdated_verdict = summary.tested.as_ref().filter(|tested| !bench.shows(&tested.code));
+    let title = outdated_verdict.map_or(&summary.title, |tested| &tested.outdated_title);
+    let offer_button = |(index, offer): (usize, &Offer)| {
+        let actions = actions.clone();
+        let label = offer.label();
+        let offer = offer.clone();
+        html! {
+            // Keyed by label, so that the focus does not stay on a button whose action has changed.
+            <button type="button" key={label.clone()} class={if index == 0 { "button" } else { "link" }}
+                onclick={move |_| actions.take_offer(&offer)}>{ &label }</button>
+        }
+    };
+    // Below the task, mention a stored earlier solution that passed its tests.
+    let pass = if summary.shows_task { Work::of(&bench.task.key).pass } else { None };
+    let run_class = classes!("button", (!summary.offers.is_empty()).then_some("second"));
+    html! {
+        <section class={classes!("headline", summary.shows_task.then_some("introduces"))}>
+            <h1>{ title }</h1>
+            <p class="lead">{ &summary.lead }</p>
+            <ul class="checked">
+                { for summary.notes.iter().map(|note| html! { <li>{ note }</li> }) }
+                if let Some(pass) = pass {
+                    <li><details><summary>{ words::PASSED_BEFORE }</summary>{ pass.sentence }</details></li>
+                }
+            </ul>
+            <div class="buttons">
+                if !summary.offers.is_empty() {
+                    <div class="offers">
+                        <>{ for summary.offers.iter().enumerate().map(offer_button) }</>
+                        if summary.is_testing() {
+                            <progress aria-label={words::WORKING} />
+                        }
+                    </div>
+                }
+                // Code from someone else cannot be run or tested until the user consents.
+                if bench.permitted {
+                    <div class="tests">
+                        <button type="button" id="run-code" class={run_class} title={words::RUN_KEY}
+                            onclick={actions.on(Actions::run_code)}>
+                            { words::RUN }
+                        </button>
+                        <button type="button" class="button second"
+                            onclick={actions.on(|actions| actions.test_code(Scope::Faults))}>
+                            { words::FAULTS }
+                        </button>
+                        <button type="button" class="button second" onclick={actions.on(Actions::check_code)}>
+                            { words::CHECK }
+                        </button>
+                    </div>
+                }
+            </div>
+            // While tests run, announce only the title, so that progress updates do not interrupt screen readers.
+            <p class="hidden" role="status">
+                { if summary.is_testing() { title.clone() } else { format!("{title} {}", summary.lead) } }
+            </p>
+        </section>
+    }
+}
