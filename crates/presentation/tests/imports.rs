@@ -1,4 +1,4 @@
-//! Checks two rules that the compiler does not enforce: no protocol imports another, and imports have no cycles.
+//! Checks the rules about imports that the compiler does not enforce.
 
 use consensus_engine::registry;
 use std::collections::{BTreeMap, BTreeSet};
@@ -103,4 +103,28 @@ fn no_files_import_each_other_in_a_cycle() {
         in_cycles.extend(modules.map(|module| folder.join(module.join("/"))));
     }
     assert!(in_cycles.is_empty(), "{in_cycles:#?}");
+}
+
+/// The folders of the page, from the lowest layer to the highest.
+const PAGE_LAYERS: [&[&str]; 9] = [
+    &["platform"],
+    &["library"],
+    &["navigation"],
+    &["widgets"],
+    &["play", "js"],
+    &["learn", "explore", "workbench"],
+    &["teach"],
+    &["embed"],
+    &["shell"],
+];
+
+#[test]
+fn a_part_of_the_page_imports_only_from_lower_layers() {
+    let layer = |module: &Module| PAGE_LAYERS.iter().position(|parts| parts.contains(&module[1].as_str())).unwrap();
+    let is_in_part = |module: &&Module| module.len() > 1 && module[0] == "browser";
+    for (module, imported) in imports("../../src").iter().filter(|(module, _)| is_in_part(module)) {
+        for other in imported.iter().filter(is_in_part) {
+            assert!(other[1] == module[1] || layer(other) < layer(module), "{module:?} imports {other:?}");
+        }
+    }
 }

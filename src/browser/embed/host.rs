@@ -3,11 +3,21 @@
 //! `www/scripts/frame/` exchanges messages with the host, and turns its commands into calls on a [`Remote`]. A *link*
 //! is a URL that encodes a simulation run. A *stop* is a moment at which a presenter's "next" button pauses a run.
 
-use crate::browser::navigation::state::{Activity, LessonProgress, Notice, Screen, Theme};
+use super::files::open_embedded_file;
+use super::item::pin_embedded_item;
+use crate::browser::learn::actions::lessons::open_step;
+use crate::browser::learn::snapshot::{restore_snapshot, take_snapshot};
+use crate::browser::navigation::router::show_route;
+use crate::browser::navigation::state::{Activity, LessonProgress, Notice, Screen, ScreenState};
+use crate::browser::platform::context::AppContext;
 use crate::browser::platform::parts::Part;
+use crate::browser::platform::preferences::{Preferences, Theme};
 use crate::browser::platform::{dom, files};
-use crate::browser::play::actions::run::Actions;
+use crate::browser::play::actions::planning::{change_when_planned, defer, plan_run};
+use crate::browser::play::actions::screens::{open_link_when_planned, run_link, start_scenario};
+use crate::browser::play::playback::Playback;
 use crate::browser::play::print;
+use crate::browser::play::state::PlayState;
 use crate::route::{Pane, Route};
 use consensus_engine::scenario::library;
 use consensus_presentation::beats::Beat;
@@ -35,10 +45,10 @@ extern "C" {
 
 /// Connects an embedded playground to its host page, and reports the status after every render.
 #[hook]
-pub fn use_host(actions: &Actions, embed: bool) {
+pub fn use_host(cx: &AppContext, embed: bool) {
     let report = use_state(|| None::<Function>);
     let set_report = report.setter();
-    let remote = Remote { actions: actions.clone() };
+    let remote = Remote { cx: cx.clone() };
     use_effect_with((), move |()| {
         if embed && is_in_iframe() {
             yew::platform::spawn_local(async move {
@@ -63,15 +73,15 @@ fn is_in_iframe() -> bool {
 /// The commands and queries available to the host page. Errors are messages for the user.
 #[wasm_bindgen(skip_typescript)]
 pub struct Remote {
-    actions: Actions,
+    cx: AppContext,
 }
 
 #[wasm_bindgen]
 impl Remote {
     /// Returns the `Status` of `www/scripts/frame/messages.js`.
     pub fn status(&self) -> Object {
-        let state = self.actions.state();
-        let playback = &self.actions.playback;
+        let state = self.cx.get::<ScreenState>();
+        let playback = &Playback::of(&self.cx);
         let (kind, title) = match &state.screen {
             Screen::Practice(_) => ("practice", ""),
             Screen::Identify(_) | Screen::Sheet(_) | Screen::Handout(..) => ("homework", ""),
@@ -79,7 +89,7 @@ impl Remote {
             Screen::Activity(Activity::Lesson(LessonProgress { lesson, .. })) => ("lesson", &*lesson.title),
             Screen::Activity(Activity::Challenge(attempt)) => ("challenge", &*attempt.challenge.title),
             Screen::Loading(_, None) => ("loading", ""),
-            _ => ("run", &*state.scenario.title),
+            _ => ("run", &*self.cx.get::<PlayState>().scenario.title),
         };
         // Steps count from 1, and 0 means that no lesson is open.
         let step = state.lesson().map_or(0, |progress| progress.step + 1);
@@ -109,7 +119,7 @@ impl Remote {
 
     /// Returns the error message if the content of the current URL could not be opened.
     pub fn refusal(&self) -> Option<String> {
-        let state = self.actions.state();
+        let state = self.cx.get::<ScreenState>();
         match (&state.screen, &state.notice) {
             (Screen::Loading(_, reason), _) => reason.clone(),
             (Screen::Activity(_), _) => None,
@@ -134,7 +144,7 @@ impl Remote {
     /// Opens the run of a link.
     #[wasm_bindgen(js_name = openLink)]
     pub fn open_link(&self, link: &str) -> Result<(), JsValue> {
-        self.actions.open_link_when_planned(link).map_err(to_exception)
+        open_link_when_planned(&self.cx, link).map_err(to_exception)
     }
 
     /// Opens a built-in scenario and pauses it, because embedded runs never autoplay.
@@ -142,7 +152,7 @@ impl Remote {
     pub fn open_shipped(&self, name: &str) -> Result<(), JsValue> {
         let shipped = library::find(name).ok_or_else(|| words::unknown_scenario(name))?;
         let scenario = shipped.try_scenario().map_err(to_exception)?;
-        self.actions.start(scenario).map_err(to_exception)?;
+        start_scenario(&self.cx, scenario).map_err(to_exception)?;
         self.pause();
         Ok(())
     }
@@ -150,72 +160,72 @@ impl Remote {
     /// Opens a file with a scenario, a link, a lesson, a challenge or a practice set.
     #[wasm_bindgen(js_name = openFile)]
     pub fn open_file(&self, bytes: &[u8]) -> Result<(), JsValue> {
-        self.actions.open_embedded_file(bytes).map_err(to_exception)
+        open_embedded_file(&self.cx, bytes).map_err(to_exception)
     }
 
     /// Opens the exercise named by a URL's query and fragment. The status shows when loading has finished.
     #[wasm_bindgen(js_name = openAddress)]
     pub fn open_address(&self, address: &str) {
         let (route, _) = Route::parse(address);
-        self.actions.show_route(route);
+        show_route(&self.cx, route);
     }
 
     /// Pins the current content to the iframe, so that links to other screens open in a new tab.
     #[wasm_bindgen(js_name = holdItem)]
     pub fn pin_embedded_item(&self) {
-        self.actions.pin_embedded_item();
+        pin_embedded_item(&self.cx);
     }
 
     /// Serializes the visitor's progress for `returnTo`. Returns nothing if the run is too long for a link.
     pub fn place(&self) -> Option<String> {
-        self.actions.snapshot().ok()
+        take_snapshot(&self.cx).ok()
     }
 
     /// Restores the progress that `place` returned. The same content must have just been opened.
     #[wasm_bindgen(js_name = returnTo)]
     pub fn return_to(&self, snapshot: &str) -> Result<(), JsValue> {
-        self.actions.restore_snapshot(snapshot).map_err(to_exception)
+        restore_snapshot(&self.cx, snapshot).map_err(to_exception)
     }
 
     /// Makes the current moment the first stop.
     #[wasm_bindgen(js_name = beginHere)]
     pub fn begin_here(&self) {
-        self.actions.playback.change(Player::begin_here);
+        Playback::of(&self.cx).change(Player::begin_here);
     }
 
     /// Renders the current moment immediately. This is needed because an off-screen iframe gets no animation frames.
     pub fn publish(&self) {
-        self.actions.playback.publish();
+        Playback::of(&self.cx).publish();
     }
 
     /// Plays the run. A run that has ended begins again.
     pub fn play(&self) {
-        if !self.actions.playback.playing() {
-            self.actions.playback.change(Player::toggle);
+        if !Playback::of(&self.cx).playing() {
+            Playback::of(&self.cx).change(Player::toggle);
         }
     }
 
     /// Returns whether the last call waits for the FLP scheduler's plans, and has yet to take effect.
     #[wasm_bindgen(js_name = isPlanning)]
     pub fn is_planning(&self) -> bool {
-        self.actions.state().deferred.is_some()
+        self.cx.get::<PlayState>().deferred.is_some()
     }
 
     /// Pauses the run.
     pub fn pause(&self) {
-        self.actions.playback.pause();
+        Playback::of(&self.cx).pause();
     }
 
     /// Goes to the moment after `event` events.
     pub fn seek(&self, event: u32) {
-        self.actions.change_when_planned(move |player| player.jump_to_event(event), |_, ()| {});
+        change_when_planned(&self.cx, move |player| player.jump_to_event(event), |_, ()| {});
     }
 
     /// Goes to a virtual time.
     #[wasm_bindgen(js_name = seekTime)]
     pub fn seek_time(&self, ms: f64) {
         let at = (ms * MICROS_PER_MS).round() as u64;
-        self.actions.change_when_planned(move |player| player.jump_to_time(at), |_, ()| {});
+        change_when_planned(&self.cx, move |player| player.jump_to_time(at), |_, ()| {});
     }
 
     /// Goes to the next stop of a run, or to the next step of a lesson. Returns false if there is none.
@@ -239,12 +249,12 @@ impl Remote {
 
     /// Returns the link to this moment.
     pub fn link(&self) -> Result<String, JsValue> {
-        self.actions.link().map_err(to_exception)
+        run_link(&self.cx).map_err(to_exception)
     }
 
     /// Returns the figure of this moment, as SVG.
     pub fn figure(&self) -> Result<String, JsValue> {
-        self.actions.playback.query(|player| {
+        Playback::of(&self.cx).query(|player| {
             let request = Request { perspective: player.perspective(), ..Request::default() };
             Ok(Figure::try_of(player.session(), player.shown(), &request).map_err(to_exception)?.svg())
         })
@@ -253,13 +263,13 @@ impl Remote {
     /// Returns the SVG figure to print in place of the iframe, if it shows a run that can be drawn.
     #[wasm_bindgen(js_name = printedFigure)]
     pub fn printed_figure(&self) -> Option<String> {
-        let state = self.actions.state();
+        let state = self.cx.get::<ScreenState>();
         let draw = |player: &Player| match state.activity() {
             // An exercise is printed below its own text, so it needs no title. Its figure must not reveal the outcome.
             Some(_) => print::figure(player, Request { title: Some(String::new()), ..Request::default() }),
             None => print::best_figure(player, None),
         };
-        if state.has_run() { self.actions.playback.query(draw).ok() } else { None }
+        if state.has_run() { Playback::of(&self.cx).query(draw).ok() } else { None }
     }
 
     /// Selects the dark or the light colour scheme, or that of the system.
@@ -270,13 +280,13 @@ impl Remote {
             Some(false) => Theme::Light,
             None => Theme::System,
         };
-        self.actions.update(|state| state.theme = theme);
+        self.cx.update(|preferences: &mut Preferences| preferences.theme = theme);
     }
 
     /// Switches lecture mode, which enlarges everything for a projector, on or off.
     #[wasm_bindgen(js_name = setLecture)]
     pub fn set_lecture(&self, lecture: bool) {
-        self.actions.update(|state| state.lecture_mode = lecture);
+        self.cx.update(|state: &mut ScreenState| state.lecture_mode = lecture);
     }
 }
 
@@ -288,18 +298,18 @@ impl Remote {
         choose_step: fn(&LessonProgress) -> Option<usize>,
         move_player: fn(&mut Player) -> bool,
     ) -> bool {
-        let state = self.actions.state();
+        let state = self.cx.get::<ScreenState>();
         match (state.lesson(), state.layout.pane) {
             (Some(progress), Pane::Stage) => {
                 let Some(step) = choose_step(progress) else { return false };
-                self.actions.open_step(progress.lesson.clone(), step);
+                open_step(&self.cx, progress.lesson.clone(), step);
                 true
             }
             (_, Pane::Stage | Pane::Diagram) if state.has_run() && state.activity().is_none() => {
-                let Some(planning) = self.actions.plan(move_player) else {
-                    return self.actions.playback.change(move_player);
+                let Some(planning) = plan_run(&self.cx, move_player) else {
+                    return Playback::of(&self.cx).change(move_player);
                 };
-                self.actions.defer(planning, move |actions| _ = actions.playback.change(move_player));
+                defer(&self.cx, planning, move |cx| _ = Playback::of(cx).change(move_player));
                 true
             }
             _ => false,

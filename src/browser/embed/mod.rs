@@ -1,4 +1,5 @@
 //! Control of the playground by a page that embeds it.
 
+mod files;
 pub mod host;
-mod item;
+pub mod item;

@@ -4,9 +4,13 @@
 mod results;
 mod search;
 
+use crate::browser::navigation::actions::close_overlay;
+use crate::browser::navigation::state::ScreenState;
 use crate::browser::platform::checker::{Job, Question};
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::play::actions::screens::start_or_report;
+use crate::browser::play::playback::Playback;
 use crate::browser::widgets::dialog::Dialog;
 use crate::browser::widgets::field::{self, TextField};
 use consensus_engine::checker::request::CheckRequest;
@@ -21,6 +25,7 @@ use serde_json::json;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 use yew::prelude::*;
+use yewdux::use_store_value;
 
 /// The number of seeds used to measure how many rounds a randomised protocol needs.
 const SEEDS: u32 = 200;
@@ -62,15 +67,15 @@ impl Inputs {
     }
 
     /// Builds the checker's job for `goal` from the values entered.
-    fn job(&self, actions: &Actions, goal: Goal) -> Job {
+    fn job(&self, cx: &AppContext, goal: Goal) -> Job {
         let starts_at_current_state = match goal {
             Goal::Valence => true,
             Goal::Violation | Goal::Rounds => self.from_here,
         };
         let source = if starts_at_current_state {
-            actions.playback.query(Player::source)
+            Playback::of(cx).query(Player::source)
         } else {
-            actions.playback.scenario().to_json()
+            Playback::of(cx).scenario().to_json()
         };
         let question = match goal {
             Goal::Violation => Question::Check { request: self.request() },
@@ -89,7 +94,8 @@ pub struct CheckProps {
 /// Renders the inputs for the bounds, the results, and the buttons that start and stop a search.
 #[component]
 pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
+    let state = use_store_value::<ScreenState>();
     let timeouts = CheckRequest::usual_timeouts(scenario).into();
     let inputs = use_state(|| Inputs { crashes: 0, timeouts, states: DEFAULT_STATES, from_here: false });
     let search = use_search(scenario.clone());
@@ -119,7 +125,7 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
     let on_from_here = update.reform(move |event: Event| Inputs { from_here: dom::checked(&event), ..current });
     html! {
         <Dialog title={words::TITLE}>
-            <p id="check-subject"><b>{ words::internal::subject(scenario, actions.state().has_run()) }</b></p>
+            <p id="check-subject"><b>{ words::internal::subject(scenario, state.has_run()) }</b></p>
             <p class="soft">{ words::NOTE }</p>
             { input(words::CRASHES, "check-crashes", 0..=MAX_CRASHES, |inputs| &mut inputs.crashes) }
             { input(words::TIMEOUTS, "check-timeouts", 0..=MAX_TIMEOUTS, |inputs| &mut inputs.timeouts) }
@@ -130,7 +136,7 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
                     onchange={on_from_here} />
             </label>
             if running || search.results.verdict.is_some() {
-                { results_view(&actions, &search.results, *search.kind) }
+                { results_view(&cx, &search.results, *search.kind) }
             }
             if offers_walks(scenario, &search) {
                 <p class="soft" id="check-walks-note">{ words::WALKS_NOTE }</p>
@@ -139,7 +145,7 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
                 if running {
                     { stop_and_pause_buttons(&search) }
                 } else {
-                    { start_buttons(&actions, scenario, current, &search) }
+                    { start_buttons(&cx, scenario, current, &search) }
                 }
             </div>
         </Dialog>
@@ -168,10 +174,10 @@ fn stop_and_pause_buttons(search: &Search) -> Html {
 }
 
 /// Renders a button for each way of exploring the scenario that applies to its protocol.
-fn start_buttons(actions: &Actions, scenario: &Rc<Scenario>, inputs: Inputs, search: &Search) -> Html {
-    let find = |goal| start_on_click(actions, inputs, search, goal);
+fn start_buttons(cx: &AppContext, scenario: &Rc<Scenario>, inputs: Inputs, search: &Search) -> Html {
+    let find = |goal| start_on_click(cx, inputs, search, goal);
     let walk = search.on_click(Search::start_random_walks);
-    let adversary = actions.on_with(scenario.clone(), restart_with_adversary);
+    let adversary = cx.on_with(scenario.clone(), restart_with_adversary);
     html! {
         <>
             <button type="button" class="button" id="check-start" onclick={find(Goal::Violation)}>
@@ -196,19 +202,19 @@ fn start_buttons(actions: &Actions, scenario: &Rc<Scenario>, inputs: Inputs, sea
 }
 
 /// Returns a click handler that reads the inputs and starts a search for `goal`.
-fn start_on_click(actions: &Actions, inputs: Inputs, search: &Search, goal: Goal) -> Callback<MouseEvent> {
-    let actions = actions.clone();
+fn start_on_click(cx: &AppContext, inputs: Inputs, search: &Search, goal: Goal) -> Callback<MouseEvent> {
+    let cx = cx.clone();
 
     search.on_click(move |search| {
         if field::check_fields() {
-            search.start(SearchKind::Bounded { max_states: inputs.states }, inputs.job(&actions, goal));
+            search.start(SearchKind::Bounded { max_states: inputs.states }, inputs.job(&cx, goal));
         }
     })
 }
 
 /// Closes the dialog, and restarts the scenario on an asynchronous network whose messages an adversary schedules.
-fn restart_with_adversary(actions: &Actions, scenario: Rc<Scenario>) {
+fn restart_with_adversary(cx: &AppContext, scenario: Rc<Scenario>) {
     let network = Network::asynchronous(scenario.network.min_us, Scheduler::Adversary);
-    actions.close();
-    actions.start_or_report(Scenario { network, opens_at_us: None, ..(*scenario).clone() });
+    close_overlay(cx);
+    start_or_report(cx, Scenario { network, opens_at_us: None, ..(*scenario).clone() });
 }

@@ -4,11 +4,16 @@
 mod timeline;
 
 use super::history_check::{HistoryCheck, HistoryOptions};
+use crate::browser::navigation::actions::show_error;
+use crate::browser::navigation::router::navigate;
 use crate::browser::navigation::state::{Notice, Screen};
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::{Actions, use_actions};
-use crate::browser::play::headline::notice_line;
+use crate::browser::play::actions::layout::show_pane;
+use crate::browser::play::actions::screens::visit_screen;
+use crate::browser::play::run::use_run;
 use crate::browser::widgets::file::{Files, OpenFiles};
+use crate::browser::widgets::notice::notice_line;
 use crate::route::{Layout, Page, Pane, Route};
 use consensus_engine::properties::linearizable::Options;
 use consensus_presentation::clients::history_file::{self, JudgedHistory};
@@ -26,8 +31,6 @@ const MIN_OPERATIONS: f64 = 3.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ClientsProps {
-    /// The number of events so far. It only triggers a render.
-    pub event: u32,
     /// The simulated time being shown, in microseconds.
     pub now: u64,
     /// The history that is open instead of the run.
@@ -41,8 +44,9 @@ pub struct ClientsProps {
 
 /// Renders the verdict, the controls for opening a history file, and the timeline.
 #[component]
-pub fn Clients(ClientsProps { now, opened, file, notice, .. }: &ClientsProps) -> Html {
-    let actions = use_actions();
+pub fn Clients(ClientsProps { now, opened, file, notice }: &ClientsProps) -> Html {
+    let cx = use_app_context();
+    let run = use_run();
     let container = use_node_ref();
     let (width, _) = dom::use_size(&container);
     let last_conflict = use_mut_ref(LastConflict::default);
@@ -52,9 +56,8 @@ pub fn Clients(ClientsProps { now, opened, file, notice, .. }: &ClientsProps) ->
     let (view, (title, lead)) = match opened {
         Some(history) => (&history.clients, words::verdict_on_file(history)),
         None => {
-            (run_view, incidents) = actions.playback.read(|session, _| {
-                View::with_incidents(session, *now, max_operations, &mut last_conflict.borrow_mut())
-            });
+            (run_view, incidents) =
+                View::with_incidents(run.session(), *now, max_operations, &mut last_conflict.borrow_mut());
             (&run_view, words::verdict(&run_view))
         }
     };
@@ -69,19 +72,14 @@ pub fn Clients(ClientsProps { now, opened, file, notice, .. }: &ClientsProps) ->
     let options = use_mut_ref(Options::default);
     let pending_check = use_state(|| None::<Rc<str>>);
     let is_stale = use_state_eq(|| false);
-    let file_check = FileCheck {
-        actions: actions.clone(),
-        text,
-        options,
-        pending_check: pending_check.setter(),
-        is_stale: is_stale.setter(),
-    };
+    let file_check =
+        FileCheck { cx: cx.clone(), text, options, pending_check: pending_check.setter(), is_stale: is_stale.setter() };
     let show_example = file_check.handler(|check, _: MouseEvent| check.show_example());
     let open = file_check.handler(FileCheck::open);
     let change = file_check.handler(FileCheck::set_options);
     let done = file_check.handler(FileCheck::finish);
-    let back = actions.on(|actions| {
-        actions.navigate(Route { layout: Layout { pane: Pane::Clients, ..Layout::default() }, ..Route::default() })
+    let back = cx.on(|cx| {
+        navigate(cx, Route { layout: Layout { pane: Pane::Clients, ..Layout::default() }, ..Route::default() })
     });
     html! {
         <>
@@ -102,7 +100,7 @@ pub fn Clients(ClientsProps { now, opened, file, notice, .. }: &ClientsProps) ->
                         </button>
                     }
                     if let Some(notice) = notice {
-                        { notice_line(&actions, notice) }
+                        { notice_line(&cx, notice) }
                     }
                 </div>
                 if file_check.text.borrow().is_some() {
@@ -129,7 +127,7 @@ pub fn Clients(ClientsProps { now, opened, file, notice, .. }: &ClientsProps) ->
                 <p class="curtain">
                     { words::curtain(view.nodes) }
                     <button type="button" id="show-nodes"
-                        onclick={actions.on(|actions| actions.show_pane(Pane::Stage))}>
+                        onclick={cx.on(|cx| show_pane(cx, Pane::Stage))}>
                         { words::NODES }
                     </button>
                 </p>
@@ -145,7 +143,7 @@ pub fn Clients(ClientsProps { now, opened, file, notice, .. }: &ClientsProps) ->
 /// The state of checking a history file for linearizability.
 #[derive(Clone)]
 struct FileCheck {
-    actions: Actions,
+    cx: AppContext,
     /// The text of the most recently opened file.
     text: Rc<RefCell<Option<Rc<str>>>>,
     options: Rc<RefCell<Options>>,
@@ -167,7 +165,7 @@ impl FileCheck {
         self.text.take();
         self.options.take();
         self.pending_check.set(None);
-        self.actions.navigate(Page::Histories);
+        navigate(&self.cx, Page::Histories);
     }
 
     fn open(&self, files: Files) {
@@ -183,7 +181,7 @@ impl FileCheck {
                 self.text.replace(Some(text.into()));
                 self.start();
             }
-            Err(error) => self.actions.show_error(error),
+            Err(error) => show_error(&self.cx, error),
         }
     }
 
@@ -203,10 +201,8 @@ impl FileCheck {
         self.pending_check.set(None);
         self.is_stale.set(!matches!(result, Some(Ok(_))));
         match result {
-            Some(Ok(history)) => {
-                self.actions.visit_screen(Screen::History(Rc::new(history), self.text.borrow().clone()))
-            }
-            Some(Err(message)) => self.actions.show_error(message),
+            Some(Ok(history)) => visit_screen(&self.cx, Screen::History(Rc::new(history), self.text.borrow().clone())),
+            Some(Err(message)) => show_error(&self.cx, message),
             None => {}
         }
     }

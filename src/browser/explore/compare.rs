@@ -6,9 +6,15 @@
 //! time.
 
 use super::cost_chart::CostChart;
+use crate::browser::navigation::state::ScreenState;
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::play::actions::layout::show_pane;
+use crate::browser::play::actions::planning::plan_run;
+use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::play::planning::use_planning;
+use crate::browser::play::playback::Playback;
+use crate::browser::play::run::{Run, use_run};
 use crate::route::Pane;
 use consensus_engine::comparison::ComparisonError;
 use consensus_presentation::compare::internal::{headline, missed_fault, missed_faults, row_order};
@@ -48,17 +54,17 @@ const BIN_US: u64 = 200_000;
 const SECOND_US: u64 = 1_000_000;
 
 /// Renders a comparison of runs. Uses the default fault unless `fault` is available for this `kind`.
-pub fn screen(actions: &Actions, kind: Kind, fault: Option<FaultChoice>) -> Html {
-    let offered = FaultChoice::offered(&actions.playback.read(|session, _| session.recording()), kind);
+pub fn screen(cx: &AppContext, run: &Run, kind: Kind, fault: Option<FaultChoice>) -> Html {
+    let offered = FaultChoice::offered(&run.session().recording(), kind);
     let fault = fault.filter(|fault| offered.contains(fault)).unwrap_or(offered[0]);
     let fault_tab = |choice: FaultChoice| {
         let choose =
-            actions.on_with(choice, |actions, choice| actions.update(|state| state.layout.fault = Some(choice)));
+            cx.on_with(choice, |cx, choice| cx.update(|state: &mut ScreenState| state.layout.fault = Some(choice)));
         tab(words::choice(choice), choice == fault, choose)
     };
     html! {
         <section class="compare" aria-labelledby="compare-title">
-            { comparison_tabs(actions, Pane::Compare(kind), Some(fault)) }
+            { comparison_tabs(cx, run, Pane::Compare(kind), Some(fault)) }
             <p class="tabs"><span class="soft">{ words::CHOICES }</span>{ for offered.into_iter().map(fault_tab) }</p>
             // A new key remounts the component, which restarts the simulations.
             <>{ for [html! { <PlannedRuns key={format!("{} {}", kind.id(), fault.id())} {kind} {fault} /> }] }</>
@@ -67,36 +73,36 @@ pub fn screen(actions: &Actions, kind: Kind, fault: Option<FaultChoice>) -> Html
 }
 
 /// Renders the screen with the cost of a command.
-pub fn costs(actions: &Actions) -> Html {
+pub fn costs(cx: &AppContext, run: &Run) -> Html {
     html! {
         <section class="compare">
-            { comparison_tabs(actions, Pane::Costs, None) }<CostChart />{ back_button(actions) }
+            { comparison_tabs(cx, run, Pane::Costs, None) }<CostChart />{ back_button(cx) }
         </section>
     }
 }
 
 /// Renders a tab for each kind of comparison. `fault` is the currently selected fault.
-fn comparison_tabs(actions: &Actions, selected: Pane, fault: Option<FaultChoice>) -> Html {
-    let runs = Kind::of(&actions.playback.scenario()).into_iter().map(|kind| (words::kind(kind), Pane::Compare(kind)));
+fn comparison_tabs(cx: &AppContext, run: &Run, selected: Pane, fault: Option<FaultChoice>) -> Html {
+    let runs = Kind::of(run.session().scenario()).into_iter().map(|kind| (words::kind(kind), Pane::Compare(kind)));
     let tabs = runs.chain([(command::words::CHART, Pane::Costs)]);
-    let tabs = tabs.map(|(name, pane)| tab(name, pane == selected, actions.on_with((pane, fault), switch)));
+    let tabs = tabs.map(|(name, pane)| tab(name, pane == selected, cx.on_with((pane, fault), switch)));
     html! { <p class="tabs"><span class="soft">{ words::KINDS }</span>{ for tabs }</p> }
 }
 
 /// Switches to another comparison. The network comparison has a different default fault, so pass on the current one.
-fn switch(actions: &Actions, (pane, fault): (Pane, Option<FaultChoice>)) {
+fn switch(cx: &AppContext, (pane, fault): (Pane, Option<FaultChoice>)) {
     if pane == Pane::Compare(Kind::Networks) {
-        actions.update(|state| state.layout.fault = fault);
+        cx.update(|state: &mut ScreenState| state.layout.fault = fault);
     }
-    actions.show_pane(pane);
+    show_pane(cx, pane);
 }
 
 fn tab(name: &'static str, chosen: bool, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" class="tab" aria-pressed={chosen.to_string()} {onclick}>{ name }</button> }
 }
 
-fn back_button(actions: &Actions) -> Html {
-    let onclick = actions.on_with(Pane::Stage, Actions::show_pane);
+fn back_button(cx: &AppContext) -> Html {
+    let onclick = cx.on_with(Pane::Stage, show_pane);
     html! { <p class="foot"><button type="button" class="link" {onclick}>{ words::BACK }</button></p> }
 }
 
@@ -118,22 +124,23 @@ struct RunsProps {
 /// Renders the comparison as soon as the run that it starts from is planned.
 #[component]
 fn PlannedRuns(&RunsProps { kind, fault }: &RunsProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let plan = |_: &()| {
-        actions.plan(move |player| {
+        plan_run(&cx, move |player| {
             fault.try_applied_to(player.session().recording()).map(|recording| Comparing::try_new(recording, kind))
         })
     };
-    let progress = use_planning((), plan, actions.on(|actions| actions.show_pane(Pane::Stage)));
+    let progress = use_planning((), plan, cx.on(|cx| show_pane(cx, Pane::Stage)));
     progress.unwrap_or_else(|| html! { <Runs {kind} {fault} /> })
 }
 
 /// Simulates the runs of a comparison between frames, and renders the results so far.
 #[component]
 fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
+    let run = use_run();
     let runner = use_mut_ref(|| {
-        let recording = actions.playback.read(|session, _| session.recording());
+        let recording = run.session().recording();
         Comparing::try_new(fault.try_applied_to(recording)?, kind).map_err(SetupError::Comparison)
     });
     let comparison = use_state(|| None::<Comparison>);
@@ -141,7 +148,7 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
     let (available_width, _) = dom::use_size(&section);
     let width = available_width.clamp(MAX_WIDTH / 2.0, MAX_WIDTH);
     use_effect_with((), {
-        let playback = actions.playback.clone();
+        let playback = Playback::of(&cx);
         move |()| playback.pause()
     });
     let advance = {
@@ -164,7 +171,7 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
     // The comparison can be shown once every run has a stall time (`still`) for its first seed.
     let complete = comparison.as_ref().filter(|comparison| comparison.bars.iter().all(|bar| !bar.still.is_empty()));
     let content = match (&*setup, complete) {
-        (Ok(runs), Some(comparison)) => Some((headline(runs, kind), rows(&actions, runs, comparison, kind, width))),
+        (Ok(runs), Some(comparison)) => Some((headline(runs, kind), rows(&cx, runs, comparison, kind, width))),
         _ => None,
     };
     html! {
@@ -179,7 +186,7 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
                     { error.unwrap_or_else(|| words::WAIT.to_owned()) }
                 </h1>
             }
-            { back_button(&actions) }
+            { back_button(&cx) }
         </div>
     }
 }
@@ -205,14 +212,14 @@ fn legend() -> Html {
 }
 
 /// Renders a row for the shared faults, one for each run, and one for each protocol that could not be compared.
-fn rows(actions: &Actions, runs: &Comparing, comparison: &Comparison, kind: Kind, width: f64) -> Html {
+fn rows(cx: &AppContext, runs: &Comparing, comparison: &Comparison, kind: Kind, width: f64) -> Html {
     let order = row_order(runs, kind);
     html! {
         <ol class="runs">
             if !comparison.faults.is_empty() {
                 { faults(comparison, width) }
             }
-            <>{ for order.into_iter().map(|index| run_row(actions, runs, comparison, kind, index, width)) }</>
+            <>{ for order.into_iter().map(|index| run_row(cx, runs, comparison, kind, index, width)) }</>
             for protocol in runs.left_out() {
                 <li><p><b>{ protocol.title }</b></p><p class="soft">{ words::LEFT_OUT }</p></li>
             }
@@ -221,7 +228,7 @@ fn rows(actions: &Actions, runs: &Comparing, comparison: &Comparison, kind: Kind
 }
 
 /// Renders one run: its name, its timeline with remarks, and its dot plot.
-fn run_row(actions: &Actions, runs: &Comparing, comparison: &Comparison, kind: Kind, index: usize, width: f64) -> Html {
+fn run_row(cx: &AppContext, runs: &Comparing, comparison: &Comparison, kind: Kind, index: usize, width: f64) -> Html {
     let bar = &comparison.bars[index];
     let stalls = words::stalls(runs.stalls(index), comparison.span);
     let violated_at = runs.violated_at(index);
@@ -233,7 +240,7 @@ fn run_row(actions: &Actions, runs: &Comparing, comparison: &Comparison, kind: K
         <li key={name.clone()}>
             <div>
                 <button type="button" class="link"
-                    onclick={actions.on_with((*bar.scenario).clone(), Actions::start_or_report)}>
+                    onclick={cx.on_with((*bar.scenario).clone(), start_or_report)}>
                     { name }
                 </button>
                 <p class="soft">{ note }</p>

@@ -1,7 +1,9 @@
 //! A bar chart of what one client command costs in each protocol: message delays, messages and disk writes.
 
+use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::use_actions;
+use crate::browser::play::playback::Playback;
+use crate::browser::play::run::use_run;
 use consensus_engine::erased::AnyProtocol;
 use consensus_presentation::internal::command::{chart, words};
 use consensus_presentation::setup::Family;
@@ -19,12 +21,13 @@ type Row = (&'static AnyProtocol, Option<[u32; METRICS]>);
 /// Measures the protocols between frames at the current run's cluster size, and renders the results so far.
 #[component]
 pub fn CostChart() -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
+    let run = use_run();
     let render = use_force_update();
-    let current_protocol = actions.playback.read(|session, _| session.scenario().protocol);
+    let current_protocol = run.session().scenario().protocol;
     let (min_nodes, max_nodes) = chart::NODES;
-    let nodes = actions.playback.read(|session, _| session.scenario().nodes).clamp(min_nodes, max_nodes);
-    let playback = actions.playback.clone();
+    let nodes = run.session().scenario().nodes.clamp(min_nodes, max_nodes);
+    let playback = Playback::of(&cx);
     use_effect_with((), move |()| playback.pause());
     let rows = use_mut_ref(Vec::<Row>::new);
     let measure_next = {

@@ -4,9 +4,12 @@
 //! A square covers a family of protocols, and the table plots only the first of them. The dialog has a [`Cell`] for
 //! each protocol of the family. A [`Trial`] configures that protocol's runs: the network, the crash and any adversary.
 
+use crate::browser::navigation::actions::open_overlay;
+use crate::browser::navigation::router::navigate;
 use crate::browser::navigation::state::Overlay;
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::widgets::dialog::Dialog;
 use crate::route::Page;
 use consensus_presentation::geometry::px;
@@ -25,11 +28,11 @@ const TOP_MARGIN: f64 = 3.0;
 const FORK_PATH: &str = "l20-14m-20 14l20 3";
 
 /// Renders the screen. `crash` selects whether one node crashes in each run.
-pub fn page(actions: &Actions, crash: bool) -> Html {
+pub fn page(cx: &AppContext, crash: bool) -> Html {
     let crash_button = |(with_crash, name): (bool, &'static str)| {
         html! {
             <button type="button" class="tool" aria-pressed={(with_crash == crash).to_string()}
-                onclick={actions.on_with(Page::Map { crash: with_crash }, Actions::navigate)}>{ name }</button>
+                onclick={cx.on_with(Page::Map { crash: with_crash }, navigate)}>{ name }</button>
         }
     };
     html! {
@@ -55,7 +58,7 @@ struct TableProps {
 /// Simulates the squares one by one between frames, and renders the table with the results so far.
 #[component]
 fn Table(&TableProps { crash }: &TableProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let squares = use_memo((), |()| {
         let of_row = |row: Row| Column::ALL.into_iter().filter_map(move |column| row.square(column, crash));
         Row::all().flat_map(of_row).collect::<Vec<_>>()
@@ -81,7 +84,7 @@ fn Table(&TableProps { crash }: &TableProps) -> Html {
         html! {
             <td>
                 if let Some(square) = square {
-                    { button(&actions, square, outcome_of(square)) }
+                    { button(&cx, square, outcome_of(square)) }
                 } else {
                     <span class="absent">{ words::NOT_MODELLED }</span>
                 }
@@ -133,7 +136,7 @@ fn Table(&TableProps { crash }: &TableProps) -> Html {
 }
 
 /// Renders a square as a button with its plot and verdict. It is blank while there is no `outcome`.
-fn button(actions: &Actions, square: Square, outcome: Option<&Outcome>) -> Html {
+fn button(cx: &AppContext, square: Square, outcome: Option<&Outcome>) -> Html {
     // `Promised` and `Observed` runs both made progress, but theory guarantees that only for `Promised`.
     let class = outcome.map(|outcome| match outcome.verdict {
         Verdict::Promised => "promised",
@@ -159,7 +162,7 @@ fn button(actions: &Actions, square: Square, outcome: Option<&Outcome>) -> Html 
     html! {
         <button type="button" class={classes!("pair", class)}
             id={format!("pair-{}-{}", square.row.first.id, square.column as u8)}
-            aria-haspopup="dialog" onclick={actions.on_with(Overlay::Square(square), Actions::open)}>
+            aria-haspopup="dialog" onclick={cx.on_with(Overlay::Square(square), open_overlay)}>
             <span class="hidden">{ format!("{}. {}. ", words::row(square.row), words::situation(square)) }</span>
             { for outcome.map(content) }
         </button>
@@ -174,7 +177,7 @@ pub struct TheoremProps {
 /// Renders a square's dialog: the theorem and, for each protocol, the results of all seeds and an example to watch.
 #[component]
 pub fn Theorem(&TheoremProps { square }: &TheoremProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let runs = use_mut_ref(|| square.all_runs());
     let update = use_force_update();
     let advance = {
@@ -189,7 +192,7 @@ pub fn Theorem(&TheoremProps { square }: &TheoremProps) -> Html {
     let common_guarantee = is_common.then_some(first_guarantee);
     let protocol = |(cell, results): &(Cell, Option<Rc<Results>>)| {
         let guarantee = if is_common { None } else { Some(guarantee_of(cell.protocol)) };
-        protocol_results(&actions, square, cell, results.as_deref(), guarantee)
+        protocol_results(&cx, square, cell, results.as_deref(), guarantee)
     };
     let cells = &runs.borrow().cells;
     html! {
@@ -205,14 +208,14 @@ pub fn Theorem(&TheoremProps { square }: &TheoremProps) -> Html {
 
 /// Renders one protocol's curves for all seeds, its failure counts, and a button that opens an example run.
 fn protocol_results(
-    actions: &Actions,
+    cx: &AppContext,
     square: Square,
     cell: &Cell,
     results: Option<&Results>,
     guarantee: Option<String>,
 ) -> Html {
     let trial = square.trial(cell.protocol);
-    let actions = actions.clone();
+    let cx = cx.clone();
     let curves = results.iter().flat_map(|results| &results.runs).map(|run| curve_path(&run.curve, cell.most()));
     html! {
         <li id={format!("runs-{}", cell.protocol.id)}>
@@ -229,7 +232,7 @@ fn protocol_results(
                     } else {
                         <span class="soft">{ map::words::RUNNING }</span>
                     }
-                    <button type="button" class="link" onclick={move |_| actions.start_or_report(trial.example())}>
+                    <button type="button" class="link" onclick={move |_| start_or_report(&cx, trial.example())}>
                         { map::words::point_of(trial) }
                         <span class="hidden">{ format!(": {}", cell.protocol.title) }</span>
                     </button>

@@ -1,8 +1,10 @@
 //! The page that lists the built-in scenarios and lets the user open a scenario file.
 
 use super::thumbnail::thumbnail;
+use crate::browser::navigation::actions::report_error;
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::play::actions::screens::{open_run_file, start_or_report};
 use crate::browser::widgets::file::OpenFile;
 use crate::browser::widgets::filter;
 use crate::route::{Filter, Page};
@@ -24,10 +26,10 @@ pub struct ScenariosProps {
 /// Renders the featured scenarios with thumbnails or, if a filter is set, a list of all that match.
 #[component]
 pub fn Scenarios(ScenariosProps { filter }: &ScenariosProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let show_all = use_state_eq(|| false);
-    let toggle = actions.on_with(show_all.clone(), |_, show_all| show_all.set(!*show_all));
-    let open = actions.handler(|actions, text: String| actions.report_error(actions.open_run_file(&text)));
+    let toggle = cx.on_with(show_all.clone(), |_, show_all| show_all.set(!*show_all));
+    let open = cx.handler(|cx, text: String| report_error(cx, open_run_file(cx, &text)));
     let count = library::all().count() + library::BUGS.len();
     let is_filtered = *filter != Filter::default();
     let shows_list = *show_all || is_filtered;
@@ -47,11 +49,11 @@ pub fn Scenarios(ScenariosProps { filter }: &ScenariosProps) -> Html {
                 }
             </div>
             <p class="lead">{ words::NOTE }</p>
-            { filter::menus(&actions, filter, Page::Scenarios, [listed.len(), count]) }
+            { filter::menus(&cx, filter, Page::Scenarios, [listed.len(), count]) }
             if is_filtered && listed.is_empty() {
                 <p>{ topics::words::NO_SCENARIO }</p>
             } else if shows_list {
-                { by_protocol(&actions, &listed) }
+                { by_protocol(&cx, &listed) }
             } else {
                 <FeaturedGroups />
             }
@@ -106,7 +108,7 @@ fn use_pictures(entries: &[Entry]) -> Vec<Option<Rc<Picture>>> {
 /// Renders the featured scenarios by group, each with a thumbnail.
 #[component]
 fn FeaturedGroups() -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let entries = use_memo((), |()| {
         let load_entry = |(stem, ms): &(&'static str, u64)| {
             Some(Entry { stem, scenario: library::find(stem)?.try_scenario().ok()?, time_us: ms * 1000 })
@@ -115,7 +117,7 @@ fn FeaturedGroups() -> Html {
     });
     let pictures = use_pictures(&entries);
     let item = |(index, Entry { stem, scenario, .. }): (usize, &Entry)| {
-        let onclick = actions.on_with(scenario.clone(), Actions::start_or_report);
+        let onclick = cx.on_with(scenario.clone(), start_or_report);
         let (summary, ..) = first_sentence(&scenario.watch);
         let picture = pictures.get(index).cloned().flatten();
         html! {
@@ -143,9 +145,9 @@ fn FeaturedGroups() -> Html {
 }
 
 /// Renders a section for each protocol, in which the scenarios of its deliberately broken variants come last.
-fn by_protocol(actions: &Actions, scenarios: &[(&'static str, Scenario)]) -> Html {
+fn by_protocol(cx: &AppContext, scenarios: &[(&'static str, Scenario)]) -> Html {
     let item = |(stem, scenario): &(&'static str, Scenario)| {
-        let onclick = actions.on_with(scenario.clone(), Actions::start_or_report);
+        let onclick = cx.on_with(scenario.clone(), start_or_report);
         html! {
             <li key={*stem}><button type="button" data-scenario={*stem} {onclick}>{ &scenario.title }</button></li>
         }

@@ -7,15 +7,23 @@
 //! Once the reason suffices, `claimed` is set while the model checker verifies the claim. Finally `grade` has the
 //! verdict. For a claim as for a run, `solved` holds the link to hand in.
 
+use super::actions::attempts::{back_to_last_chance, claim_unjudged, open_solved, set_attempt};
 use super::claim::Examination;
 use super::help::{self, Emphasis};
 use super::homework;
+use crate::browser::library::state::CourseState;
 use crate::browser::library::{courses, learner};
+use crate::browser::navigation::actions::open_overlay;
+use crate::browser::navigation::router::navigate;
 use crate::browser::navigation::sections;
 use crate::browser::navigation::state::{Activity, Overlay, Tool};
+use crate::browser::platform::context::{AppContext, use_app_context};
+use crate::browser::platform::storage::use_storage;
 use crate::browser::platform::{address, dom};
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::play::actions::run::{perform, restore_rule};
 use crate::browser::play::headline::{delivery_buttons, tools};
+use crate::browser::play::playback::Playback;
+use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::field::Prompt;
 use crate::browser::widgets::glossary::Explained;
 use crate::browser::widgets::link::Link;
@@ -32,15 +40,13 @@ use consensus_presentation::learning::meter::{Meter, meters, play_hint, time};
 use consensus_presentation::learning::words;
 use consensus_presentation::record::internal::next_challenge;
 use yew::prelude::*;
+use yewdux::use_store_value;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ChallengeProps {
     pub attempt: Attempt,
     pub tool: Option<Tool>,
-    /// The current event. It only triggers a render, which updates the counters.
-    pub event: u32,
-    /// Whether the run is playing. It only triggers a render, which updates the hint to press Play.
-    pub playing: bool,
+
     /// Whether delivery is manual and messages are waiting.
     pub by_hand: bool,
     pub notes: help::Notes,
@@ -49,16 +55,19 @@ pub struct ChallengeProps {
 /// Renders the header for the current state of the attempt.
 #[component]
 pub fn Challenge(props: &ChallengeProps) -> Html {
+    let run = use_run();
+    let library = use_store_value::<CourseState>();
+    use_storage();
     let ChallengeProps { attempt, by_hand, notes, .. } = props;
-    let actions = use_actions();
+    let cx = use_app_context();
     let Attempt { challenge, grade, .. } = attempt;
-    let lang = || actions.language(&challenge.id);
+    let lang = || library.language_of(&challenge.id);
     use_effect_with((), {
-        let (actions, attempt) = (actions.clone(), attempt.clone());
+        let (cx, attempt) = (cx.clone(), attempt.clone());
         move |()| {
             // The page was opened from a link that contains a claim, so check that claim.
             if !attempt.challenge.handout && attempt.grade.is_none() && attempt.solved.as_deref().is_some_and(claims) {
-                submit_claim(&actions, &attempt);
+                submit_claim(&cx, &attempt);
             }
         }
     });
@@ -68,11 +77,11 @@ pub fn Challenge(props: &ChallengeProps) -> Html {
     });
 
     if attempt.helped.watching {
-        return solution(&actions, attempt);
+        return solution(&cx, &run, &library, attempt);
     }
     let claim_needs_reason = attempt.why != Why::NoClaim && !attempt.why.suffices();
     if claim_needs_reason {
-        return reason_form(&actions, attempt);
+        return reason_form(&cx, &library, attempt);
     }
 
     let is_solved = attempt.met();
@@ -85,10 +94,10 @@ pub fn Challenge(props: &ChallengeProps) -> Html {
                 <b>{ words::CHALLENGE }</b>
                 <span>{ challenge.scenario.protocol.title }</span>
                 if is_solved {
-                    { task(&actions, attempt) }
+                    { task(&library, attempt) }
                 }
-                { homework::owner(&actions, challenge) }
-                { all_challenges_link(&actions) }
+                { homework::owner(&cx, challenge) }
+                { all_challenges_link(&library) }
             </p>
             if is_solved {
                 <h1 class="right">{ words::SOLVED }</h1>
@@ -103,7 +112,7 @@ pub fn Challenge(props: &ChallengeProps) -> Html {
                 if let Why::Written(reason) = &attempt.why {
                     <p class="soft">{ words::your_reason(reason) }</p>
                 }
-                { missing_rule_quiz(&actions, attempt) }
+                { missing_rule_quiz(&cx, &library, attempt) }
             } else {
                 <h1 lang={lang()}>{ &challenge.title }</h1>
                 <p class="lead" lang={lang()}><Explained text={challenge.mission.clone()} /></p>
@@ -115,37 +124,43 @@ pub fn Challenge(props: &ChallengeProps) -> Html {
                     }
                 </div>
                 if let Some(grade) = grade {
-                    <ul class="reasons">{ for grade.reasons.iter().map(|reason| failure_reason(&actions, reason)) }</ul>
+                    <ul class="reasons">{ for grade.reasons.iter().map(|reason| failure_reason(&cx, reason)) }</ul>
                 }
-                { progress_and_limits(&actions, attempt, *by_hand, dead_end.is_some()) }
+                { progress_and_limits(&run, attempt, *by_hand, dead_end.is_some()) }
                 { help::rejection(notes) }
                 { help::hints(&activity, lang()) }
             }
             <Examination attempt={attempt.clone()} />
             <div class="controls">
-                { main_buttons(&actions, props, &activity) }
-                { secondary_buttons(&actions, props, &activity, (*earlier_solution_link).clone()) }
+                { main_buttons(&cx, &run, &library, props, &activity) }
+                { secondary_buttons(&cx, &run, props, &activity, (*earlier_solution_link).clone()) }
             </div>
         </section>
     }
 }
 
 /// Renders the tools for steering the run or, once the challenge is solved, the buttons to hand it in and go on.
-fn main_buttons(actions: &Actions, props: &ChallengeProps, activity: &Activity) -> Html {
+fn main_buttons(
+    cx: &AppContext,
+    run: &Run,
+    library: &CourseState,
+    props: &ChallengeProps,
+    activity: &Activity,
+) -> Html {
     let ChallengeProps { attempt, tool, by_hand, notes, .. } = props;
     let challenge = &attempt.challenge;
     let is_solved = attempt.met();
-    let hand_in = actions.on(|actions| actions.open(Overlay::HandIn));
-    let next = if is_solved { next_challenge_button(actions, attempt) } else { None };
+    let hand_in = cx.on(|cx| open_overlay(cx, Overlay::HandIn));
+    let next = if is_solved { next_challenge_button(cx, library, attempt) } else { None };
     // Homework must be handed in before the student goes on.
     let is_hand_in_secondary = next.is_some() && !challenge.handout;
     html! {
         <div class="try">
             if notes.dead_end.is_some() {
-                { help::restart_button(actions, activity, Emphasis::Primary) }
+                { help::restart_button(cx, activity, Emphasis::Primary) }
             } else if !is_solved {
-                { delivery_buttons(actions, *by_hand) }
-                { tools(actions, *tool, Some(&challenge.allow)) }
+                { delivery_buttons(cx, run, *by_hand) }
+                { tools(cx, run, *tool, Some(&challenge.allow)) }
             }
             if attempt.solved.is_some() {
                 <button type="button" class={classes!("button", is_hand_in_secondary.then_some("second"))}
@@ -160,7 +175,8 @@ fn main_buttons(actions: &Actions, props: &ChallengeProps, activity: &Activity) 
 
 /// Renders the buttons for repairs, for starting again, for help, and for claiming that the goal is impossible.
 fn secondary_buttons(
-    actions: &Actions,
+    cx: &AppContext,
+    run: &Run,
     props: &ChallengeProps,
     activity: &Activity,
     earlier_solution_link: Option<String>,
@@ -170,29 +186,28 @@ fn secondary_buttons(
     let is_solved = attempt.met();
 
     let open_solved = |link: String| {
-        let onclick = actions
-            .on_with((challenge.clone(), link), |actions, (challenge, link)| actions.open_solved(challenge, &link));
+        let onclick = cx.on_with((challenge.clone(), link), |cx, (challenge, link)| open_solved(cx, challenge, &link));
         html! { <button type="button" class="link" id="open-solved" {onclick}>{ words::OPEN_SOLVED }</button> }
     };
     let repair = |(label, verb): (String, Verb)| {
         html! {
-            <button type="button" class="link" onclick={actions.on_with(verb, Actions::perform)}>{ label }</button>
+            <button type="button" class="link" onclick={cx.on_with(verb, perform)}>{ label }</button>
         }
     };
-    let has_intervened = actions.playback.read(|session, _| !session.interventions().is_empty());
-    let rewind = actions.on_with(attempt.clone(), |actions, attempt| actions.back_to_last_chance(&attempt));
+    let has_intervened = !run.session().interventions().is_empty();
+    let rewind = cx.on_with(attempt.clone(), |cx, attempt| back_to_last_chance(cx, &attempt));
     let claim_note = if challenge.handout { homework_words::CLAIM_NOTE } else { words::CLAIM_NOTE };
     // A new claim has no reason yet.
-    let claim = reason_handler(actions, attempt).reform(|_: MouseEvent| Why::Owed);
+    let claim = reason_handler(cx, attempt).reform(|_: MouseEvent| Why::Owed);
 
     html! {
         <div class="aids">
             { for earlier_solution_link.map(open_solved) }
             if notes.dead_end.is_none() {
                 if !is_solved {
-                    { for repairs(actions).into_iter().map(repair) }
+                    { for repairs(run).into_iter().map(repair) }
                 }
-                { help::restart_button(actions, activity, Emphasis::Secondary) }
+                { help::restart_button(cx, activity, Emphasis::Secondary) }
             }
             if !is_solved {
                 if has_intervened && attempt.open() && !challenge.handout {
@@ -200,7 +215,7 @@ fn secondary_buttons(
                         { if notes.dead_end.is_some() { words::GO_BACK } else { words::RESCUE } }
                     </button>
                 }
-                { help::next_help_button(actions, activity) }
+                { help::next_help_button(cx, activity) }
                 <button type="button" class="link" id="claim" disabled={*claimed} title={claim_note}
                     onclick={claim}>
                     { if *claimed { words::EXAMINING } else { words::CLAIM } }
@@ -211,17 +226,17 @@ fn secondary_buttons(
 }
 
 /// Renders the progress towards the goal, the elapsed time, and how much of each limit is used.
-fn progress_and_limits(actions: &Actions, attempt: &Attempt, by_hand: bool, is_dead_end: bool) -> Html {
+fn progress_and_limits(run: &Run, attempt: &Attempt, by_hand: bool, is_dead_end: bool) -> Html {
     let challenge = &attempt.challenge;
-    let counters = actions.playback.read(|session, _| challenge.counters(session.world().interventions()));
+    let counters = challenge.counters(run.world().interventions());
     html! {
         <div class="standing">
             if !is_dead_end {
-                { for actions.playback.query(|player| meters(&challenge.goal, player)).iter().map(meter) }
+                { for meters(&challenge.goal, run).iter().map(meter) }
             }
             <p class="limits">
                 if !by_hand {
-                    <span>{ actions.playback.query(time) }</span>
+                    <span>{ time(run) }</span>
                 }
                 for counter in counters {
                     <span>{ words::counter(counter.name, counter.used, counter.most) }</span>
@@ -229,7 +244,7 @@ fn progress_and_limits(actions: &Actions, attempt: &Attempt, by_hand: bool, is_d
                 if let Some(late) = challenge.limits.late_us {
                     <span>{ words::late(late) }</span>
                 }
-                if let Some(hint) = actions.playback.query(play_hint) && !is_dead_end && !attempt.is_unjudged() {
+                if let Some(hint) = play_hint(run) && !is_dead_end && !attempt.is_unjudged() {
                     <b id="play-hint">{ hint }</b>
                 }
             </p>
@@ -238,14 +253,14 @@ fn progress_and_limits(actions: &Actions, attempt: &Attempt, by_hand: bool, is_d
 }
 
 /// Renders a button that opens the course's next unsolved challenge. Embeds and stand-alone handouts have none.
-fn next_challenge_button(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Option<Html> {
+fn next_challenge_button(cx: &AppContext, library: &CourseState, Attempt { challenge, .. }: &Attempt) -> Option<Html> {
     let is_stand_alone_handout = challenge.handout && !courses::is_custom();
     if address::embedded() || is_stand_alone_handout {
         return None;
     }
-    let course = actions.state().course.clone()?.ok()?;
+    let course = library.course.clone()?.ok()?;
     let next = next_challenge(&learner::record(), &course.listed_challenges().collect::<Vec<_>>(), &challenge.id)?;
-    let onclick = actions.on_with(Destination::Challenge(next.id.clone()), Actions::navigate);
+    let onclick = cx.on_with(Destination::Challenge(next.id.clone()), navigate);
     let class = if challenge.handout { "button second" } else { "button" };
     let label = words::internal::next_challenge(&next.title);
     Some(html! { <button type="button" {class} id="next-challenge" {onclick}>{ label }</button> })
@@ -264,13 +279,13 @@ fn meter(Meter { text, progress, .. }: &Meter) -> Html {
 }
 
 /// Renders the title and the mission in one line.
-fn task(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Html {
-    html! { <span lang={actions.language(&challenge.id)}>{ &challenge.title }{ ": " }{ &challenge.mission }</span> }
+fn task(library: &CourseState, Attempt { challenge, .. }: &Attempt) -> Html {
+    html! { <span lang={library.language_of(&challenge.id)}>{ &challenge.title }{ ": " }{ &challenge.mission }</span> }
 }
 
-fn all_challenges_link(actions: &Actions) -> Html {
+fn all_challenges_link(library: &CourseState) -> Html {
     html! {
-        if actions.state().only_item_route().is_none() {
+        if library.only_item_route().is_none() {
             <Link class="link" to={Page::Challenges(Filter::default())}>
                 { sections::words::ALL_CHALLENGES }
             </Link>
@@ -279,7 +294,7 @@ fn all_challenges_link(actions: &Actions) -> Html {
 }
 
 /// Renders the header while the learner watches the author's solution.
-fn solution(actions: &Actions, attempt: &Attempt) -> Html {
+fn solution(cx: &AppContext, run: &Run, library: &CourseState, attempt: &Attempt) -> Html {
     let challenge = &attempt.challenge;
     let activity = Activity::Challenge(attempt.clone());
     let possible = matches!(challenge.solution, Solution::Steps(_));
@@ -287,20 +302,20 @@ fn solution(actions: &Actions, attempt: &Attempt) -> Html {
         <section class="headline lesson" aria-label={words::CHALLENGE}>
             <p class="where">
                 <b>{ words::CHALLENGE }</b>
-                { task(actions, attempt) }
-                { all_challenges_link(actions) }
+                { task(library, attempt) }
+                { all_challenges_link(library) }
             </p>
             <h1>{ words::SOLUTION }</h1>
             if possible {
                 <p class="lead">{ words::SOLUTION_NOTE }{ " " }{ words::NOT_SOLVED_BY_WATCHING }</p>
-                { help::solution(actions) }
+                { help::solution(cx, run) }
             } else {
                 <p class="lead"><b>{ words::IMPOSSIBLE }</b>{ " " }{ &challenge.after }</p>
             }
             <div class="controls">
-                <div class="try">{ help::restart_button(actions, &activity, Emphasis::Primary) }</div>
+                <div class="try">{ help::restart_button(cx, &activity, Emphasis::Primary) }</div>
                 if possible {
-                    <div class="aids">{ help::skip_button(actions) }</div>
+                    <div class="aids">{ help::skip_button(cx) }</div>
                 }
             </div>
         </section>
@@ -308,8 +323,8 @@ fn solution(actions: &Actions, attempt: &Attempt) -> Html {
 }
 
 /// Renders the header that asks why the goal is impossible: multiple choice if the author gave reasons, or else text.
-fn reason_form(actions: &Actions, attempt: &Attempt) -> Html {
-    let give_reason = reason_handler(actions, attempt);
+fn reason_form(cx: &AppContext, library: &CourseState, attempt: &Attempt) -> Html {
+    let give_reason = reason_handler(cx, attempt);
     let reasons = &attempt.challenge.why;
     let reason = |index: usize| {
         let chosen = attempt.why == Why::Chosen(index);
@@ -332,14 +347,14 @@ fn reason_form(actions: &Actions, attempt: &Attempt) -> Html {
         <section class="headline lesson" aria-label={words::CHALLENGE}>
             <p class="where">
                 <b>{ words::CHALLENGE }</b>
-                { task(actions, attempt) }
+                { task(library, attempt) }
             </p>
             <h1>{ words::WHY }</h1>
             <p class="lead">{ reply }</p>
             if reasons.is_empty() {
                 <Prompt label={words::WHY_NOTE} button={words::SUBMIT} on_submit={give_reason.reform(Why::Written)} />
             } else {
-                <ul class="choices" lang={actions.language(&attempt.challenge.id)}>
+                <ul class="choices" lang={library.language_of(&attempt.challenge.id)}>
                     { for attempt.shuffled(reasons.len()).map(reason) }
                 </ul>
             }
@@ -353,36 +368,36 @@ fn reason_form(actions: &Actions, attempt: &Attempt) -> Html {
 }
 
 /// Returns the repairs that the challenge allows, with their labels: restarting a node, and healing the network.
-fn repairs(actions: &Actions) -> Vec<(String, Verb)> {
-    let mut repairs = actions.playback.read(|session, _| {
-        let world = session.world();
+fn repairs(run: &Run) -> Vec<(String, Verb)> {
+    let mut repairs = {
+        let world = run.world();
         let crashed = NodeId::all(world.scenario().nodes.into()).filter(|node| !world.up().contains(*node));
         let restart = |node| (interventions::restart(NodeSet::of(node)), Verb::Restart { node, disk_lost: false });
         let heal = (!world.network().is_fully_connected()).then(|| (interventions::HEAL.to_owned(), Verb::Heal));
         crashed.map(restart).chain(heal).collect::<Vec<_>>()
-    });
-    repairs.retain(|(_, verb)| actions.playback.query(|player| player.allows(&Intervention::Step(verb.clone()))));
+    };
+    repairs.retain(|(_, verb)| run.allows(&Intervention::Step(verb.clone())));
     repairs
 }
 
 /// Renders one reason why the attempt failed, with a button that jumps to the relevant event.
-fn failure_reason(actions: &Actions, reason: &Reason) -> Html {
+fn failure_reason(cx: &AppContext, reason: &Reason) -> Html {
     let seek_button = reason.event.map(|event| {
-        let playback = actions.playback.clone();
+        let playback = Playback::of(cx);
         html! { <button type="button" class="link" onclick={move |_| playback.seek(event + 1)}>{ words::SEE }</button> }
     });
     html! { <li>{ &reason.sentence }{ " " }{ for seek_button }</li> }
 }
 
 /// Asks the learner which rule was removed from the protocol that they have just broken. Rule 0 is the right answer.
-fn missing_rule_quiz(actions: &Actions, attempt: &Attempt) -> Html {
+fn missing_rule_quiz(cx: &AppContext, library: &CourseState, attempt: &Attempt) -> Html {
     let rules = &attempt.challenge.rules;
     if rules.is_empty() {
         return html! {};
     }
     let rule = |index: usize| {
-        let onclick = actions.on_with(Attempt { rule: Some(index), ..attempt.clone() }, |actions, attempt| {
-            actions.set_attempt(attempt);
+        let onclick = cx.on_with(Attempt { rule: Some(index), ..attempt.clone() }, |cx, attempt| {
+            set_attempt(cx, attempt);
             // The feedback appears above the choices.
             dom::scroll_to_top();
         });
@@ -395,7 +410,7 @@ fn missing_rule_quiz(actions: &Actions, attempt: &Attempt) -> Html {
             </li>
         }
     };
-    let restore = actions.on(Actions::restore_rule);
+    let restore = cx.on(restore_rule);
     html! {
         <>
             <p class="say">
@@ -404,7 +419,7 @@ fn missing_rule_quiz(actions: &Actions, attempt: &Attempt) -> Html {
                     <button type="button" class="link" onclick={restore}>{ words::RESTORE }</button>
                 }
             </p>
-            <ul class="choices" lang={actions.language(&attempt.challenge.id)}>
+            <ul class="choices" lang={library.language_of(&attempt.challenge.id)}>
                 { for attempt.shuffled(rules.len()).map(rule) }
             </ul>
         </>
@@ -412,25 +427,23 @@ fn missing_rule_quiz(actions: &Actions, attempt: &Attempt) -> Html {
 }
 
 /// Returns the handler that receives the learner's reason for claiming that the goal is impossible.
-fn reason_handler(actions: &Actions, attempt: &Attempt) -> Callback<Why> {
-    let (actions, attempt) = (actions.clone(), attempt.clone());
+fn reason_handler(cx: &AppContext, attempt: &Attempt) -> Callback<Why> {
+    let (cx, attempt) = (cx.clone(), attempt.clone());
     Callback::from(move |why: Why| {
         if attempt.challenge.handout {
-            actions.claim_unjudged(&attempt);
+            claim_unjudged(&cx, &attempt);
             return;
         }
         match attempt.challenge.solution {
             // The challenge is solvable, so the claim fails whatever the reason is.
-            Solution::Steps(_) => submit_claim(&actions, &attempt),
-            Solution::Impossible { .. } if why.suffices() => {
-                submit_claim(&actions, &Attempt { why, ..attempt.clone() })
-            }
-            Solution::Impossible { .. } => actions.set_attempt(Attempt { why, ..attempt.clone() }),
+            Solution::Steps(_) => submit_claim(&cx, &attempt),
+            Solution::Impossible { .. } if why.suffices() => submit_claim(&cx, &Attempt { why, ..attempt.clone() }),
+            Solution::Impossible { .. } => set_attempt(&cx, Attempt { why, ..attempt.clone() }),
         }
     })
 }
 
 /// Records the claim that the goal is impossible. [`Examination`] then checks it.
-fn submit_claim(actions: &Actions, attempt: &Attempt) {
-    actions.set_attempt(Attempt { claimed: true, ..attempt.clone() });
+fn submit_claim(cx: &AppContext, attempt: &Attempt) {
+    set_attempt(cx, Attempt { claimed: true, ..attempt.clone() });
 }

@@ -1,8 +1,9 @@
 //! Checks a learner's claim that the goal of a challenge is impossible. The model checker searches for a way to reach
 //! the goal, while the page shows its progress and, afterwards, the bounds of the search.
 
+use super::actions::attempts::{finish_challenge, set_attempt};
 use crate::browser::platform::checker::{Checker, Finding, Job, Question, Update};
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::platform::context::use_app_context;
 use consensus_engine::learning::challenge::{Challenge, Solution};
 use consensus_engine::learning::claim::{Claim, ClaimVerdict};
 use consensus_presentation::check::words;
@@ -42,20 +43,20 @@ pub struct ExaminationProps {
 /// Runs the search while `attempt.claimed` is set, and renders its progress.
 #[component]
 pub fn Examination(ExaminationProps { attempt }: &ExaminationProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let state_count = use_state_eq(|| 0);
     let bounds_text = use_state_eq(String::new);
     // The learner can take a hint during the search, so apply the verdict to the latest attempt.
     let latest_attempt = use_mut_ref(|| attempt.clone());
     latest_attempt.replace(attempt.clone());
     use_effect_with(attempt.claimed, {
-        let (actions, state_count, bounds_text, challenge) =
-            (actions.clone(), state_count.setter(), bounds_text.setter(), attempt.challenge.clone());
+        let (cx, state_count, bounds_text, challenge) =
+            (cx.clone(), state_count.setter(), bounds_text.setter(), attempt.challenge.clone());
         move |claimed| {
             let finish = Callback::from(move |verdict: ClaimVerdict| {
                 bounds_text.set(if verdict.met { verdict.sentence.clone() } else { String::new() });
                 let attempt = latest_attempt.borrow().clone();
-                actions.finish_challenge(Attempt { claimed: false, grade: Some(verdict.into()), ..attempt });
+                finish_challenge(&cx, Attempt { claimed: false, grade: Some(verdict.into()), ..attempt });
             });
             state_count.set(0);
             let on_progress = Callback::from(move |count| state_count.set(count));
@@ -63,8 +64,7 @@ pub fn Examination(ExaminationProps { attempt }: &ExaminationProps) -> Html {
             move || drop(checker)
         }
     });
-    let cancel =
-        actions.on_with(Attempt { claimed: false, why: Why::NoClaim, ..attempt.clone() }, Actions::set_attempt);
+    let cancel = cx.on_with(Attempt { claimed: false, why: Why::NoClaim, ..attempt.clone() }, set_attempt);
     html! {
         if attempt.claimed {
             <p class="working" id="examining">

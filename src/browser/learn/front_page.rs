@@ -1,11 +1,17 @@
 //! The front page of a lecturer's course. It lists the slides, lessons, scenarios, challenges, practice sets and
 //! programming exercises, and marks those that the learner has completed.
 
+use super::actions::attempts::has_changed;
+use super::actions::course::close_course;
+use super::actions::deck::open_deck;
 use super::{deck, lessons};
 use crate::browser::library::courses::{self, Course, ListedExercise};
 use crate::browser::library::learner;
 use crate::browser::library::saved_code::Work;
-use crate::browser::play::actions::run::Actions;
+use crate::browser::library::state::CourseState;
+use crate::browser::navigation::router::navigate;
+use crate::browser::platform::context::AppContext;
+use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::widgets::link::Link;
 use crate::route::{Destination, Page, Route};
 use consensus_engine::learning::deck::Run;
@@ -19,23 +25,23 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Renders the course's title, the learner's progress, and a section for each kind of item.
-pub fn page(actions: &Actions, course: &Course) -> Html {
+pub fn page(cx: &AppContext, library: &CourseState, course: &Course) -> Html {
     let record = learner::record();
     let lessons_done = course.all_lessons().map(|lesson| record.has_finished_lesson(&lesson.id));
-    let challenges_done = course
-        .listed_challenges()
-        .map(|challenge| record.has_challenge(&challenge.id) && !actions.has_changed(challenge));
+    let challenges_done =
+        course.listed_challenges().map(|challenge| record.has_challenge(&challenge.id) && !has_changed(challenge));
     let exercises_done = course.exercises.iter().map(is_passed);
     let progress = words::progress([tally(lessons_done), tally(challenges_done), tally(exercises_done)]);
 
-    let lessons = course.lessons.iter().zip(lessons::lesson_lists(actions, course));
-    let challenges = course.challenges.iter().map(|(title, group)| (title, lessons::challenge_list(actions, group)));
+    let lessons = course.lessons.iter().zip(lessons::lesson_lists(cx, course));
+    let challenges =
+        course.challenges.iter().map(|(title, group)| (title, lessons::challenge_list(cx, library, group)));
     let section = |part, title: &str, list| section(part, title, course.language.clone(), list);
     let scenarios = |deck: &Rc<Deck>| {
-        let runs = (0..deck.slides.len()).map(|slide| scenario(actions, deck, slide));
-        section(Part::Scenario, "", html! { <><ul>{ for runs }</ul>{ deck::open_button(actions, deck) }</> })
+        let runs = (0..deck.slides.len()).map(|slide| scenario(cx, deck, slide));
+        section(Part::Scenario, "", html! { <><ul>{ for runs }</ul>{ deck::open_button(cx, deck) }</> })
     };
-    let exercises = course.exercises.iter().map(|listed| exercise(actions, course, listed));
+    let exercises = course.exercises.iter().map(|listed| exercise(cx, course, listed));
     let list =
         |part, items: Vec<Html>| (!items.is_empty()).then(|| section(part, "", html! { <ul>{ for items }</ul> }));
     html! {
@@ -45,14 +51,14 @@ pub fn page(actions: &Actions, course: &Course) -> Html {
                 <p class="dead-end" role="alert">{ words::internal::stored_copy(cause) }</p>
             }
             <div class="onward">
-                { lessons::continue_button(actions, course) }<span class="soft">{ progress }</span>
+                { lessons::continue_button(cx, course) }<span class="soft">{ progress }</span>
             </div>
             <div class="map front-page">
-                { list(Part::Deck, course.decks.iter().map(|deck| slides(actions, deck)).collect()) }
+                { list(Part::Deck, course.decks.iter().map(|deck| slides(cx, deck)).collect()) }
                 { for lessons.map(|((title, _), list)| section(Part::Lesson, title, list)) }
                 { for course.scenarios.iter().map(scenarios) }
                 { for challenges.map(|(title, list)| section(Part::Challenge, title, list)) }
-                { list(Part::Practice, course.practice.iter().map(|set| practice(actions, set)).collect()) }
+                { list(Part::Practice, course.practice.iter().map(|set| practice(cx, library, set)).collect()) }
                 { list(Part::Exercise, exercises.collect()) }
             </div>
         </>
@@ -60,7 +66,7 @@ pub fn page(actions: &Actions, course: &Course) -> Html {
 }
 
 /// Renders the banner for leaving the course: back to the editor from a preview, or Close for a course from a file.
-pub fn exit_banner(actions: &Actions) -> Html {
+pub fn exit_banner(cx: &AppContext) -> Html {
     let Some(opened) = courses::stored_course() else { return html! {} };
     html! {
         <p class="opened-course">
@@ -69,7 +75,7 @@ pub fn exit_banner(actions: &Actions) -> Html {
                 <Link class="link" to={Page::Draft(key.to_string())}>{ words::TO_EDITOR }</Link>
             } else {
                 { words::FILE_NOTE }
-                <button type="button" class="link" onclick={actions.on(Actions::close_course)}>{ words::CLOSE }</button>
+                <button type="button" class="link" onclick={cx.on(close_course)}>{ words::CLOSE }</button>
             }
         </p>
     }
@@ -141,9 +147,9 @@ fn item(Item { symbol, title, summary, done }: Item<'_>, onclick: Callback<Mouse
 
 /// Renders one of the course's scenarios, which are stored as slides. One with a caption opens as a slide, and any
 /// other as a plain run.
-fn scenario(actions: &Actions, deck: &Rc<Deck>, slide: usize) -> Html {
+fn scenario(cx: &AppContext, deck: &Rc<Deck>, slide: usize) -> Html {
     let captioned = |caption: &str, text: &str| {
-        let open = actions.on_with(Destination::Deck(deck.source.clone(), slide), Actions::navigate);
+        let open = cx.on_with(Destination::Deck(deck.source.clone(), slide), navigate);
         let lang = || deck.language.clone();
         item(
             Item { symbol: "▷", title: Text::new(caption, lang()), summary: Text::new(text, lang()), done: false },
@@ -159,25 +165,25 @@ fn scenario(actions: &Actions, deck: &Rc<Deck>, slide: usize) -> Html {
     };
     let (title, summary) = words::run(run);
     let open = match run.clone() {
-        Run::Link(link) => actions.on_with(Route::of_link(&link), Actions::navigate),
-        Run::Scenario(scenario) => actions.on_with(*scenario, Actions::start_or_report),
+        Run::Link(link) => cx.on_with(Route::of_link(&link), navigate),
+        Run::Scenario(scenario) => cx.on_with(*scenario, start_or_report),
     };
     item(Item { symbol: "▷", title: Text::untagged(&title), summary: Text::untagged(&summary), done: false }, open)
 }
 
 /// Renders a set of practice questions, with the number answered so far.
-fn practice(actions: &Actions, set: &Rc<PracticeSet>) -> Html {
+fn practice(cx: &AppContext, library: &CourseState, set: &Rc<PracticeSet>) -> Html {
     let sheet = courses::stored_sheet(set);
     let [answered, total] = tally(sheet.answers.iter().map(Option::is_some));
     let route = courses::sheet_route(set);
-    let open = actions.on_with(route, Actions::navigate);
-    let title = Text::new(&set.title, actions.language(&set.id));
+    let open = cx.on_with(route, navigate);
+    let title = Text::new(&set.title, library.language_of(&set.id));
     let summary = words::questions(answered, total);
     item(Item { symbol: "?", title, summary: Text::untagged(&summary), done: answered == total }, open)
 }
 
-fn exercise(actions: &Actions, course: &Course, exercise: &ListedExercise) -> Html {
-    let open = actions.on_with(Destination::Workbench(exercise.key.clone()), Actions::navigate);
+fn exercise(cx: &AppContext, course: &Course, exercise: &ListedExercise) -> Html {
+    let open = cx.on_with(Destination::Workbench(exercise.key.clone()), navigate);
     let title = Text::new(&exercise.title, course.language_of_exercise(exercise));
     item(Item { symbol: "{}", title, summary: Text::untagged(&exercise.summary), done: is_passed(exercise) }, open)
 }
@@ -186,8 +192,8 @@ fn is_passed(exercise: &ListedExercise) -> bool {
     Work::of(&exercise.key).pass.is_some()
 }
 
-fn slides(actions: &Actions, deck: &Rc<Deck>) -> Html {
-    let open = actions.on_with(deck.clone(), Actions::open_deck);
+fn slides(cx: &AppContext, deck: &Rc<Deck>) -> Html {
+    let open = cx.on_with(deck.clone(), open_deck);
     let title = Text::new(&deck.title, deck.language.clone());
     let summary = words::slides(deck.slides.len());
     item(Item { symbol: "▭", title, summary: Text::untagged(&summary), done: false }, open)

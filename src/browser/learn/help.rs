@@ -1,9 +1,12 @@
 //! Help for a learner in a challenge or a lesson task: progressive hints, the solution, and detection of *dead ends*,
 //! which are states from which the goal can no longer be reached.
 
+use super::actions::activity::{reveal_next_help, try_again};
 use crate::browser::navigation::state::Activity;
+use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::Actions;
+use crate::browser::play::playback::Playback;
+use crate::browser::play::run::Run;
 use crate::browser::widgets::glossary::Explained;
 use consensus_presentation::learning::help::{Move, Offer, moves};
 use consensus_presentation::learning::refusal::refusal;
@@ -33,9 +36,9 @@ pub struct Notes {
 
 /// Returns the memoised feedback on the current attempt.
 #[hook]
-pub fn use_notes(actions: &Actions, activity: Option<&Activity>, view: &View) -> Notes {
+pub fn use_notes(run: &Run, activity: Option<&Activity>, view: &View) -> Notes {
     let check_key = if view.clock.playing {
-        CheckKey::Playing { interval: actions.playback.read(|_, now_us| now_us) / CHECK_INTERVAL_US }
+        CheckKey::Playing { interval: run.shown() / CHECK_INTERVAL_US }
     } else {
         CheckKey::Paused { trace_hash: view.hash.clone() }
     };
@@ -44,8 +47,8 @@ pub fn use_notes(actions: &Actions, activity: Option<&Activity>, view: &View) ->
     let intervention_count = view.held_after;
     let notes = use_memo((activity, tasks_done, intervention_count, check_key), |(activity, tasks_done, ..)| {
         let Some(activity) = activity else { return Notes::default() };
-        let dead_end = actions.playback.read(|session, _| activity.dead_end(session.world(), tasks_done));
-        Notes { dead_end, rejection: actions.playback.read(|session, _| refusal(session)) }
+        let dead_end = activity.dead_end(run.world(), tasks_done);
+        Notes { dead_end, rejection: refusal(run.session()) }
     });
     (*notes).clone()
 }
@@ -71,14 +74,14 @@ pub fn hints(activity: &Activity, lang: Option<String>) -> Html {
 }
 
 /// Renders the button that reveals the next hint or, after the last hint, the solution.
-pub fn next_help_button(actions: &Actions, activity: &Activity) -> Html {
+pub fn next_help_button(cx: &AppContext, activity: &Activity) -> Html {
     let Some(offer) = activity.offer() else { return html! {} };
     let label = match offer {
         Offer::FirstHint => words::HINT,
         Offer::NextHint => words::NEXT_HINT,
         Offer::Solution => words::SHOW_SOLUTION,
     };
-    let onclick = actions.on_with(activity.clone(), |actions, activity| actions.reveal_next_help(&activity));
+    let onclick = cx.on_with(activity.clone(), |cx, activity| reveal_next_help(cx, &activity));
     html! { <button type="button" class="link" id="help" {onclick}>{ label }</button> }
 }
 
@@ -91,28 +94,28 @@ pub enum Emphasis {
 }
 
 /// Renders a button that restarts the attempt. While the learner watches the solution, it is always the main action.
-pub fn restart_button(actions: &Actions, activity: &Activity, emphasis: Emphasis) -> Html {
+pub fn restart_button(cx: &AppContext, activity: &Activity, emphasis: Emphasis) -> Html {
     let (class, label) = match emphasis {
         _ if activity.helped().watching => ("button", words::TRY_YOURSELF),
         Emphasis::Primary => ("button", words::TRY_AGAIN),
         Emphasis::Secondary => ("link", words::AGAIN),
     };
-    let (actions, activity) = (actions.clone(), activity.clone());
-    let onclick = dom::ignore_double_click(move || actions.try_again(&activity));
+    let (cx, activity) = (cx.clone(), activity.clone());
+    let onclick = dom::ignore_double_click(move || try_again(&cx, &activity));
     html! { <button type="button" {class} id="again" {onclick}>{ label }</button> }
 }
 
 /// Renders the steps of the solution that is playing.
-pub fn solution(actions: &Actions) -> Html {
-    let moves = actions.playback.read(|session, _| moves(session));
-    let now = actions.playback.read(|session, _| session.world().events());
-    let end = actions.playback.read(|session, _| session.head().events());
-    let manual = actions.playback.read(|session, _| session.world().network().manual());
+pub fn solution(cx: &AppContext, run: &Run) -> Html {
+    let moves = moves(run.session());
+    let now = run.world().events();
+    let end = run.session().head().events();
+    let manual = run.world().network().manual();
     let current = moves.iter().rposition(|step| step.event < now);
     let step = |(index, Move { text, event }): (usize, &Move)| {
         // With manual delivery, a step includes all events up to the next step.
         let step_end = if manual { moves.get(index + 1).map_or(end, |next| next.event) } else { event + 1 };
-        let playback = actions.playback.clone();
+        let playback = Playback::of(cx);
         html! {
             <li aria-current={(current == Some(index)).then_some("step")}>
                 <button type="button" onclick={move |_| playback.seek(step_end)}>{ text }</button>
@@ -123,7 +126,7 @@ pub fn solution(actions: &Actions) -> Html {
 }
 
 /// Renders a button that goes to the end of the solution.
-pub fn skip_button(actions: &Actions) -> Html {
-    let onclick = actions.on(|actions| actions.playback.change(Player::end));
+pub fn skip_button(cx: &AppContext) -> Html {
+    let onclick = cx.on(|cx| Playback::of(cx).change(Player::end));
     html! { <button type="button" class="link" {onclick}>{ words::HURRY }</button> }
 }

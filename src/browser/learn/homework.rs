@@ -1,10 +1,13 @@
 //! The student's screens for personal homework, whose tasks are derived from the student's ID: the form that asks for
 //! the ID, and the questions of a practice set. A [`Sheet`] holds one student's answers to a set.
 
+use super::actions::attempts::begin_as;
+use super::actions::homework::{change_student, current_sheet, fill_in};
 use super::practice;
+use crate::browser::library::state::CourseState;
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::{address, dom, results, storage};
-use crate::browser::play::actions::run::{Actions, use_actions};
-use crate::browser::shell::share;
+use crate::browser::widgets::copy_field::answer_field;
 use crate::browser::widgets::field::{Content, Prompt, Validator};
 use crate::browser::widgets::glossary::Explained;
 use crate::route::{Destination, Route};
@@ -20,23 +23,23 @@ use yew::prelude::*;
 const ID_STORAGE_KEY: &str = "student";
 
 /// Renders the screen on which a personal challenge asks for the ID.
-pub fn id_screen(actions: &Actions, challenge: &Rc<Challenge>) -> Html {
+pub fn id_screen(cx: &AppContext, library: &CourseState, challenge: &Rc<Challenge>) -> Html {
     let begin = {
-        let (actions, challenge) = (actions.clone(), challenge.clone());
-        Callback::from(move |student| actions.begin_as(challenge.clone(), student))
+        let (cx, challenge) = (cx.clone(), challenge.clone());
+        Callback::from(move |student| begin_as(&cx, challenge.clone(), student))
     };
     let id_prompt = challenge.personal.as_ref().and_then(|personal| personal.student_id.as_deref());
-    page(&challenge.title, actions.language(&challenge.id), ask_for_id(id_prompt, begin))
+    page(&challenge.title, library.language_of(&challenge.id), ask_for_id(id_prompt, begin))
 }
 
 /// Renders a practice set: first the ID form, and then the questions.
-pub fn sheet(actions: &Actions, sheet: &Sheet) -> Html {
-    let lang = actions.language(&sheet.set.id);
-    let (actions, set) = (actions.clone(), sheet.set.clone());
+pub fn sheet(cx: &AppContext, library: &CourseState, sheet: &Sheet) -> Html {
+    let lang = library.language_of(&sheet.set.id);
+    let (cx, set) = (cx.clone(), sheet.set.clone());
     let content = match sheet.student {
         None => ask_for_id(
             sheet.set.student_id.as_deref(),
-            Callback::from(move |student| actions.fill_in(Sheet::new(set.clone(), Some(student)))),
+            Callback::from(move |student| fill_in(&cx, Sheet::new(set.clone(), Some(student)))),
         ),
         Some(_) => html! { <Questions key={Sheet::new(set, sheet.student.clone()).link()} sheet={sheet.clone()} /> },
     };
@@ -53,18 +56,18 @@ fn page(title: &str, lang: Option<String>, content: Html) -> Html {
 }
 
 /// Renders the ID of the student for whom `challenge` was generated, if it is personal.
-pub fn owner(actions: &Actions, challenge: &Challenge) -> Html {
-    id_line(actions, student_of(&challenge.scenario).as_ref())
+pub fn owner(cx: &AppContext, challenge: &Challenge) -> Html {
+    id_line(cx, student_of(&challenge.scenario).as_ref())
 }
 
 /// Renders the student's ID, with a button to change it unless the URL fixes it.
-fn id_line(actions: &Actions, student: Option<&Student>) -> Html {
+fn id_line(cx: &AppContext, student: Option<&Student>) -> Html {
     let Some(student) = student else { return html! {} };
     html! {
         <>
             <span id="student" translate="no">{ words::student(student.id()) }</span>
             if address::student().is_none() {
-                <button type="button" class="link" id="change-id" onclick={actions.on(Actions::change_student)}>
+                <button type="button" class="link" id="change-id" onclick={cx.on(change_student)}>
                     { words::CHANGE_ID }
                 </button>
             }
@@ -120,7 +123,7 @@ struct QuestionsProps {
 /// Renders one question at a time, and finally the link to hand in. It does not reveal which answers are correct.
 #[component]
 fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let total = sheet.answers.len();
     let current_index = use_state(|| sheet.answers.iter().position(Option::is_none).unwrap_or(0));
     // The index `total`, after the last question, is the hand-in page.
@@ -129,12 +132,12 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
     let heading = use_node_ref();
     // Focusing the heading makes screen readers read the new question, and scrolls it into view on a phone.
     let go_to = |target: usize| {
-        let (current_index, heading, actions) = (current_index.setter(), heading.clone(), actions.clone());
+        let (current_index, heading, cx) = (current_index.setter(), heading.clone(), cx.clone());
         Callback::from(move |_: MouseEvent| {
             current_index.set(target);
             dom::focus(heading.cast());
             if target == total
-                && let Some(sheet) = actions.sheet()
+                && let Some(sheet) = current_sheet(&cx)
             {
                 report_score(&sheet, total);
             }
@@ -142,13 +145,13 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
     };
     let answered = sheet.answers.iter().flatten().count();
     let body = match &*question {
-        Some(question) => question_body(&actions, question, index, sheet.answers[index]),
+        Some(question) => question_body(&cx, question, index, sheet.answers[index]),
         None => {
             let route = Route { run: Some(sheet.link()), ..Destination::Set(sheet.set.id.clone()).into() };
             html! {
                 <>
                     <p class="lead">{ words::answered(answered, total) }</p>
-                    { share::answer_field(words::HAND_IN_NOTE, &route) }
+                    { answer_field(words::HAND_IN_NOTE, &route) }
                 </>
             }
         }
@@ -158,7 +161,7 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
         <>
             <p class="where">
                 <span>{ words::place(index, total) }</span>
-                { id_line(&actions, sheet.student.as_ref()) }
+                { id_line(&cx, sheet.student.as_ref()) }
             </p>
             <h1 ref={heading.clone()} tabindex="-1">
                 { question.as_ref().as_ref().map_or(words::HAND_IN, |question| &question.ask) }
@@ -182,16 +185,16 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
 
 /// Renders the facts and the choices of the question at `index`. `answer` has one bit per choice: `0b101` selects the
 /// first and the third.
-fn question_body(actions: &Actions, question: &Question, index: usize, answer: Option<u64>) -> Html {
+fn question_body(cx: &AppContext, question: &Question, index: usize, answer: Option<u64>) -> Html {
     let bits = answer.unwrap_or(0);
     let mut choices = Vec::new();
     for (choice_index, text) in question.choices.iter().enumerate() {
         let bit = 1 << choice_index;
         let click = if question.several { Click::Toggles(bit) } else { Click::Sets(bit) };
-        choices.push(choice_button(actions, index, text, bits & bit != 0, click));
+        choices.push(choice_button(cx, index, text, bits & bit != 0, click));
     }
     if question.several {
-        choices.push(choice_button(actions, index, words::NONE_OF_THEM, answer == Some(0), Click::Sets(0)));
+        choices.push(choice_button(cx, index, words::NONE_OF_THEM, answer == Some(0), Click::Sets(0)));
     }
     html! {
         <>
@@ -208,17 +211,17 @@ fn question_body(actions: &Actions, question: &Question, index: usize, answer: O
 }
 
 /// Renders one choice of the question at `index`.
-fn choice_button(actions: &Actions, index: usize, text: &str, selected: bool, click: Click) -> Html {
-    let actions = actions.clone();
+fn choice_button(cx: &AppContext, index: usize, text: &str, selected: bool, click: Click) -> Html {
+    let cx = cx.clone();
     let onclick = move |_| {
-        let Some(mut sheet) = actions.sheet() else { return };
+        let Some(mut sheet) = current_sheet(&cx) else { return };
         let Some(answer) = sheet.answers.get_mut(index) else { return };
         *answer = match click {
             Click::Sets(bits) => Some(bits),
             // Deselecting the last choice leaves the question unanswered, because 0 would mean "none of them".
             Click::Toggles(bit) => Some(answer.unwrap_or(0) ^ bit).filter(|bits| *bits != 0),
         };
-        actions.fill_in(sheet);
+        fill_in(&cx, sheet);
     };
     html! {
         <li><button type="button" class="card" aria-pressed={selected.to_string()} {onclick}>{ text }</button></li>

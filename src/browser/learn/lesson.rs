@@ -7,13 +7,20 @@
 
 mod question;
 
+use super::actions::lessons::{end_lesson, next_step, open_step};
+use super::actions::practice::open_practice;
 use super::help::{self, Emphasis};
+use super::state::LearnState;
 use super::takeaways;
 use crate::browser::library::learner;
-use crate::browser::navigation::state::{Activity, LessonProgress, State};
+use crate::browser::library::state::CourseState;
+use crate::browser::navigation::router::navigate;
+use crate::browser::navigation::state::{Activity, LessonProgress, ScreenState};
 use crate::browser::platform::address;
-use crate::browser::play::actions::run::Actions;
+use crate::browser::platform::context::{AppContext, use_app_context};
+use crate::browser::platform::storage::use_storage;
 use crate::browser::play::headline::{delivery_buttons, tools};
+use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::glossary::Explained;
 use crate::browser::widgets::link::Link;
 use crate::route::{Destination, Page};
@@ -27,20 +34,36 @@ use consensus_presentation::scenarios::moment::first_sentence;
 use question::question_view;
 use std::rc::Rc;
 use yew::prelude::*;
+use yewdux::use_store_value;
+
+#[derive(PartialEq, Properties)]
+pub struct LessonProps {
+    pub by_hand: bool,
+    pub notes: help::Notes,
+}
 
 /// Renders the header. `by_hand` says whether delivery is manual and messages are waiting.
-pub fn lesson(actions: &Actions, progress: &LessonProgress, state: &State, by_hand: bool, notes: &help::Notes) -> Html {
+#[component]
+pub fn Lesson(LessonProps { by_hand, notes }: &LessonProps) -> Html {
+    let cx = &use_app_context();
+    let run = &use_run();
+    let state = &*use_store_value::<ScreenState>();
+    let library = &*use_store_value::<CourseState>();
+    let learn = &*use_store_value::<LearnState>();
+    use_storage();
+    let Some(progress) = state.lesson() else { return html! {} };
+    let by_hand = *by_hand;
     let LessonProgress { lesson, step, .. } = progress;
-    let lang = || actions.language(&lesson.id);
+    let lang = || library.language_of(&lesson.id);
     let activity = Activity::Lesson(progress.clone());
-    let unfinished_steps = steps_to_retry(progress, state);
+    let unfinished_steps = steps_to_retry(run, progress);
     html! {
         <section class="headline lesson" aria-label={words::LESSON}>
             <p class="where">
                 <b lang={lang()}>{ &lesson.title }</b>
                 <span>{ words::step(*step, pages(lesson)) }</span>
                 if *step > 0 {
-                    <button type="button" class="link" onclick={go_to_step(actions, progress, step - 1)}>
+                    <button type="button" class="link" onclick={go_to_step(cx, progress, step - 1)}>
                         { words::PREVIOUS }
                     </button>
                 }
@@ -49,25 +72,25 @@ pub fn lesson(actions: &Actions, progress: &LessonProgress, state: &State, by_ha
             if !unfinished_steps.is_empty() {
                 <p class="not-done">{ path_words::not_done(&unfinished_steps) }</p>
             }
-            { exercise(actions, progress, state, notes.dead_end.as_deref()) }
-            if has_open_tasks(progress, state) {
+            { exercise(cx, run, library, learn, progress, notes.dead_end.as_deref()) }
+            if has_open_tasks(run, progress) {
                 { help::rejection(notes) }
                 { help::hints(&activity, lang()) }
             }
-            { controls(actions, progress, state, by_hand, notes, &unfinished_steps) }
+            { controls(cx, run, progress, state, by_hand, notes, &unfinished_steps) }
         </section>
     }
 }
 
 /// Returns whether the learner is still working on the tasks of the current step.
-fn has_open_tasks(progress: &LessonProgress, state: &State) -> bool {
-    let tasks_done = &state.view.held;
+fn has_open_tasks(run: &Run, progress: &LessonProgress) -> bool {
+    let tasks_done = &run.view.held;
     matches!(progress.exercise(), Exercise::Tasks { .. }) && !progress.finished(tasks_done) && !progress.helped.watching
 }
 
 /// Returns the unfinished steps to offer at the end of the lesson. An embed offers none, as it may show a single step.
-fn steps_to_retry(progress: &LessonProgress, state: &State) -> Vec<usize> {
-    let is_at_end = progress.is_last() && progress.finished(&state.view.held);
+fn steps_to_retry(run: &Run, progress: &LessonProgress) -> Vec<usize> {
+    let is_at_end = progress.is_last() && progress.finished(&run.view.held);
     if !is_at_end || address::embedded() {
         return Vec::new();
     }
@@ -77,43 +100,44 @@ fn steps_to_retry(progress: &LessonProgress, state: &State) -> Vec<usize> {
     steps
 }
 
-fn go_to_step(actions: &Actions, progress: &LessonProgress, step: usize) -> Callback<MouseEvent> {
-    actions.on_with((progress.lesson.clone(), step), |actions, (lesson, step)| actions.open_step(lesson, step))
+fn go_to_step(cx: &AppContext, progress: &LessonProgress, step: usize) -> Callback<MouseEvent> {
+    cx.on_with((progress.lesson.clone(), step), |cx, (lesson, step)| open_step(cx, lesson, step))
 }
 
 /// Renders the main buttons (CSS class `try`) and the secondary buttons (`aids`).
 fn controls(
-    actions: &Actions,
+    cx: &AppContext,
+    run: &Run,
     progress: &LessonProgress,
-    state: &State,
+    state: &ScreenState,
     by_hand: bool,
     notes: &help::Notes,
     unfinished_steps: &[usize],
 ) -> Html {
     let activity = Activity::Lesson(progress.clone());
-    let finished = progress.finished(&state.view.held);
+    let finished = progress.finished(&run.view.held);
     let shows_solution = progress.helped.watching;
-    let has_open_tasks = has_open_tasks(progress, state);
-    let has_intervened = state.view.held_after > 0;
+    let has_open_tasks = has_open_tasks(run, progress);
+    let has_intervened = run.view.held_after > 0;
     // Offer the question again once it is graded, or if the learner has changed the run, which may then never grade it.
     let can_ask_again = progress.feedback.is_some() || (progress.answered() && has_intervened);
 
     // Moving on is secondary while the learner has something else to do.
     let is_next_secondary = has_open_tasks || shows_solution || !unfinished_steps.is_empty();
     let next_class = if finished && !is_next_secondary { "button" } else { "link" };
-    let next = next_button(actions, progress, finished, next_class);
+    let next = next_button(cx, progress, finished, next_class);
 
     html! {
         <div class="controls">
             <div class="try">
                 if shows_solution || notes.dead_end.is_some() {
-                    { help::restart_button(actions, &activity, Emphasis::Primary) }
+                    { help::restart_button(cx, &activity, Emphasis::Primary) }
                 } else if has_open_tasks {
-                    { delivery_buttons(actions, by_hand) }
-                    { tools(actions, state.tool, None) }
+                    { delivery_buttons(cx, run, by_hand) }
+                    { tools(cx, run, state.tool, None) }
                 }
                 if let Some(step) = unfinished_steps.first() {
-                    <button type="button" class="button" id="retry" onclick={go_to_step(actions, progress, *step)}>
+                    <button type="button" class="button" id="retry" onclick={go_to_step(cx, progress, *step)}>
                         { path_words::retry_step(*step) }
                     </button>
                 }
@@ -123,18 +147,18 @@ fn controls(
             </div>
             <div class="aids">
                 if has_open_tasks {
-                    { help::next_help_button(actions, &activity) }
+                    { help::next_help_button(cx, &activity) }
                     if has_intervened && notes.dead_end.is_none() {
-                        { help::restart_button(actions, &activity, Emphasis::Secondary) }
+                        { help::restart_button(cx, &activity, Emphasis::Secondary) }
                     }
                 } else if shows_solution && !finished {
-                    { help::skip_button(actions) }
+                    { help::skip_button(cx) }
                 }
                 if is_next_secondary {
                     { next }
                 }
                 if can_ask_again {
-                    <button type="button" class="link" onclick={go_to_step(actions, progress, progress.step)}>
+                    <button type="button" class="link" onclick={go_to_step(cx, progress, progress.step)}>
                         { words::ASK_AGAIN }
                     </button>
                 }
@@ -146,7 +170,7 @@ fn controls(
     }
 }
 
-fn next_button(actions: &Actions, progress: &LessonProgress, finished: bool, class: &'static str) -> Html {
+fn next_button(cx: &AppContext, progress: &LessonProgress, finished: bool, class: &'static str) -> Html {
     let label = if progress.is_last() {
         words::FINISH
     } else if finished {
@@ -154,18 +178,25 @@ fn next_button(actions: &Actions, progress: &LessonProgress, finished: bool, cla
     } else {
         words::SKIP
     };
-    let onclick = actions
-        .on_with((progress.lesson.clone(), progress.step), |actions, (lesson, step)| actions.next_step(lesson, step));
+    let onclick =
+        cx.on_with((progress.lesson.clone(), progress.step), |cx, (lesson, step)| next_step(cx, lesson, step));
     html! { <button type="button" {class} id="next-step" {onclick} key={label}>{ label }</button> }
 }
 
 /// Renders the content of the current step. `dead_end` is the reason why its tasks can no longer be completed.
-fn exercise(actions: &Actions, progress: &LessonProgress, state: &State, dead_end: Option<&str>) -> Html {
+fn exercise(
+    cx: &AppContext,
+    run: &Run,
+    library: &CourseState,
+    learn: &LearnState,
+    progress: &LessonProgress,
+    dead_end: Option<&str>,
+) -> Html {
     let text = &progress.current().text;
-    let lang = || actions.language(&progress.lesson.id);
+    let lang = || library.language_of(&progress.lesson.id);
     match progress.exercise() {
-        Exercise::Question(question) => question_view(actions, progress, question, state.right_answer.as_ref()),
-        Exercise::Tasks { tasks, after, .. } => tasks_view(actions, progress, tasks, after, &state.view.held, dead_end),
+        Exercise::Question(question) => question_view(cx, library, progress, question, learn.right_answer.as_ref()),
+        Exercise::Tasks { tasks, after, .. } => tasks_view(cx, run, library, progress, tasks, after, dead_end),
         Exercise::Read if progress.shows_summary() => {
             html! { <><h1>{ words::REMEMBER }</h1>{ takeaways::takeaways(&progress.lesson, lang(), true) }</> }
         }
@@ -178,21 +209,23 @@ fn exercise(actions: &Actions, progress: &LessonProgress, state: &State, dead_en
                 </>
             }
         }
-        Exercise::Challenges(ids) => challenges_view(actions, progress, state, ids),
+        Exercise::Challenges(ids) => challenges_view(cx, library, progress, ids),
     }
 }
 
 /// Renders a checklist of tasks. Once all are done, the author's `conclusion` replaces the instructions.
 fn tasks_view(
-    actions: &Actions,
+    cx: &AppContext,
+    run: &Run,
+    library: &CourseState,
     progress: &LessonProgress,
     tasks: &[Task],
     conclusion: &str,
-    tasks_done: &[bool],
     dead_end: Option<&str>,
 ) -> Html {
+    let tasks_done = &run.view.held;
     let text = &progress.current().text;
-    let lang = || actions.language(&progress.lesson.id);
+    let lang = || library.language_of(&progress.lesson.id);
     let shows_solution = progress.helped.watching;
     let all_done = progress.finished(tasks_done);
     let (title, lead) = match dead_end {
@@ -220,17 +253,17 @@ fn tasks_view(
             <p class="lead" lang={lead_lang}><Explained text={lead} /></p>
             <ul class="tasks" lang={lang()}>{ for tasks.iter().enumerate().map(task) }</ul>
             if shows_solution {
-                { help::solution(actions) }
+                { help::solution(cx, run) }
             }
         </>
     }
 }
 
 /// Renders cards for the step's practice questions and for the challenges with these `ids`.
-fn challenges_view(actions: &Actions, progress: &LessonProgress, state: &State, ids: &[String]) -> Html {
+fn challenges_view(cx: &AppContext, library: &CourseState, progress: &LessonProgress, ids: &[String]) -> Html {
     let text = &progress.current().text;
-    let lang = || actions.language(&progress.lesson.id);
-    let all_challenges = state.course.iter().flatten().flat_map(|course| course.all_challenges());
+    let lang = || library.language_of(&progress.lesson.id);
+    let all_challenges = library.course.iter().flatten().flat_map(|course| course.all_challenges());
     let challenges: Vec<_> = all_challenges.filter(|challenge| ids.contains(&challenge.id)).collect();
     let practice = &progress.current().practice;
     let title = if challenges.len() + practice.len() == 1 { words::TRY_ONE } else { words::TRY_IT };
@@ -247,21 +280,21 @@ fn challenges_view(actions: &Actions, progress: &LessonProgress, state: &State, 
                 <p class="lead" lang={lang()}><Explained text={text.clone()} /></p>
             }
             <ul class="choices offered">
-                { for practice.iter().filter_map(|practice| practice_card(actions, practice)) }
-                { for challenges.into_iter().map(|challenge| challenge_card(actions, progress, challenge)) }
+                { for practice.iter().filter_map(|practice| practice_card(cx, practice)) }
+                { for challenges.into_iter().map(|challenge| challenge_card(cx, library, progress, challenge)) }
             </ul>
         </>
     }
 }
 
 /// Renders a card that opens practice questions, or returns `None` if their kind is unknown.
-fn practice_card(actions: &Actions, &Practice { kind, seed }: &Practice) -> Option<Html> {
+fn practice_card(cx: &AppContext, &Practice { kind, seed }: &Practice) -> Option<Html> {
     let kind = Kind::find(kind)?;
     let Kind { title, about, .. } = kind;
-    let actions = actions.clone();
+    let cx = cx.clone();
     Some(html! {
         <li>
-            <button type="button" class="card" onclick={move |_| actions.open_practice(kind, seed)}>
+            <button type="button" class="card" onclick={move |_| open_practice(&cx, kind, seed)}>
                 <b>{ words::practice(title) }</b><span>{ *about }</span>
             </button>
         </li>
@@ -269,14 +302,19 @@ fn practice_card(actions: &Actions, &Practice { kind, seed }: &Practice) -> Opti
 }
 
 /// Renders a card that opens a challenge. On the last step, clicking it also ends the lesson.
-fn challenge_card(actions: &Actions, progress: &LessonProgress, challenge: &Rc<Challenge>) -> Html {
-    let lang = actions.language(&challenge.id);
-    let (actions, id, progress) = (actions.clone(), challenge.id.clone(), progress.clone());
+fn challenge_card(
+    cx: &AppContext,
+    library: &CourseState,
+    progress: &LessonProgress,
+    challenge: &Rc<Challenge>,
+) -> Html {
+    let lang = library.language_of(&challenge.id);
+    let (cx, id, progress) = (cx.clone(), challenge.id.clone(), progress.clone());
     let onclick = move |_: MouseEvent| {
         if progress.is_last() {
-            actions.end_lesson(&progress.lesson);
+            end_lesson(&progress.lesson);
         }
-        actions.navigate(Destination::Challenge(id.clone()));
+        navigate(&cx, Destination::Challenge(id.clone()));
     };
     html! {
         <li>

@@ -3,11 +3,14 @@
 //! A lesson is *finished* once the learner's record has it. A learner who left partway *resumes* at the
 //! last opened step. One who reached the end without passing every step *retries* the first such step.
 
+use super::actions::attempts::has_changed;
 use crate::browser::library::courses::Course;
 use crate::browser::library::learner;
+use crate::browser::library::state::CourseState;
+use crate::browser::navigation::router::navigate;
 use crate::browser::navigation::sections;
+use crate::browser::platform::context::AppContext;
 use crate::browser::platform::download::save;
-use crate::browser::play::actions::run::Actions;
 use crate::browser::widgets::file::OpenBytes;
 use crate::browser::widgets::filter;
 use crate::browser::widgets::link::Link;
@@ -21,10 +24,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Renders the buttons that save the learner's progress and open a file.
-pub fn files(actions: &Actions) -> Html {
+pub fn files(open: Callback<Vec<u8>>) -> Html {
     let onclick = |_| save("consensus-progress.json", &learner::record().to_json());
-    let open = actions
-        .handler(|actions, bytes: Vec<u8>| actions.spawn(async move |actions| actions.open_course_file(&bytes).await));
     html! {
         <p class="foot">
             <button type="button" class="link" {onclick}>{ record::words::SAVE }</button>
@@ -37,10 +38,10 @@ pub fn files(actions: &Actions) -> Html {
 
 /// Renders the lessons of the built-in course. The first group is the *core path*, recommended for everyone. The other
 /// groups are collapsed until the learner finishes it or starts one of them.
-pub fn lessons(actions: &Actions, course: &Course) -> Html {
+pub fn lessons(cx: &AppContext, course: &Course) -> Html {
     let progress = learner::record();
     let core = core_path(course);
-    let mut lists = lesson_lists(actions, course).into_iter();
+    let mut lists = lesson_lists(cx, course).into_iter();
     let group = |((title, _), list): (&(String, _), Html)| {
         html! { <section aria-label={title.clone()}><h2>{ title }</h2>{ list }</section> }
     };
@@ -49,7 +50,7 @@ pub fn lessons(actions: &Actions, course: &Course) -> Html {
     let finished_in_core = core.iter().filter(|lesson| progress.has_finished_lesson(&lesson.id)).count();
     let solved = course
         .listed_challenges()
-        .filter(|challenge| progress.has_challenge(&challenge.id) && !actions.has_changed(challenge))
+        .filter(|challenge| progress.has_challenge(&challenge.id) && !has_changed(challenge))
         .count();
     let minutes = core.iter().map(|lesson| usize::from(lesson.minutes)).sum();
     let is_started =
@@ -62,7 +63,7 @@ pub fn lessons(actions: &Actions, course: &Course) -> Html {
             <h1>{ path_words::CORE_PATH }</h1>
             <p class="lead">{ path_words::length(core.len(), minutes) }{ " " }{ words::NOTE }</p>
             <div class="onward">
-                { continue_button(actions, course) }
+                { continue_button(cx, course) }
                 <span class="soft">
                     { (finished_in_core > 0).then(|| path_words::done(finished_in_core, core.len())) }
                 </span>
@@ -88,12 +89,12 @@ pub(super) fn core_path(course: &Course) -> &[Rc<Lesson>] {
     course.lessons.first().map_or(&[], |(_, lessons)| lessons)
 }
 
-fn open_lesson(actions: &Actions, lesson: &Rc<Lesson>, step: usize) -> Callback<MouseEvent> {
-    actions.on_with(Destination::Lesson(lesson.id.clone(), step), Actions::navigate)
+fn open_lesson(cx: &AppContext, lesson: &Rc<Lesson>, step: usize) -> Callback<MouseEvent> {
+    cx.on_with(Destination::Lesson(lesson.id.clone(), step), navigate)
 }
 
 /// Renders the button that resumes, retries or starts the next lesson. Returns `None` if all are finished.
-pub(super) fn continue_button(actions: &Actions, course: &Course) -> Option<Html> {
+pub(super) fn continue_button(cx: &AppContext, course: &Course) -> Option<Html> {
     let progress = learner::record();
     let (lesson, step, label) = match progress.resume(course.all_lessons()) {
         Some((lesson, step)) => (lesson, step, record::words::resume(lesson, step)),
@@ -108,12 +109,12 @@ pub(super) fn continue_button(actions: &Actions, course: &Course) -> Option<Html
             }
         }
     };
-    let onclick = open_lesson(actions, lesson, step);
+    let onclick = open_lesson(cx, lesson, step);
     Some(html! { <button type="button" class="button" id="go-on" {onclick}>{ label }</button> })
 }
 
 /// Renders one list per group of lessons, numbered consecutively across the groups.
-pub(super) fn lesson_lists(actions: &Actions, course: &Course) -> Vec<Html> {
+pub(super) fn lesson_lists(cx: &AppContext, course: &Course) -> Vec<Html> {
     let progress = learner::record();
     let mut number = 0;
     let mut lesson = |lesson: &Rc<Lesson>| {
@@ -125,7 +126,7 @@ pub(super) fn lesson_lists(actions: &Actions, course: &Course) -> Vec<Html> {
         html! {
             <li key={lesson.id.clone()}>
                 <button type="button" data-lesson={lesson.id.clone()}
-                    onclick={open_lesson(actions, lesson, resume_step.unwrap_or(0))}>
+                    onclick={open_lesson(cx, lesson, resume_step.unwrap_or(0))}>
                     <i class={classes!("stop", finished.then_some("done"), resume_step.map(|_| "begun"))}
                         aria-hidden="true">
                         { if finished { "✓".to_owned() } else { number.to_string() } }
@@ -149,7 +150,7 @@ pub(super) fn lesson_lists(actions: &Actions, course: &Course) -> Vec<Html> {
 }
 
 /// Renders the filter menus and the matching challenges, by group.
-pub fn challenges(actions: &Actions, course: &Course, filter: &Filter) -> Html {
+pub fn challenges(cx: &AppContext, library: &CourseState, course: &Course, filter: &Filter) -> Html {
     let mut groups = course.challenges.clone();
     for (_, challenges) in &mut groups {
         challenges.retain(|challenge| filter.passes(&challenge.scenario, || topics::of_challenge(challenge)));
@@ -158,14 +159,14 @@ pub fn challenges(actions: &Actions, course: &Course, filter: &Filter) -> Html {
     let shown = groups.iter().map(|(_, challenges)| challenges.len()).sum();
     let group = |(title, challenges): &(String, Vec<Rc<Challenge>>)| {
         html! {
-            <section aria-label={title.clone()}><h2>{ title }</h2>{ challenge_list(actions, challenges) }</section>
+            <section aria-label={title.clone()}><h2>{ title }</h2>{ challenge_list(cx, library, challenges) }</section>
         }
     };
     html! {
         <>
             <h1>{ words::CHALLENGES }</h1>
             <p class="lead">{ sections::words::CHALLENGES_NOTE }</p>
-            { filter::menus(actions, filter, Page::Challenges, [shown, course.listed_challenges().count()]) }
+            { filter::menus(cx, filter, Page::Challenges, [shown, course.listed_challenges().count()]) }
             if shown == 0 {
                 <p>{ topics::words::NO_CHALLENGE }</p>
             }
@@ -175,17 +176,17 @@ pub fn challenges(actions: &Actions, course: &Course, filter: &Filter) -> Html {
 }
 
 /// Renders a button for each challenge. One that has changed since the learner solved it counts as unsolved.
-pub(super) fn challenge_list(actions: &Actions, challenges: &[Rc<Challenge>]) -> Html {
+pub(super) fn challenge_list(cx: &AppContext, library: &CourseState, challenges: &[Rc<Challenge>]) -> Html {
     let progress = learner::record();
     let challenge = |challenge: &Rc<Challenge>| {
         let was_solved = progress.has_challenge(&challenge.id);
-        let solved = was_solved && !actions.has_changed(challenge);
+        let solved = was_solved && !has_changed(challenge);
         html! {
             <li key={challenge.id.clone()}>
                 <button type="button" data-challenge={challenge.id.clone()} title={challenge.mission.clone()}
-                    onclick={actions.on_with(Destination::Challenge(challenge.id.clone()), Actions::navigate)}>
+                    onclick={cx.on_with(Destination::Challenge(challenge.id.clone()), navigate)}>
                     <i class="flag" aria-hidden="true">{ if solved { "⚑" } else { "⚐" } }</i>
-                    <span lang={actions.language(&challenge.id)}>
+                    <span lang={library.language_of(&challenge.id)}>
                         { &challenge.title }
                         <span class="soft" lang="en" translate="no">{ challenge.scenario.protocol.title }</span>
                     </span>

@@ -14,5 +14,6 @@ pub mod plain_slide;
 pub mod position;
 pub mod practice;
 pub mod quiz;
-mod snapshot;
+pub mod snapshot;
+pub mod state;
 pub mod takeaways;

@@ -1,13 +1,13 @@
 //! Renders a slide that has text, definitions or a table instead of a simulation, for presenting and for printing.
 
-use crate::browser::play::actions::run::Actions;
+use crate::browser::platform::context::AppContext;
 use crate::browser::play::beats;
 use crate::browser::widgets::glossary::Explained;
 use consensus_engine::learning::internal::{Definition, PlainSlide};
 use yew::prelude::*;
 
 /// Renders the slide for presenting. Its navigation buttons are in the same location as on a simulation slide.
-pub fn screen(actions: &Actions, slide: &PlainSlide, lang: Option<String>) -> Html {
+pub fn screen(cx: &AppContext, slide: &PlainSlide, lang: Option<String>) -> Html {
     html! {
         <>
             <section class="plain-slide" {lang}>
@@ -17,7 +17,7 @@ pub fn screen(actions: &Actions, slide: &PlainSlide, lang: Option<String>) -> Ht
                 }
                 { content(slide) }
             </section>
-            <p class="plain-turn">{ beats::back(actions) }{ beats::next(actions) }</p>
+            <p class="plain-turn">{ beats::back(cx) }{ beats::next(cx) }</p>
         </>
     }
 }

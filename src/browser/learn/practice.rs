@@ -4,11 +4,15 @@ mod facts;
 
 pub use facts::table;
 
+use super::actions::lessons::open_step;
+use super::actions::practice::{open_practice, watch_question};
+use super::state::LearnState;
 use crate::browser::library::learner;
 use crate::browser::navigation::sections::words::{ALL_PRACTICE, EDIT_STATE};
 use crate::browser::navigation::state::Drill;
+use crate::browser::platform::context::{AppContext, use_app_context};
+use crate::browser::platform::storage::use_storage;
 use crate::browser::platform::{address, dom};
-use crate::browser::play::actions::run::{Actions, use_actions};
 use crate::browser::widgets::glossary::Explained;
 use crate::browser::widgets::link::Link;
 use crate::route::{Destination, Page};
@@ -22,14 +26,14 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Renders the kinds of question with the learner's results, topic by topic.
-pub fn kinds(actions: &Actions) -> Html {
+pub fn kinds(cx: &AppContext) -> Html {
     let results = learner::record();
     let kind = |kind: &'static Kind| {
-        let actions = actions.clone();
+        let cx = cx.clone();
         let score = results.score(kind);
         html! {
             <li>
-                <button type="button" data-practice={kind.id} onclick={move |_| actions.open_practice(kind, None)}>
+                <button type="button" data-practice={kind.id} onclick={move |_| open_practice(&cx, kind, None)}>
                     <span>
                         <b>{ kind.title }</b><span class="soft">{ kind.about }</span>
                         if score.answered > 0 {
@@ -71,10 +75,10 @@ pub fn kinds(actions: &Actions) -> Html {
 }
 
 /// Renders the screen with the question of a seed.
-pub fn screen(actions: &Actions, Drill { kind, seed, lesson }: &Drill) -> Html {
+pub fn screen(cx: &AppContext, Drill { kind, seed, lesson }: &Drill) -> Html {
     let back = match lesson.clone() {
         Some((lesson, step)) => {
-            let onclick = actions.on_with((lesson, step), |actions, (lesson, step)| actions.open_step(lesson, step));
+            let onclick = cx.on_with((lesson, step), |cx, (lesson, step)| open_step(cx, lesson, step));
             html! { <button type="button" class="link" {onclick}>{ words::BACK_TO_LESSON }</button> }
         }
         None if address::embedded() => html! {},
@@ -101,7 +105,8 @@ struct LastAnswer {
 /// Renders the question for `seed` and records the answer. The next question uses the next seed.
 #[component]
 fn Practice(PracticeProps { kind, seed, children }: &PracticeProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
+    use_storage();
     let kind = *kind;
     let seed = *seed;
     let posed = use_memo(seed, |seed| pose(kind, *seed).map(Rc::new));
@@ -112,7 +117,7 @@ fn Practice(PracticeProps { kind, seed, children }: &PracticeProps) -> Html {
         let was_counted = learner::update(|record| record.answer(kind, seed, is_correct));
         last_answer.set(Some(LastAnswer { seed, was_counted }));
     });
-    let on_next = Callback::from(move |()| actions.open_practice(kind, Some(seed.wrapping_add(1))));
+    let on_next = Callback::from(move |()| open_practice(&cx, kind, Some(seed.wrapping_add(1))));
     let href = address::shareable_url(&Destination::Practice(kind.id.to_owned(), Some(seed.to_string())).into());
     html! {
         <section class="practice" aria-label={words::PRACTICE}>
@@ -150,7 +155,7 @@ pub struct ExerciseProps {
 /// Renders a question with its choices and, once it is answered, the verdict and explanation.
 #[component]
 pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let question = &posed.question;
     let chosen = use_state(Vec::<usize>::new);
     let answered = use_state(|| false);
@@ -159,8 +164,8 @@ pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProp
 
     let announcement = answered.then(|| format!("{} {}", words::verdict(question, &chosen), question.why));
     use_effect_with(announcement, {
-        let actions = actions.clone();
-        move |announcement| actions.update(|state| state.practice_verdict.clone_from(announcement))
+        let cx = cx.clone();
+        move |announcement| cx.update(|learn: &mut LearnState| learn.practice_verdict.clone_from(announcement))
     });
     // Move the focus to the new content, which also scrolls it into view on a phone.
     use_effect_with(if *answered { outcome.clone() } else { heading.clone() }, |target| {
@@ -209,8 +214,8 @@ pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProp
         }
     };
 
-    let watch = actions.on_with(posed.clone(), |actions, posed| actions.watch_question(&posed.question));
-    let check = actions.on_with((submit.clone(), (*chosen).clone()), |_, (submit, chosen)| submit.emit(chosen));
+    let watch = cx.on_with(posed.clone(), |cx, posed| watch_question(cx, &posed.question));
+    let check = cx.on_with((submit.clone(), (*chosen).clone()), |_, (submit, chosen)| submit.emit(chosen));
     html! {
         <>
             <h1 ref={heading} tabindex="-1">{ &question.ask }</h1>

@@ -4,6 +4,7 @@ use super::practice::Exercise;
 use crate::browser::library::courses::Course;
 use crate::browser::library::learner;
 use crate::browser::platform::dom;
+use crate::browser::platform::storage::use_storage;
 use crate::browser::widgets::link::Link;
 use crate::route::Destination;
 use consensus_presentation::record::internal::{posed, ranked, start_test};
@@ -20,6 +21,7 @@ pub struct TestMeProps {
 /// question.
 #[component]
 pub fn TestMe(TestMeProps { course }: &TestMeProps) -> Html {
+    use_storage();
     let record = learner::record();
     // Kept apart from the record, so that an answered question and its explanation stay until the learner continues.
     let question_number = use_state(|| record.test().and_then(Test::next_number));

@@ -7,9 +7,21 @@
 //! `restore_progress` only adds what the URL omits. A new iframe starts at the content that its host page chose, so
 //! `restore_snapshot` must also reopen the saved screen and run.
 
+use super::actions::attempts::open_solved;
+use super::actions::deck::matches_current_scenario;
+use super::actions::lessons::set_step;
+use super::actions::practice::open_practice;
+use super::actions::screen::show_activity;
+use super::state::LearnState;
+use crate::browser::navigation::actions::report_error;
 use crate::browser::navigation::error::ActionError;
-use crate::browser::navigation::state::{Activity, LessonProgress, Screen};
-use crate::browser::play::actions::run::Actions;
+use crate::browser::navigation::router::{open_link, shown_route};
+use crate::browser::navigation::state::{Activity, LessonProgress, Screen, ScreenState};
+use crate::browser::platform::context::AppContext;
+use crate::browser::play::actions::planning::{change_when_planned, defer, plan_link};
+use crate::browser::play::actions::screens::{resume_playback, set_screen};
+use crate::browser::play::playback::Playback;
+use crate::browser::play::state::PlayState;
 use crate::route::{Context, Destination, Page, Route};
 use consensus_engine::learning::lesson::{Answer, Feedback};
 use consensus_engine::learning::{Challenge, Lesson};
@@ -58,154 +70,152 @@ enum AnswerFields {
     Moment(u32),
 }
 
-impl Actions {
-    /// Returns the current snapshot as JSON. Fails if the run cannot be encoded as a link.
-    pub fn snapshot(&self) -> Result<String, ActionError> {
-        let state = self.state();
-        let mut route = self.shown_route()?;
-        let lesson = state.lesson();
-        if lesson.is_some() && state.has_run() {
-            route.run = Some(self.playback.query(Player::try_link)?);
-        }
-        let helped = state.activity().map(Activity::helped).unwrap_or_default();
-        let snapshot = Place {
-            address: route.print(&Context::default()),
-            step: match &state.screen {
-                Screen::Practice(drill) => drill.lesson.as_ref().map(|(_, step)| *step),
-                _ => lesson.map(|progress| progress.step),
-            },
-            answer: lesson.and_then(|progress| progress.answer.clone()).map(StoredAnswer),
-            feedback: lesson.and_then(|progress| progress.feedback.clone()).map(|reply| (reply.right, reply.text)),
-            hints: helped.hints,
-            watching: helped.watching,
-            speed: self.playback.query(|player| SPEEDS.iter().position(|speed| *speed == player.speed())),
-            beat: self.playback.query(Player::beat_bookmark),
-            playing: self.playback.playing(),
-        };
-        serde_json::to_string(&snapshot).map_err(ActionError::Snapshot)
+/// Returns the current snapshot as JSON. Fails if the run cannot be encoded as a link.
+pub fn take_snapshot(cx: &AppContext) -> Result<String, ActionError> {
+    let state = cx.get::<ScreenState>();
+    let mut route = shown_route(cx)?;
+    let lesson = state.lesson();
+    if lesson.is_some() && state.has_run() {
+        route.run = Some(Playback::of(cx).query(Player::try_link)?);
     }
+    let helped = state.activity().map(Activity::helped).unwrap_or_default();
+    let snapshot = Place {
+        address: route.print(&Context::default()),
+        step: match &state.screen {
+            Screen::Practice(drill) => drill.lesson.as_ref().map(|(_, step)| *step),
+            _ => lesson.map(|progress| progress.step),
+        },
+        answer: lesson.and_then(|progress| progress.answer.clone()).map(StoredAnswer),
+        feedback: lesson.and_then(|progress| progress.feedback.clone()).map(|reply| (reply.right, reply.text)),
+        hints: helped.hints,
+        watching: helped.watching,
+        speed: Playback::of(cx).query(|player| SPEEDS.iter().position(|speed| *speed == player.speed())),
+        beat: Playback::of(cx).query(Player::beat_bookmark),
+        playing: Playback::of(cx).playing(),
+    };
+    serde_json::to_string(&snapshot).map_err(ActionError::Snapshot)
+}
 
-    /// Restores a snapshot in an iframe, paused. The iframe must already show the same embedded item.
-    pub fn restore_snapshot(&self, text: &str) -> Result<(), ActionError> {
-        let snapshot: Place = serde_json::from_str(text).map_err(ActionError::Snapshot)?;
-        let (route, _) = Route::parse(&snapshot.address);
-        if let Some(planning) = route.run.as_ref().and_then(|link| self.plan_link(link, |_| {})) {
-            let text = text.to_owned();
-            self.defer(planning, move |actions| actions.report_error(actions.restore_snapshot(&text)));
-            return Ok(());
-        }
-        let state = self.state();
-        if let (Some(progress), Some(step)) = (state.lesson(), snapshot.step) {
-            self.restore_step(&progress.lesson, step, &snapshot)?;
-        }
-        let challenge = match &state.screen {
-            // A challenge that differs per student first asks for the student's ID.
-            Screen::Identify(challenge) => Some(challenge),
-            _ => state.activity().and_then(Activity::challenged),
-        };
-        self.restore_screen(&route, challenge, snapshot.hints)?;
-
-        if self.state().has_run() {
-            self.update(|state| state.layout = route.layout);
-            self.restore_playback(&snapshot);
-        }
-        Ok(())
+/// Restores a snapshot in an iframe, paused. The iframe must already show the same embedded item.
+pub fn restore_snapshot(cx: &AppContext, text: &str) -> Result<(), ActionError> {
+    let snapshot: Place = serde_json::from_str(text).map_err(ActionError::Snapshot)?;
+    let (route, _) = Route::parse(&snapshot.address);
+    if let Some(planning) = route.run.as_ref().and_then(|link| plan_link(cx, link, |_| {})) {
+        let text = text.to_owned();
+        defer(cx, planning, move |cx| report_error(cx, restore_snapshot(cx, &text)));
+        return Ok(());
     }
+    let state = cx.get::<ScreenState>();
+    if let (Some(progress), Some(step)) = (state.lesson(), snapshot.step) {
+        restore_step(cx, &progress.lesson, step, &snapshot)?;
+    }
+    let challenge = match &state.screen {
+        // A challenge that differs per student first asks for the student's ID.
+        Screen::Identify(challenge) => Some(challenge),
+        _ => state.activity().and_then(Activity::challenged),
+    };
+    restore_screen(cx, &route, challenge, snapshot.hints)?;
 
-    /// Opens the content of a snapshot's route. `challenge` is the challenge that the iframe shows, if any.
-    pub fn restore_screen(
-        &self,
-        route: &Route,
-        challenge: Option<&Rc<Challenge>>,
-        hint_count: usize,
-    ) -> Result<(), ActionError> {
-        match (&route.destination, &route.run, challenge) {
-            (Destination::Practice(kind, Some(seed)), ..) => {
-                if let Some(kind) = Kind::find(kind) {
-                    self.open_practice(kind, seed.parse().ok());
-                }
+    if cx.get::<ScreenState>().has_run() {
+        cx.update(|state: &mut ScreenState| state.layout = route.layout);
+        restore_playback(cx, &snapshot);
+    }
+    Ok(())
+}
+
+/// Opens the content of a snapshot's route. `challenge` is the challenge that the iframe shows, if any.
+fn restore_screen(
+    cx: &AppContext,
+    route: &Route,
+    challenge: Option<&Rc<Challenge>>,
+    hint_count: usize,
+) -> Result<(), ActionError> {
+    match (&route.destination, &route.run, challenge) {
+        (Destination::Practice(kind, Some(seed)), ..) => {
+            if let Some(kind) = Kind::find(kind) {
+                open_practice(cx, kind, seed.parse().ok());
             }
-            (Destination::Page(page @ Page::Position { .. }), ..) => self.set_screen(Screen::Page(page.clone())),
-            (Destination::Challenge(_), Some(_), Some(challenge)) => {
-                self.update(|state| state.hints = Some((route.destination.clone(), hint_count)));
-                self.open_solved(challenge.clone(), &route.fragment());
-            }
-            // A run with a JavaScript program must go through `open_link` below, which asks for consent.
-            (Destination::Run | Destination::Lesson(..), Some(run), None) if program::peek(run).is_none() => {
-                self.restore_run(run)?;
-            }
-            (_, Some(_), _) => self.open_link(&route.fragment(), Screen::Run)?,
-            (_, None, _) => {}
         }
-        Ok(())
+        (Destination::Page(page @ Page::Position { .. }), ..) => set_screen(cx, Screen::Page(page.clone())),
+        (Destination::Challenge(_), Some(_), Some(challenge)) => {
+            cx.update(|learn: &mut LearnState| learn.hints = Some((route.destination.clone(), hint_count)));
+            open_solved(cx, challenge.clone(), &route.fragment());
+        }
+        // A run with a JavaScript program must go through `open_link` below, which asks for consent.
+        (Destination::Run | Destination::Lesson(..), Some(run), None) if program::peek(run).is_none() => {
+            restore_run(cx, run)?;
+        }
+        (_, Some(_), _) => open_link(cx, &route.fragment(), Screen::Run)?,
+        (_, None, _) => {}
     }
+    Ok(())
+}
 
-    /// Applies a snapshot to the screen that was just opened from its URL. Ignores a snapshot that is
-    /// malformed, or whose lesson step now has a different scenario.
-    pub fn restore_progress(&self, text: &str) {
-        let Ok(snapshot) = serde_json::from_str::<Place>(text) else { return };
-        let (route, _) = Route::parse(&snapshot.address);
-        let state = self.state();
-        if !state.has_run() || route.destination != state.screen.destination() {
-            return;
-        }
-        match (state.activity(), &route.run) {
-            (Some(Activity::Lesson(progress)), Some(run)) if self.matches_current_scenario(run) => {
-                let step = self.restore_step(&progress.lesson, progress.step, &snapshot);
-                self.report_error(step.and_then(|()| self.restore_run(run)));
-                if snapshot.playing {
-                    self.play();
-                }
+/// Applies a snapshot to the screen that was just opened from its URL. Ignores a snapshot that is
+/// malformed, or whose lesson step now has a different scenario.
+pub fn restore_progress(cx: &AppContext, text: &str) {
+    let Ok(snapshot) = serde_json::from_str::<Place>(text) else { return };
+    let (route, _) = Route::parse(&snapshot.address);
+    let state = cx.get::<ScreenState>();
+    if !state.has_run() || route.destination != state.screen.destination() {
+        return;
+    }
+    match (state.activity(), &route.run) {
+        (Some(Activity::Lesson(progress)), Some(run)) if matches_current_scenario(cx, run) => {
+            let step = restore_step(cx, &progress.lesson, progress.step, &snapshot);
+            report_error(cx, step.and_then(|()| restore_run(cx, run)));
+            if snapshot.playing {
+                resume_playback(cx);
             }
-            (Some(Activity::Lesson(_)), _) => return,
-            (Some(challenge), _) => {
-                self.show_activity(challenge.clone().with_help(Helped { hints: snapshot.hints, watching: false }));
-            }
-            (None, _) => {}
         }
-        self.restore_playback(&snapshot);
+        (Some(Activity::Lesson(_)), _) => return,
+        (Some(challenge), _) => {
+            show_activity(cx, challenge.clone().with_help(Helped { hints: snapshot.hints, watching: false }));
+        }
+        (None, _) => {}
     }
+    restore_playback(cx, &snapshot);
+}
 
-    /// Restores the speed and the beat. In a lesson or a challenge, the speed is only a temporary override.
-    pub fn restore_playback(&self, snapshot: &Place) {
-        let select_speed =
-            if self.state().activity().is_some() { Player::set_temporary_speed } else { Player::set_speed };
-        if let Some(speed) = snapshot.speed {
-            self.playback.change(|player| select_speed(player, speed));
-        }
-        if let Some(beat) = snapshot.beat {
-            self.change_when_planned(move |player| player.return_to_beat(beat), |_, ()| {});
-        }
+/// Restores the speed and the beat. In a lesson or a challenge, the speed is only a temporary override.
+fn restore_playback(cx: &AppContext, snapshot: &Place) {
+    let select_speed =
+        if cx.get::<ScreenState>().activity().is_some() { Player::set_temporary_speed } else { Player::set_speed };
+    if let Some(speed) = snapshot.speed {
+        Playback::of(cx).change(|player| select_speed(player, speed));
     }
+    if let Some(beat) = snapshot.beat {
+        change_when_planned(cx, move |player| player.return_to_beat(beat), |_, ()| {});
+    }
+}
 
-    /// Opens a lesson step with the saved answer, feedback and hints.
-    pub fn restore_step(&self, lesson: &Rc<Lesson>, step: usize, snapshot: &Place) -> Result<(), ActionError> {
-        self.set_step(lesson.clone(), step.min(pages(lesson) - 1))?;
-        let Some(opened) = self.state().lesson().cloned() else { return Ok(()) };
-        let progress = LessonProgress {
-            answer: snapshot.answer.as_ref().map(|StoredAnswer(answer)| answer.clone()),
-            feedback: snapshot.feedback.clone().map(|(right, text)| Feedback { right, text }),
-            helped: Helped { hints: snapshot.hints, watching: snapshot.watching },
-            ..opened
-        };
-        // The correct answer, which is shown after a wrong one, is not saved. Recompute it from the step's run.
-        let was_wrong = matches!(snapshot.feedback, Some((false, _)));
-        if let Some(mut session) = lesson.try_open(progress.step)?
-            && let Some(question) = progress.question()
-            && was_wrong
-        {
-            session.run_until(question.until.clone());
-            self.update(|state| state.right_answer = RightAnswer::of(question, session.world()));
-        }
-        self.show_activity(Activity::Lesson(progress));
-        Ok(())
+/// Opens a lesson step with the saved answer, feedback and hints.
+fn restore_step(cx: &AppContext, lesson: &Rc<Lesson>, step: usize, snapshot: &Place) -> Result<(), ActionError> {
+    set_step(cx, lesson.clone(), step.min(pages(lesson) - 1))?;
+    let Some(opened) = cx.get::<ScreenState>().lesson().cloned() else { return Ok(()) };
+    let progress = LessonProgress {
+        answer: snapshot.answer.as_ref().map(|StoredAnswer(answer)| answer.clone()),
+        feedback: snapshot.feedback.clone().map(|(right, text)| Feedback { right, text }),
+        helped: Helped { hints: snapshot.hints, watching: snapshot.watching },
+        ..opened
+    };
+    // The correct answer, which is shown after a wrong one, is not saved. Recompute it from the step's run.
+    let was_wrong = matches!(snapshot.feedback, Some((false, _)));
+    if let Some(mut session) = lesson.try_open(progress.step)?
+        && let Some(question) = progress.question()
+        && was_wrong
+    {
+        session.run_until(question.until.clone());
+        cx.update(|learn: &mut LearnState| learn.right_answer = RightAnswer::of(question, session.world()));
     }
+    show_activity(cx, Activity::Lesson(progress));
+    Ok(())
+}
 
-    pub fn restore_run(&self, run: &str) -> Result<(), ActionError> {
-        let (recording, _) = link::try_decode(run)?;
-        self.playback.change(|player| player.try_return_to(recording))?;
-        let scenario = Rc::new(self.playback.scenario());
-        self.update(|state| state.scenario = scenario);
-        Ok(())
-    }
+fn restore_run(cx: &AppContext, run: &str) -> Result<(), ActionError> {
+    let (recording, _) = link::try_decode(run)?;
+    Playback::of(cx).change(|player| player.try_return_to(recording))?;
+    let scenario = Rc::new(Playback::of(cx).scenario());
+    cx.update(|play: &mut PlayState| play.scenario = scenario);
+    Ok(())
 }

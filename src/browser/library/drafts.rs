@@ -4,9 +4,11 @@
 //! An index lists the drafts. Every change rereads the storage, so several tabs can edit at once.
 
 use crate::browser::platform::storage;
+use consensus_engine::learning::Challenge;
 use consensus_presentation::authoring::{Draft, History, Kind};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
+use std::rc::Rc;
 
 /// The ID of a draft. IDs are never reused.
 pub type Key = u32;
@@ -148,4 +150,28 @@ fn index_without(key: Key) -> Index {
     index.kept.retain(|listed| *listed != key);
     index.removed.retain(|listed| *listed != key);
     index
+}
+
+/// Returns the challenges among the drafts. For a draft that was handed out, returns the version that students got.
+pub fn drafted_challenges() -> impl Iterator<Item = Rc<Challenge>> {
+    let drafts = all().into_iter().filter(|(_, draft)| draft.kind == Kind::Challenge);
+    drafts.filter_map(|(key, draft)| {
+        let version = handed_out(key).unwrap_or(draft);
+        parse_challenge(&version).map(Rc::new)
+    })
+}
+
+pub fn parse_challenge(draft: &Draft) -> Option<Challenge> {
+    Challenge::try_from_json(&draft.file.to_string()).ok()
+}
+
+/// Edits a draft as one undo step. Consecutive edits in the same `text_field` share a step.
+pub fn edit_draft(key: Key, text_field: Option<&str>, edit: impl FnOnce(&mut Draft)) {
+    change(key, |draft, history| {
+        let before = draft.clone();
+        edit(draft);
+        if *draft != before {
+            history.record(before, text_field);
+        }
+    });
 }

@@ -5,3 +5,4 @@ pub mod drafts;
 pub mod exercises;
 pub mod learner;
 pub mod saved_code;
+pub mod state;

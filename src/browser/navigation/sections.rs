@@ -7,8 +7,9 @@ pub mod words;
 
 pub use catalogue::features;
 
-use super::state::{Screen, State};
+use super::state::{Screen, ScreenState};
 use crate::browser::library::courses;
+use crate::browser::library::state::CourseState;
 use crate::route::{Destination, Filter, Page, Pane, Route};
 
 /// A top-level section of the site, with a link in the header.
@@ -58,7 +59,7 @@ impl Section {
     }
 
     /// Returns the section of the current screen, or `None` for the search page.
-    pub fn of(state: &State) -> Option<Section> {
+    pub fn of(state: &ScreenState) -> Option<Section> {
         match state.screen.destination() {
             Destination::Page(_) => feature_of(state).map(|feature| feature.section),
             Destination::Lesson(..) | Destination::Challenge(_) | Destination::Practice(..) | Destination::Set(_) => {
@@ -74,12 +75,12 @@ impl Section {
 
 /// Returns whether the navigation shows a link to `route`. A lecturer's course hides the sections and tabs for which it
 /// has no content.
-pub fn is_offered(state: &State, route: &Route) -> bool {
+pub fn is_offered(library: &CourseState, route: &Route) -> bool {
     let is_lecturers_course = courses::is_custom();
     if !is_lecturers_course {
         return true;
     }
-    let (Some(Ok(course)), Destination::Page(page)) = (&state.course, &route.destination) else {
+    let (Some(Ok(course)), Destination::Page(page)) = (&library.course, &route.destination) else {
         return *route == Route::default();
     };
     match page {
@@ -93,7 +94,7 @@ pub fn is_offered(state: &State, route: &Route) -> bool {
 }
 
 /// Returns the feature that the current screen belongs to. A subpage belongs to the feature of its parent page.
-pub fn feature_of(state: &State) -> Option<Feature> {
+pub fn feature_of(state: &ScreenState) -> Option<Feature> {
     match (&state.screen, state.screen.destination()) {
         (Screen::Run, _) if state.layout.pane.compares() => {
             features().into_iter().find(|feature| matches!(feature.route.layout.pane, Pane::Compare(_)))

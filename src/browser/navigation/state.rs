@@ -1,27 +1,22 @@
-//! The application state, held by the root component: the current screen, open dialogs and user preferences.
+//! The store of the current screen, with its dialog and its notice.
 //!
-//! The simulation run itself belongs to [`crate::browser::play::playback`]. The *stage* is the picture of the nodes, the *playground*
-//! is the main screen with a freely controlled run, and the *workbench* is the editor for user-written protocols.
+//! The *playground* is the main screen with a freely controlled run, and the *workbench* is the editor for user-written
+//! protocols.
 
 pub use consensus_presentation::learning::course::{Activity, LessonProgress};
 
-use crate::browser::library::courses::{self, Course, LoadError};
 use crate::browser::library::drafts::Key;
-use crate::browser::play::planning::PlanningJob;
-use crate::browser::workbench::model::Workbench;
+use crate::browser::platform::context::store;
 use crate::route::{Destination, Layout, Page, Route};
-use consensus_engine::checker::lookahead::LookaheadReport;
 use consensus_engine::learning::{Challenge, Lesson};
 use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Recording, Scenario};
+use consensus_engine::scenario::Recording;
 use consensus_presentation::clients::history_file::JudgedHistory;
 use consensus_presentation::deck::internal::Place;
 use consensus_presentation::homework::{Sheet, Source};
 use consensus_presentation::learning::course::Attempt;
-use consensus_presentation::learning::right_answer::RightAnswer;
 use consensus_presentation::marks::Class;
 use consensus_presentation::practice::Kind;
-use consensus_presentation::view::View;
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -118,22 +113,6 @@ pub struct SavedDraft {
     pub file_name: String,
 }
 
-/// The format in which students get a handout.
-#[derive(Clone, Copy, PartialEq)]
-pub enum HandoutFormat {
-    /// One self-contained HTML file.
-    Page,
-    /// A SCORM package for a learning platform.
-    Package,
-    /// A zipped folder for a web server.
-    Folder,
-    Link,
-    /// An HTML snippet for a course page.
-    Embedding,
-    /// A JSON file.
-    File,
-}
-
 /// A practice question.
 #[derive(Clone, PartialEq)]
 pub struct Drill {
@@ -144,6 +123,26 @@ pub struct Drill {
 }
 
 impl Screen {
+    /// Returns the screen for a new run. A slide can show any run; otherwise it is the workbench or the playground.
+    pub fn for_run(self, needs_workbench: bool) -> Screen {
+        match self {
+            Screen::Slide(_) => self,
+            Screen::Workbench(_) if needs_workbench => self,
+            _ if needs_workbench => Screen::Workbench(String::new()),
+            _ => Screen::Run,
+        }
+    }
+
+    /// Returns whether each pane of the screen gets an entry in the browser's history.
+    pub fn has_history_of_panes(&self) -> bool {
+        matches!(self, Screen::Run | Screen::Activity(_))
+    }
+
+    /// Returns whether a printed figure may reveal how the run ends.
+    pub fn may_show_outcome(&self) -> bool {
+        !matches!(self, Screen::Activity(_))
+    }
+
     /// Returns the destination to put in the URL. A screen opened from a local file uses the page that opens such
     /// files.
     pub fn destination(&self) -> Destination {
@@ -175,8 +174,8 @@ pub enum Tool {
     Slow,
     Pause,
     Isolate,
-    /// Picks a node as the answer to a lesson's question.
-    Bet,
+    /// Picks a node as the answer to a question.
+    Pick,
 }
 
 /// A message to the user about the last action.
@@ -190,36 +189,6 @@ pub enum Notice {
     Warning(String),
 }
 
-/// The colour scheme.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Theme {
-    /// The scheme of the operating system.
-    System,
-    Light,
-    Dark,
-}
-
-/// The status of the *look-ahead*: a model checker search for the outcomes that are still reachable.
-#[derive(Clone, Debug, PartialEq)]
-pub enum LookaheadStatus {
-    /// The checker has not answered yet.
-    Waiting,
-    /// The answer so far; the flag says whether it is complete.
-    Found(Rc<LookaheadReport>, bool),
-    /// The reason why there is no answer.
-    Failed(String),
-}
-
-impl LookaheadStatus {
-    /// Returns the answer so far, and whether it is complete.
-    pub fn found(&self) -> Option<(Rc<LookaheadReport>, bool)> {
-        match self {
-            LookaheadStatus::Found(lookahead, complete) => Some((lookahead.clone(), *complete)),
-            LookaheadStatus::Waiting | LookaheadStatus::Failed(_) => None,
-        }
-    }
-}
-
 /// Whether the workbench is open, and whether it shows a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WorkbenchStatus {
@@ -229,18 +198,6 @@ pub enum WorkbenchStatus {
     Waiting(Option<String>),
     /// Open, with a run of the user-written protocol.
     Running,
-}
-
-/// The playground's run, saved while the visitor is on another screen.
-#[derive(Clone, Default)]
-pub struct SuspendedRun {
-    /// `None` until the visitor has seen the playground.
-    pub recording: Option<Rc<Recording>>,
-    /// The link that identifies the run in the browser's history.
-    pub link: Option<String>,
-    pub playing: bool,
-    /// Whether the player has loaded another run since this one was saved.
-    pub replaced: bool,
 }
 
 /// The content that an embedding page has pinned to the iframe, and to which the visitor can reset it.
@@ -253,83 +210,38 @@ pub enum PinnedContent {
     Other,
 }
 
-/// The state of the authoring toolbar, with which a lecturer turns a run into teaching material.
-#[derive(Clone, Copy, Default)]
-pub struct Authoring {
-    pub takeover: Option<Takeover>,
-    /// The draft of the challenge whose run is being recorded again.
-    pub draft: Option<Key>,
-}
-
-/// The point in a run at which students take control.
-#[derive(Clone, Copy)]
-pub struct Takeover {
-    /// The [`State::visit`] in which the lecturer marked the point.
-    pub visit: u32,
-    /// The number of events before the point.
-    pub event: u32,
-}
-
-/// An action that waits until the FLP scheduler has planned its events.
 #[derive(Clone)]
-pub struct DeferredAction {
-    pub job: PlanningJob,
-    pub resume: yew::Callback<()>,
-}
-
-/// The state of the root component.
-#[derive(Clone)]
-pub struct State {
-    /// The latest snapshot of the run, from which components render.
-    pub view: Rc<View>,
-    pub scenario: Rc<Scenario>,
+pub struct ScreenState {
     pub screen: Screen,
     /// Incremented whenever a screen opens, so that asynchronous results for an earlier screen can be discarded.
     pub visit: u32,
     pub layout: Layout,
-    pub suspended: SuspendedRun,
     /// The pinned content. `None` unless the page is embedded in an iframe.
     pub item: Option<PinnedContent>,
     pub overlay: Option<Overlay>,
-    pub deferred: Option<DeferredAction>,
     pub tool: Option<Tool>,
     pub notice: Option<Notice>,
-    pub theme: Theme,
     /// Whether lecture mode is on, which enlarges everything for a projector.
     pub lecture_mode: bool,
-    /// Whether keyboard shortcuts are enabled.
-    pub shortcuts_enabled: bool,
-    /// The look-ahead; `None` while it is switched off.
-    pub lookahead: Option<LookaheadStatus>,
-    /// The course's lessons and challenges, or the error from loading them. `None` until loading ends.
-    pub course: Option<Result<Rc<Course>, LoadError>>,
-    /// The correct answer to the lesson's question, shown after a wrong answer.
-    pub right_answer: Option<RightAnswer>,
-    /// The verdict on the answer to a practice question, for screen readers.
-    pub practice_verdict: Option<String>,
-    /// The link of the learner's own attempt, while the page shows the author's solution.
-    pub own_attempt: Option<String>,
-    /// The challenge or lesson step whose hints were last requested, and how many are revealed.
-    pub hints: Option<(Destination, usize)>,
-    /// `None` while the authoring toolbar is closed.
-    pub authoring: Option<Authoring>,
-    /// Whether the workbench is on screen. Its content is in `workbench`, which is kept while it is closed.
+    /// Whether the workbench is on screen.
     pub bench: WorkbenchStatus,
-    /// `None` until the workbench's editor and interpreter have loaded.
-    pub workbench: Option<Rc<Workbench>>,
 }
 
-impl State {
-    /// Returns the title of the lecturer's course that the page shows, once it is loaded.
-    pub fn course_title(&self) -> Option<&str> {
-        let course = self.course.as_ref()?.as_ref().ok()?;
-        courses::is_custom().then_some(course.title.as_str())
-    }
+store!(ScreenState);
 
-    /// Returns the route of the single task in a lecturer's course, or `None` if the course has several.
-    pub fn only_item_route(&self) -> Option<Route> {
-        let course = self.course.as_ref()?.as_ref().ok()?;
-        if courses::is_custom() { course.only_item_route() } else { None }
+impl ScreenState {
+    pub fn new(screen: Screen, lecture_mode: bool) -> ScreenState {
+        ScreenState {
+            screen,
+            visit: 0,
+            layout: Layout::default(),
+            item: None,
+            overlay: None,
+            tool: None,
+            notice: None,
+            lecture_mode,
+            bench: WorkbenchStatus::Closed,
+        }
     }
 
     /// Returns the lesson or the challenge that the visitor is working on.
@@ -362,55 +274,9 @@ impl State {
 
     /// Switches to `screen`, and resets the state that belonged to the previous screen.
     pub fn open(&mut self, screen: Screen) {
-        self.layout = Layout::default();
-        self.overlay = None;
-        self.deferred = None;
-        self.tool = None;
-        self.notice = None;
-        self.right_answer = None;
-        self.practice_verdict = None;
         // Entering a slide deck turns lecture mode on, and leaving it turns lecture mode off.
         let is_deck = |screen: &Screen| matches!(screen.destination(), Destination::Deck(..));
-        if is_deck(&screen) != is_deck(&self.screen) {
-            self.lecture_mode = is_deck(&screen);
-        }
-        self.screen = screen;
-        self.bench = WorkbenchStatus::Closed;
-        self.visit += 1;
+        let lecture_mode = if is_deck(&screen) == is_deck(&self.screen) { self.lecture_mode } else { is_deck(&screen) };
+        *self = ScreenState { visit: self.visit + 1, item: self.item.take(), ..ScreenState::new(screen, lecture_mode) };
     }
-
-    /// Stores a new view of the run. Returns whether it differs from the previous view.
-    pub fn show(&mut self, view: &View) -> bool {
-        if view.clock.playing || view.hash != self.view.hash {
-            self.deferred = None;
-        }
-        let differs = *view != *self.view;
-        if differs {
-            self.view = share_unchanged_parts(&self.view, view);
-        }
-        differs
-    }
-}
-
-/// Copies `new`, reusing the `Rc`s of `old` for unchanged parts, so that components can compare them by pointer.
-fn share_unchanged_parts(old: &View, new: &View) -> Rc<View> {
-    fn reuse<T: PartialEq>(old: &Rc<T>, new: &Rc<T>) -> Rc<T> {
-        if old == new { old.clone() } else { new.clone() }
-    }
-    Rc::new(View {
-        headline: reuse(&old.headline, &new.headline),
-        broken: if old.broken == new.broken { old.broken.clone() } else { new.broken.clone() },
-        cluster: reuse(&old.cluster, &new.cluster),
-        logs: reuse(&old.logs, &new.logs),
-        picture: reuse(&old.picture, &new.picture),
-        story: reuse(&old.story, &new.story),
-        clock: reuse(&old.clock, &new.clock),
-        properties: reuse(&old.properties, &new.properties),
-        node: new.node.clone(),
-        messages: reuse(&old.messages, &new.messages),
-        log: reuse(&old.log, &new.log),
-        hash: new.hash.clone(),
-        held: new.held.clone(),
-        held_after: new.held_after,
-    })
 }

@@ -218,3 +218,24 @@ pub fn on_resize<R: Fn(&Element) + 'static>(node: &NodeRef, callback: R) -> impl
         drop(callback);
     }
 }
+
+/// Moves the focus into an element that has just opened, and back when it closes.
+#[hook]
+pub fn use_first_focus(node: &NodeRef) {
+    let node = node.clone();
+    use_effect_with((), move |()| {
+        let previously_focused = document().active_element().and_then(|element| element.dyn_into::<HtmlElement>().ok());
+        let first =
+            node.cast::<Element>().and_then(|panel| panel.query_selector("[aria-pressed=true], button").ok()?);
+        focus(first.and_then(|first| first.dyn_into().ok()));
+        move || {
+            if has_no_focus() {
+                focus(previously_focused);
+            }
+        }
+    });
+}
+
+pub fn has_no_focus() -> bool {
+    document().active_element().is_none_or(|element| element.tag_name() == "BODY")
+}

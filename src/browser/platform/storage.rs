@@ -5,7 +5,10 @@
 use gloo::utils::window;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::rc::Rc;
 use wasm_bindgen::prelude::*;
+use yew::{hook, use_effect_with, use_state};
+use yewdux::{Dispatch, Store};
 
 thread_local! {
     /// The entries that `localStorage` rejected.
@@ -17,6 +20,20 @@ extern "C" {
     // Throws on a page without HTTPS, which has no `navigator.storage`.
     #[wasm_bindgen(catch, js_namespace = ["navigator", "storage"])]
     fn persist() -> Result<js_sys::Promise, JsValue>;
+}
+
+/// The number of writes to `localStorage`. All `App`s of a page share it, as they share the storage.
+#[derive(Clone, Default, PartialEq, Store)]
+struct Writes(u32);
+
+/// Renders the component again after each write. A component that reads drafts or progress must call this.
+#[hook]
+pub fn use_storage() {
+    let seen = use_state(|| 0);
+    use_effect_with((), move |()| {
+        let subscription = Dispatch::<Writes>::global().subscribe_silent(move |writes: Rc<Writes>| seen.set(writes.0));
+        move || drop(subscription)
+    });
 }
 
 /// Asks the browser not to evict the stored data. The browser may decline, or prompt the visitor.
@@ -38,6 +55,7 @@ pub fn write(key: &str, value: &str) {
     MEMORY_FALLBACK.with_borrow_mut(|fallback| {
         if stored { fallback.remove(key) } else { fallback.insert(key.to_owned(), value.to_owned()) }
     });
+    Dispatch::<Writes>::global().reduce_mut(|writes| writes.0 += 1);
 }
 
 /// Deletes the value under `key`.

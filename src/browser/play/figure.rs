@@ -2,9 +2,13 @@
 
 mod choices;
 
-use super::actions::run::{Actions, use_actions};
+use super::actions::planning::plan_run;
 use super::planning::use_planning;
+use super::playback::Playback;
+use super::run::use_run;
+use crate::browser::navigation::actions::{close_overlay, open_overlay};
 use crate::browser::navigation::state::Overlay;
+use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
 use crate::browser::widgets::dialog::Dialog;
 use crate::browser::widgets::field::{self, Report, TextField};
@@ -31,9 +35,9 @@ pub struct OpenerProps {
 /// Renders a button that opens the dialog with the requested figure.
 #[component]
 pub fn Opener(OpenerProps { request }: &OpenerProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let request = request.clone();
-    let onclick = move |_| actions.open(Overlay::Figure(request.emit(())));
+    let onclick = move |_| open_overlay(&cx, Overlay::Figure(request.emit(())));
     html! { <button type="button" class="link" {onclick}>{ words::OPEN }</button> }
 }
 
@@ -50,21 +54,22 @@ pub struct FigureDialogProps {
 /// Renders the dialog. It pauses the run, so that the saved files match the preview.
 #[component]
 pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
-    let actions = use_actions();
-    let choices = use_state(|| actions.playback.query(|player| Choices::new(request, player)));
+    let cx = use_app_context();
+    let run = use_run();
+    let choices = use_state(|| Choices::new(request, &run));
     let save_error = use_state(|| None::<ExportError>);
     let is_saving = use_state(|| false);
     let page = use_state(|| 0_usize);
     let preview = use_node_ref();
-    use_effect_with(actions.playback.clone(), |playback| playback.pause());
+    use_effect_with(Playback::of(&cx), |playback| playback.pause());
     let plan = |choices: &Choices| {
         let choices = choices.clone();
-        let reader = actions.clone();
-        actions.plan(move |_| choices.pictures(&reader))
+
+        plan_run(&cx, move |player| choices.pictures(player))
     };
-    let planning = use_planning((*choices).clone(), plan, actions.on(Actions::close));
+    let planning = use_planning((*choices).clone(), plan, cx.on(close_overlay));
     let figure = use_memo(((*choices).clone(), planning.is_none()), |(choices, is_planned)| {
-        if *is_planned { choices.pictures(&actions) } else { Ok(Pictures::default()) }
+        if *is_planned { choices.pictures(&run) } else { Ok(Pictures::default()) }
     });
     // Only the end of the figure decides which episodes (sections of the run) there are.
     let has_episodes = choices.figure_type == FigureType::Spacetime && choices.from.is_none() && planning.is_none();
@@ -73,7 +78,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
             return words::episodes(&[]);
         }
         let with_default_episode = Choices { episode: 0, ..(*choices).clone() };
-        let names = with_default_episode.with_request(&actions, |session, now_us, request, options| {
+        let names = with_default_episode.with_request(&run, |session, now_us, request, options| {
             Ok(episodes(&Figure::try_with(session, now_us, request, options)?))
         });
         words::episodes(&names.unwrap_or_default())
@@ -81,10 +86,10 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
 
     let save_button = |&format: &Format| {
         let disabled = figure.is_err() || *is_saving || planning.is_some();
-        let shared = (actions.clone(), (*choices).clone(), figure.clone(), preview.clone());
+        let shared = (run.clone(), (*choices).clone(), figure.clone(), preview.clone());
         let (is_saving, save_error) = (is_saving.clone(), save_error.setter());
         let onclick = move |_| {
-            let (actions, choices, figure, preview) = shared.clone();
+            let (run, choices, figure, preview) = shared.clone();
             let (is_saving, save_error) = (is_saving.clone(), save_error.clone());
             yew::platform::spawn_local(async move {
                 if let Ok(pictures) = &*figure
@@ -93,7 +98,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
                 {
                     // Only the archive of slides is built asynchronously, and so needs a progress message.
                     is_saving.set(matches!(format, Format::Zip));
-                    save_error.set(choices.save(&actions, format, &pictures.svgs, &preview).await.err());
+                    save_error.set(choices.save(&run, format, &pictures.svgs, &preview).await.err());
                     is_saving.set(false);
                 }
             });
@@ -106,7 +111,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
         Err(_) => (&[][..], ""),
     };
     let page_index = (*page).min(svgs.len().saturating_sub(1));
-    let kinds = actions.playback.read(|session, _| session.scenario().protocol.message_kinds());
+    let kinds = run.session().scenario().protocol.message_kinds();
     let error = match &*figure {
         Ok(_) => save_error.as_ref().map(ExportError::to_string),
         Err(error) => Some(error.to_string()),

@@ -1,26 +1,28 @@
 //! The headline above the nodes. It describes the current state of the run, and has buttons for the suggested next
 //! actions and for the *tools*, which inject a fault into the node that the user clicks next.
 
-use super::actions::run::{Actions, use_actions};
+use super::actions::byzantine::set_twin_audience;
+use super::actions::layout::{select_tool, set_details};
+use super::actions::run::{follow_suggestion, perform};
+use super::actions::screens::link_of;
 use super::controls::{self, byzantine};
-use crate::browser::learn::deck;
-use crate::browser::navigation::state::{Notice, Overlay, State, Tool};
+use super::run::{Run, use_run};
+use crate::browser::navigation::actions::open_overlay;
+use crate::browser::navigation::state::{Notice, Overlay, Tool};
 use crate::browser::platform::address;
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom::ignore_double_click;
 use crate::browser::widgets::glossary::Explained;
+use crate::browser::widgets::notice::notice_line;
 use crate::browser::widgets::symbols::value;
 use consensus_engine::scenario::{Action as RunAction, Verb};
 use consensus_presentation::details::Details;
 use consensus_presentation::headline::{Fact, Headline as Model, Suggestion, Try};
 use consensus_presentation::internal::controls::{Controls, words::make_honest};
-use consensus_presentation::labels::{act as words, dialog};
+use consensus_presentation::labels::act as words;
 use consensus_presentation::{english, learning, network};
-use gloo::timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// How long a success notice is shown. An error stays until the user closes it.
-const NOTICE_MS: u32 = 4000;
 
 const TOOLS: [(Tool, &str); 3] =
     [(Tool::Crash, words::CRASH), (Tool::Slow, words::SLOW), (Tool::Isolate, words::ISOLATE)];
@@ -35,50 +37,30 @@ struct SuggestionSlot {
 const SUGGESTION_SLOTS: [SuggestionSlot; 2] =
     [SuggestionSlot { id: "suggestion", class: "button" }, SuggestionSlot { id: "second", class: "button second" }];
 
-/// The buttons below the headline.
-#[derive(Clone, PartialEq)]
-pub struct HeadlineControls {
-    run: Controls,
-    /// Whether an embed has left the content that its host page set, and so offers a way back. This is a property
-    /// because the host can change it without changing the run.
-    has_left_item: bool,
-}
-
 #[derive(Clone, PartialEq, Properties)]
 pub struct HeadlineProps {
     pub headline: Rc<Model>,
-    pub controls: HeadlineControls,
+    /// Buttons to show after those of the run.
+    pub children: Html,
     pub notice: Option<Notice>,
     pub tool: Option<Tool>,
     /// Whether the user has already changed the run. The tools appear only after that.
     pub changed: bool,
     /// Whether the page is embedded in another, which hides the tools and the repair button.
     pub embed: bool,
-    /// The trace hash while the run is paused, or `None` while it plays.
-    pub paused_hash: Option<String>,
+
     /// Whether delivery is manual and messages are waiting.
     pub by_hand: bool,
     /// The field for the visitor's command.
     pub field: Html,
 }
 
-/// Dismisses a success notice after a timeout.
-#[hook]
-pub fn use_notice(actions: &Actions, notice: &Option<Notice>) {
-    let actions = actions.clone();
-    use_effect_with(notice.clone(), move |notice| {
-        let done = matches!(notice, Some(Notice::Done(_)));
-        let timer = done.then(|| Timeout::new(NOTICE_MS, move || actions.set_notice(None)));
-        move || drop(timer)
-    });
-}
-
 /// Renders the button that delivers all waiting messages, if delivery is manual (`by_hand`) and that is allowed.
-pub fn deliver_all_button(actions: &Actions, by_hand: bool) -> Html {
+pub fn deliver_all_button(cx: &AppContext, run: &Run, by_hand: bool) -> Html {
     // `Settle` is the scenario step that delivers the waiting messages. A challenge may forbid it.
-    let allowed = actions.playback.query(|player| player.refuses(&RunAction::Step(Verb::Settle))).is_none();
-    let actions = actions.clone();
-    let onclick = ignore_double_click(move || actions.perform(Verb::Settle));
+    let allowed = run.refuses(&RunAction::Step(Verb::Settle)).is_none();
+    let cx = cx.clone();
+    let onclick = ignore_double_click(move || perform(&cx, Verb::Settle));
     html! {
         if by_hand && allowed {
             <button type="button" class="button second" id="settle" {onclick}>{ words::SETTLE }</button>
@@ -87,42 +69,39 @@ pub fn deliver_all_button(actions: &Actions, by_hand: bool) -> Html {
 }
 
 /// Renders the buttons for manual delivery: one lists the waiting messages, and one delivers them all.
-pub fn delivery_buttons(actions: &Actions, by_hand: bool) -> Html {
-    let messages = actions.on(|actions| actions.set_details(Some(Details::Messages)));
+pub fn delivery_buttons(cx: &AppContext, run: &Run, by_hand: bool) -> Html {
+    let messages = cx.on(|cx| set_details(cx, Some(Details::Messages)));
     html! {
         if by_hand {
             <button type="button" class="button second" onclick={messages}>{ learning::words::MESSAGES }</button>
-            { deliver_all_button(actions, by_hand) }
+            { deliver_all_button(cx, run, by_hand) }
         }
     }
-}
-
-/// Returns the buttons for the headline that the page shows.
-pub fn controls(actions: &Actions, state: &State) -> HeadlineControls {
-    let run = actions.playback.read(|session, _| Controls::of(session.world(), &state.view.headline));
-    HeadlineControls { run, has_left_item: actions.has_left_item() }
 }
 
 /// Renders the title, the explanation, the command input and the buttons.
 #[component]
 pub fn Headline(
-    HeadlineProps { headline, controls, notice, tool, changed, embed, paused_hash, by_hand, field }: &HeadlineProps,
+    HeadlineProps { headline, children, notice, tool, changed, embed, by_hand, field }: &HeadlineProps,
 ) -> Html {
-    let actions = use_actions();
-    let HeadlineControls { run: controls, has_left_item } = controls;
+    let cx = use_app_context();
+    let run = use_run();
+    let controls = &Controls::of(run.world(), &run.view.headline);
     let suggestions = controls
         .suggestions
         .iter()
         .zip(SUGGESTION_SLOTS)
-        .map(|(suggestion, slot)| suggestion_button(&actions, suggestion, slot));
+        .map(|(suggestion, slot)| suggestion_button(&cx, suggestion, slot));
     let (bold_lead, plain_lead) = &headline.lead;
     let has_violation = headline.broken.is_some();
     let selected_tool = TOOLS.iter().find(|(listed, _)| Some(*listed) == *tool);
     let tool_prompt = selected_tool.map(|(_, name)| words::choose(name));
-    let byzantine_tool = byzantine_tool(&actions);
+    let byzantine_tool = byzantine_tool(&cx, &run);
     // An embed links to its run in the full page. The link is not updated during playback.
-    let full_page_link = use_memo((*embed, paused_hash.clone()), |_| embed.then(|| actions.link().unwrap_or_default()));
-    let [title_lang, lead_lang] = deck::languages(&actions);
+    let paused_hash = (!run.view.clock.playing).then(|| run.view.hash.clone());
+    let full_page_link =
+        use_memo((*embed, paused_hash), |_| embed.then(|| link_of(&run, run.perspective()).unwrap_or_default()));
+    let [title_lang, lead_lang] = run.options.languages.clone();
     let lead_lang = if tool_prompt.is_some() { None } else { lead_lang };
     // A violation hides the tools, but the user can still reconfigure an existing Byzantine node.
     let offers_byzantine_tool = !has_violation || !controls.byzantine.is_empty();
@@ -146,67 +125,62 @@ pub fn Headline(
             { field.clone() }
             <div class="try">
                 <>{ for suggestions }</>
-                { deliver_all_button(&actions, *by_hand) }
+                { deliver_all_button(&cx, &run, *by_hand) }
                 if !embed {
-                    { repair(&actions, controls) }
+                    { repair(&cx, controls) }
                     if *changed && !has_violation {
                         if !controls.suggestions.is_empty() && controls.repair.is_none() {
                             <span class="soft">{ words::OR }</span>
                         }
-                        { tools(&actions, *tool, None) }
+                        { tools(&cx, &run, *tool, None) }
                     } else if let Some(button) = byzantine_tool && offers_byzantine_tool {
                         <p class="tools">{ button }</p>
                     }
                 }
                 // A scenario step that makes the network unstable or adds an adversary.
                 if let Some(verb) = &controls.disturbance {
-                    { controls::network::step_button(&actions, verb, Some("network-step"), "button second") }
+                    { controls::network::step_button(&cx, verb, Some("network-step"), "button second") }
                 }
-                if *has_left_item {
-                    <button type="button" class="link" id="back-to-item" onclick={actions.on(Actions::return_to_item)}>
-                        { consensus_presentation::labels::host::BACK_TO_ITEM }
-                    </button>
-                }
+                { children.clone() }
                 if let Some(link) = &*full_page_link {
                     <a class="link" id="in-full" href={format!("./{}{link}", address::file_name())} target="_blank">
                         { words::IN_FULL }
                     </a>
                 }
                 if let Some(notice) = notice {
-                    { notice_line(&actions, notice) }
+                    { notice_line(&cx, notice) }
                 }
             </div>
         </section>
     }
 }
 
-fn suggestion_button(actions: &Actions, suggestion: &Suggestion, SuggestionSlot { id, class }: SuggestionSlot) -> Html {
+fn suggestion_button(cx: &AppContext, suggestion: &Suggestion, SuggestionSlot { id, class }: SuggestionSlot) -> Html {
     let leaves_run = matches!(suggestion.what, Try::Open(_) | Try::Protocol(_) | Try::Lesson(_) | Try::Scenarios);
     // The loader uses this class to allow the click before all of the WebAssembly has been downloaded.
     let intervenes = matches!(suggestion.what, Try::Act(_));
     let class = classes!(class, leaves_run.then_some("leaves-run"), intervenes.then_some("intervenes"));
-    let (actions, action) = (actions.clone(), suggestion.what.clone());
+    let (cx, action) = (cx.clone(), suggestion.what.clone());
     html! {
         // The key replaces the button, so that the focus does not stay on one that now does something else.
         <button type="button" {class} {id} key={suggestion.label.clone()}
-            onclick={ignore_double_click(move || actions.follow_suggestion(&action))}>{ &suggestion.label }</button>
+            onclick={ignore_double_click(move || follow_suggestion(&cx, &action))}>{ &suggestion.label }</button>
     }
 }
 
 /// Renders a button that repairs a fault which the suggestions do not cover. Making Byzantine nodes honest is offered
 /// last, because it rewinds the run.
-fn repair(actions: &Actions, controls: &Controls) -> Html {
-    let actions = actions.clone();
+fn repair(cx: &AppContext, controls: &Controls) -> Html {
+    let cx = cx.clone();
     let (label, onclick) = match &controls.repair {
         Some(repair) => {
             let action = Try::Act(repair.actions.clone());
-            (repair.label.clone(), Callback::from(ignore_double_click(move || actions.follow_suggestion(&action))))
+            (repair.label.clone(), Callback::from(ignore_double_click(move || follow_suggestion(&cx, &action))))
         }
         None if controls.byzantine.is_empty() => return html! {},
-        None => (
-            make_honest(controls.byzantine),
-            Callback::from(ignore_double_click(move || actions.set_twin_audience(None))),
-        ),
+        None => {
+            (make_honest(controls.byzantine), Callback::from(ignore_double_click(move || set_twin_audience(&cx, None))))
+        }
     };
     // The key replaces the button for the next repair, so that a repeated key press does not trigger that one too.
     html! {
@@ -216,23 +190,23 @@ fn repair(actions: &Actions, controls: &Controls) -> Html {
 
 /// Renders the Byzantine fault tool if the protocol tolerates such faults or the run has one. Otherwise the tool is
 /// only in the *More* dialog.
-fn byzantine_tool(actions: &Actions) -> Option<Html> {
-    let is_relevant = actions.playback.read(|session, _| {
-        let scenario = session.scenario();
+fn byzantine_tool(cx: &AppContext, run: &Run) -> Option<Html> {
+    let is_relevant = {
+        let scenario = run.session().scenario();
         scenario.protocol.tolerates_byzantine_faults() || scenario.setup().has_byzantine_nodes()
-    });
-    if is_relevant { byzantine::button(actions, "lie-tool", "tool") } else { None }
+    };
+    if is_relevant { byzantine::button(cx, run, "lie-tool", "tool") } else { None }
 }
 
 /// Renders the tools for node faults and partitions. A challenge restricts them to its `allowed` verbs.
-pub fn tools(actions: &Actions, selected: Option<Tool>, allowed: Option<&[&str]>) -> Html {
+pub fn tools(cx: &AppContext, run: &Run, selected: Option<Tool>, allowed: Option<&[&str]>) -> Html {
     let tool_button = |(tool, name): (Tool, &'static str)| {
-        let actions = actions.clone();
+        let cx = cx.clone();
         let is_selected = selected == Some(tool);
         let tool_after_click = if is_selected { None } else { Some(tool) };
         html! {
             <button type="button" class="tool" aria-pressed={is_selected.to_string()}
-                onclick={ignore_double_click(move || actions.select(tool_after_click))}>{ name }</button>
+                onclick={ignore_double_click(move || select_tool(&cx, tool_after_click))}>{ name }</button>
         }
     };
     let allows = |tool: Tool| allowed.is_none_or(|verbs| verbs.contains(&required_verb(tool)));
@@ -244,8 +218,8 @@ pub fn tools(actions: &Actions, selected: Option<Tool>, allowed: Option<&[&str]>
         return html! {};
     }
     // With two nodes, the Isolate tool already creates the only possible partition.
-    let can_partition = actions.playback.read(|session, _| session.scenario().nodes > 2);
-    let open_partition_dialog = actions.on(|actions| actions.open(Overlay::Partition));
+    let can_partition = run.session().scenario().nodes > 2;
+    let open_partition_dialog = cx.on(|cx| open_overlay(cx, Overlay::Partition));
     html! {
         <p class="tools">
             { buttons }<span>{ words::A_NODE }</span>
@@ -254,7 +228,7 @@ pub fn tools(actions: &Actions, selected: Option<Tool>, allowed: Option<&[&str]>
                     title={network::words::PARTITION_HINT}
                     onclick={open_partition_dialog}>{ network::words::PARTITION }</button>
             }
-            if allowed.is_none() { { byzantine_tool(actions) } }
+            if allowed.is_none() { { byzantine_tool(cx, run) } }
         </p>
     }
 }
@@ -266,7 +240,7 @@ fn required_verb(tool: Tool) -> &'static str {
         Tool::Slow => "slow",
         Tool::Pause => "pause",
         Tool::Isolate => "partition",
-        Tool::Bet => "propose",
+        Tool::Pick => "propose",
     }
 }
 
@@ -277,22 +251,5 @@ fn fact(fact: &Fact) -> Html {
         Fact::Values(values, caption) => {
             html! { <li><span>{ for values.iter().map(|label| value(label, "confirmed")) }</span>{ *caption }</li> }
         }
-    }
-}
-
-/// Renders the result of the user's last action. Errors and warnings are alerts with a close button.
-pub fn notice_line(actions: &Actions, notice: &Notice) -> Html {
-    let (class, role, message) = match notice {
-        Notice::Done(message) => ("notice", None, message),
-        Notice::Error(message) | Notice::Warning(message) => ("notice refused", Some("alert"), message),
-    };
-    html! {
-        <p {class} {role}>
-            { message }
-            if role.is_some() {
-                <button type="button" class="icon" aria-label={dialog::CLOSE}
-                    onclick={actions.on(|actions| actions.set_notice(None))}>{ "×" }</button>
-            }
-        </p>
     }
 }

@@ -1,9 +1,10 @@
 //! The look-ahead. While the run is paused, the model checker computes which values can still be decided (the state's
 //! *valence*, as in the FLP proof), and how each possible next step would change that.
 
-use super::actions::run::Actions;
-use crate::browser::navigation::state::LookaheadStatus;
+use super::playback::Playback;
+use super::state::{LookaheadStatus, PlayState};
 use crate::browser::platform::checker::{Checker, Finding, Job, Question, Update};
+use crate::browser::platform::context::AppContext;
 use consensus_engine::checker::lookahead::{LookaheadReport, StepReport};
 use consensus_presentation::check::lookahead as words;
 use consensus_presentation::player::Player;
@@ -17,13 +18,13 @@ const DEBOUNCE_MS: u32 = 150;
 
 /// While `enabled`, restarts the search whenever `moment`, which identifies the state of the run, changes.
 #[hook]
-pub fn use_lookahead(actions: &Actions, enabled: bool, moment: (u32, String)) {
+pub fn use_lookahead(cx: &AppContext, enabled: bool, moment: (u32, String)) {
     let checker = use_mut_ref(|| None::<Checker>);
     use_effect_with((enabled, moment), {
-        let actions = actions.clone();
+        let cx = cx.clone();
         move |(enabled, _)| {
             let timer = if *enabled {
-                Some(schedule_search(actions, checker))
+                Some(schedule_search(cx, checker))
             } else {
                 checker.replace(None);
                 None
@@ -34,16 +35,16 @@ pub fn use_lookahead(actions: &Actions, enabled: bool, moment: (u32, String)) {
 }
 
 /// Stops the current search, and starts a new one after a delay. Dropping the returned timer cancels the start.
-fn schedule_search(actions: Actions, checker: Rc<RefCell<Option<Checker>>>) -> Timeout {
-    let on_update = actions.handler(|actions, update: Update| {
-        actions.update(|state| state.lookahead = Some(status(update)));
+fn schedule_search(cx: AppContext, checker: Rc<RefCell<Option<Checker>>>) -> Timeout {
+    let on_update = cx.handler(|cx, update: Update| {
+        cx.update(|play: &mut PlayState| play.lookahead = Some(status(update)));
     });
     checker.borrow_mut().get_or_insert_with(|| Checker::new(on_update)).stop();
-    actions.update(|state| state.lookahead = Some(LookaheadStatus::Waiting));
+    cx.update(|play: &mut PlayState| play.lookahead = Some(LookaheadStatus::Waiting));
     Timeout::new(DEBOUNCE_MS, move || {
         // Bound the number of timeouts, because each one can start a new round and enlarge the search.
         let question = Question::Lookahead { request: r#"{"timeouts": 1}"#.to_owned() };
-        let job = Job { source: actions.playback.query(Player::source), question };
+        let job = Job { source: Playback::of(&cx).query(Player::source), question };
         if let Some(checker) = &*checker.borrow() {
             checker.start(job);
         }

@@ -12,5 +12,7 @@ pub mod planning;
 pub mod playback;
 pub mod print;
 pub mod printed;
+pub mod run;
 pub mod spacetime;
 pub mod stage;
+pub mod state;

@@ -5,6 +5,7 @@
 //! changes.
 
 use super::canvas::{Paint, Palette, Scene};
+use crate::browser::platform::context::{AppContext, store, use_app_context};
 use crate::browser::platform::{dom, panic_panel};
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
@@ -18,7 +19,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::*;
-use yew::Callback;
+use yew::{Callback, hook};
 
 /// The interval between published views during playback.
 const PUBLISH_INTERVAL_MS: f64 = 100.0;
@@ -30,6 +31,8 @@ const INITIAL_LOG_COLUMNS: u64 = 12;
 
 struct Inner {
     player: Player,
+    /// A copy of the player, until the player changes.
+    snapshot: Option<Rc<Player>>,
     palette: Palette,
     /// The canvas painters, each with the ID that `attach` returned.
     painters: Vec<(u32, Box<dyn Paint>)>,
@@ -64,15 +67,28 @@ impl PartialEq for Playback {
     }
 }
 
+store!(Playback, Playback::new());
+
+/// Returns the handle for event handlers and effects. A component renders from `use_run` instead.
+#[hook]
+pub fn use_playback() -> Playback {
+    Playback::of(&use_app_context())
+}
+
 impl Playback {
+    pub fn of(cx: &AppContext) -> Playback {
+        Playback::clone(&cx.get())
+    }
+
     /// Creates a paused player with the home page's run.
-    pub fn new() -> Playback {
+    fn new() -> Playback {
         let options = ViewOptions { columns: INITIAL_LOG_COLUMNS, details: None, top: 0, perspective: None };
         let mut player = Player::new(first_session(), options, dom::now);
         open_first_run(&mut player);
         panic_panel::remember_run(player.session().recording());
         let inner = Inner {
             player,
+            snapshot: None,
             palette: Palette::default(),
             painters: Vec::new(),
             last_painter_id: 0,
@@ -101,10 +117,16 @@ impl Playback {
 
     /// Changes the player, and shows the result in the next frame. `change` must not use this handle.
     pub fn change<T>(&self, change: impl FnOnce(&mut Player) -> T) -> T {
-        let result = change(&mut self.0.borrow_mut().player);
+        let result = change(self.0.borrow_mut().player_mut());
         panic_panel::remember_run(self.read(|session, _| session.recording()));
         self.invalidate();
         result
+    }
+
+    /// Returns an immutable copy of the player as it is now.
+    pub fn snapshot(&self) -> Rc<Player> {
+        let Inner { player, snapshot, .. } = &mut *self.0.borrow_mut();
+        snapshot.get_or_insert_with(|| Rc::new(player.snapshot())).clone()
     }
 
     /// Calls `query` with the player.
@@ -119,7 +141,12 @@ impl Playback {
 
     /// Returns the view of the current moment.
     pub fn view(&self) -> View {
-        self.0.borrow_mut().player.view()
+        self.0.borrow_mut().player_mut().view()
+    }
+
+    /// Stops publishing, which frees the subscriber.
+    pub fn unsubscribe(&self) {
+        self.0.borrow_mut().subscriber = None;
     }
 
     /// Returns whether the player has been changed since the last view was published.
@@ -154,7 +181,7 @@ impl Playback {
 
     /// Changes what the views contain.
     pub fn set_options(&self, change: impl FnOnce(&mut ViewOptions)) {
-        let changed = self.0.borrow_mut().player.set_options(change);
+        let changed = self.0.borrow_mut().player_mut().set_options(change);
         if changed {
             self.invalidate();
         }
@@ -215,6 +242,9 @@ impl Playback {
         let mut inner = self.0.borrow_mut();
         inner.frame_requested = false;
         let was_playing = inner.player.playing();
+        if was_playing {
+            inner.snapshot = None;
+        }
         inner.player.advance(now);
         let playing = inner.player.playing();
 
@@ -242,6 +272,11 @@ impl Playback {
 }
 
 impl Inner {
+    fn player_mut(&mut self) -> &mut Player {
+        self.snapshot = None;
+        &mut self.player
+    }
+
     fn publish_interval_ms(&self) -> f64 {
         let has_few_messages = || self.player.session().world().in_flight().nth(MAX_DETAILED_MESSAGES).is_none();
         if self.player.speed() <= SLOW && has_few_messages() { SLOW_PUBLISH_INTERVAL_MS } else { PUBLISH_INTERVAL_MS }

@@ -1,9 +1,11 @@
 //! Replaces the view of the simulation with an SVG figure during printing. The canvas cannot be printed: it is drawn
 //! for the screen's size and colours, and stays blank in an iframe that has never been scrolled into view.
 
-use super::actions::run::use_actions;
+use super::playback::Playback;
 use super::print;
+use crate::browser::navigation::state::ScreenState;
 use crate::browser::platform::address;
+use crate::browser::platform::context::use_app_context;
 use consensus_presentation::figure::Request;
 use gloo::events::EventListener;
 use gloo::utils::window;
@@ -26,9 +28,9 @@ pub fn rows() -> Html {
 /// Renders the figure's container, which is empty except during printing.
 #[component]
 pub fn Printed(PrintedProps { request }: &PrintedProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let container = use_node_ref();
-    let playback = actions.playback.clone();
+    let playback = Playback::of(&cx);
     let latest_request = use_mut_ref(|| request.clone());
     latest_request.replace(request.clone());
     use_effect_with(container.clone(), move |container| {
@@ -37,7 +39,7 @@ pub fn Printed(PrintedProps { request }: &PrintedProps) -> Html {
             // The browser prints as soon as the listeners have returned, so this cannot wait for a render.
             let before_print = EventListener::new(&window(), "beforeprint", move |_| {
                 let request = latest_request.borrow().emit(());
-                let may_choose_figure = actions.state().activity().is_none() && request.kind.is_none();
+                let may_choose_figure = cx.get::<ScreenState>().screen.may_show_outcome() && request.kind.is_none();
                 let svg = playback.query(|player| {
                     if may_choose_figure && address::embedded() {
                         print::best_figure(player, request.title)

@@ -7,11 +7,11 @@ mod selection;
 mod toolbar;
 mod viewport;
 
-use super::actions::run::use_actions;
 use super::canvas::Viewport;
 use super::panels::algorithm::Reasons;
-use super::playback::Playback;
+use super::playback::use_playback;
 use super::printed::Printed;
+use super::run::{Run, use_run};
 use super::stage::Stage;
 use crate::browser::navigation::state::Notice;
 use consensus_engine::protocol::Problem;
@@ -42,17 +42,16 @@ pub struct SpacetimeDiagramProps {
     pub problem: Problem,
     pub notice: Option<Notice>,
     pub broken: Option<Rc<BrokenGuarantee>>,
-    /// The current branch of the run. Changing it triggers a render, because branches can differ in later events.
-    pub branch: usize,
 }
 
 /// Renders the headline, the toolbar and the diagram.
 #[component]
 pub fn SpacetimeDiagram(props: &SpacetimeDiagramProps) -> Html {
+    let run = use_run();
     let SpacetimeDiagramProps { clocks, cluster, logs, problem, notice, .. } = props;
-    let playback = use_actions().playback;
+    let playback = use_playback();
     let canvas = use_node_ref();
-    let viewport = use_viewport(&canvas);
+    let viewport = use_viewport(&run, &canvas);
     let (selection, explanation) = use_selection(&viewport, props.explained);
     // The viewport is shared with the painter, so Yew does not notice when it changes.
     let rerender = use_force_update();
@@ -72,14 +71,13 @@ pub fn SpacetimeDiagram(props: &SpacetimeDiagramProps) -> Html {
         let (playback, viewport) = (playback.clone(), viewport.clone());
         Callback::from(move |()| playback.read(|session, shown| visible_figure(&viewport, session, shown)))
     };
-    let (title, lead) = headline(props, explanation.as_ref(), &viewport, &playback);
+    let (title, lead) = headline(&run, props, explanation.as_ref(), &viewport);
     let is_overview = viewport.is_zoomed_out();
     let selected = viewport.selected.get();
     let clock_reading = clocks.map(|_| {
-        let run = playback.read(|session, _| (session.scenario().clone(), session.interventions().to_vec()));
-        html! { <Reading event={selected} {run} choose={selection.callback(Selection::reveal)} /> }
+        html! { <Reading event={selected}  choose={selection.callback(Selection::reveal)} /> }
     });
-    let twins = playback.read(|session, _| TwinStates::of(session.world(), cluster, logs));
+    let twins = TwinStates::of(run.world(), cluster, logs);
     let keyboard_help = if viewport.has_round_axis() { axis::KEYS } else { words::KEYS };
     let past = html! {
         <canvas ref={canvas} role="img" aria-label={words::LABEL} title={keyboard_help} tabindex="0"></canvas>
@@ -107,10 +105,10 @@ pub fn SpacetimeDiagram(props: &SpacetimeDiagramProps) -> Html {
 
 /// Returns the title above the diagram, and the sentences below it.
 fn headline(
+    run: &Run,
     SpacetimeDiagramProps { clocks, cluster, problem, broken, .. }: &SpacetimeDiagramProps,
     explanation: Option<&Explanation>,
     viewport: &Viewport,
-    playback: &Playback,
 ) -> (String, String) {
     if let Some(kind) = *clocks {
         let lead = if *problem == Problem::Broadcast { axis::BROADCASTS } else { clock_words::WHAT_COUNTS };
@@ -122,7 +120,7 @@ fn headline(
             words::violation(&selected.detail, selected.missing_rule)
         }
         Some(selected) => words::event(&selected.detail, cluster.nodes.len()),
-        None if viewport.is_zoomed_out() => words::summary(&playback.read(|session, _| Summary::of(session))),
+        None if viewport.is_zoomed_out() => words::summary(&Summary::of(run.session())),
         None => {
             let (title, default_lead) = words::ROUNDS;
             let lead = if viewport.has_round_axis() { axis::ROUNDS } else { default_lead };

@@ -23,10 +23,11 @@ mod waves;
 mod work;
 
 pub use evidence::evidence;
+pub use picture::held_back_notes;
 
-use super::actions::run::use_actions;
 use super::canvas::{Report, Shared};
 use crate::browser::navigation::state::Tool;
+use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
 use columns::use_name_width;
 use consensus_engine::protocol::{NodeId, Problem};
@@ -64,6 +65,8 @@ pub struct StageProps {
     /// Facts about the nodes, such as terms and timers. `None` beside the space–time diagram.
     #[prop_or_default]
     pub evidence: Option<Rc<Evidence>>,
+    #[prop_or_default]
+    pub held_back: Vec<Option<String>>,
     /// What the nodes have not delivered yet, if the protocol shows that.
     #[prop_or_default]
     pub work: Option<OpenWork>,
@@ -151,7 +154,7 @@ const DEFAULT_FONT_SIZE: f64 = 13.5;
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let StageProps { cluster, logs, picture, tool, violation, twins, commands, past: diagram, .. } = props;
-    let actions = use_actions();
+    let cx = use_app_context();
     let stage = use_node_ref();
     let rows = use_node_ref();
     let canvas = use_node_ref();
@@ -186,9 +189,13 @@ pub fn Stage(props: &StageProps) -> Html {
     let pictures: Option<Vec<Html>> = if props.shows_logs() {
         None
     } else {
-        Some(NodeId::all(cluster.nodes.len()).map(|node| node_row(picture, node, &actions)).collect())
+        Some(
+            NodeId::all(cluster.nodes.len())
+                .map(|node| node_row(picture, node, props.held_back.get(node.index()).cloned().flatten()))
+                .collect(),
+        )
     };
-    let pointer = PointerHandlers { actions, shared, rows: rows.clone() };
+    let pointer = PointerHandlers { cx, shared, rows: rows.clone() };
     let highlights = props.highlights();
     let class = props.classes(&board.sizes, &report, &highlights);
     let guarantee = violation.as_ref().map(|violation| notes::broken_guarantee(violation, twins.as_ref()));

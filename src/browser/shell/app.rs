@@ -2,33 +2,42 @@
 //!
 //! An *activity* is a lesson or a challenge, and the *workbench* is the editor for JavaScript protocols.
 
-use super::effects::{stored_theme, use_address, use_goal_notice, use_theme, use_title, use_view_options};
-use super::run_view::{run_screen, shows_workbench};
-use super::{announcer, focus, header, keys, more, pages, share};
+use super::effects::{use_address, use_goal_notice, use_theme, use_title, use_view_options};
+use super::run_view::{self, shows_workbench};
+use super::{announcer, focus, header, keys, more, pages, router, share};
 use crate::browser::embed::host;
+use crate::browser::embed::item::pin_embedded_item;
 use crate::browser::explore::{check, map};
 use crate::browser::learn::actions::activity::use_activity;
+use crate::browser::learn::state::LearnState;
 use crate::browser::learn::{deck, help};
 use crate::browser::library::courses;
-use crate::browser::navigation::state::{
-    Activity, DeferredAction, LookaheadStatus, Overlay, Screen, State, SuspendedRun, WorkbenchStatus,
-};
+use crate::browser::library::state::CourseState;
+use crate::browser::navigation::router::show_route;
+use crate::browser::navigation::state::{Activity, Overlay, Screen, ScreenState};
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::parts::Part;
+use crate::browser::platform::preferences::Preferences;
+use crate::browser::platform::storage::use_storage;
 use crate::browser::platform::{address, dom, panic_panel};
-use crate::browser::play::actions::run::Actions;
+use crate::browser::play::actions::planning::cancel_planning;
 use crate::browser::play::controls::{branches, byzantine, network_links, partition, playback_bar, settings};
 use crate::browser::play::panels::details;
 use crate::browser::play::playback::Playback;
-use crate::browser::play::{figure, headline, lookahead, planning};
-use crate::browser::teach::actions::drafts;
+use crate::browser::play::run::{Run, use_run};
+use crate::browser::play::state::{DeferredAction, LookaheadStatus, PlayState};
+use crate::browser::play::{figure, lookahead, planning};
+use crate::browser::teach::state::stored_authoring_state;
 use crate::browser::teach::{authoring_bar, steps};
 use crate::browser::widgets::glossary;
+use crate::browser::widgets::notice::use_notice;
 use crate::browser::workbench::screen;
-use crate::route::{Destination, Layout};
+use crate::browser::workbench::state::WorkbenchState;
+use crate::route::Destination;
 use consensus_presentation::learning::course::Wanted;
 use gloo::utils::document;
-use std::rc::Rc;
 use yew::prelude::*;
+use yewdux::use_store_value;
 
 /// The start-up options of [`App`].
 #[derive(Clone, PartialEq, Properties)]
@@ -61,7 +70,7 @@ async fn load_first_parts() {
     if courses::is_custom() {
         Part::Lessons.load().await;
     }
-    if !address::embedded() && drafts::stored_authoring_state().is_some() {
+    if !address::embedded() && stored_authoring_state().is_some() {
         Part::Rest.load().await;
     }
 }
@@ -80,72 +89,94 @@ fn use_later_parts(screen: &Screen, embed: bool) {
 /// Renders the whole playground, starting on the screen that the URL selects.
 #[component]
 pub fn App(properties: &AppProps) -> Html {
-    let root = use_force_update();
-    let actions = (*use_memo((), |()| initialise(root, properties.autoplay))).clone();
-    let state = actions.state();
+    let cx = (*use_memo((), |()| initialise(properties.autoplay))).clone();
+    use_effect_with(Playback::of(&cx), |playback| {
+        let playback = playback.clone();
+        move || playback.unsubscribe()
+    });
+    html! {
+        <ContextProvider<yewdux::Context> context={cx.stores().clone()}>
+            <ContextProvider<AppContext> context={cx.clone()}>
+                <Page ..properties.clone() />
+            </ContextProvider<AppContext>>
+        </ContextProvider<yewdux::Context>>
+    }
+}
+
+/// Subscribes to the stores, provides the [`Run`], and lays out the current screen.
+#[component]
+fn Page(properties: &AppProps) -> Html {
+    let cx = use_app_context();
+    let library = use_store_value::<CourseState>();
+    let learn = use_store_value::<LearnState>();
+    let preferences = use_store_value::<Preferences>();
+    let state = use_store_value::<ScreenState>();
+    let play = use_store_value::<PlayState>();
+    use_storage();
+    let run = run_view::shown_run(&state, &play, Playback::of(&cx).snapshot());
     let page = use_node_ref();
-    let view = &state.view;
+    let view = &run.view;
     let embed = properties.embed;
     let layout = state.layout;
 
     use_later_parts(&state.screen, embed);
-    use_address(&actions, &state);
-    use_title(&state);
-    use_activity(&actions, &state);
-    pages::use_course(&actions, &state);
-    let notes = help::use_notes(&actions, state.activity(), view);
-    let announcements = announcer::use_announcer(&actions, &state, &notes);
-    host::use_host(&actions, embed);
-    use_theme(state.theme, &actions.playback);
-    use_goal_notice(&actions, view.clock.run_until, state.scenario.protocol.problem);
-    headline::use_notice(&actions, &state.notice);
-    keys::use_keys(&actions, embed);
-    focus::use_focus(&page, &state, &notes);
+    use_address(&cx, &run, &state);
+    use_title(&library, &state);
+    use_activity(&cx, &run, &state);
+    pages::use_course(&cx, &state);
+    let notes = help::use_notes(&run, state.activity(), view);
+    let announcements = announcer::use_announcer(&cx, &run, &library, &learn, &state, &notes);
+    host::use_host(&cx, embed);
+    use_theme(preferences.theme, &Playback::of(&cx));
+    use_goal_notice(&cx, view.clock.run_until, run.scenario.protocol.problem);
+    use_notice(&cx, &state.notice);
+    keys::use_keys(&cx, embed);
+    focus::use_focus(&run, &page, &state, &notes);
     let shows_single_run = state.has_run() && !layout.pane.compares();
-    lookahead::use_lookahead(
-        &actions,
-        shows_single_run && state.lookahead.is_some(),
-        (view.clock.event, view.hash.clone()),
-    );
-    use_view_options(&actions, &state);
+    lookahead::use_lookahead(&cx, shows_single_run && play.lookahead.is_some(), (view.clock.event, view.hash.clone()));
+    use_view_options(&cx, &state);
 
     let class = page_classes(&state, embed);
-    let lookahead = state.lookahead.as_ref().and_then(LookaheadStatus::found);
+    let lookahead = play.lookahead.as_ref().and_then(LookaheadStatus::found);
     html! {
-        <ContextProvider<Actions> context={actions.clone()}>
+        <ContextProvider<Run> context={run.clone()}>
             <div {class} ref={page} data-hash={view.hash.clone()} data-event={view.clock.event.to_string()}>
                 if !embed {
-                    { header::bar(&actions, &state) }
-                    { authoring_bar::bar(&actions, &state) }
+                    <header::Header />
+                    <authoring_bar::AuthoringBar />
                 }
                 if let Screen::Slide(location) = &state.screen {
-                    { deck::navigation_bar(&actions, location) }
+                    { deck::navigation_bar(&cx, &state, &library, location) }
                 }
                 <main>
-                    { pages::screen(&actions, &state).unwrap_or_else(|| run_screen(&actions, &state, embed, notes)) }
+                    if let Some(screen) = pages::screen(&cx, &library, &state) {
+                        { screen }
+                    } else {
+                        <run_view::RunScreen {embed} {notes} />
+                    }
                 </main>
                 if let Some(opened) = layout.details {
-                    <details::Details ..details::DetailsProps::new(opened, view, lookahead) />
+                    <details::Details {opened} {lookahead} />
                 }
                 // Hide the playback controls while a lesson waits for an answer.
                 if shows_single_run && !state.activity().is_some_and(Activity::awaits_answer) {
-                    { playback_bar::bar(&actions, &state, embed) }
+                    <playback_bar::PlaybackBar {embed} />
                 }
-                if let Some(DeferredAction { job, resume }) = &state.deferred {
+                if let Some(DeferredAction { job, resume }) = &play.deferred {
                     <aside class="deferred">
-                        { planning::progress(job, resume.clone(), actions.on(Actions::cancel_planning)) }
+                        { planning::progress(job, resume.clone(), cx.on(cancel_planning)) }
                     </aside>
                 }
                 { announcements }
                 <glossary::OpenEntry />
-                { state.overlay.as_ref().map(|overlay| dialog(&actions, &state, overlay)).unwrap_or_default() }
+                <OpenDialog />
             </div>
-        </ContextProvider<Actions>>
+        </ContextProvider<Run>>
     }
 }
 
 /// Returns the CSS classes of the root element.
-fn page_classes(state: &State, embed: bool) -> Classes {
+fn page_classes(state: &ScreenState, embed: bool) -> Classes {
     let asks_for_moment = state.activity().and_then(Activity::asks_for) == Some(Wanted::Moment);
     classes!(
         "page",
@@ -157,63 +188,51 @@ fn page_classes(state: &State, embed: bool) -> Classes {
     )
 }
 
-/// Creates the initial state, opens the screen in the URL, and returns the handle to both.
-fn initialise(root: UseForceUpdateHandle, autoplay: bool) -> Actions {
-    let playback = Playback::new();
+/// Creates the stores, and opens the screen in the URL.
+fn initialise(autoplay: bool) -> AppContext {
     let route = address::read();
-    let state = State {
-        view: Rc::new(playback.view()),
-        scenario: Rc::new(playback.scenario()),
-        screen: Screen::Loading(route.clone(), None),
-        visit: 0,
-        layout: Layout::default(),
-        suspended: SuspendedRun { playing: autoplay, ..SuspendedRun::default() },
-        item: None,
-        overlay: None,
-        deferred: None,
-        tool: None,
-        notice: None,
-        theme: stored_theme(),
-        lecture_mode: address::parameter("view").as_deref() == Some("lecture")
-            || matches!(route.destination, Destination::Deck(..)),
-        shortcuts_enabled: true,
-        lookahead: None,
-        course: None,
-        right_answer: None,
-        practice_verdict: None,
-        own_attempt: None,
-        hints: None,
-        authoring: drafts::stored_authoring_state(),
-        bench: WorkbenchStatus::Closed,
-        workbench: None,
-    };
-    let actions = Actions::new(playback, state, root);
-    actions.show_route(route);
+    let lecture_mode =
+        address::parameter("view").as_deref() == Some("lecture") || matches!(route.destination, Destination::Deck(..));
+    let cx = AppContext::default();
+    cx.stores().init(|_| ScreenState::new(Screen::Loading(route.clone(), None), lecture_mode));
+    cx.stores().init(|_| router::ROUTER);
+    cx.stores().init(|_| run_view::HANDLERS);
+    PlayState::init(&cx, autoplay);
+    show_route(&cx, route);
     if address::embedded() {
-        actions.pin_embedded_item();
+        pin_embedded_item(&cx);
     }
-    actions
+    cx
 }
 
 /// Renders the open dialog.
-fn dialog(actions: &Actions, state: &State, overlay: &Overlay) -> Html {
-    let view = &state.view;
+#[component]
+fn OpenDialog() -> Html {
+    let cx = &use_app_context();
+    let learn = use_store_value::<LearnState>();
+    let workbench = use_store_value::<WorkbenchState>();
+    let preferences = use_store_value::<Preferences>();
+    use_storage();
+    let state = &*use_store_value::<ScreenState>();
+    let run = &use_run();
+    let view = &run.view;
+    let Some(overlay) = &state.overlay else { return html! {} };
     match overlay {
-        Overlay::Settings => html! { <settings::Settings scenario={state.scenario.clone()} /> },
+        Overlay::Settings => html! { <settings::Settings scenario={run.scenario.clone()} /> },
         Overlay::Partition => html! { <partition::Partition cluster={view.cluster.clone()} /> },
         Overlay::Twins => html! { <byzantine::TwinsDialog /> },
-        Overlay::Links(node) => network_links::links(actions, &view.cluster, *node),
-        Overlay::Check => html! { <check::Check scenario={state.scenario.clone()} /> },
-        Overlay::Branches => branches::branches(actions, &view.clock),
+        Overlay::Links(node) => network_links::links(cx, run, &view.cluster, *node),
+        Overlay::Check => html! { <check::Check scenario={run.scenario.clone()} /> },
+        Overlay::Branches => branches::branches(cx, &view.clock),
         Overlay::Share(playing) => html! { <share::Share playing={*playing} /> },
-        Overlay::HandIn => share::hand_in(actions),
+        Overlay::HandIn => share::hand_in(state, run, &learn),
         Overlay::Figure(request) => html! { <figure::FigureDialog request={request.clone()} /> },
-        Overlay::Ask(offer) => steps::ask(actions, offer),
+        Overlay::Ask(offer) => steps::ask(cx, offer),
         Overlay::Added(key, index) => steps::added(*key, *index),
         Overlay::Square(square) => html! { <map::Theorem square={*square} /> },
-        Overlay::Keys => keys::keys(actions, state.shortcuts_enabled),
-        Overlay::Templates => state.workbench.iter().map(|bench| screen::templates::dialog(actions, bench)).collect(),
-        Overlay::More => more::more(actions, state),
+        Overlay::Keys => keys::keys(cx, preferences.shortcuts_enabled),
+        Overlay::Templates => workbench.workbench.iter().map(|bench| screen::templates::dialog(cx, bench)).collect(),
+        Overlay::More => html! { <more::More /> },
         // These overlays are rendered by the components that open them.
         Overlay::PositionFigure | Overlay::PositionQuestion => html! {},
         Overlay::Protocols | Overlay::Nodes | Overlay::Models | Overlay::Story => html! {},

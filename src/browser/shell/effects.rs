@@ -1,10 +1,15 @@
 //! The root component's hooks that keep the URL, the title, the colour scheme and the player in sync with the state.
 
+use crate::browser::library::state::CourseState;
+use crate::browser::navigation::actions::notify;
+use crate::browser::navigation::router::{save_to_history, show_route};
 use crate::browser::navigation::sections;
-use crate::browser::navigation::state::{Activity, Screen, State, Theme};
+use crate::browser::navigation::state::{Activity, Screen, ScreenState};
+use crate::browser::platform::context::AppContext;
+use crate::browser::platform::preferences::{THEME_KEY, Theme};
 use crate::browser::platform::{address, dom, storage};
-use crate::browser::play::actions::run::Actions;
 use crate::browser::play::playback::Playback;
+use crate::browser::play::run::Run;
 use crate::route::Page;
 use consensus_engine::protocol::Problem;
 use consensus_presentation::player::goal::RunUntil;
@@ -20,9 +25,9 @@ const URL_DEBOUNCE_MS: u32 = 150;
 
 /// Navigates when the URL changes, and saves the run in the URL when it is paused or changed, or the user leaves.
 #[hook]
-pub(super) fn use_address(actions: &Actions, state: &State) {
-    let actions = actions.clone();
-    let clock = &state.view.clock;
+pub(super) fn use_address(cx: &AppContext, run: &Run, state: &ScreenState) {
+    let cx = cx.clone();
+    let clock = &run.view.clock;
     let has_rendered = use_mut_ref(|| false);
     let changed_at = use_mut_ref(|| f64::NEG_INFINITY);
 
@@ -30,13 +35,13 @@ pub(super) fn use_address(actions: &Actions, state: &State) {
     let paused_at = if clock.playing {
         None
     } else {
-        let beat_count = actions.playback.query(|player| player.narrated_beats().len());
+        let beat_count = run.narrated_beats().len();
         Some((clock.event, clock.now, beat_count))
     };
     let answer = state.lesson().map(|progress| (progress.answer.clone(), progress.feedback.is_some()));
     let progress = state.activity().map(|activity| (state.visit, activity.helped(), answer));
     use_effect_with((paused_at, clock.changes, state.layout, progress), {
-        let actions = actions.clone();
+        let cx = cx.clone();
         move |&(paused_at, changes, layout, ref progress)| {
             let layout_changed = layout != address::read().layout;
             // On the first render, the URL already describes the run.
@@ -44,43 +49,43 @@ pub(super) fn use_address(actions: &Actions, state: &State) {
             // Playback alone does not update the URL. A pause, an intervention (counted by `changes`), a new layout, or
             // progress in a lesson or challenge does.
             let needs_saving = paused_at.is_some() || changes > 0 || layout_changed || progress.is_some();
-            let timer = if needs_saving && !is_first_render { save_debounced(actions, &changed_at) } else { None };
+            let timer = if needs_saving && !is_first_render { save_debounced(cx, &changed_at) } else { None };
             move || drop(timer)
         }
     });
     use_effect_with((), move |()| {
-        let navigator = actions.clone();
-        let on_navigate = address::listen(move |route| navigator.show_route(route));
+        let navigator = cx.clone();
+        let on_navigate = address::listen(move |route| show_route(&navigator, route));
         let on_leave =
-            EventListener::new(&window(), "pagehide", move |_| address::save_on_leaving(|| actions.save_to_history()));
+            EventListener::new(&window(), "pagehide", move |_| address::save_on_leaving(|| save_to_history(&cx)));
         move || drop((on_navigate, on_leave))
     });
 }
 
 /// Saves the run in the URL now or, if the previous change was very recent, returns a timer that will. Writing the URL
 /// costs as much as rendering a frame, which is too slow while the user drags the timeline.
-fn save_debounced(actions: Actions, changed_at: &RefCell<f64>) -> Option<Timeout> {
+fn save_debounced(cx: AppContext, changed_at: &RefCell<f64>) -> Option<Timeout> {
     let now = dom::now();
     let previous_change = changed_at.replace(now);
     if now - previous_change < f64::from(URL_DEBOUNCE_MS) {
-        return Some(Timeout::new(URL_DEBOUNCE_MS, move || actions.save_to_history()));
+        return Some(Timeout::new(URL_DEBOUNCE_MS, move || save_to_history(&cx)));
     }
-    actions.save_to_history();
+    save_to_history(&cx);
     None
 }
 
 /// Sets the document title, which also labels the history entry, to the name of the screen.
 #[hook]
-pub(super) fn use_title(state: &State) {
+pub(super) fn use_title(library: &CourseState, state: &ScreenState) {
     let default_title = use_memo((), |()| document().title());
-    let title = document_title(state, state.course_title().unwrap_or(&default_title));
-    let dependencies = (state.visit, state.layout.pane, state.course_title().map(str::to_owned));
+    let title = document_title(library, state, library.course_title().unwrap_or(&default_title));
+    let dependencies = (state.visit, state.layout.pane, library.course_title().map(str::to_owned));
     use_effect_with(dependencies, move |_| document().set_title(&title));
 }
 
-fn document_title(state: &State, site_title: &str) -> String {
+fn document_title(library: &CourseState, state: &ScreenState, site_title: &str) -> String {
     match &state.screen {
-        Screen::Page(Page::Lessons) if state.course_title().is_some() => site_title.to_owned(),
+        Screen::Page(Page::Lessons) if library.course_title().is_some() => site_title.to_owned(),
         Screen::Slide(location) => location.deck.title.clone(),
         Screen::Activity(Activity::Lesson(progress)) => format!("{} – {site_title}", progress.lesson.title),
         Screen::Activity(Activity::Challenge(attempt)) => format!("{} – {site_title}", attempt.challenge.title),
@@ -88,16 +93,6 @@ fn document_title(state: &State, site_title: &str) -> String {
             Some(feature) => format!("{} – {site_title}", feature.title),
             None => site_title.to_owned(),
         },
-    }
-}
-
-const THEME_KEY: &str = "theme";
-
-pub(super) fn stored_theme() -> Theme {
-    match storage::read(THEME_KEY).as_deref() {
-        Some("light") => Theme::Light,
-        Some("dark") => Theme::Dark,
-        _ => Theme::System,
     }
 }
 
@@ -126,21 +121,21 @@ pub(super) fn use_theme(theme: Theme, playback: &Playback) {
 
 /// Shows a notice when a "run until" request reaches or misses its goal.
 #[hook]
-pub(super) fn use_goal_notice(actions: &Actions, run_until: Option<RunUntil>, problem: Problem) {
-    let actions = actions.clone();
+pub(super) fn use_goal_notice(cx: &AppContext, run_until: Option<RunUntil>, problem: Problem) {
+    let cx = cx.clone();
     use_effect_with(run_until, move |run_until| {
         if let Some(RunUntil::Reached(goal) | RunUntil::Missed(goal)) = *run_until {
             let is_reached = matches!(run_until, Some(RunUntil::Reached(_)));
-            actions.notify(timeline::words::run_until(goal, problem, is_reached));
+            notify(&cx, timeline::words::run_until(goal, problem, is_reached));
         }
     });
 }
 
 /// Tells the player which side panel and node perspective its views must describe.
 #[hook]
-pub(super) fn use_view_options(actions: &Actions, state: &State) {
+pub(super) fn use_view_options(cx: &AppContext, state: &ScreenState) {
     use_effect_with((state.layout.details, state.layout.perspective, state.visit), {
-        let playback = actions.playback.clone();
+        let playback = Playback::of(cx);
         move |&(details, perspective, _)| {
             playback.set_options(|options| {
                 options.details = details;

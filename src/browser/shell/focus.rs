@@ -10,8 +10,9 @@
 //! If a second press of Enter would answer a question or change a node, the buttons' container is focused instead.
 
 use crate::browser::learn::help::Notes;
-use crate::browser::navigation::state::{Activity, LessonProgress, State};
-use crate::browser::platform::dom;
+use crate::browser::navigation::state::{Activity, LessonProgress, ScreenState};
+use crate::browser::platform::dom::{self, has_no_focus};
+use crate::browser::play::run::Run;
 use crate::browser::widgets::glossary;
 use consensus_engine::learning::lesson::{Answers, Exercise};
 use consensus_presentation::learning::course::Why;
@@ -179,10 +180,10 @@ fn next_in_lesson(progress: &LessonProgress, tasks_done: &[bool]) -> &'static [&
 
 /// Moves the focus within `page` according to the table in the module documentation.
 #[hook]
-pub fn use_focus(page: &NodeRef, state: &State, notes: &Notes) {
+pub fn use_focus(run: &Run, page: &NodeRef, state: &ScreenState, notes: &Notes) {
     let tracker = use_mut_ref(Tracker::default);
     use_focus_recovery(page, &tracker);
-    let next = state.activity().map(|activity| next_action(activity, &state.view.held, notes)).unwrap_or_default();
+    let next = state.activity().map(|activity| next_action(activity, &run.view.held, notes)).unwrap_or_default();
     // This render can remove the focused element, and its successor may be chosen before the effects run.
     tracker.borrow_mut().next_action = next;
     use_effect_with((state.visit, next), {
@@ -291,10 +292,6 @@ fn move_focus(element: &HtmlElement) {
     }
 }
 
-fn has_no_focus() -> bool {
-    document().active_element().is_none_or(|element| element.tag_name() == "BODY")
-}
-
 fn first_of(selectors: &[&str]) -> Option<HtmlElement> {
     selectors.iter().find_map(|selector| dom::find(selector))
 }
@@ -311,21 +308,4 @@ fn connected(element: &Option<Element>) -> Option<&Element> {
 pub(super) fn query_all(list: &Element, selector: &str) -> Vec<HtmlElement> {
     let Ok(elements) = list.query_selector_all(selector) else { return Vec::new() };
     (0..elements.length()).filter_map(|index| elements.item(index)?.dyn_into().ok()).collect()
-}
-
-/// Moves the focus into an element that has just opened, and back when it closes.
-#[hook]
-pub fn use_first_focus(node: &NodeRef) {
-    let node = node.clone();
-    use_effect_with((), move |()| {
-        let previously_focused = document().active_element().and_then(|element| element.dyn_into::<HtmlElement>().ok());
-        let first =
-            node.cast::<Element>().and_then(|panel| panel.query_selector("[aria-pressed=true], button").ok()?);
-        dom::focus(first.and_then(|first| first.dyn_into().ok()));
-        move || {
-            if has_no_focus() {
-                dom::focus(previously_focused);
-            }
-        }
-    });
 }

@@ -2,21 +2,28 @@
 //! the current section.
 
 use crate::browser::library::courses;
+use crate::browser::library::state::CourseState;
 use crate::browser::navigation::sections::{Feature, Section, feature_of, features, is_offered, words};
-use crate::browser::navigation::state::{Screen, State};
+use crate::browser::navigation::state::{Screen, ScreenState};
 use crate::browser::platform::address;
-use crate::browser::play::actions::run::Actions;
-use crate::browser::widgets::file;
+use crate::browser::platform::context::{AppContext, use_app_context};
+use crate::browser::play::actions::layout::open_share;
+use crate::browser::teach::pages::open_button;
 use crate::browser::widgets::link::{self, Link};
 use crate::route::{Page, Route};
 use consensus_presentation::labels::{self, top};
 use yew::prelude::*;
+use yewdux::use_store_value;
 
 const SEARCH_ICON: &str = "M12 12l5 5M13.5 7.5a6 6 0 1 1-12 0 6 6 0 0 1 12 0z";
 const SHARE_ICON: &str = "M9 12V1.5M5 5l4-4 4 4M2 10v7h14v-7";
 
 /// Renders the header.
-pub fn bar(actions: &Actions, state: &State) -> Html {
+#[component]
+pub fn Header() -> Html {
+    let cx = &use_app_context();
+    let library = use_store_value::<CourseState>();
+    let state = &*use_store_value::<ScreenState>();
     let current = Section::of(state);
     let section_link = |section: Section| {
         let id = format!("place-{}", section.title().to_lowercase());
@@ -29,17 +36,17 @@ pub fn bar(actions: &Actions, state: &State) -> Html {
     let is_search_page = matches!(state.screen, Screen::Page(Page::Search(_)));
     let is_teach_page = current == Some(Section::Teach) && !matches!(state.screen, Screen::Slide(_));
     // A course that consists of a single task needs no navigation.
-    let has_menus = is_teach_page || state.only_item_route().is_none();
+    let has_menus = is_teach_page || library.only_item_route().is_none();
     // A lecturer's course determines which links exist, and its title shifts them. Wait until it has loaded, so that no
     // link moves under the pointer.
-    let shows_sections = has_menus && (state.course.is_some() || !courses::is_custom());
-    let is_listed = |section: &Section| current == Some(*section) || is_offered(state, &section.route());
+    let shows_sections = has_menus && (library.course.is_some() || !courses::is_custom());
+    let is_listed = |section: &Section| current == Some(*section) || is_offered(&library, &section.route());
     let sections: Vec<Section> =
         if shows_sections { Section::ALL.into_iter().filter(is_listed).collect() } else { Vec::new() };
     html! {
         <header>
             <div class="top">
-                if let Some(title) = state.course_title() {
+                if let Some(title) = library.course_title() {
                     <Link class="name of-course" to={Page::Lessons}>{ title }</Link>
                 } else {
                     <a class="name" href={address::href(&Route::default())}>{ labels::NAME }</a>
@@ -51,12 +58,12 @@ pub fn bar(actions: &Actions, state: &State) -> Html {
                         { icon(SEARCH_ICON, words::SEARCH) }
                     </Link>
                 }
-                <button type="button" class="signed" id="share" onclick={actions.on(Actions::share)}>
+                <button type="button" class="signed" id="share" onclick={cx.on(open_share)}>
                     { icon(SHARE_ICON, top::SHARE) }
                 </button>
             </div>
             if let Some(feature) = feature_of(state) && feature.is_tab && has_menus {
-                { tabs(actions, state, &feature) }
+                { tabs(cx, &library, &feature) }
             }
         </header>
     }
@@ -72,11 +79,11 @@ fn icon(path_data: &'static str, label: &'static str) -> Html {
     }
 }
 
-fn tabs(actions: &Actions, state: &State, current: &Feature) -> Html {
+fn tabs(cx: &AppContext, library: &CourseState, current: &Feature) -> Html {
     let is_teach_section = current.section == Section::Teach;
     let section_tabs = features().into_iter().filter(|feature| feature.is_tab && feature.section == current.section);
     let section_tabs = section_tabs
-        .filter(|feature| is_teach_section || feature.title == current.title || is_offered(state, &feature.route));
+        .filter(|feature| is_teach_section || feature.title == current.title || is_offered(library, &feature.route));
     let tab = |Feature { title, description, route, .. }: Feature| {
         html! {
             <Link key={title} class="tab" title={description} to={route}
@@ -91,7 +98,7 @@ fn tabs(actions: &Actions, state: &State, current: &Feature) -> Html {
             }
             // The *Marking* page already has this button as its main action.
             if is_teach_section && current.route != Page::Marking.into() {
-                { file::open_button(actions, "tool open-file") }
+                { open_button(cx, "tool open-file") }
             }
         </nav>
     }

@@ -1,8 +1,17 @@
 //! The keyboard shortcuts, and the dialog that lists them and can disable them.
 
-use crate::browser::navigation::state::{Overlay, Screen};
+use crate::browser::learn::actions::deck::{next_beat, previous_beat};
+use crate::browser::learn::actions::lessons::{next_step, open_step};
+use crate::browser::navigation::actions::open_overlay;
+use crate::browser::navigation::router::navigate;
+use crate::browser::navigation::state::{Overlay, Screen, ScreenState};
+use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::Actions;
+use crate::browser::platform::preferences::Preferences;
+use crate::browser::play::actions::changes::undo_change;
+use crate::browser::play::actions::layout::{select_tool, set_details};
+use crate::browser::play::actions::run::perform;
+use crate::browser::play::playback::Playback;
 use crate::browser::widgets::dialog::Dialog;
 use crate::route::{Page, Pane};
 use consensus_engine::scenario::Verb;
@@ -22,22 +31,22 @@ const SLIDE_KEYS: [&str; 6] = ["ArrowRight", "ArrowLeft", "PageDown", "PageUp", 
 /// narrated steps of a run). In a lesson, Page Up/Down move between its steps instead, as do the arrow keys while a
 /// question awaits an answer.
 #[hook]
-pub fn use_keys(actions: &Actions, embed: bool) {
-    let actions = actions.clone();
+pub fn use_keys(cx: &AppContext, embed: bool) {
+    let cx = cx.clone();
     use_effect_with((), move |()| {
         let options = EventListenerOptions::enable_prevent_default();
         let listener = EventListener::new_with_options(&document(), "keydown", options, move |event| {
             if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
-                handle_key(&actions, event, embed);
+                handle_key(&cx, event, embed);
             }
         });
         move || drop(listener)
     });
 }
 
-fn handle_key(actions: &Actions, event: &KeyboardEvent, embed: bool) {
-    let state = actions.state();
-    if !state.shortcuts_enabled || state.overlay.is_some() {
+fn handle_key(cx: &AppContext, event: &KeyboardEvent, embed: bool) {
+    let state = cx.get::<ScreenState>();
+    if !cx.get::<Preferences>().shortcuts_enabled || state.overlay.is_some() {
         return;
     }
     if event.ctrl_key() || event.alt_key() || event.meta_key() || event.default_prevented() {
@@ -52,7 +61,7 @@ fn handle_key(actions: &Actions, event: &KeyboardEvent, embed: bool) {
 
     if event.key() == "/" && !embed {
         event.prevent_default();
-        return actions.navigate(Page::Search(String::new()));
+        return navigate(cx, Page::Search(String::new()));
     }
     // Characters typed right after "/" can arrive before the search box has the focus.
     if matches!(state.screen, Screen::Page(Page::Search(_))) && event.key().trim().chars().count() == 1 {
@@ -63,8 +72,8 @@ fn handle_key(actions: &Actions, event: &KeyboardEvent, embed: bool) {
         && state.layout.pane == Pane::Stage
     {
         let awaits_answer = progress.awaits_answer();
-        let next_step = || actions.next_step(progress.lesson.clone(), progress.step);
-        let previous_step = || actions.open_step(progress.lesson.clone(), progress.step - 1);
+        let next_step = || next_step(cx, progress.lesson.clone(), progress.step);
+        let previous_step = || open_step(cx, progress.lesson.clone(), progress.step - 1);
         match event.key().as_str() {
             "PageDown" => return next_step(),
             "ArrowRight" if awaits_answer => return next_step(),
@@ -77,13 +86,13 @@ fn handle_key(actions: &Actions, event: &KeyboardEvent, embed: bool) {
 
     let is_slide_key = matches!(state.screen, Screen::Slide(_)) && SLIDE_KEYS.contains(&event.key().as_str());
     if state.has_run() || is_slide_key {
-        handle_playback_key(actions, event, state.lecture_mode);
+        handle_playback_key(cx, event, state.lecture_mode);
     }
 }
 
 /// Handles the shortcuts that control a run or a presentation.
-fn handle_playback_key(actions: &Actions, event: &KeyboardEvent, is_presenting: bool) {
-    let playback = &actions.playback;
+fn handle_playback_key(cx: &AppContext, event: &KeyboardEvent, is_presenting: bool) {
+    let playback = &Playback::of(cx);
     // On the timeline slider, the arrow keys move by one event instead of one beat.
     let moves_by_event = target_is_in(event, "#scrub") && !event.shift_key() && !is_presenting;
     match event.key().as_str() {
@@ -92,27 +101,27 @@ fn handle_playback_key(actions: &Actions, event: &KeyboardEvent, is_presenting: 
         " " => playback.change(Player::toggle),
         "ArrowRight" if moves_by_event => playback.change(Player::step),
         "ArrowLeft" if moves_by_event => playback.change(Player::back),
-        "ArrowRight" => actions.next_beat(),
-        "ArrowLeft" => actions.previous_beat(),
+        "ArrowRight" => next_beat(cx),
+        "ArrowLeft" => previous_beat(cx),
         // Outside a presentation, these keys keep their default behaviour if the page can scroll.
-        "PageDown" if is_presenting || !page_is_scrollable() => actions.next_beat(),
-        "PageUp" if is_presenting || !page_is_scrollable() => actions.previous_beat(),
+        "PageDown" if is_presenting || !page_is_scrollable() => next_beat(cx),
+        "PageUp" if is_presenting || !page_is_scrollable() => previous_beat(cx),
         "." => playback.change(Player::step),
         "," => playback.change(Player::back),
         "Home" => playback.change(Player::home),
         "End" => playback.change(Player::end),
         "c" => {
             if let Some(node) = playback.view().cluster.leaders().first().map(|leader| leader.id) {
-                actions.perform(Verb::Crash { node });
+                perform(cx, Verb::Crash { node });
             }
         }
         "l" => playback.change(|player| player.run_until(Goal::Leader)),
-        "z" => actions.undo(),
-        "p" => actions.update(|state| state.lecture_mode = !is_presenting),
-        "?" => actions.open(Overlay::Keys),
+        "z" => undo_change(cx),
+        "p" => cx.update(|state: &mut ScreenState| state.lecture_mode = !is_presenting),
+        "?" => open_overlay(cx, Overlay::Keys),
         "Escape" => {
-            actions.set_details(None);
-            actions.select(None);
+            set_details(cx, None);
+            select_tool(cx, None);
         }
         _ => return,
     }
@@ -132,9 +141,10 @@ fn page_is_scrollable() -> bool {
 }
 
 /// Renders the dialog that lists the shortcuts, with a checkbox for whether they are `enabled`.
-pub fn keys(actions: &Actions, enabled: bool) -> Html {
-    let onchange =
-        actions.handler(|actions, event| actions.update(|state| state.shortcuts_enabled = dom::checked(&event)));
+pub fn keys(cx: &AppContext, enabled: bool) -> Html {
+    let onchange = cx.handler(|cx, event| {
+        cx.update(|preferences: &mut Preferences| preferences.shortcuts_enabled = dom::checked(&event))
+    });
     let key = |(keys, effect): &(&'static str, &'static str)| {
         html! { <div><dt>{ *keys }</dt><dd>{ *effect }</dd></div> }
     };

@@ -3,13 +3,13 @@
 mod announcer;
 pub mod app;
 mod effects;
-pub mod focus;
+mod focus;
 mod header;
 mod keys;
 mod licences;
 mod more;
 mod pages;
-pub mod router;
+mod router;
 mod run_view;
 mod search;
-pub mod share;
+mod share;

@@ -2,11 +2,20 @@
 //! colour theme and the keyboard shortcuts.
 
 use super::licences::Licences;
+use crate::browser::learn::actions::position::edit_position;
+use crate::browser::navigation::actions::{close_overlay, open_overlay, show_error};
 use crate::browser::navigation::sections;
-use crate::browser::navigation::state::{Authoring, LookaheadStatus, Overlay, Screen, State, Theme};
+use crate::browser::navigation::state::{Overlay, Screen, ScreenState};
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::Actions;
+use crate::browser::platform::preferences::{Preferences, Theme};
+use crate::browser::play::actions::layout::{set_details, show_pane};
 use crate::browser::play::controls::{byzantine, changes, network};
+use crate::browser::play::playback::Playback;
+use crate::browser::play::run::{Run, use_run};
+use crate::browser::play::state::{LookaheadStatus, PlayState};
+use crate::browser::teach::actions::drafts::set_authoring;
+use crate::browser::teach::state::Authoring;
 use crate::browser::widgets::dialog::Dialog;
 use crate::route::Pane;
 use consensus_engine::protocol::Problem;
@@ -17,37 +26,44 @@ use consensus_presentation::labels::dialog as words;
 use consensus_presentation::player::goal::{GOALS, Goal};
 use consensus_presentation::{setup, timeline};
 use yew::prelude::*;
+use yewdux::use_store_value;
 
 const THEMES: [Theme; 3] = [Theme::System, Theme::Light, Theme::Dark];
 
 /// Opens the run's current state in the editor for positions (states that a user can type), or shows why it cannot.
-fn edit_state(actions: &Actions) {
-    actions.close();
-    match actions.playback.read(|session, _| Position::capture(session.world())) {
-        Ok(position) => actions.edit_position(position.to_string()),
-        Err(error) => actions.show_error(error),
+fn edit_state(cx: &AppContext) {
+    close_overlay(cx);
+    match Playback::of(cx).read(|session, _| Position::capture(session.world())) {
+        Ok(position) => edit_position(cx, position.to_string()),
+        Err(error) => show_error(cx, error),
     }
 }
 
 /// Renders the dialog.
-pub fn more(actions: &Actions, state: &State) -> Html {
-    let problem = state.scenario.protocol.problem;
-    let on_lookahead = actions.handler(|actions, event: Event| {
+#[component]
+pub fn More() -> Html {
+    let cx = &use_app_context();
+    let run = use_run();
+    let play = use_store_value::<PlayState>();
+    let preferences = use_store_value::<Preferences>();
+    let state = &*use_store_value::<ScreenState>();
+    let problem = run.scenario.protocol.problem;
+    let on_lookahead = cx.handler(|cx, event: Event| {
         let is_enabled = dom::checked(&event);
-        actions.update(|state| state.lookahead = is_enabled.then_some(LookaheadStatus::Waiting));
+        cx.update(|play: &mut PlayState| play.lookahead = is_enabled.then_some(LookaheadStatus::Waiting));
     });
     html! {
-        <Dialog key="more" title={words::MORE}>
-            { feature_list(actions, state) }
+        <Dialog  title={words::MORE}>
+            { feature_list(cx, &run, state) }
             <h3>{ words::UNTIL }</h3>
-            { goal_list(actions, problem) }
+            { goal_list(cx, problem) }
             if problem != Problem::Broadcast {
                 <label class="check">
-                    <input type="checkbox" id="ahead" checked={state.lookahead.is_some()} onchange={on_lookahead} />
+                    <input type="checkbox" id="ahead" checked={play.lookahead.is_some()} onchange={on_lookahead} />
                     { words::LOOKAHEAD }
                 </label>
             }
-            { theme_menu(actions, state) }
+            { theme_menu(cx, &preferences) }
             <p class="row"><span>{ words::LANGUAGE }</span><span class="soft">{ words::TRANSLATION }</span></p>
             <Licences />
         </Dialog>
@@ -55,36 +71,36 @@ pub fn more(actions: &Actions, state: &State) -> Html {
 }
 
 /// Renders the buttons that open panels and tools. Items with the class `phone` appear only on narrow screens.
-fn feature_list(actions: &Actions, state: &State) -> Html {
+fn feature_list(cx: &AppContext, run: &Run, state: &ScreenState) -> Html {
     let overlay_item = |id: &'static str, name: &'static str, overlay: Overlay| {
         html! {
-            <li><button type="button" {id} onclick={actions.on_with(overlay, Actions::open)}>{ name }</button></li>
+            <li><button type="button" {id} onclick={cx.on_with(overlay, open_overlay)}>{ name }</button></li>
         }
     };
-    let show_messages = actions.on(|actions| actions.set_details(Some(Details::Messages)));
+    let show_messages = cx.on(|cx| set_details(cx, Some(Details::Messages)));
     let compare_item = |kind: &Kind| {
-        let onclick = actions.on_with(Pane::Compare(*kind), Actions::show_pane);
+        let onclick = cx.on_with(Pane::Compare(*kind), show_pane);
         html! {
             <li>
                 <button type="button" id="compare" {onclick}>{ consensus_presentation::compare::words::OPEN }</button>
             </li>
         }
     };
-    let show_clients = actions.on(|actions| actions.show_pane(Pane::Clients));
-    let network_step = actions.playback.read(|session, _| setup::network_step(session.world()));
-    let start_authoring = actions.on(|actions| actions.set_authoring(Some(Authoring::default())));
-    let show_diagram = actions.on(|actions| actions.show_pane(Pane::Diagram));
+    let show_clients = cx.on(|cx| show_pane(cx, Pane::Clients));
+    let network_step = setup::network_step(run.world());
+    let start_authoring = cx.on(|cx| set_authoring(cx, Some(Authoring::default())));
+    let show_diagram = cx.on(|cx| show_pane(cx, Pane::Diagram));
     let panel_item = |name: &'static str, panel: Details| {
         html! {
             <li class="phone">
-                <button type="button" onclick={actions.on_with(Some(panel), Actions::set_details)}>{ name }</button>
+                <button type="button" onclick={cx.on_with(Some(panel), set_details)}>{ name }</button>
             </li>
         }
     };
 
     html! {
         <ul class="action-list">
-            if let Some(undo) = changes::undo_without_run_line(actions, state, "") {
+            if let Some(undo) = changes::undo_without_run_line(cx, run, "") {
                 <li class="phone">{ undo }</li>
             }
             <li class="phone">
@@ -94,11 +110,11 @@ fn feature_list(actions: &Actions, state: &State) -> Html {
             { panel_item(timeline::words::EVENTS, Details::Events) }
             <li><button type="button" id="clients" onclick={show_clients}>{ timeline::words::CLIENTS }</button></li>
             { overlay_item("check", timeline::words::CHECK, Overlay::Check) }
-            { for Kind::of(&state.scenario).first().map(compare_item) }
+            { for Kind::of(&run.scenario).first().map(compare_item) }
             // The position editor's analysis would give away the solution of a lesson or challenge.
-            if state.activity().is_none() && Position::supports_protocol(state.scenario.protocol.id) {
+            if state.activity().is_none() && Position::supports_protocol(run.scenario.protocol.id) {
                 <li>
-                    <button type="button" id="edit-state" onclick={actions.on(edit_state)}>
+                    <button type="button" id="edit-state" onclick={cx.on(edit_state)}>
                         { sections::words::EDIT_STATE }
                     </button>
                 </li>
@@ -106,12 +122,12 @@ fn feature_list(actions: &Actions, state: &State) -> Html {
             { overlay_item("all-settings", setup::words::MORE, Overlay::Settings) }
             { overlay_item("partition", details::words::PARTITION, Overlay::Partition) }
             if let Some(verb) = network_step && state.activity().is_none() {
-                <li>{ network::step_button(actions, &verb, None, "") }</li>
+                <li>{ network::step_button(cx, &verb, None, "") }</li>
             }
             <li>
                 <button type="button" id="messages" onclick={show_messages}>{ details::words::MESSAGES }</button>
             </li>
-            if state.view.clock.branches.len() > 1 {
+            if run.view.clock.branches.len() > 1 {
                 { overlay_item("branches", timeline::words::TREE, Overlay::Branches) }
             }
             if matches!(state.screen, Screen::Run) {
@@ -122,7 +138,7 @@ fn feature_list(actions: &Actions, state: &State) -> Html {
                 </li>
             }
             { overlay_item("keys", words::KEYS, Overlay::Keys) }
-            if let Some(button) = byzantine::explained_button(actions, "lie")
+            if let Some(button) = byzantine::explained_button(cx, run, "lie")
                 && matches!(state.screen, Screen::Run) {
                 <li>{ button }</li>
             }
@@ -131,11 +147,11 @@ fn feature_list(actions: &Actions, state: &State) -> Html {
 }
 
 /// Renders the buttons that run the simulation until it reaches a goal.
-fn goal_list(actions: &Actions, problem: Problem) -> Html {
+fn goal_list(cx: &AppContext, problem: Problem) -> Html {
     let goal_item = |goal: Goal| {
-        let onclick = actions.on_with(goal, |actions, goal| {
-            actions.close();
-            actions.playback.change(|player| player.run_until(goal));
+        let onclick = cx.on_with(goal, |cx, goal| {
+            close_overlay(cx);
+            Playback::of(cx).change(|player| player.run_until(goal));
         });
         html! { <li><button type="button" {onclick}>{ timeline::words::goal(goal, problem) }</button></li> }
     };
@@ -149,15 +165,15 @@ fn goal_list(actions: &Actions, problem: Problem) -> Html {
 }
 
 /// Renders the menu of colour themes.
-fn theme_menu(actions: &Actions, state: &State) -> Html {
-    let on_theme = actions.handler(|actions, event: Event| {
+fn theme_menu(cx: &AppContext, preferences: &Preferences) -> Html {
+    let on_theme = cx.handler(|cx, event: Event| {
         let index: Option<usize> = dom::value(&event).parse().ok();
         if let Some(theme) = index.and_then(|index| THEMES.get(index)) {
-            actions.update(|state| state.theme = *theme);
+            cx.update(|preferences: &mut Preferences| preferences.theme = *theme);
         }
     });
     let theme_option = |(index, name): (usize, &'static str)| {
-        html! { <option value={index.to_string()} selected={THEMES[index] == state.theme}>{ name }</option> }
+        html! { <option value={index.to_string()} selected={THEMES[index] == preferences.theme}>{ name }</option> }
     };
 
     html! {

@@ -3,313 +3,299 @@
 //! A *link* is a run encoded as text. All screens share one player, so the run of the main playground screen is
 //! *suspended* (saved) while another screen is open. The *workbench* is the editor for protocols written in JavaScript.
 //!
-//! There are four ways to change the screen. `navigate` takes a route, writes it to the history and opens it. `visit`
-//! is for content that is already in memory: it opens the screen first, and derives the route from it. `show_route`
-//! opens a route that is already in the address bar, as after the back button. `set_screen` ignores the history.
+//! There are four ways to change the screen. `navigate` takes a route, writes it to the history and opens it.
+//! `visit_with` opens content that is already in memory, and derives the route from it. `show_route` opens a route
+//! that is already in the address bar, as after the back button. `set_screen` ignores the history.
 
+use crate::browser::embed::item::pin_embedded_item;
+use crate::browser::learn::actions::activity::load_activity;
+use crate::browser::learn::actions::deck::load_slide;
+use crate::browser::learn::actions::homework::{load_practice_set, open_sheet};
+use crate::browser::learn::actions::practice::open_named_practice;
+use crate::browser::learn::snapshot::{restore_progress, take_snapshot};
+use crate::browser::learn::state::LearnState;
+use crate::browser::navigation::actions::{open_overlay, show_error};
 use crate::browser::navigation::error::ActionError;
+use crate::browser::navigation::router::{OpenScreen, Router, current_route, write_next_route};
 use crate::browser::navigation::sections::{Section, words};
-use crate::browser::navigation::state::{Activity, LookaheadStatus, Overlay, Screen, WorkbenchStatus};
+use crate::browser::navigation::state::{Activity, Overlay, Screen, ScreenState, WorkbenchStatus};
 use crate::browser::platform::address::{self, HistoryEntry};
+use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::Actions;
+use crate::browser::play::actions::layout::{apply_layout, open_share, set_pane};
+use crate::browser::play::actions::planning::{finish_planning, plan_link};
+use crate::browser::play::actions::screens::{
+    leads_to_suspended_run, open_link_when_planned, open_trusted_link, resume_suspended_run, set_screen,
+    start_in_playground, suspend_run,
+};
+use crate::browser::play::playback::Playback;
+use crate::browser::play::state::{LookaheadStatus, PlayState};
+use crate::browser::workbench::actions::enter_workbench;
 use crate::route::{Destination, Dialog, Layout, Page, Pane, Route};
+use consensus_engine::internal::protocol_id;
 use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{RecordingError, library};
+use consensus_engine::scenario::{RecordingError, json, library, program};
 use consensus_presentation::clients::{self, history_file::JudgedHistory};
 use consensus_presentation::compare::Kind;
 use consensus_presentation::glossary::{self, Tool};
 use consensus_presentation::player::Player;
 use consensus_presentation::setup;
-use std::mem::discriminant;
 use std::rc::Rc;
 
-impl Actions {
-    /// Returns the route of the current screen. Fails if its run cannot be encoded as a link.
-    pub fn shown_route(&self) -> Result<Route, RecordingError> {
-        let state = self.state();
-        let mut route = Route { destination: state.screen.destination(), run: None, layout: state.layout };
-        match (&state.screen, &state.bench) {
-            (Screen::Loading(requested, _), _) => return Ok(requested.clone()),
-            (Screen::Sheet(sheet), _) => route.run = Some(sheet.link()),
-            // The link's code has not run, for example because it awaits consent. Keep that link in the URL.
-            (_, WorkbenchStatus::Waiting(link)) => route.run.clone_from(link),
-            // Keep the author's solution out of the URL while the learner watches it.
-            (Screen::Activity(Activity::Challenge(attempt)), _) if attempt.helped.watching => {
-                route.run.clone_from(&state.own_attempt);
+pub const ROUTER: Router = Router { navigate, show_route, shown_route, save_to_history, open_screen, open_link };
+
+fn shown_route(cx: &AppContext) -> Result<Route, RecordingError> {
+    Playback::of(cx).query(|player| route_of(&cx.get(), &cx.get(), player))
+}
+
+/// Returns the route of a screen. Fails if its run cannot be encoded as a link.
+pub fn route_of(state: &ScreenState, learn: &LearnState, player: &Player) -> Result<Route, RecordingError> {
+    let mut route = Route { destination: state.screen.destination(), run: None, layout: state.layout };
+    match (&state.screen, &state.bench) {
+        (Screen::Loading(requested, _), _) => return Ok(requested.clone()),
+        (Screen::Sheet(sheet), _) => route.run = Some(sheet.link()),
+        // The link's code has not run, for example because it awaits consent. Keep that link in the URL.
+        (_, WorkbenchStatus::Waiting(link)) => route.run.clone_from(link),
+        // Keep the author's solution out of the URL while the learner watches it.
+        (Screen::Activity(Activity::Challenge(attempt)), _) if attempt.helped.watching => {
+            route.run.clone_from(&learn.own_attempt);
+        }
+        // The URL of a lesson step has no run, and a solved challenge keeps the link of its solution.
+        (Screen::Activity(activity), _) if activity.has_own_address() => {
+            if let Some(solved) = activity.solved() {
+                route = Route { destination: route.destination, ..Route::of_link(solved) };
             }
-            // The URL of a lesson step has no run, and a solved challenge keeps the link of its solution.
-            (Screen::Activity(activity), _) if activity.has_own_address() => {
-                if let Some(solved) = activity.solved() {
-                    route = Route { destination: route.destination, ..Route::of_link(solved) };
-                }
-            }
-            _ if state.has_run() => route.run = Some(self.playback.query(Player::try_link)?),
-            _ => {}
         }
-        Ok(route)
+        _ if state.has_run() => route.run = Some(player.try_link()?),
+        _ => {}
     }
+    Ok(route)
+}
 
-    /// Returns the route of the current screen, or only its destination if the run cannot be encoded.
-    pub fn route(&self) -> Route {
-        self.shown_route().unwrap_or_else(|_| self.state().screen.destination().into())
+fn save_to_history(cx: &AppContext) {
+    let progress = if has_progress(cx) { take_snapshot(cx).ok() } else { None };
+    address::write_with_progress(&current_route(cx), HistoryEntry::Same, progress.as_deref());
+}
+
+/// Returns whether the history entry must store state that the URL omits: progress in a lesson, a challenge or a
+/// narration. A slide restores its narration from the URL, and an iframe's progress is stored by its host page.
+fn has_progress(cx: &AppContext) -> bool {
+    if address::embedded() {
+        return false;
     }
-
-    /// Returns the link to the run at this moment, with the user's perspective.
-    pub fn link(&self) -> Result<String, RecordingError> {
-        let layout = Layout { perspective: self.state().layout.perspective, ..Layout::default() };
-        Ok(Route { run: Some(self.playback.query(Player::try_link)?), layout, ..Route::default() }.fragment())
-    }
-
-    /// Saves the current screen and its progress in the current history entry.
-    pub fn save_to_history(&self) {
-        let progress = if self.has_progress() { self.snapshot().ok() } else { None };
-        address::write_with_progress(&self.route(), HistoryEntry::Same, progress.as_deref());
-    }
-
-    /// Returns whether the history entry must store state that the URL omits: progress in a lesson, a challenge or a
-    /// narration. A slide restores its narration from the URL, and an iframe's progress is stored by its host page.
-    pub fn has_progress(&self) -> bool {
-        if address::embedded() {
-            return false;
-        }
-        match self.state().screen {
-            Screen::Activity(_) => self.state().has_run(),
-            Screen::Run => self.playback.query(|player| !player.narrated_beats().is_empty()),
-            _ => false,
-        }
-    }
-
-    /// Returns whether the run is the default one, with no interventions.
-    pub fn is_untouched_default_run(&self) -> bool {
-        self.playback.read(|session, _| session.interventions().is_empty() && *session.scenario() == setup::opening())
-    }
-
-    /// Navigates to a route. An iframe that is tied to one embedded item opens the route in a new tab instead.
-    pub fn navigate(&self, route: impl Into<Route>) {
-        let route = route.into();
-        let previous = self.route();
-        if self.has_embedded_item() {
-            return address::open_tab(&route);
-        }
-        // The Check tab of the Explore section opens a dialog, without leaving that section.
-        if route.layout.dialog == Some(Dialog::Check) && Section::of(&self.state()) == Some(Section::Explore) {
-            return self.open_checker_over_screen();
-        }
-        self.save_to_history();
-        write_next_route(&previous, &route);
-        self.show_route(route);
-        // A notice may mean that the route was rejected, so make the URL match the screen.
-        if self.state().notice.is_some() {
-            self.save_to_history();
-        }
-        dom::scroll_to_top();
-    }
-
-    /// Opens the model checker for the playground's own run, over the current screen.
-    pub fn open_checker_over_screen(&self) {
-        let screen = self.state().screen.clone();
-        if !matches!(screen, Screen::Run) {
-            // The checker reads the player's run. Loading the playground's run also switches screens, so switch back,
-            // and record that the player already holds that run.
-            self.resume_suspended_run();
-            self.set_screen(screen);
-            self.update(|state| state.suspended.replaced = false);
-        }
-        self.open(Overlay::Check);
-    }
-
-    /// Switches to another view of the run. The back button returns to the previous view.
-    pub fn show_pane(&self, pane: Pane) {
-        let state = self.state();
-        let is_other_pane = discriminant(&pane) != discriminant(&state.layout.pane);
-        let adds_history_entry = is_other_pane && matches!(state.screen, Screen::Run | Screen::Activity(_));
-        if adds_history_entry {
-            self.save_to_history();
-        }
-        self.set_pane(pane);
-        if adds_history_entry {
-            address::write(&self.route(), HistoryEntry::New);
-        }
-    }
-
-    /// Calls `open` to switch screens, and updates the history so that the back button returns to the current screen in
-    /// its current state.
-    pub fn visit(&self, open: impl FnOnce() -> Result<(), ActionError>) -> Result<(), ActionError> {
-        let previous = self.route();
-        self.save_to_history();
-        self.suspend_run();
-        open()?;
-        write_next_route(&previous, &self.route());
-        dom::scroll_to_top();
-        Ok(())
-    }
-
-    /// Goes to a screen without a run.
-    pub fn visit_screen(&self, screen: Screen) {
-        let _ = self.visit(|| {
-            self.set_screen(screen);
-            Ok(())
-        });
-    }
-
-    /// Pauses the run and switches to `screen`, without changing the history.
-    pub fn set_screen(&self, screen: Screen) {
-        self.playback.pause();
-        self.update(|state| state.open(screen));
-    }
-
-    /// Opens a route that is already in the address bar, and shows any error as a notice.
-    pub fn show_route(&self, route: Route) {
-        // If only the pane differs, do not reopen the run: that would lose its branches and the learner's answers.
-        if self.differs_only_in_pane(&route) {
-            self.update(|state| {
-                state.layout = Layout::default();
-                state.overlay = None;
-            });
-            return self.apply_layout(route.layout);
-        }
-
-        self.suspend_run();
-        // `visit` is a counter that increases whenever a screen opens.
-        let previous_visit = self.state().visit;
-        if let Err(error) = self.open_route(&route) {
-            // Fall back to the playground if the failure left nothing to show.
-            let has_opened_screen = self.state().visit != previous_visit;
-            if !has_opened_screen && !self.state().has_run() {
-                self.resume_suspended_run();
-            }
-            return self.show_error(error);
-        }
-
-        if let Some(progress) = address::progress() {
-            self.restore_progress(&progress);
-        }
-        // Rewrite the URL in its canonical form.
-        let keeps_bare_url = route == Route::default() && self.is_untouched_default_run();
-        if !keeps_bare_url {
-            self.save_to_history();
-        }
-    }
-
-    /// Returns whether `route` shows the current run in another pane.
-    pub fn differs_only_in_pane(&self, route: &Route) -> bool {
-        let current = self.route();
-        let is_same_run = route.destination == current.destination && route.run == current.run;
-        self.state().has_run() && is_same_run && route.layout.pane != current.layout.pane
-    }
-
-    pub fn open_route(&self, route: &Route) -> Result<(), ActionError> {
-        match (&route.destination, &route.run) {
-            (Destination::Run | Destination::Set(_), Some(link)) => {
-                if self.leads_to_suspended_run(link) {
-                    self.resume_suspended_run();
-                } else if self.plan_link(&route.fragment(), |_| {}).is_some() {
-                    self.load(route.clone());
-                } else {
-                    self.open_link(&route.fragment(), Screen::Run)?;
-                }
-            }
-            (Destination::Run, None) => self.resume_suspended_run(),
-            (Destination::Scenario(name), _) => {
-                let shipped = library::find(name).ok_or_else(|| ActionError::UnknownScenario { name: name.clone() })?;
-                self.start_in_playground(&shipped.try_scenario()?)?;
-            }
-            (Destination::Example(id), _) => self.open_example(id)?,
-            (Destination::Protocol(id), _) => {
-                let protocol = registry::find(id).ok_or_else(|| ActionError::UnknownProtocol { id: id.clone() })?;
-                self.start_in_playground(&setup::first_run(&setup::opening(), protocol))?;
-                self.playback.change(Player::skip_beginning);
-            }
-            (Destination::Workbench(key), Some(_)) => {
-                self.open_link(&route.fragment(), Screen::Workbench(key.clone()))?
-            }
-            (Destination::Workbench(key), None) => self.enter_workbench(Screen::Workbench(key.clone()), None),
-            (Destination::Practice(kind, seed), _) => self.open_named_practice(kind, seed.as_deref())?,
-            (Destination::Page(Page::Histories), _) => {
-                let example = JudgedHistory::try_of_file(clients::words::EXAMPLE)?;
-                self.set_screen(Screen::History(Rc::new(example), None));
-            }
-            (Destination::Page(page), _) => self.set_screen(Screen::Page(page.clone())),
-            (Destination::Lesson(..) | Destination::ReleasedStep(..) | Destination::Challenge(_), _)
-            | (Destination::Deck(..) | Destination::Set(_), _) => self.load(route.clone()),
-        }
-        self.apply_layout(route.layout);
-        Ok(())
-    }
-
-    /// Opens the run or the tool that illustrates a glossary term.
-    pub fn open_example(&self, id: &str) -> Result<(), ActionError> {
-        let unknown = || ActionError::UnknownExample { id: id.to_owned() };
-        let entry = glossary::find(id).ok_or_else(unknown)?;
-        let example = entry.example();
-        if example.tool == Some(Tool::Map) {
-            return self.open_route(&Page::MAP.into());
-        }
-        let mut scenario = example.scenario.and_then(library::find).ok_or_else(unknown)?.try_scenario()?;
-        if !example.note.is_empty() {
-            scenario.title = words::example(entry.term);
-            scenario.watch = example.note.to_owned();
-        }
-        scenario.opens_at_us = example.opens_at_us.or(scenario.opens_at_us);
-        self.start_in_playground(&scenario)?;
-        match example.tool {
-            Some(Tool::Check) => self.open(Overlay::Check),
-            Some(Tool::Compare) => self.set_pane(Pane::Compare(Kind::Protocols)),
-            Some(Tool::Share) => self.share(),
-            Some(Tool::Lookahead) => self.update(|state| state.lookahead = Some(LookaheadStatus::Waiting)),
-            _ => {}
-        }
-        Ok(())
-    }
-
-    /// Opens a route whose files must be loaded first, or whose run must be planned.
-    pub fn load(&self, route: Route) {
-        self.set_screen(Screen::Loading(route.clone(), None));
-        let actions = self.clone();
-        let visit = self.state().visit;
-        let has_step_parameter = address::has_step_parameter();
-        let progress = address::progress();
-        yew::platform::spawn_local(async move {
-            let open = match &route.destination {
-                Destination::Deck(source, slide) => actions.load_slide(source, *slide, route.run.clone()).await,
-                Destination::Run => {
-                    let actions = actions.clone();
-                    let link = route.fragment();
-                    Ok(Box::new(move || actions.open_link_when_planned(&link)) as OpenScreen)
-                }
-                Destination::Set(file) => actions.load_practice_set(file).await,
-                _ => actions.load_activity(&route, has_step_parameter).await,
-            };
-            // Drop the result if the user navigated elsewhere while it was loading.
-            if actions.state().visit != visit {
-                return;
-            }
-            match open.and_then(|open| open()) {
-                Ok(()) => {
-                    if !actions.finish_planning().await {
-                        return;
-                    }
-                    if let Some(progress) = progress {
-                        actions.restore_progress(&progress);
-                    }
-                    actions.apply_layout(route.layout);
-                    if actions.has_embedded_item() {
-                        actions.pin_embedded_item();
-                    }
-                }
-                Err(error) => actions.update(|state| state.screen = Screen::Loading(route, Some(error.to_string()))),
-            }
-            actions.save_to_history();
-        });
+    match cx.get::<ScreenState>().screen {
+        Screen::Activity(_) => cx.get::<ScreenState>().has_run(),
+        Screen::Run => Playback::of(cx).query(|player| !player.narrated_beats().is_empty()),
+        _ => false,
     }
 }
 
-/// Writes `next` to the address bar. Adds a history entry unless the two routes share one.
-fn write_next_route(previous: &Route, next: &Route) {
-    let entry = if previous.shares_history_entry(next) { HistoryEntry::Same } else { HistoryEntry::New };
-    address::write(next, entry);
+/// Returns whether the run is the default one, with no interventions.
+fn is_untouched_default_run(cx: &AppContext) -> bool {
+    Playback::of(cx).read(|session, _| session.interventions().is_empty() && *session.scenario() == setup::opening())
 }
 
-/// A closure that opens a screen whose files have been loaded. The caller drops it if the user has navigated away.
-pub type OpenScreen = Box<dyn FnOnce() -> Result<(), ActionError>>;
+fn navigate(cx: &AppContext, route: Route) {
+    let previous = current_route(cx);
+    if cx.get::<ScreenState>().item.is_some() {
+        return address::open_tab(&route);
+    }
+    // The Check tab of the Explore section opens a dialog, without leaving that section.
+    if route.layout.dialog == Some(Dialog::Check) && Section::of(&cx.get::<ScreenState>()) == Some(Section::Explore) {
+        return open_checker_over_screen(cx);
+    }
+    save_to_history(cx);
+    write_next_route(&previous, &route);
+    show_route(cx, route);
+    // A notice may mean that the route was rejected, so make the URL match the screen.
+    if cx.get::<ScreenState>().notice.is_some() {
+        save_to_history(cx);
+    }
+    dom::scroll_to_top();
+}
+
+/// Opens the model checker for the playground's own run, over the current screen.
+fn open_checker_over_screen(cx: &AppContext) {
+    let screen = cx.get::<ScreenState>().screen.clone();
+    if !matches!(screen, Screen::Run) {
+        // The checker reads the player's run. Loading the playground's run also switches screens, so switch back,
+        // and record that the player already holds that run.
+        resume_suspended_run(cx);
+        set_screen(cx, screen);
+        cx.update(|play: &mut PlayState| play.suspended.replaced = false);
+    }
+    open_overlay(cx, Overlay::Check);
+}
+
+fn show_route(cx: &AppContext, route: Route) {
+    // If only the pane differs, do not reopen the run: that would lose its branches and the learner's answers.
+    if differs_only_in_pane(cx, &route) {
+        cx.update(|state: &mut ScreenState| {
+            state.layout = Layout::default();
+            state.overlay = None;
+        });
+        return apply_layout(cx, route.layout);
+    }
+
+    suspend_run(cx);
+    // `visit` is a counter that increases whenever a screen opens.
+    let previous_visit = cx.get::<ScreenState>().visit;
+    if let Err(error) = open_route(cx, &route) {
+        // Fall back to the playground if the failure left nothing to show.
+        let has_opened_screen = cx.get::<ScreenState>().visit != previous_visit;
+        if !has_opened_screen && !cx.get::<ScreenState>().has_run() {
+            resume_suspended_run(cx);
+        }
+        return show_error(cx, error);
+    }
+
+    if let Some(progress) = address::progress() {
+        restore_progress(cx, &progress);
+    }
+    // Rewrite the URL in its canonical form.
+    let keeps_bare_url = route == Route::default() && is_untouched_default_run(cx);
+    if !keeps_bare_url {
+        save_to_history(cx);
+    }
+}
+
+/// Returns whether `route` shows the current run in another pane.
+fn differs_only_in_pane(cx: &AppContext, route: &Route) -> bool {
+    let current = current_route(cx);
+    let is_same_run = route.destination == current.destination && route.run == current.run;
+    cx.get::<ScreenState>().has_run() && is_same_run && route.layout.pane != current.layout.pane
+}
+
+fn open_route(cx: &AppContext, route: &Route) -> Result<(), ActionError> {
+    match (&route.destination, &route.run) {
+        (Destination::Run | Destination::Set(_), Some(link)) => {
+            if leads_to_suspended_run(cx, link) {
+                resume_suspended_run(cx);
+            } else if plan_link(cx, &route.fragment(), |_| {}).is_some() {
+                load_route(cx, route.clone());
+            } else {
+                open_link(cx, &route.fragment(), Screen::Run)?;
+            }
+        }
+        (Destination::Run, None) => resume_suspended_run(cx),
+        (Destination::Scenario(name), _) => {
+            let shipped = library::find(name).ok_or_else(|| ActionError::UnknownScenario { name: name.clone() })?;
+            start_in_playground(cx, &shipped.try_scenario()?)?;
+        }
+        (Destination::Example(id), _) => open_example(cx, id)?,
+        (Destination::Protocol(id), _) => {
+            let protocol = registry::find(id).ok_or_else(|| ActionError::UnknownProtocol { id: id.clone() })?;
+            start_in_playground(cx, &setup::first_run(&setup::opening(), protocol))?;
+            Playback::of(cx).change(Player::skip_beginning);
+        }
+        (Destination::Workbench(key), Some(_)) => open_link(cx, &route.fragment(), Screen::Workbench(key.clone()))?,
+        (Destination::Workbench(key), None) => enter_workbench(cx, Screen::Workbench(key.clone()), None),
+        (Destination::Practice(kind, seed), _) => open_named_practice(cx, kind, seed.as_deref())?,
+        (Destination::Page(Page::Histories), _) => {
+            let example = JudgedHistory::try_of_file(clients::words::EXAMPLE)?;
+            set_screen(cx, Screen::History(Rc::new(example), None));
+        }
+        (Destination::Page(page), _) => set_screen(cx, Screen::Page(page.clone())),
+        (Destination::Lesson(..) | Destination::ReleasedStep(..) | Destination::Challenge(_), _)
+        | (Destination::Deck(..) | Destination::Set(_), _) => load_route(cx, route.clone()),
+    }
+    apply_layout(cx, route.layout);
+    Ok(())
+}
+
+/// Opens the run or the tool that illustrates a glossary term.
+fn open_example(cx: &AppContext, id: &str) -> Result<(), ActionError> {
+    let unknown = || ActionError::UnknownExample { id: id.to_owned() };
+    let entry = glossary::find(id).ok_or_else(unknown)?;
+    let example = entry.example();
+    if example.tool == Some(Tool::Map) {
+        return open_route(cx, &Page::MAP.into());
+    }
+    let mut scenario = example.scenario.and_then(library::find).ok_or_else(unknown)?.try_scenario()?;
+    if !example.note.is_empty() {
+        scenario.title = words::example(entry.term);
+        scenario.watch = example.note.to_owned();
+    }
+    scenario.opens_at_us = example.opens_at_us.or(scenario.opens_at_us);
+    start_in_playground(cx, &scenario)?;
+    match example.tool {
+        Some(Tool::Check) => open_overlay(cx, Overlay::Check),
+        Some(Tool::Compare) => set_pane(cx, Pane::Compare(Kind::Protocols)),
+        Some(Tool::Share) => open_share(cx),
+        Some(Tool::Lookahead) => cx.update(|play: &mut PlayState| play.lookahead = Some(LookaheadStatus::Waiting)),
+        _ => {}
+    }
+    Ok(())
+}
+
+/// Opens a route whose files must be loaded first, or whose run must be planned.
+fn load_route(cx: &AppContext, route: Route) {
+    set_screen(cx, Screen::Loading(route.clone(), None));
+    let cx = cx.clone();
+    let visit = cx.get::<ScreenState>().visit;
+    let has_step_parameter = address::has_step_parameter();
+    let progress = address::progress();
+    yew::platform::spawn_local(async move {
+        let open = match &route.destination {
+            Destination::Deck(source, slide) => load_slide(&cx, source, *slide, route.run.clone()).await,
+            Destination::Run => {
+                let cx = cx.clone();
+                let link = route.fragment();
+                Ok(Box::new(move || open_link_when_planned(&cx, &link)) as OpenScreen)
+            }
+            Destination::Set(file) => load_practice_set(&cx, file).await,
+            _ => load_activity(&cx, &route, has_step_parameter).await,
+        };
+        // Drop the result if the user navigated elsewhere while it was loading.
+        if cx.get::<ScreenState>().visit != visit {
+            return;
+        }
+        match open.and_then(|open| open()) {
+            Ok(()) => {
+                if !finish_planning(&cx).await {
+                    return;
+                }
+                if let Some(progress) = progress {
+                    restore_progress(&cx, &progress);
+                }
+                apply_layout(&cx, route.layout);
+                if cx.get::<ScreenState>().item.is_some() {
+                    pin_embedded_item(&cx);
+                }
+            }
+            Err(error) => {
+                cx.update(|state: &mut ScreenState| state.screen = Screen::Loading(route, Some(error.to_string())))
+            }
+        }
+        save_to_history(&cx);
+    });
+}
+
+fn open_link(cx: &AppContext, text: &str, screen: Screen) -> Result<(), ActionError> {
+    if !json::resembles(text)
+        && let Some(page) = Page::of_position_link(text)
+    {
+        set_screen(cx, Screen::Page(page));
+        return Ok(());
+    }
+    let names_protocol = protocol_id(text).is_some();
+    // Every run names a protocol. Any other link may hold a sheet: a practice set with a student's answers.
+    if !names_protocol && let Some(opened) = open_sheet(cx, text) {
+        return opened;
+    }
+    let contains_javascript = program::peek(text).is_some();
+    if contains_javascript {
+        enter_workbench(cx, screen, Some(text.to_owned()));
+        return Ok(());
+    }
+    open_trusted_link(cx, text, screen)
+}
+
+fn open_screen(cx: &AppContext, screen: Screen) {
+    cx.update(|state: &mut ScreenState| state.open(screen));
+    cx.update(|play: &mut PlayState| play.deferred = None);
+    cx.update(|learn: &mut LearnState| {
+        learn.right_answer = None;
+        learn.practice_verdict = None;
+    });
+}

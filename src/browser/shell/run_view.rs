@@ -3,14 +3,23 @@
 //! The *stage* is the picture of the nodes, the *headline* is the text above it, and a *beat* is one narrated step of a
 //! run. An *activity* is a lesson or a challenge, and the *workbench* is the editor for JavaScript protocols.
 
+use crate::browser::embed::item::{has_left_item, return_to_item};
 use crate::browser::explore::{clients, compare};
+use crate::browser::learn::actions::deck::{next_beat, previous_beat};
+use crate::browser::learn::actions::lessons::{answer_with_command, give_answer};
+use crate::browser::learn::state::LearnState;
 use crate::browser::learn::{challenge, deck, help, lesson};
-use crate::browser::navigation::state::{Activity, LessonProgress, State, Tool, WorkbenchStatus};
-use crate::browser::play::actions::run::Actions;
+use crate::browser::navigation::state::{Activity, LessonProgress, Screen, ScreenState, Tool, WorkbenchStatus};
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::play::controls::{command, run_sentence};
+use crate::browser::play::run::{Run, RunHandlers, RunOptions, use_run};
+use crate::browser::play::state::PlayState;
 use crate::browser::play::{beats, headline, lookahead, printed, spacetime, stage};
+use crate::browser::teach::state::TeachState;
+use crate::browser::widgets::notice::notice_line;
 use crate::browser::workbench::screen;
 use crate::route::Pane;
+use consensus_engine::learning::lesson::{Answer, Exercise};
 use consensus_engine::protocol::Problem;
 use consensus_presentation::deck::internal::{may_still_ask, words::BROKEN_VARIANT};
 use consensus_presentation::labels;
@@ -18,56 +27,73 @@ use consensus_presentation::learning::course::Wanted;
 use consensus_presentation::player::Player;
 use consensus_presentation::protocols::faces::TwinStates;
 use consensus_presentation::protocols::work::OpenWork;
+use std::rc::Rc;
 use yew::prelude::*;
+use yewdux::use_store_value;
+
+#[derive(PartialEq, Properties)]
+pub struct RunScreenProps {
+    pub embed: bool,
+    pub notes: help::Notes,
+}
 
 /// Renders a screen that shows a run: the headline or the activity's text, followed by the selected pane.
-pub(super) fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes) -> Html {
-    let view = &state.view;
+#[component]
+pub fn RunScreen(RunScreenProps { embed, notes }: &RunScreenProps) -> Html {
+    let cx = &use_app_context();
+    let learn = use_store_value::<LearnState>();
+    let state = &*use_store_value::<ScreenState>();
+    let run = &use_run();
+    let embed = *embed;
+    let view = &run.view;
     let pane = state.layout.pane;
     let activity = state.activity();
     let in_workbench = shows_workbench(state);
-    let problem = state.scenario.protocol.problem;
-    let by_hand = delivers_manually(state);
-    let commands = actions.playback.query(Player::commands);
-    let field = command_field(actions, state, embed);
+    let problem = run.scenario.protocol.problem;
+    let by_hand = delivers_manually(run);
+    let commands = run.commands();
+
     let shows_lesson_summary = activity.is_some_and(Activity::shows_summary);
 
     let main = match pane {
         _ if shows_lesson_summary => html! {},
-        Pane::Compare(kind) => return compare::screen(actions, kind, state.layout.fault),
-        Pane::Costs => return compare::costs(actions),
+        Pane::Compare(kind) => return compare::screen(cx, run, kind, state.layout.fault),
+        Pane::Costs => return compare::costs(cx, run),
         Pane::Diagram => html! {
             <spacetime::SpacetimeDiagram explained={state.layout.explained} clocks={state.layout.clocks}
                 cluster={view.cluster.clone()} logs={view.logs.clone()} {problem}
-                notice={state.notice.clone()} broken={view.broken.clone()}
-                branch={actions.playback.read(|session, _| session.branch())} />
+                notice={state.notice.clone()} broken={view.broken.clone()} />
         },
         Pane::Clients => {
-            html! { <clients::Clients event={view.clock.event} now={view.story.now} notice={state.notice.clone()} /> }
+            html! { <clients::Clients now={view.story.now} notice={state.notice.clone()} /> }
         }
-        Pane::Stage => stage_pane(actions, state),
+        Pane::Stage => stage_pane(run, &learn, state),
     };
     let header = if in_workbench {
         html! {}
     } else if pane != Pane::Stage {
-        beats::line(actions)
+        beats::line(run)
     } else if let Some(activity) = activity {
-        activity_header(actions, state, activity, notes)
+        activity_header(cx, run, state, activity, notes.clone())
     } else {
-        playground_header(actions, state, embed, field)
+        html! { <PlaygroundHeader {embed} /> }
     };
 
-    let shows_run_settings = state.has_run() && !embed && activity.is_none() && pane != Pane::Clients;
+    let shows_run_settings = state.has_run() && !embed && run.options.has_run_line;
     html! {
         <>
             if shows_run_settings {
-                <run_sentence::RunSentence scenario={state.scenario.clone()} overlay={state.overlay.clone()}
-                    clock={view.clock.clone()} shows_global_state={state.layout.perspective.is_none()} />
+                <run_sentence::RunSentence overlay={state.overlay.clone()}
+                    shows_global_state={state.layout.perspective.is_none()} />
             }
             { header }
-            { if in_workbench { screen::screen(actions, state, main, by_hand) } else { main } }
+            if in_workbench {
+                <screen::WorkbenchScreen stage={main} {by_hand} />
+            } else {
+                { main }
+            }
             if pane == Pane::Stage && activity.is_none() && !in_workbench {
-                { command::cost(actions, &commands, embed) }
+                { command::cost(cx, &commands, embed) }
             }
             if state.has_run() && pane == Pane::Stage {
                 { printed::rows() }
@@ -76,96 +102,114 @@ pub(super) fn run_screen(actions: &Actions, state: &State, embed: bool, notes: h
     }
 }
 
-pub(super) fn shows_workbench(state: &State) -> bool {
+pub(super) fn shows_workbench(state: &ScreenState) -> bool {
     state.bench != WorkbenchStatus::Closed && state.layout.pane == Pane::Stage
 }
 
 /// Returns whether the user delivers each message, rather than the network or the scenario's script.
-fn delivers_manually(state: &State) -> bool {
-    let cluster = &state.view.cluster;
+fn delivers_manually(run: &Run) -> bool {
+    let cluster = &run.view.cluster;
     cluster.manual && cluster.sends && !cluster.scripted
 }
 
 /// Renders the input for client commands. It is hidden in an embedded page, and once a guarantee is violated.
-fn command_field(actions: &Actions, state: &State, embed: bool) -> Html {
-    if embed || state.view.headline.broken.is_some() {
+fn command_field(run: &Run, embed: bool) -> Html {
+    if embed || run.view.headline.broken.is_some() {
         return html! {};
     }
-    match state.scenario.protocol.problem {
+    match run.scenario.protocol.problem {
         Problem::Consensus => command::single_decision_note(),
-        _ => command::field(actions, None),
+        _ => command::field(run, None),
     }
 }
 
 /// Renders the text of a lesson step or a challenge, followed by the current beat and any notice.
-fn activity_header(actions: &Actions, state: &State, activity: &Activity, notes: help::Notes) -> Html {
-    let view = &state.view;
-    let by_hand = delivers_manually(state);
+fn activity_header(cx: &AppContext, run: &Run, state: &ScreenState, activity: &Activity, notes: help::Notes) -> Html {
+    let by_hand = delivers_manually(run);
     html! {
         <>
             { match activity {
-                Activity::Lesson(progress) => lesson::lesson(actions, progress, state, by_hand, &notes),
+                Activity::Lesson(_) => html! { <lesson::Lesson {by_hand} {notes} /> },
                 Activity::Challenge(attempt) => html! {
-                    <challenge::Challenge attempt={attempt.clone()} tool={state.tool} event={view.clock.event}
-                        playing={view.clock.playing} {by_hand} {notes} />
+                    <challenge::Challenge attempt={attempt.clone()} tool={state.tool} {by_hand} {notes} />
                 },
             } }
-            { beats::line(actions) }
-            { for state.notice.iter().map(|notice| headline::notice_line(actions, notice)) }
+            { beats::line(run) }
+            { for state.notice.iter().map(|notice| notice_line(cx, notice)) }
         </>
     }
 }
 
-/// Renders the headline with its controls and the command input `field`.
-fn playground_header(actions: &Actions, state: &State, embed: bool, field: Html) -> Html {
-    let view = &state.view;
-    let by_hand = delivers_manually(state);
+#[derive(PartialEq, Properties)]
+pub struct PlaygroundHeaderProps {
+    pub embed: bool,
+}
+
+/// Renders the headline with its controls and the command input.
+#[component]
+pub fn PlaygroundHeader(PlaygroundHeaderProps { embed }: &PlaygroundHeaderProps) -> Html {
+    let cx = &use_app_context();
+    let play = use_store_value::<PlayState>();
+    let teach = use_store_value::<TeachState>();
+    let state = &*use_store_value::<ScreenState>();
+    let run = &use_run();
+    let embed = *embed;
+    let view = &run.view;
+    let by_hand = delivers_manually(run);
+    let field = command_field(run, embed);
+    let can_undo = view.clock.changes > 0 || run.is_revised();
     html! {
         <>
-            { beats::trail(actions) }
-            <headline::Headline headline={deck::headline(actions, state)} notice={state.notice.clone()}
-                tool={state.tool} controls={headline::controls(actions, state)}
-                changed={actions.can_undo(state) || state.authoring.is_some()} {embed}
-                paused_hash={(!view.clock.playing).then(|| view.hash.clone())} {by_hand} {field} />
-            { lookahead::line(&state.lookahead) }
-            { broken_rule(actions, state) }
+            { beats::trail(run) }
+            <headline::Headline headline={deck::headline(run, state)} notice={state.notice.clone()}
+                tool={state.tool}
+                changed={can_undo || teach.authoring.is_some()} {embed}
+                {by_hand} {field}>
+                if has_left_item(state, run) {
+                    <button type="button" class="link" id="back-to-item" onclick={cx.on(return_to_item)}>
+                        { labels::host::BACK_TO_ITEM }
+                    </button>
+                }
+            </headline::Headline>
+            { lookahead::line(&play.lookahead) }
+            { broken_rule(run) }
         </>
     }
 }
 
 /// Renders the stage with the markings of the open lesson or challenge.
-fn stage_pane(actions: &Actions, state: &State) -> Html {
-    let view = &state.view;
-    let problem = state.scenario.protocol.problem;
+fn stage_pane(run: &Run, learn: &LearnState, state: &ScreenState) -> Html {
+    let view = &run.view;
+    let problem = run.scenario.protocol.problem;
     // `work` is what the nodes have not delivered yet. `twins` are the two copies that simulate a Byzantine node.
-    let work = actions.playback.read(|session, _| OpenWork::of(session.world(), view.cluster.perspective));
-    let twins = actions.playback.read(|session, _| TwinStates::of(session.world(), &view.cluster, &view.logs));
+    let work = OpenWork::of(run.world(), view.cluster.perspective);
+    let twins = TwinStates::of(run.world(), &view.cluster, &view.logs);
     let wanted_answer = state.activity().and_then(Activity::asks_for);
-    // With `Tool::Bet`, a click on a node answers the lesson's question.
-    let tool = if wanted_answer == Some(Wanted::Node) { Some(Tool::Bet) } else { state.tool };
+    // With `Tool::Pick`, a click on a node answers the lesson's question.
+    let tool = if wanted_answer == Some(Wanted::Node) { Some(Tool::Pick) } else { state.tool };
     let shows_violation = problem == Problem::Replication || (shows_workbench(state) && problem == Problem::Consensus);
     html! {
         <stage::Stage {work} {twins} {problem} {tool}
-            evidence={stage::evidence(actions, state)}
-            commands={actions.playback.query(Player::commands)}
+            evidence={stage::evidence(run, &task_texts(state))} held_back={stage::held_back_notes(run)}
+            commands={run.commands()}
             cluster={view.cluster.clone()} logs={view.logs.clone()} picture={view.picture.clone()}
             details={state.layout.details}
             predicted_nodes={state.lesson().map(LessonProgress::bets).unwrap_or_default()}
             asks_for_command={wanted_answer == Some(Wanted::Command)}
             solved={matches!(state.activity(), Some(Activity::Challenge(attempt)) if attempt.met())}
-            correct_nodes={state.right_answer.as_ref().map(|answer| answer.nodes()).unwrap_or_default()}
+            correct_nodes={learn.right_answer.as_ref().map(|answer| answer.nodes()).unwrap_or_default()}
             violation={if shows_violation { view.broken.clone() } else { None }} />
     }
 }
 
 /// Renders the rule that a deliberately broken protocol variant omits, and its source. The rule often gives away the
 /// answer to a slide's question, so a narrated slide hides it until its end or until a guarantee is violated.
-fn broken_rule(actions: &Actions, state: &State) -> Html {
-    let scenario = &state.scenario;
+fn broken_rule(run: &Run) -> Html {
+    let scenario = &run.scenario;
     let Some(variant) = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant) else {
         return html! {};
     };
-    let is_withheld = state.view.headline.broken.is_none() && actions.playback.query(may_still_ask);
+    let is_withheld = run.view.headline.broken.is_none() && may_still_ask(run);
     html! {
         <p class="left-out" id="variant" aria-label={labels::RULE_LEFT_OUT}>
             if is_withheld {
@@ -175,4 +219,40 @@ fn broken_rule(actions: &Actions, state: &State) -> Html {
             }
         </p>
     }
+}
+
+/// Returns the texts of the open lesson step or challenge, whose facts the stage must show.
+fn task_texts(state: &ScreenState) -> Vec<&str> {
+    match state.activity() {
+        Some(Activity::Lesson(progress)) => {
+            let Some(step) = progress.lesson.steps.get(progress.step) else { return Vec::new() };
+            match &step.exercise {
+                Exercise::Question(question) => vec![&step.text, &question.ask],
+                _ => vec![&step.text],
+            }
+        }
+        Some(Activity::Challenge(attempt)) => vec![&attempt.challenge.mission],
+        None => Vec::new(),
+    }
+}
+
+pub const HANDLERS: RunHandlers = RunHandlers {
+    next: next_beat,
+    previous: previous_beat,
+    pick_node: |cx, node| give_answer(cx, Answer::Nodes(vec![node])),
+    pick_entry: answer_with_command,
+};
+
+/// Returns the run as the components of the current screen see it.
+pub fn shown_run(state: &ScreenState, play: &PlayState, player: Rc<Player>) -> Run {
+    let options = RunOptions {
+        title: deck::slide_title(state).map(str::to_owned),
+        languages: deck::languages(state, &player),
+        has_run_line: state.activity().is_none() && state.layout.pane != Pane::Clients,
+        labels_steps: state.lesson().is_none(),
+        can_start_again: !matches!(state.screen, Screen::Slide(_)),
+        can_add_byzantine_node: state.lesson().is_none(),
+        inspector_offers_byzantine: matches!(state.screen, Screen::Run),
+    };
+    Run { player, view: play.view.clone(), scenario: play.scenario.clone(), options }
 }

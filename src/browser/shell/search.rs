@@ -3,10 +3,11 @@
 use super::focus;
 use crate::browser::library::courses::{self, Course};
 use crate::browser::library::exercises::CATALOGUE;
+use crate::browser::navigation::router::save_to_history;
 use crate::browser::navigation::sections::features;
-use crate::browser::navigation::state::Screen;
+use crate::browser::navigation::state::{Screen, ScreenState};
+use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::{address, dom};
-use crate::browser::play::actions::run::use_actions;
 use crate::browser::widgets::link::Link;
 use crate::route::{Context, Destination, Dialog, Layout, Page, Route};
 use consensus_engine::protocol::{SettingKind, SettingValue};
@@ -21,6 +22,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::prelude::*;
+use yewdux::use_store_value;
 
 /// The text of the manual, section by section.
 const MANUAL_SECTIONS_URL: &str = "manual/sections.json";
@@ -41,19 +43,20 @@ pub struct SearchProps {
 /// Renders the search field and the results.
 #[component]
 pub fn Search(SearchProps { query, course }: &SearchProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
+    let state = use_store_value::<ScreenState>();
     let page = use_node_ref();
     let field = use_node_ref();
     let manual = use_manual();
-    use_effect_with((field.clone(), actions.state().visit), |(field, _)| {
+    use_effect_with((field.clone(), state.visit), |(field, _)| {
         if dom::may_take_focus() {
             dom::focus(field.cast());
         }
     });
     use_effect_with(query.clone(), {
-        let actions = actions.clone();
+        let cx = cx.clone();
         move |_| {
-            let timer = Timeout::new(URL_DEBOUNCE_MS, move || actions.save_to_history());
+            let timer = Timeout::new(URL_DEBOUNCE_MS, move || save_to_history(&cx));
             move || drop(timer)
         }
     });
@@ -67,9 +70,9 @@ pub fn Search(SearchProps { query, course }: &SearchProps) -> Html {
     });
     let hits = index.search(query);
 
-    let oninput = actions.handler(|actions, event: InputEvent| {
+    let oninput = cx.handler(|cx, event: InputEvent| {
         let query = dom::value(&event);
-        actions.update(|state| state.screen = Screen::Page(Page::Search(query)));
+        cx.update(|state: &mut ScreenState| state.screen = Screen::Page(Page::Search(query)));
     });
     let onkeydown = {
         let page = page.clone();

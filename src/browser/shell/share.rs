@@ -1,19 +1,23 @@
 //! The *Share* dialog, with a link to the current screen and HTML snippets that embed it in another page.
 
+use super::router::route_of;
+use crate::browser::learn::state::LearnState;
 use crate::browser::library::courses;
 use crate::browser::navigation::sections::words as page_words;
-use crate::browser::navigation::state::{Activity, Screen};
+use crate::browser::navigation::state::{Activity, Screen, ScreenState};
 use crate::browser::platform::address;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::platform::context::use_app_context;
+use crate::browser::play::actions::screens::link_of;
 use crate::browser::play::figure;
+use crate::browser::play::playback::Playback;
+use crate::browser::play::run::{Run, use_run};
+use crate::browser::widgets::copy_field::{answer_field, embed_snippets, link_field};
 use crate::browser::widgets::dialog::Dialog;
 use crate::route::{Destination, Page, Route};
 use consensus_presentation::labels::dialog as words;
 use consensus_presentation::learning::words as learning_words;
-use gloo::utils::window;
-use wasm_bindgen_futures::JsFuture;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
+use yewdux::use_store_value;
 
 #[derive(PartialEq, Properties)]
 pub struct ShareProps {
@@ -26,16 +30,19 @@ pub struct ShareProps {
 /// cluster state that the user has typed).
 #[component]
 pub fn Share(&ShareProps { playing }: &ShareProps) -> Html {
-    let actions = use_actions();
-    let state = actions.state();
+    let cx = use_app_context();
+    let state = use_store_value::<ScreenState>();
+    let run = use_run();
+    let learn = use_store_value::<LearnState>();
+
     use_effect_with((), {
-        let actions = actions.clone();
+        let cx = cx.clone();
         let visit = state.visit;
         // Resume playback on unmount, unless the user has navigated elsewhere.
         move |()| {
             move || {
-                if playing && actions.state().visit == visit {
-                    actions.playback.play();
+                if playing && cx.get::<ScreenState>().visit == visit {
+                    Playback::of(&cx).play();
                 }
             }
         }
@@ -52,12 +59,12 @@ pub fn Share(&ShareProps { playing }: &ShareProps) -> Html {
 
     // If a link cannot refer to the open lesson, share only its run.
     let shared_route = if state.lesson().is_some() && !is_exercise {
-        actions.link().map(|link| Route::of_link(&link))
+        link_of(&run, state.layout.perspective).map(|link| Route::of_link(&link))
     } else {
-        actions.shown_route()
+        route_of(&state, &learn, &run)
     };
     let fields = match shared_route {
-        Ok(route) => links_and_snippets(&actions, note, route, is_exercise),
+        Ok(route) => links_and_snippets(&state, &run, note, route, is_exercise),
         Err(error) => html! { <p class="refused" role="alert">{ error.to_string() }</p> },
     };
     html! {
@@ -71,8 +78,7 @@ pub fn Share(&ShareProps { playing }: &ShareProps) -> Html {
 }
 
 /// Renders the link to `route`, followed by the other links and the snippets that apply to the current screen.
-fn links_and_snippets(actions: &Actions, note: &'static str, route: Route, is_exercise: bool) -> Html {
-    let state = actions.state();
+fn links_and_snippets(state: &ScreenState, run: &Run, note: &'static str, route: Route, is_exercise: bool) -> Html {
     let is_position = matches!(state.screen, Screen::Page(Page::Position { .. }));
     let is_challenge = matches!(route.destination, Destination::Challenge(_));
     let offers_run_alone = state.lesson().is_some() && is_exercise && state.has_run();
@@ -81,7 +87,7 @@ fn links_and_snippets(actions: &Actions, note: &'static str, route: Route, is_ex
     html! {
         <>
             { link_field(note, &route) }
-            if let Ok(link) = actions.link() && offers_run_alone {
+            if let Ok(link) = link_of(run, state.layout.perspective) && offers_run_alone {
                 { link_field(page_words::RUN_ALONE, &Route::of_link(&link)) }
             }
             if is_exercise && is_challenge {
@@ -109,130 +115,13 @@ fn is_linkable_exercise(screen: &Screen) -> bool {
 }
 
 /// Renders the dialog with the link that a student hands in for a challenge.
-pub fn hand_in(actions: &Actions) -> Html {
+pub fn hand_in(state: &ScreenState, run: &Run, learn: &LearnState) -> Html {
     html! {
         <Dialog key="hand-in" title={learning_words::HAND_IN_TITLE}>
-            { match actions.shown_route() {
+            { match route_of(state, learn, run) {
                 Ok(route) => answer_field(learning_words::HAND_IN_NOTE, &route),
                 Err(error) => html! { <p class="refused" role="alert">{ error.to_string() }</p> },
             } }
         </Dialog>
     }
-}
-
-/// Renders snippets that embed `link` as a `<consensus-playground>` and as an iframe. `link` starts with `?` or `#`.
-fn embed_snippets(link: &str) -> Html {
-    let page = address::public_page();
-    let (folder, file) = page.rsplit_once('/').unwrap_or_default();
-    let element = format!(r#"<consensus-playground link="{}"></consensus-playground>"#, link.replace('&', "&amp;"));
-    // The embedding page cannot load an absolute `file:` URL, but it can load a copy in its own folder.
-    let is_local = page.starts_with("file:");
-    let source = if is_local { file } else { &page };
-    let frame = format!(
-        r#"<iframe src="{source}?view=embed{}" width="100%" height="640" title="Consensus playground"></iframe>"#,
-        link.replacen('?', "&", 1)
-    );
-    // The custom element needs `embed.js`, which only the full site has.
-    let is_site = is_web_index(folder, file) && (address::is_hosted() || address::on_disk());
-    if !is_site {
-        let label = if is_local { page_words::FRAME_FROM_DISK } else { page_words::FRAME };
-        return html! { <CopyField {label} text={frame} /> };
-    }
-    html! {
-        <>
-            <CopyField label={words::ELEMENT_NOTE}
-                text={format!(r#"<script src="{folder}/embed.js"></script>{element}"#)} />
-            <CopyField label={words::EMBED_NOTE} text={frame} />
-        </>
-    }
-}
-
-/// Returns whether the URL `folder/file` is an index page on a web server.
-fn is_web_index(folder: &str, file: &str) -> bool {
-    folder.starts_with("http") && matches!(file, "" | "index.html")
-}
-
-/// Renders a `<consensus-playground>` snippet that contains the user's JSON file inline.
-pub fn file_embedding(label: &'static str, json: &str) -> Html {
-    let page = address::public_page();
-    let site = page.rsplit_once('/').filter(|(folder, file)| is_web_index(folder, file));
-    let folder = site.map_or("playground", |(folder, _)| folder);
-    // Join the lines, because the snippet is shown in a single-line input.
-    let mut json = json.lines().map(str::trim).collect::<String>();
-    // Escape the characters that HTML or Markdown would interpret. They can occur only inside JSON strings.
-    for character in "'&<>`*".chars() {
-        json = json.replace(character, &format!("\\u{:04x}", u32::from(character)));
-    }
-    let element = format!("<consensus-playground json='{json}'></consensus-playground>");
-    html! {
-        <>
-            <CopyField {label} text={format!(r#"<script src="{folder}/embed.js"></script>{element}"#)} />
-            if site.is_none() {
-                <p class="soft">{ consensus_presentation::homework::words::EMBED_FOLDER }</p>
-            }
-        </>
-    }
-}
-
-/// Renders the address of a route in a field, with a button that copies it.
-pub fn link_field(label: &'static str, route: &Route) -> Html {
-    html! { <CopyField {label} text={address::shareable_url(route)} /> }
-}
-
-/// Does the same as [`link_field`] for a link that a student hands in.
-pub fn answer_field(label: &'static str, route: &Route) -> Html {
-    html! {
-        <CopyField {label} text={address::shareable_url(route)} local_file_note={learning_words::HAND_IN_FROM_DISK} />
-    }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct CopyFieldProps {
-    label: &'static str,
-    text: String,
-    /// The note to show if `text` is a `file:` URL.
-    #[prop_or(words::LINK_FROM_DISK)]
-    local_file_note: &'static str,
-}
-
-/// Renders a read-only input with a copy button. If copying fails, it selects the text for the user to copy.
-#[component]
-fn CopyField(CopyFieldProps { label, text, local_file_note }: &CopyFieldProps) -> Html {
-    let status = use_state(|| "");
-    let field = use_node_ref();
-    let copy = {
-        let (text, status, field) = (text.clone(), status.clone(), field.clone());
-        move |_| {
-            let (text, status, field) = (text.clone(), status.clone(), field.clone());
-            yew::platform::spawn_local(async move {
-                let copied = copy_to_clipboard(&text).await;
-                if !copied && let Some(field) = field.cast::<HtmlInputElement>() {
-                    field.select();
-                }
-                status.set(if copied { words::COPIED } else { words::COPY_BY_HAND });
-            });
-        }
-    };
-    html! {
-        <>
-            <div class="copy">
-                <label>
-                    <span class="soft">{ *label }</span>
-                    <input readonly=true value={text.clone()} ref={field} />
-                </label>
-                <button type="button" class="button" onclick={copy}>{ words::COPY }</button>
-            </div>
-            if text.starts_with("file:") {
-                <p class="soft">{ *local_file_note }</p>
-            }
-            <p class="soft" role="status">{ *status }</p>
-        </>
-    }
-}
-
-/// Copies `text` and returns whether that succeeded. Iframes and insecure pages may have no clipboard access.
-async fn copy_to_clipboard(text: &str) -> bool {
-    let navigator = window().navigator();
-    let available = js_sys::Reflect::has(&navigator, &"clipboard".into()).unwrap_or(false);
-    available && JsFuture::from(navigator.clipboard().write_text(text)).await.is_ok()
 }

@@ -1,22 +1,33 @@
 //! The authoring bar. Above a run, it has the buttons with which a lecturer turns that run into a challenge, a lesson
 //! step or a slide. While the lecturer previews a draft as a student, it links back to the editor.
 
+use super::actions::challenge::{make_challenge, mark_takeover};
+use super::actions::drafts::set_authoring;
+use super::state::TeachState;
 use super::steps;
 use crate::browser::library::drafts::{self, Key};
 use crate::browser::navigation::sections;
-use crate::browser::navigation::state::{Activity, Screen, State};
-use crate::browser::play::actions::run::Actions;
+use crate::browser::navigation::state::{Activity, Screen, ScreenState};
+use crate::browser::platform::context::{AppContext, use_app_context};
+use crate::browser::platform::storage::use_storage;
+use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::link::Link;
 use crate::route::Page;
 use consensus_engine::session::Session;
 use consensus_presentation::authoring::internal::{Fields, Header};
 use consensus_presentation::authoring::{Kind, challenge, words};
 use yew::prelude::*;
+use yewdux::use_store_value;
 
 /// Renders the authoring tools or the link to the editor, depending on the screen.
-pub fn bar(actions: &Actions, state: &State) -> Html {
+#[component]
+pub fn AuthoringBar() -> Html {
+    let cx = &use_app_context();
+    let run = use_run();
+    let teach = use_store_value::<TeachState>();
+    let state = &*use_store_value::<ScreenState>();
     let (kind, name) = match &state.screen {
-        Screen::Run if state.authoring.is_some() => return tools(actions, state),
+        Screen::Run if teach.authoring.is_some() => return tools(cx, &run, &teach, state),
         Screen::Activity(Activity::Lesson(progress)) => (Kind::Lesson, progress.lesson.id.clone()),
         Screen::Activity(Activity::Challenge(attempt)) => (Kind::Challenge, attempt.challenge.id.clone()),
         Screen::Identify(challenge) => (Kind::Challenge, challenge.id.clone()),
@@ -26,14 +37,14 @@ pub fn bar(actions: &Actions, state: &State) -> Html {
     html! { <EditorLink {kind} {name} /> }
 }
 
-fn tools(actions: &Actions, state: &State) -> Html {
+fn tools(cx: &AppContext, run: &Run, teach: &TeachState, state: &ScreenState) -> Html {
     html! {
         <section class="making" aria-label={words::BAR}>
-            { challenge_tools(actions, state) }
-            { steps::buttons(actions) }
+            { challenge_tools(cx, run, teach, state) }
+            { steps::buttons(cx) }
             <Link class="link" to={Page::Material}>{ sections::words::MATERIAL }</Link>
             <button type="button" class="icon" aria-label={words::CLOSE_BAR}
-                onclick={actions.on(|actions| actions.set_authoring(None))}>
+                onclick={cx.on(|cx| set_authoring(cx, None))}>
                 { "×" }
             </button>
         </section>
@@ -41,20 +52,21 @@ fn tools(actions: &Actions, state: &State) -> Html {
 }
 
 /// Renders the buttons that mark the *takeover* (the event at which students take control) and create the challenge.
-fn challenge_tools(actions: &Actions, state: &State) -> Html {
-    let takeover_label = actions.takeover().map(|event| {
+fn challenge_tools(cx: &AppContext, run: &Run, teach: &TeachState, state: &ScreenState) -> Html {
+    let takeover = teach.authoring.and_then(|authoring| authoring.takeover_in(state.visit, run.session()));
+    let takeover_label = takeover.map(|event| {
         let takeover_time = |session: &Session| match event.checked_sub(1) {
             Some(previous) => session.head().trace().events[previous as usize].at,
             None => 0,
         };
         // A run with manual delivery has no meaningful time.
-        let is_timed = !state.view.cluster.manual;
-        let time = is_timed.then(|| actions.playback.read(|session, _| takeover_time(session)));
+        let is_timed = !run.view.cluster.manual;
+        let time = is_timed.then(|| takeover_time(run.session()));
         challenge::words::marked(time)
     });
     let make_button = |id: &'static str, label: &'static str, key: Option<Key>| {
         html! {
-            <button type="button" class="tool" {id} onclick={actions.on_with(key, Actions::make_challenge)}>
+            <button type="button" class="tool" {id} onclick={cx.on_with(key, make_challenge)}>
                 { label }
             </button>
         }
@@ -64,10 +76,10 @@ fn challenge_tools(actions: &Actions, state: &State) -> Html {
             <span class="soft wide">{ challenge::words::FIRST_MOVE }</span>
             <button type="button" class="tool" id="takeover" aria-pressed={takeover_label.is_some().to_string()}
                 title={challenge::words::MARK_NOTE}
-                onclick={actions.on(Actions::mark_takeover)}>
+                onclick={cx.on(mark_takeover)}>
                 { takeover_label.unwrap_or_else(|| challenge::words::MARK.to_owned()) }
             </button>
-            if let Some(key) = state.authoring.and_then(|authoring| authoring.draft) {
+            if let Some(key) = teach.authoring.and_then(|authoring| authoring.draft) {
                 { make_button("replace-run", challenge::words::REPLACE, Some(key)) }
             } else {
                 { make_button("make-challenge", challenge::words::MAKE, None) }
@@ -86,6 +98,7 @@ struct EditorLinkProps {
 /// Renders a link to the editor if a draft of this kind and name exists.
 #[component]
 fn EditorLink(EditorLinkProps { kind, name }: &EditorLinkProps) -> Html {
+    use_storage();
     let name_of = |Header { id, title, .. }| if *kind == Kind::Slides { Some(title) } else { id };
     let matching_draft = drafts::all()
         .into_iter()

@@ -4,10 +4,15 @@
 //! A challenge is made from a run that the lecturer has recorded. Students take control at the *takeover* event, and
 //! the lecturer's later moves are the solution. The editor derives possible goals (*proposals*) from that run.
 
+use super::actions::challenge::{open_draft_run, try_challenge};
 use super::draft_field::{text_field, typed_field};
-use crate::browser::library::drafts::{self, Key};
+use crate::browser::library::drafts::{self, Key, edit_draft};
+use crate::browser::navigation::actions::{report_error, set_notice};
+use crate::browser::navigation::router::navigate;
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::platform::storage::use_storage;
+use crate::browser::play::actions::planning::plan_for;
 use crate::browser::play::planning::use_planning;
 use crate::browser::widgets::field::{self, Report, TextField};
 use crate::route::Page;
@@ -38,7 +43,7 @@ pub struct EditorProps {
 /// The draft being edited, and the handles that the form's fields need to update it.
 #[derive(Clone)]
 struct EditContext<'a> {
-    actions: &'a Actions,
+    cx: &'a AppContext,
     key: Key,
     draft: &'a Draft,
 }
@@ -46,39 +51,40 @@ struct EditContext<'a> {
 impl EditContext<'_> {
     /// Returns a change handler that calls `edit` with the draft and the changed input.
     fn on_change(&self, edit: impl Fn(&mut Draft, HtmlInputElement) + 'static) -> Callback<Event> {
-        let (actions, key) = (self.actions.clone(), self.key);
+        let key = self.key;
         Callback::from(move |event: Event| {
-            actions.edit_draft(key, None, |draft| edit(draft, event.target_unchecked_into()));
+            edit_draft(key, None, |draft| edit(draft, event.target_unchecked_into()));
         })
     }
 
     /// Returns a callback that calls `edit` with the draft and the new value of a field.
     fn on_value<T: 'static>(&self, edit: impl Fn(&mut Draft, T) + 'static) -> Callback<T> {
-        let (actions, key) = (self.actions.clone(), self.key);
-        Callback::from(move |value| actions.edit_draft(key, None, |draft| edit(draft, value)))
+        let key = self.key;
+        Callback::from(move |value| edit_draft(key, None, |draft| edit(draft, value)))
     }
 }
 
 /// Renders the form, as soon as the runs that it needs are planned.
 #[component]
 pub fn ChallengeEditor(EditorProps { number, draft }: &EditorProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let plan = |_: &_| {
         let draft = draft.clone();
-        actions.plan_for(&challenge::scenario(&draft)?, move |_| {
+        plan_for(&cx, &challenge::scenario(&draft)?, move |_| {
             challenge::with_quorum_check(&draft, &challenge::proposals(&draft));
             Review::try_begin(&draft)
         })
     };
-    let leave = actions.on(|actions| actions.navigate(Page::Material));
+    let leave = cx.on(|cx| navigate(cx, Page::Material));
     let progress = use_planning(challenge::without_texts(draft), plan, leave);
     progress.unwrap_or_else(|| html! { <Form key={*number} number={*number} draft={draft.clone()} /> })
 }
 
 #[component]
 fn Form(EditorProps { number, draft }: &EditorProps) -> Html {
-    let actions = use_actions();
-    let context = EditContext { actions: &actions, key: *number, draft };
+    let cx = use_app_context();
+    use_storage();
+    let context = EditContext { cx: &cx, key: *number, draft };
     // As the key of `Outcome`, this restarts the review after any edit other than to a text.
     let review_key = challenge::without_texts(draft).to_string();
     let file = ChallengeFile::read(&draft.file);
@@ -99,7 +105,7 @@ fn Form(EditorProps { number, draft }: &EditorProps) -> Html {
                     <p class="near-miss">{ message }</p>
                 }
                 if *needs_quorum_check {
-                    { quorum_check_offer(&context) }
+                    { quorum_check_offer(*number) }
                 }
                 { moves(&context, &file, &scenario) }
                 { (*solution).clone() }
@@ -165,9 +171,9 @@ fn goals(context: &EditContext<'_>, file: &ChallengeFile, scenario: &Scenario, p
 }
 
 /// Offers to enable the quorum check. Without it, an isolated leader never steps down, so "no leader" is unreachable.
-fn quorum_check_offer(&EditContext { actions, key, .. }: &EditContext<'_>) -> Html {
-    let onclick = actions.on_with(key, |actions, key| {
-        actions.edit_draft(key, None, |draft| {
+fn quorum_check_offer(key: Key) -> Html {
+    let onclick = Callback::from(move |_| {
+        edit_draft(key, None, |draft| {
             if let Some(next) = challenge::with_quorum_check(draft, &[]) {
                 *draft = next;
             }
@@ -226,7 +232,7 @@ fn moves(context: &EditContext<'_>, file: &ChallengeFile, scenario: &Scenario) -
 }
 
 /// Renders the steps of the lecturer's solution, and a menu for the event at which students take control of the run.
-fn solution(&EditContext { actions, key, draft }: &EditContext<'_>) -> Html {
+fn solution(&EditContext { cx, key, draft }: &EditContext<'_>) -> Html {
     // Use a placeholder goal, so that the solution parses even while the draft is incomplete.
     let challenge = Challenge::try_from_json(&challenge::without_goal(draft).to_string());
     let Ok(Challenge { solution: Solution::Steps(steps), .. }) = challenge else { return html! {} };
@@ -242,23 +248,20 @@ fn solution(&EditContext { actions, key, draft }: &EditContext<'_>) -> Html {
     let moments = challenge::takeovers(&run, takeover);
     let steps: Vec<String> = steps.iter().filter_map(|step| words::internal::step_in(step, &run.scenario)).collect();
     let onchange = {
-        let actions = actions.clone();
+        let cx = cx.clone();
         move |event: Event| {
             let menu: HtmlSelectElement = event.target_unchecked_into();
             let mut outcome = Ok(());
-            actions.edit_draft(key, None, |draft| {
-                outcome = challenge::try_set_run(draft, &run, menu.value().parse().ok())
-            });
+            edit_draft(key, None, |draft| outcome = challenge::try_set_run(draft, &run, menu.value().parse().ok()));
             if outcome.is_err() {
                 menu.set_value(&takeover.to_string());
             }
-            actions.set_notice(None);
-            actions.report_error(outcome);
+            set_notice(&cx, None);
+            report_error(&cx, outcome);
         }
     };
-    let open_draft_run = actions.on_with((key, draft.clone()), |actions, (key, draft)| {
-        actions.report_error(actions.open_draft_run(key, &draft))
-    });
+    let open_draft_run =
+        cx.on_with((key, draft.clone()), |cx, (key, draft)| report_error(cx, open_draft_run(cx, key, &draft)));
     html! {
         <>
             <h2>{ words::SOLUTION }</h2>
@@ -275,25 +278,23 @@ fn solution(&EditContext { actions, key, draft }: &EditContext<'_>) -> Html {
 fn texts(context: &EditContext<'_>, file: &ChallengeFile, hint_fields: usize) -> Html {
     let hints = challenge::hints(context.draft);
     let hint = |index: usize| {
-        let (actions, key) = (context.actions.clone(), context.key);
+        let key = context.key;
         let on_input = Callback::from(move |text: String| {
-            actions.edit_draft(key, Some(&format!("/hints/{index}")), |draft| challenge::set_hint(draft, index, text));
+            edit_draft(key, Some(&format!("/hints/{index}")), |draft| challenge::set_hint(draft, index, text));
         });
         let text = hints.get(index).cloned();
         let field =
             typed_field(&words::hint(index, text.is_some()), text.unwrap_or_default(), words::HINT.most, on_input);
         html! { <div key={index}>{ field }</div> }
     };
-    let rule = |index: usize| {
-        text_field(context.actions, context.key, &words::rule(index), &format!("/rules/{index}"), words::HINT.most)
-    };
+    let rule =
+        |index: usize| text_field(context.key, &words::rule(index), &format!("/rules/{index}"), words::HINT.most);
     let is_personal = !file.personal.is_null() && file.personal != false;
     let personal = context.on_change(|draft, field| {
         ChallengeFile::edit(&mut draft.file, |file| file.personal = field.checked().then_some(true).into())
     });
-    let text_fields = words::TEXTS
-        .iter()
-        .map(|text| text_field(context.actions, context.key, text.label, &format!("/{}", text.field), text.most));
+    let text_fields =
+        words::TEXTS.iter().map(|text| text_field(context.key, text.label, &format!("/{}", text.field), text.most));
     html! {
         <>
             <h2>{ words::WORDS }</h2>
@@ -307,7 +308,7 @@ fn texts(context: &EditContext<'_>, file: &ChallengeFile, hint_fields: usize) ->
                 { words::PERSONAL }
             </label>
             if is_personal {
-                { text_field(context.actions, context.key, ID_FIELD, "/student_id", MAX_ID_PROMPT_CHARS) }
+                { text_field(context.key, ID_FIELD, "/student_id", MAX_ID_PROMPT_CHARS) }
             }
         </>
     }
@@ -316,7 +317,8 @@ fn texts(context: &EditContext<'_>, file: &ChallengeFile, hint_fields: usize) ->
 /// Reviews the challenge between frames, and shows whether it is valid and how often random attempts solve it.
 #[component]
 fn Outcome(EditorProps { number, draft }: &EditorProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
+    use_storage();
     let update = use_force_update();
     let key = *number;
     let review = use_mut_ref(|| Review::try_begin(draft));
@@ -327,9 +329,9 @@ fn Outcome(EditorProps { number, draft }: &EditorProps) -> Html {
     dom::use_slices(SLICE_MS, advance, move || update.force_update());
     let review = review.borrow();
     let error = review.as_ref().err().map(ToString::to_string).or_else(|| challenge::text_error(draft));
-    let preview = actions.on_with(draft.clone(), |actions, draft| {
+    let preview = cx.on_with(draft.clone(), |cx, draft| {
         if field::check_fields() {
-            actions.report_error(actions.try_challenge(&draft));
+            report_error(cx, try_challenge(cx, &draft));
         }
     });
     html! {

@@ -1,9 +1,8 @@
 //! Form controls for editing a draft (a lecturer's lesson, challenge, slides or course, stored as JSON): text areas
 //! with length limits, and a drop-down menu.
 
-use crate::browser::library::drafts::{self, Key};
+use crate::browser::library::drafts::{self, Key, edit_draft};
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::Actions;
 use crate::browser::widgets::field::{Content, TextField};
 use consensus_presentation::authoring::steps;
 use consensus_presentation::authoring::steps::texts::Field;
@@ -16,11 +15,10 @@ const CHARS_PER_ROW: usize = 130;
 const MAX_ROWS: usize = 3;
 
 /// Renders a text area that edits the string at a JSON `pointer` in the draft.
-pub fn text_field(actions: &Actions, key: Key, label: &str, pointer: &str, max_chars: usize) -> Html {
+pub fn text_field(key: Key, label: &str, pointer: &str, max_chars: usize) -> Html {
     let text = drafts::read(key).and_then(|draft| Some(draft.file.pointer(pointer)?.as_str()?.to_owned()));
-    let (actions, pointer) = (actions.clone(), pointer.to_owned());
-    let on_input =
-        move |text: String| actions.edit_draft(key, Some(&pointer), |draft| draft.set(&pointer, text.into()));
+    let pointer = pointer.to_owned();
+    let on_input = move |text: String| edit_draft(key, Some(&pointer), |draft| draft.set(&pointer, text.into()));
     typed_field(label, text.unwrap_or_default(), max_chars, Callback::from(on_input))
 }
 
@@ -34,10 +32,10 @@ pub fn typed_field(label: &str, text: String, max_chars: usize, on_input: Callba
 }
 
 /// Renders a text area for one `field` of the draft's JSON `file`, with a word count if it has a word limit.
-pub fn field(actions: &Actions, key: Key, file: &Value, field: &Field) -> Html {
+pub fn field(key: Key, file: &Value, field: &Field) -> Html {
     let on_input = Callback::from({
-        let (actions, field) = (actions.clone(), field.clone());
-        move |text| actions.edit_draft(key, Some(&field.pointer), |draft| draft.set(&field.pointer, field.value(text)))
+        let field = field.clone();
+        move |text| edit_draft(key, Some(&field.pointer), |draft| draft.set(&field.pointer, field.value(text)))
     });
     let text = field.text(file);
     let word_count = text.split_whitespace().count();
@@ -54,8 +52,8 @@ pub fn field(actions: &Actions, key: Key, file: &Value, field: &Field) -> Html {
 }
 
 /// Renders a text area for each of `specs`.
-pub fn fields(actions: &Actions, key: Key, file: &Value, specs: &[Field]) -> Html {
-    specs.iter().map(|spec| field(actions, key, file, spec)).collect()
+pub fn fields(key: Key, file: &Value, specs: &[Field]) -> Html {
+    specs.iter().map(|spec| field(key, file, spec)).collect()
 }
 
 #[derive(PartialEq, Properties)]

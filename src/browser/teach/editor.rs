@@ -1,9 +1,12 @@
 //! The screen for editing a draft (a lecturer's lesson, challenge, slides or course). It renders the common toolbar,
 //! and below it the editor for that kind of draft.
 
+use super::actions::drafts::{download_lecturer_copy, hand_out_draft};
 use super::{challenge_editor, course, steps};
 use crate::browser::library::drafts::{self, Key};
-use crate::browser::play::actions::run::Actions;
+use crate::browser::navigation::actions::{report_error, spawn_action};
+use crate::browser::navigation::router::navigate;
+use crate::browser::platform::context::AppContext;
 use crate::browser::widgets::field;
 use crate::route::Page;
 use consensus_presentation::authoring::{Draft, Kind, words};
@@ -11,37 +14,36 @@ use consensus_presentation::outline;
 use yew::prelude::*;
 
 /// Renders the editor for the draft whose `key` is in the URL, or an error if there is no such draft.
-pub fn editor(actions: &Actions, key: &str) -> Html {
+pub fn editor(cx: &AppContext, key: &str) -> Html {
     let Some((key, draft)) = key.parse().ok().and_then(|key| Some((key, drafts::read(key)?))) else {
         return html! { <section class="lessons"><h1 role="alert">{ words::NO_DRAFT }</h1></section> };
     };
     let content = match draft.kind {
         Kind::Challenge => html! { <challenge_editor::ChallengeEditor number={key} draft={draft.clone()} /> },
-        Kind::Lesson => steps::lesson_editor(actions, key, &draft.file),
-        Kind::Slides => steps::slides_editor(actions, key, &draft.file),
+        Kind::Lesson => steps::lesson_editor(key, &draft.file),
+        Kind::Slides => steps::slides_editor(cx, key, &draft.file),
         Kind::Course => html! { <course::Editor number={key} draft={std::rc::Rc::new(draft.clone())} /> },
         _ => html! {},
     };
-    html! { <section class="lessons draft">{ header(actions, key, &draft) }{ content }</section> }
+    html! { <section class="lessons draft">{ header(cx, key, &draft) }{ content }</section> }
 }
 
 /// Renders the draft's title and toolbar, with a warning if the browser cannot store the draft.
-fn header(actions: &Actions, key: Key, draft: &Draft) -> Html {
-    let click_handler = |action| actions.on_with(key, action);
-    let undo = click_handler(|actions, key| actions.change_draft(key, |draft, history| history.undo(draft)));
-    let redo = click_handler(|actions, key| actions.change_draft(key, |draft, history| history.redo(draft)));
-    let if_valid = |action: fn(&Actions, Key)| {
-        actions.on_with((key, action), |actions, (key, action)| {
+fn header(cx: &AppContext, key: Key, draft: &Draft) -> Html {
+    let undo = move |_| drafts::change(key, |draft, history| history.undo(draft));
+    let redo = move |_| drafts::change(key, |draft, history| history.redo(draft));
+    let if_valid = |action: fn(&AppContext, Key)| {
+        cx.on_with((key, action), |cx, (key, action)| {
             if field::check_fields() {
-                action(actions, key);
+                action(cx, key);
             }
         })
     };
-    let save = if_valid(|actions, key| actions.report_error(actions.download_lecturer_copy(key).map(drop)));
-    let hand_out = if_valid(|actions, key| actions.spawn(async move |actions| actions.hand_out_draft(key).await));
-    let remove = click_handler(|actions, key| {
+    let save = if_valid(|cx, key| report_error(cx, download_lecturer_copy(key).map(drop)));
+    let hand_out = if_valid(|cx, key| spawn_action(cx, async move |cx| hand_out_draft(cx, key).await));
+    let remove = cx.on_with(key, |cx, key| {
         drafts::remove(key);
-        actions.navigate(Page::Material);
+        navigate(cx, Page::Material);
     });
     let history = drafts::history(key);
     html! {

@@ -3,15 +3,17 @@
 //! The students' copy contains no solutions. A personal challenge gives each student a different variant (an
 //! *instance*), and these must be generated before the export.
 
+use super::actions::challenge::mark_handed_out;
 use super::single_file;
 use crate::browser::library::courses;
+use crate::browser::navigation::actions::{report_error, spawn_action};
 use crate::browser::navigation::error::ActionError;
-use crate::browser::navigation::state::{HandoutFormat, Material, SavedDraft};
+use crate::browser::navigation::state::{Material, SavedDraft};
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
 use crate::browser::platform::download::save;
 use crate::browser::platform::files::{self, JavaScriptError};
-use crate::browser::play::actions::run::{Actions, use_actions};
-use crate::browser::shell::share;
+use crate::browser::widgets::copy_field::{file_embedding, link_field};
 use crate::browser::widgets::file::OpenBytes;
 use crate::browser::widgets::link::Link;
 use crate::route::{Page, Route};
@@ -73,7 +75,7 @@ struct ExportFormProps {
 /// Renders a progress bar until all instances are generated, and then the export options.
 #[component]
 fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let update = use_force_update();
     let source = &material.source;
     let shared_copy = use_mut_ref(|| StudentsCopy::try_begin(&material.file));
@@ -117,15 +119,15 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
     let chosen = *format;
     let text = copy.try_text(*keep_hints);
     let hand_out = {
-        let (actions, material, text, status) = (actions.clone(), material.clone(), text.clone(), status.setter());
+        let (cx, material, text, status) = (cx.clone(), material.clone(), text.clone(), status.setter());
         let keep_hints = *keep_hints;
         move |_| {
             let (material, text, status) = (material.clone(), text.clone(), status.clone());
             status.set(outline::words::PACKING.to_owned());
-            actions.spawn(async move |actions| {
+            spawn_action(&cx, async move |_| {
                 let saved = async { save_as(chosen, &material, &text?, keep_hints).await }.await;
                 status.set(saved.as_deref().map(words::saved_for_students).unwrap_or_default());
-                saved.map(|_| actions.mark_handed_out(&material.source))
+                saved.map(|_| mark_handed_out(&material.source))
             });
         }
     };
@@ -148,7 +150,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
             } else if has_challenge {
                 <p class="lead">{ words::STUDENTS_COPY }</p>
             }
-            { format_menu(&actions, material, &format, set.is_some()) }
+            { format_menu(material, &format, set.is_some()) }
             <p id="about-form" role="status"><b>{ format_note(chosen, material) }</b></p>
             if has_challenge {
                 <label>
@@ -159,13 +161,13 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
                 </label>
             }
             if copy.has_instances() {
-                { class_list(&actions, list.as_ref(), set_class) }
+                { class_list(&cx, list.as_ref(), set_class) }
             }
             <div id="handout">
                 if let (HandoutFormat::Link, Some(set)) = (chosen, set) {
-                    { share::link_field(words::SET_NOTE, &Route::of_link(&Sheet::new(set.clone(), None).link())) }
+                    { link_field(words::SET_NOTE, &Route::of_link(&Sheet::new(set.clone(), None).link())) }
                 } else if chosen == HandoutFormat::Embedding {
-                    { share::file_embedding(words::EMBED_NOTE, &text.unwrap_or_default()) }
+                    { file_embedding(words::EMBED_NOTE, &text.unwrap_or_default()) }
                 } else {
                     <p class="onward">
                         <button type="button" class="button" onclick={hand_out}>
@@ -185,12 +187,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
 
 /// Renders a radio button for each format that can hold the material. A link holds only a single practice set, and an
 /// embed a single item of any kind.
-fn format_menu(
-    actions: &Actions,
-    material: &Rc<Material>,
-    format: &UseStateHandle<HandoutFormat>,
-    is_single_set: bool,
-) -> Html {
+fn format_menu(material: &Rc<Material>, format: &UseStateHandle<HandoutFormat>, is_single_set: bool) -> Html {
     let chosen = **format;
     let is_available = |(format, ..): &(HandoutFormat, &str, &str)| match format {
         HandoutFormat::Link => is_single_set,
@@ -198,12 +195,12 @@ fn format_menu(
         _ => true,
     };
     let radio_button = |(option, name, description): (HandoutFormat, &'static str, &'static str)| {
-        let (actions, material, format) = (actions.clone(), material.clone(), format.setter());
+        let (material, format) = (material.clone(), format.setter());
         let onchange = move |_| {
             format.set(option);
             // An embed has no Save button, so selecting it counts as handing the material out.
             if option == HandoutFormat::Embedding {
-                actions.mark_handed_out(&material.source);
+                mark_handed_out(&material.source);
             }
         };
         html! {
@@ -256,10 +253,10 @@ fn InstanceSearch(InstanceSearchProps { copy, on_progress }: &InstanceSearchProp
 }
 
 /// Renders the button that opens a list of students, and a menu for selecting the column with their IDs.
-fn class_list(actions: &Actions, list: Option<&ClassList>, set_class: Callback<ClassList>) -> Html {
+fn class_list(cx: &AppContext, list: Option<&ClassList>, set_class: Callback<ClassList>) -> Html {
     let open = {
-        let (actions, set_class) = (actions.clone(), set_class.clone());
-        move |bytes: Vec<u8>| actions.report_error(ClassList::read(&bytes, None).map(|list| set_class.emit(list)))
+        let (cx, set_class) = (cx.clone(), set_class.clone());
+        move |bytes: Vec<u8>| report_error(&cx, ClassList::read(&bytes, None).map(|list| set_class.emit(list)))
     };
     let column_menu = list.filter(|list| list.table().width() > 1).map(|list| {
         let option = |column: usize| {
@@ -332,4 +329,20 @@ extern "C" {
 async fn save_package(name: &str, document: &str) -> Result<JsValue, JsValue> {
     let module: Scorm = JsFuture::from(files::load("scorm.js")).await?.unchecked_into();
     JsFuture::from(module.save_package(name, document)).await
+}
+
+/// The format in which students get a handout.
+#[derive(Clone, Copy, PartialEq)]
+pub enum HandoutFormat {
+    /// One self-contained HTML file.
+    Page,
+    /// A SCORM package for a learning platform.
+    Package,
+    /// A zipped folder for a web server.
+    Folder,
+    Link,
+    /// An HTML snippet for a course page.
+    Embedding,
+    /// A JSON file.
+    File,
 }

@@ -6,8 +6,9 @@
 use super::table_columns::TableColumns;
 use super::worksheet::{Results, clause_paragraph, to_sentence};
 use crate::browser::learn::claim::judge_claim;
+use crate::browser::navigation::router::navigate;
+use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::use_actions;
 use crate::route::Page;
 use consensus_engine::learning::Grade;
 use consensus_engine::learning::challenge::Solution;
@@ -196,7 +197,7 @@ fn RowMarking(RowMarkingProps { table, assignment, claim_grade, file }: &RowMark
 /// Returns a callback that leaves this screen, which also cancels the marking.
 #[hook]
 fn use_close() -> Callback<MouseEvent> {
-    use_actions().on(|actions| actions.navigate(Page::Marking))
+    use_app_context().on(|cx| navigate(cx, Page::Marking))
 }
 
 /// Renders a progress bar with a cancel button. `row_counts` is `(marked, total)`, if known.

@@ -13,6 +13,7 @@ pub mod marks;
 pub mod pages;
 mod printed_course;
 mod single_file;
+pub mod state;
 pub mod steps;
 mod table_columns;
 mod worksheet;

@@ -4,14 +4,19 @@ mod plans;
 
 pub use plans::Plans;
 
+use super::actions::course::edit_copy;
+use super::actions::drafts::{begin_authoring, open_draft};
+use super::actions::files::open_file;
 use super::draft_list;
 use crate::browser::library::courses::{self, Course};
-use crate::browser::navigation::sections::words;
+use crate::browser::navigation::actions::spawn_action;
+use crate::browser::navigation::sections::{self, words};
+use crate::browser::platform::context::AppContext;
 use crate::browser::platform::{address, dom};
-use crate::browser::play::actions::run::Actions;
-use crate::browser::widgets::file::open_button;
+use crate::browser::widgets::file::OpenBytes;
 use crate::browser::widgets::link::Link;
 use crate::route::Page;
+use consensus_engine::learning::class;
 use consensus_presentation::collection::Part;
 use consensus_presentation::internal::position;
 use consensus_presentation::{authoring, marks, outline};
@@ -19,32 +24,32 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// Renders the page that lists the lecturer's drafts and offers to create one.
-pub fn material(actions: &Actions, course: Option<&Course>) -> Html {
-    let new_course = actions.on(|actions| actions.open_draft(outline::new_course()));
+pub fn material(cx: &AppContext, course: Option<&Course>) -> Html {
+    let new_course = cx.on(|cx| open_draft(cx, outline::new_course()));
     let built_in_course = if courses::is_custom() { None } else { course };
     html! {
         <section class="lessons drafts">
             <h1>{ words::MATERIAL }</h1>
             <p class="lead">{ words::MATERIAL_NOTE }</p>
             <p class="onward">
-                <button type="button" class="button" id="make" onclick={actions.on(Actions::begin_authoring)}>
+                <button type="button" class="button" id="make" onclick={cx.on(begin_authoring)}>
                     { words::MAKE }
                 </button>
                 <button type="button" class="button second" onclick={new_course}>{ outline::words::START }</button>
                 <Link class="link" to={Page::POSITION}>{ position::words::CHECK_QUESTION }</Link>
             </p>
-            { copy_form(actions, built_in_course) }
-            { draft_list::list(actions) }
+            { copy_form(cx, built_in_course) }
+            { draft_list::list() }
         </section>
     }
 }
 
 /// Renders the form that copies a course, lesson or challenge into a new draft. Each option's value is a file's URL.
-fn copy_form(actions: &Actions, built_in_course: Option<&Course>) -> Html {
-    let onsubmit = actions.handler(|actions, event: SubmitEvent| {
+fn copy_form(cx: &AppContext, built_in_course: Option<&Course>) -> Html {
+    let onsubmit = cx.handler(|cx, event: SubmitEvent| {
         event.prevent_default();
         let address = dom::find::<HtmlSelectElement>("#original").map(|menu| menu.value()).unwrap_or_default();
-        actions.spawn(async move |actions| actions.edit_copy(&address).await);
+        spawn_action(cx, async move |cx| edit_copy(cx, &address).await);
     });
     let option = |value: String, text: &str| html! { <option {value} selected=false>{ text }</option> };
     let lessons = built_in_course.into_iter().flat_map(Course::all_lessons);
@@ -71,13 +76,22 @@ fn copy_form(actions: &Actions, built_in_course: Option<&Course>) -> Html {
 }
 
 /// Renders the page on which the lecturer opens a table of students' answers for marking.
-pub fn marking(actions: &Actions) -> Html {
+pub fn marking(cx: &AppContext) -> Html {
     html! {
         <section class="lessons">
             <h1>{ words::MARKING }</h1>
             <p class="lead">{ words::MARKING_NOTE }</p>
-            <p class="onward">{ open_button(actions, "button") }</p>
+            <p class="onward">{ open_button(cx, "button") }</p>
             <p>{ marks::words::MOODLE }</p>
         </section>
+    }
+}
+
+/// Renders the lecturer's Open button, which accepts every supported file type.
+pub fn open_button(cx: &AppContext, class: &'static str) -> Html {
+    let open = cx.handler(|cx, bytes: Vec<u8>| spawn_action(cx, async move |cx| open_file(cx, &bytes).await));
+    html! {
+        <OpenBytes label={sections::words::OPEN} {class} accept=".json,.html,.zip,.csv,.tsv,.txt"
+            max_bytes={class::bounds::BYTES} {open} />
     }
 }

@@ -1,6 +1,7 @@
 //! A modal dialog. The browser keeps the focus inside and closes it with Escape.
 
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::navigation::actions::close_overlay;
+use crate::browser::platform::context::use_app_context;
 use consensus_presentation::labels;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
@@ -15,20 +16,20 @@ pub struct DialogProps {
 /// Otherwise Yew reuses the previous dialog's component, and the effect that opens it does not run again.
 #[component]
 pub fn Dialog(DialogProps { title, children }: &DialogProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let node = use_node_ref();
     use_effect_with(node.clone(), |node| {
         if let Some(dialog) = node.cast::<HtmlDialogElement>() {
             let _ = dialog.show_modal();
         }
     });
-    let onclose = actions.handler(|actions, _: Event| actions.close());
+    let onclose = cx.handler(|cx, _: Event| close_overlay(cx));
     html! {
         <dialog ref={node} aria-labelledby="dialog-title" {onclose}>
             <div class="head">
                 <h2 id="dialog-title">{ title }</h2>
                 <button type="button" class="icon" aria-label={labels::dialog::CLOSE}
-                    onclick={actions.on(Actions::close)}>{ "×" }</button>
+                    onclick={cx.on(close_overlay)}>{ "×" }</button>
             </div>
             { children.clone() }
         </dialog>

@@ -1,24 +1,13 @@
 //! Buttons that open the browser's file picker and read the selected files, as text or as bytes, up to a size limit.
 
-use crate::browser::navigation::sections;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::navigation::actions::show_error;
+use crate::browser::platform::context::use_app_context;
 use consensus_engine::input::{self, FileError};
-use consensus_engine::learning::class;
 use consensus_presentation::labels;
 use js_sys::Uint8Array;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{File, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
-
-/// Renders the lecturer's Open button, which accepts every supported file type.
-pub fn open_button(actions: &Actions, class: &'static str) -> Html {
-    let open =
-        actions.handler(|actions, bytes: Vec<u8>| actions.spawn(async move |actions| actions.open_file(&bytes).await));
-    html! {
-        <OpenBytes label={sections::words::OPEN} {class} accept=".json,.html,.zip,.csv,.tsv,.txt"
-            max_bytes={class::bounds::BYTES} {open} />
-    }
-}
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct OpenFileProps {
@@ -34,11 +23,11 @@ pub struct OpenFileProps {
 /// Renders a button that reads one file as text. Errors appear in the page's notice.
 #[component]
 pub fn OpenFile(OpenFileProps { label, accept, max_bytes, open }: &OpenFileProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let open = open.clone();
     let open = Callback::from(move |bytes: Vec<u8>| match input::try_text(&bytes) {
         Ok(text) => open.emit(text.into_owned()),
-        Err(error) => actions.show_error(error),
+        Err(error) => show_error(&cx, error),
     });
     html! { <OpenBytes label={*label} accept={*accept} max_bytes={*max_bytes} {open} /> }
 }
@@ -60,11 +49,11 @@ pub struct OpenBytesProps {
 /// Renders a button that reads one file as bytes. Errors appear in the page's notice.
 #[component]
 pub fn OpenBytes(OpenBytesProps { label, accept, max_bytes, open, class }: &OpenBytesProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let open = open.clone();
     let open = Callback::from(move |files: Files| match files {
         Ok(files) => files.into_iter().for_each(|(_, bytes)| open.emit(bytes)),
-        Err(error) => actions.show_error(error),
+        Err(error) => show_error(&cx, error),
     });
     html! { <OpenFiles label={*label} accept={*accept} max_bytes={*max_bytes} class={*class} multiple=false {open} /> }
 }
@@ -98,7 +87,7 @@ pub struct OpenFilesProps {
 #[component]
 pub fn OpenFiles(OpenFilesProps { label, accept, max_bytes, class, multiple, open }: &OpenFilesProps) -> Html {
     let input = use_node_ref();
-    let open_picker = use_actions().on_with(input.clone(), |_, input| {
+    let open_picker = use_app_context().on_with(input.clone(), |_, input| {
         if let Some(input) = input.cast::<HtmlElement>() {
             input.click();
         }

@@ -1,7 +1,8 @@
 //! The menus that filter a list of scenarios or challenges by protocol and by topic.
 
+use crate::browser::navigation::router::navigate;
+use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::Actions;
 use crate::route::{Filter, Page};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::Scenario;
@@ -17,15 +18,15 @@ impl Filter {
 }
 
 /// Renders both menus, and the number of matches (`shown` of `total`). A change navigates to `page(new_filter)`.
-pub fn menus(actions: &Actions, filter: &Filter, page: fn(Filter) -> Page, [shown, total]: [usize; 2]) -> Html {
+pub fn menus(cx: &AppContext, filter: &Filter, page: fn(Filter) -> Page, [shown, total]: [usize; 2]) -> Html {
     let menu =
         |label: &'static str, options: Vec<(&'static str, &'static str)>, field: fn(&mut Filter) -> &mut String| {
-            let (actions, filter) = (actions.clone(), filter.clone());
+            let (cx, filter) = (cx.clone(), filter.clone());
             let selected_id = field(&mut filter.clone()).clone();
             let onchange = move |event: Event| {
                 let mut new_filter = filter.clone();
                 *field(&mut new_filter) = dom::value(&event);
-                actions.navigate(page(new_filter));
+                navigate(&cx, page(new_filter));
             };
             let option = |(id, title): (&'static str, &'static str)| {
                 html! {

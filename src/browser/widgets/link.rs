@@ -1,10 +1,13 @@
 //! Links between the app's screens. They are `<a>` elements with URLs, so they can be copied or opened in a new tab.
 
+use crate::browser::navigation::router::navigate;
+use crate::browser::navigation::state::ScreenState;
 use crate::browser::platform::address;
-use crate::browser::play::actions::run::use_actions;
+use crate::browser::platform::context::use_app_context;
 use crate::route::{Destination, Page, Route};
 use yew::html::IntoPropValue;
 use yew::prelude::*;
+use yewdux::use_selector;
 
 #[derive(PartialEq, Properties)]
 pub struct LinkProps {
@@ -36,16 +39,16 @@ impl IntoPropValue<Route> for Destination {
 /// Renders a link that navigates without reloading the page.
 #[component]
 pub fn Link(LinkProps { to, class, id, title, current, children }: &LinkProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let route = to.clone();
     // An embed keeps the content that its host page set, so its links open in a new tab.
-    let opens_new_tab = actions.has_embedded_item();
+    let opens_new_tab = *use_selector(|state: &ScreenState| state.item.is_some());
     let href = if opens_new_tab { address::shareable_url(to) } else { address::href(to) };
     let onclick = move |event: MouseEvent| {
         let has_modifier = event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key();
         if !opens_new_tab && !has_modifier {
             event.prevent_default();
-            actions.navigate(route.clone());
+            navigate(&cx, route.clone());
         }
     };
     html! {

@@ -11,311 +11,270 @@
 
 use super::error::TaskError;
 use super::model::{Document, Note, Trust, Workbench};
+use super::state::{
+    WorkbenchState, change_bench, clear_stage, current_bench, put_on_stage, running_code, set_editor_note,
+    set_failing_run, set_summary,
+};
 use super::summary::{Offer, Summary};
 use super::task::Task;
+use super::trials::{begin_run, cancel_trial, open_run, replay_failure, run_code, shorten, stop_trial, test_code};
 use super::{editor, words};
 use crate::browser::library::saved_code::{self, Work};
-use crate::browser::navigation::state::{Screen, WorkbenchStatus};
+use crate::browser::navigation::actions::show_error;
+use crate::browser::navigation::router::{navigate, save_to_history, shown_route};
+use crate::browser::navigation::state::{Screen, ScreenState};
 use crate::browser::platform::address::{self, HistoryEntry};
-use crate::browser::play::actions::run::{Actions, Autoplay};
-use crate::route::{Destination, Route};
-use consensus_engine::scenario::{link, program};
+use crate::browser::platform::context::AppContext;
+use crate::browser::play::actions::screens::{Autoplay, set_screen};
+use crate::route::Destination;
+use consensus_engine::scenario::program;
 use consensus_presentation::workbench::words::not_loaded;
 use consensus_workbench::Scope;
 use std::rc::Rc;
 
-impl Actions {
-    /// Returns the workbench's state. Panics if the editor has not loaded yet.
-    pub fn bench(&self) -> Rc<Workbench> {
-        self.state().workbench.clone().expect("the workbench is loaded")
+/// Opens the workbench with the program in `shared_run` (a link or a scenario file), or else with the draft.
+pub fn enter_workbench(cx: &AppContext, screen: Screen, shared_run: Option<String>) {
+    let (key, screen) = match screen {
+        Screen::Workbench(ref key) => (key.clone(), screen),
+        Screen::Slide(_) => (String::new(), screen),
+        _ => (String::new(), Screen::Workbench(String::new())),
+    };
+    let running_code = running_code(cx);
+    // Stop using the previous exercise while the new one loads.
+    if cx.get::<WorkbenchState>().workbench.as_ref().is_some_and(|bench| bench.task.key != key) {
+        cancel_trial(cx);
+        set_summary(cx, Summary::default());
     }
-
-    pub fn change_bench(&self, change: impl FnOnce(&mut Workbench)) {
-        self.update(|state| change(Rc::make_mut(state.workbench.as_mut().expect("the workbench is loaded"))));
-    }
-
-    /// Opens the workbench with the program in `shared_run` (a link or a scenario file), or else with the draft.
-    pub fn enter_workbench(&self, screen: Screen, shared_run: Option<String>) {
-        let (key, screen) = match screen {
-            Screen::Workbench(ref key) => (key.clone(), screen),
-            Screen::Slide(_) => (String::new(), screen),
-            _ => (String::new(), Screen::Workbench(String::new())),
-        };
-        let running_code = self.running_code();
-        // Stop using the previous exercise while the new one loads.
-        if self.state().workbench.as_ref().is_some_and(|bench| bench.task.key != key) {
-            self.cancel_trial();
-            self.set_summary(Summary::default());
-        }
-        self.set_screen(screen);
-        self.clear_stage(shared_run.as_deref());
-        let actions = self.clone();
-        let visit = self.state().visit;
-        yew::platform::spawn_local(async move {
-            let loaded = actions.load_task(&key).await;
-            // Discard the result if the visitor has opened another screen in the meantime.
-            if actions.state().visit == visit {
-                match loaded {
-                    Ok((task, load_error)) => actions.open_task(task, shared_run, running_code, load_error),
-                    Err(cause) => actions.show_workbench_error(not_loaded(&cause.to_string())),
-                }
+    set_screen(cx, screen);
+    clear_stage(cx, shared_run.as_deref());
+    let cx = cx.clone();
+    let visit = cx.get::<ScreenState>().visit;
+    yew::platform::spawn_local(async move {
+        let loaded = load_task(&cx, &key).await;
+        // Discard the result if the visitor has opened another screen in the meantime.
+        if cx.get::<ScreenState>().visit == visit {
+            match loaded {
+                Ok((task, load_error)) => open_task(&cx, task, shared_run, running_code, load_error),
+                Err(cause) => show_workbench_error(&cx, not_loaded(&cause.to_string())),
             }
-        });
+        }
+    });
+}
+
+/// Shows a loading error in place of the workbench. An embedded page or a slide deck only gets a notice, so that
+/// the presenter can still go to the next slide.
+fn show_workbench_error(cx: &AppContext, message: String) {
+    match (&cx.get::<ScreenState>().screen, shown_route(cx)) {
+        (Screen::Workbench(_), Ok(route)) if !address::embedded() => {
+            set_screen(cx, Screen::Loading(route, Some(message)));
+        }
+        _ => show_error(cx, message),
     }
+}
 
-    /// Shows a loading error in place of the workbench. An embedded page or a slide deck only gets a notice, so that
-    /// the presenter can still go to the next slide.
-    pub fn show_workbench_error(&self, message: String) {
-        match (&self.state().screen, self.shown_route()) {
-            (Screen::Workbench(_), Ok(route)) if !address::embedded() => {
-                self.set_screen(Screen::Loading(route, Some(message)));
-            }
-            _ => self.show_error(message),
-        }
+/// Loads the editor and a task. If the task fails to load, returns the default task together with the error
+/// message.
+async fn load_task(cx: &AppContext, key: &str) -> Result<(Rc<Task>, Option<TaskError>), TaskError> {
+    if cx.get::<WorkbenchState>().workbench.is_none() {
+        let edit_actions = cx.clone();
+        let run_actions = cx.clone();
+        let editor =
+            editor::load(move |code| on_code_edited(&edit_actions, code), move || run_code(&run_actions)).await?;
+        let bench = Workbench::new(editor);
+        cx.update(|workbench: &mut WorkbenchState| _ = workbench.workbench.get_or_insert(Rc::new(bench)));
     }
-
-    /// Loads the editor and a task. If the task fails to load, returns the default task together with the error
-    /// message.
-    pub async fn load_task(&self, key: &str) -> Result<(Rc<Task>, Option<TaskError>), TaskError> {
-        if self.state().workbench.is_none() {
-            let edit_actions = self.clone();
-            let run_actions = self.clone();
-            let editor =
-                editor::load(move |code| edit_actions.on_code_edited(code), move || run_actions.run_code()).await?;
-            let bench = Workbench::new(editor);
-            self.update(|state| _ = state.workbench.get_or_insert(Rc::new(bench)));
-        }
-        let current = self.bench().task.clone();
-        // Reuse only built-in tasks: a lecturer's file may have been replaced under the same key.
-        if current.is_built_in && current.key == key {
-            return Ok((current, None));
-        }
-        match Task::load(key).await {
-            Ok(task) => Ok((Rc::new(task), None)),
-            Err(error) => Ok((Rc::new(Task::load("").await?), Some(error))),
-        }
+    let current = current_bench(cx).task.clone();
+    // Reuse only built-in tasks: a lecturer's file may have been replaced under the same key.
+    if current.is_built_in && current.key == key {
+        return Ok((current, None));
     }
+    match Task::load(key).await {
+        Ok(task) => Ok((Rc::new(task), None)),
+        Err(error) => Ok((Rc::new(Task::load("").await?), Some(error))),
+    }
+}
 
-    /// Shows a loaded task. `running_code` is the program that was on the stage before.
-    pub fn open_task(
-        &self,
-        task: Rc<Task>,
-        shared_run: Option<String>,
-        running_code: Option<String>,
-        load_error: Option<TaskError>,
-    ) {
-        let bench = self.bench();
-        // `enter_workbench` clears the header when it switches to another task.
-        let has_header = !bench.summary.title.is_empty();
-        let is_already_open = task.key == bench.task.key && bench.permitted && has_header;
-        self.update(|state| {
-            if let Screen::Workbench(key) = &mut state.screen {
-                key.clone_from(&task.key);
-            }
-        });
-        self.change_bench(|bench| bench.task = task.clone());
+/// Shows a loaded task. `running_code` is the program that was on the stage before.
+fn open_task(
+    cx: &AppContext,
+    task: Rc<Task>,
+    shared_run: Option<String>,
+    running_code: Option<String>,
+    load_error: Option<TaskError>,
+) {
+    let bench = current_bench(cx);
+    // `enter_workbench` clears the header when it switches to another task.
+    let has_header = !bench.summary.title.is_empty();
+    let is_already_open = task.key == bench.task.key && bench.permitted && has_header;
+    cx.update(|state: &mut ScreenState| {
+        if let Screen::Workbench(key) = &mut state.screen {
+            key.clone_from(&task.key);
+        }
+    });
+    change_bench(cx, |bench| bench.task = task.clone());
 
-        if let Some(text) = shared_run
-            && let Some(source) = program::peek(&text)
-        {
-            if is_already_open && running_code.as_ref() == Some(&source.code) {
-                // The back button or a dialog has led to another run of the program that is already on the stage.
-                self.put_on_stage(&text);
-            } else {
-                self.open_program(text, &source.code);
-            }
+    if let Some(text) = shared_run
+        && let Some(source) = program::peek(&text)
+    {
+        if is_already_open && running_code.as_ref() == Some(&source.code) {
+            // The back button or a dialog has led to another run of the program that is already on the stage.
+            put_on_stage(cx, &text);
         } else {
-            self.resume_draft(&task);
+            open_program(cx, text, &source.code);
         }
+    } else {
+        resume_draft(cx, &task);
+    }
 
-        self.save_to_history();
-        if let Some(error) = load_error {
-            self.show_error(error);
+    save_to_history(cx);
+    if let Some(error) = load_error {
+        show_error(cx, error);
+    }
+}
+
+/// Shows the visitor's draft, and starts a run if its code is trusted.
+fn resume_draft(cx: &AppContext, task: &Task) {
+    show_draft(cx);
+    permit_code(cx);
+    // A draft that has never run may have been copied from someone else, so wait for a click on Run.
+    let code = current_bench(cx).code.clone();
+    if task.trusts(&code) {
+        let autoplay = if code == task.starter { Autoplay::On } else { Autoplay::Off };
+        begin_run(cx, autoplay);
+    }
+}
+
+/// Shows `code`, the program in `shared_run`. Opens the run if the code is trusted, and otherwise asks for consent.
+fn open_program(cx: &AppContext, shared_run: String, code: &str) {
+    let task = current_bench(cx).task.clone();
+    let is_trusted = task.trusts(code);
+    let work = Work::of(&task.key);
+    // After a reload, the URL holds the code that was last run, and the draft may be newer.
+    let was_last_run = work.ran.as_deref() == Some(code);
+    let matches_draft = work.code.as_ref().unwrap_or(&task.starter) == code;
+    if is_trusted && (was_last_run || matches_draft) {
+        show_draft(cx);
+        if !current_bench(cx).shows(code) {
+            set_editor_note(cx, Some(words::EDITED));
         }
+    } else {
+        show_code(cx, code, Some(shared_run.clone()));
     }
+    if is_trusted || current_bench(cx).has_consent_for(code) {
+        permit_code(cx);
+        return open_run(cx, &shared_run, code);
+    }
+    cancel_trial(cx);
+    change_bench(cx, |bench| bench.permitted = false);
+    set_summary(cx, Summary { offers: vec![Offer::Agree], ..Summary::from(words::CONSENT) });
+}
 
-    /// Shows the visitor's draft, and starts a run if its code is trusted.
-    pub fn resume_draft(&self, task: &Task) {
-        self.show_draft();
-        self.permit_code();
-        // A draft that has never run may have been copied from someone else, so wait for a click on Run.
-        let code = self.bench().code.clone();
-        if task.trusts(&code) {
-            let autoplay = if code == task.starter { Autoplay::On } else { Autoplay::Off };
-            self.begin_run(autoplay);
+/// Performs the action of a button in the workbench's header.
+pub fn take_offer(cx: &AppContext, offer: &Offer) {
+    match offer {
+        Offer::Agree => {
+            let Some(shared_run) = current_bench(cx).guest.clone() else { return };
+            let Some(source) = program::peek(&shared_run) else { return };
+            change_bench(cx, |bench| bench.approved_programs.push(source.code.clone()));
+            permit_code(cx);
+            open_run(cx, &shared_run, &source.code);
+            save_to_history(cx);
         }
+        Offer::Stop => stop_trial(cx),
+        Offer::GoTo(line) => current_bench(cx).editor.go_to(*line),
+        Offer::Play { link, .. } => replay_failure(cx, link),
+        Offer::Shorten(steps) => shorten(cx, *steps),
+        Offer::Next(exercise) => navigate(cx, Destination::Workbench(exercise.id.clone())),
     }
+}
 
-    /// Shows `code`, the program in `shared_run`. Opens the run if the code is trusted, and otherwise asks for consent.
-    pub fn open_program(&self, shared_run: String, code: &str) {
-        let task = self.bench().task.clone();
-        let is_trusted = task.trusts(code);
-        let work = Work::of(&task.key);
-        // After a reload, the URL holds the code that was last run, and the draft may be newer.
-        let was_last_run = work.ran.as_deref() == Some(code);
-        let matches_draft = work.code.as_ref().unwrap_or(&task.starter) == code;
-        if is_trusted && (was_last_run || matches_draft) {
-            self.show_draft();
-            if !self.bench().shows(code) {
-                self.set_editor_note(Some(words::EDITED));
-            }
-        } else {
-            self.show_code(code, Some(shared_run.clone()));
+/// Runs the exercise's tests or, without an exercise, the model checker and random walks.
+pub fn check_code(cx: &AppContext) {
+    test_code(cx, if current_bench(cx).task.exercise.is_some() { Scope::Grade } else { Scope::Check });
+}
+
+fn show_draft(cx: &AppContext) {
+    let task = current_bench(cx).task.clone();
+    let draft = Work::of(&task.key).code;
+    show_code(cx, draft.as_ref().unwrap_or(&task.starter), None);
+    change_bench(cx, |bench| bench.last_synced_draft = draft);
+}
+
+/// Shows `code` in the editor. If it comes from a shared run, given as `guest`, the editor is read-only.
+fn show_code(cx: &AppContext, code: &str, guest: Option<String>) {
+    let before = current_bench(cx);
+    let document = Some(Document { task_key: before.task.key.clone(), read_only: guest.is_some() });
+    // Reopening clears the undo history, so do it only if something has changed.
+    if before.document != document || !before.shows(code) {
+        before.editor.open(code, guest.is_some());
+    }
+    let code = before.editor.text();
+    change_bench(cx, |bench| {
+        bench.code = code;
+        bench.guest = guest;
+        bench.note = None;
+        bench.document = document;
+    });
+}
+
+/// Stores the draft after an edit. A draft that another tab has stored meanwhile is archived as an earlier version.
+fn on_code_edited(cx: &AppContext, code: String) {
+    let bench = current_bench(cx);
+    Work::update(&bench.task.key, |work| {
+        let Some(stored) = work.code.replace(code.clone()) else { return };
+        let is_from_other_tab = bench.last_synced_draft.as_ref() != Some(&stored);
+        if is_from_other_tab && stored != code {
+            work.keep(stored);
         }
-        if is_trusted || self.bench().has_consent_for(code) {
-            self.permit_code();
-            return self.open_run(&shared_run, code);
-        }
-        self.cancel_trial();
-        self.change_bench(|bench| bench.permitted = false);
-        self.set_summary(Summary { offers: vec![Offer::Agree], ..Summary::from(words::CONSENT) });
-    }
+    });
+    change_bench(cx, |bench| {
+        bench.last_synced_draft = Some(code.clone());
+        bench.code = code;
+    });
+    let run_is_outdated = running_code(cx).is_some_and(|running_code| !current_bench(cx).shows(&running_code));
+    set_editor_note(cx, run_is_outdated.then_some(words::EDITED));
+}
 
-    /// Performs the action of a button in the workbench's header.
-    pub fn take_offer(&self, offer: &Offer) {
-        match offer {
-            Offer::Agree => {
-                let Some(shared_run) = self.bench().guest.clone() else { return };
-                let Some(source) = program::peek(&shared_run) else { return };
-                self.change_bench(|bench| bench.approved_programs.push(source.code.clone()));
-                self.permit_code();
-                self.open_run(&shared_run, &source.code);
-                self.save_to_history();
-            }
-            Offer::Stop => self.stop_trial(),
-            Offer::GoTo(line) => self.bench().editor.go_to(*line),
-            Offer::Play { link, .. } => self.replay(link),
-            Offer::Shorten(steps) => self.shorten(*steps),
-            Offer::Next(exercise) => self.navigate(Destination::Workbench(exercise.id.clone())),
-        }
+/// Replaces the draft, and archives the previous one. Runs the new code if it needs no consent.
+pub fn replace_draft(cx: &AppContext, code: &str, trust: Trust) {
+    if current_bench(cx).guest.is_some() {
+        show_draft(cx);
     }
+    let before = current_bench(cx);
+    let should_archive = !before.shows(code) && !before.shows(&before.task.starter);
+    if should_archive {
+        Work::update(&before.task.key, |work| work.keep(before.code.clone()));
+    }
+    before.editor.replace(code);
+    permit_code(cx);
+    set_failing_run(cx, None);
+    if trust == Trust::Trusted || before.has_consent_for(code) || saved_code::is_own(&before.task.key, code) {
+        begin_run(cx, Autoplay::On);
+    } else {
+        // Remove the shared link from the URL, or a reload would ask for consent again.
+        address::write(&cx.get::<ScreenState>().screen.destination().into(), HistoryEntry::New);
+        clear_stage(cx, None);
+        set_editor_note(cx, None);
+    }
+    if should_archive {
+        change_bench(cx, |bench| bench.note = Some(Note::Replaced(before.code.clone())));
+    }
+}
 
-    /// Runs the exercise's tests or, without an exercise, the model checker and random walks.
-    pub fn check_code(&self) {
-        self.test_code(if self.bench().task.exercise.is_some() { Scope::Grade } else { Scope::Check });
+/// Allows the code in the editor to run, resets the test results, and shows the task in the header.
+fn permit_code(cx: &AppContext) {
+    cancel_trial(cx);
+    change_bench(cx, |bench| {
+        bench.permitted = true;
+        bench.tests = bench.tests.fresh();
+    });
+    let bench = current_bench(cx);
+    if bench.guest.is_some() {
+        return set_summary(cx, Summary::from(words::GUEST));
     }
-
-    pub fn show_draft(&self) {
-        let task = self.bench().task.clone();
-        let draft = Work::of(&task.key).code;
-        self.show_code(draft.as_ref().unwrap_or(&task.starter), None);
-        self.change_bench(|bench| bench.last_synced_draft = draft);
-    }
-
-    /// Shows `code` in the editor. If it comes from a shared run, given as `guest`, the editor is read-only.
-    pub fn show_code(&self, code: &str, guest: Option<String>) {
-        let before = self.bench();
-        let document = Some(Document { task_key: before.task.key.clone(), read_only: guest.is_some() });
-        // Reopening clears the undo history, so do it only if something has changed.
-        if before.document != document || !before.shows(code) {
-            before.editor.open(code, guest.is_some());
-        }
-        let code = before.editor.text();
-        self.change_bench(|bench| {
-            bench.code = code;
-            bench.guest = guest;
-            bench.note = None;
-            bench.document = document;
-        });
-    }
-
-    /// Stores the draft after an edit. A draft that another tab has stored meanwhile is archived as an earlier version.
-    pub fn on_code_edited(&self, code: String) {
-        let bench = self.bench();
-        Work::update(&bench.task.key, |work| {
-            let Some(stored) = work.code.replace(code.clone()) else { return };
-            let is_from_other_tab = bench.last_synced_draft.as_ref() != Some(&stored);
-            if is_from_other_tab && stored != code {
-                work.keep(stored);
-            }
-        });
-        self.change_bench(|bench| {
-            bench.last_synced_draft = Some(code.clone());
-            bench.code = code;
-        });
-        let run_is_outdated = self.running_code().is_some_and(|running_code| !self.bench().shows(&running_code));
-        self.set_editor_note(run_is_outdated.then_some(words::EDITED));
-    }
-
-    /// Replaces the draft, and archives the previous one. Runs the new code if it needs no consent.
-    pub fn replace_draft(&self, code: &str, trust: Trust) {
-        if self.bench().guest.is_some() {
-            self.show_draft();
-        }
-        let before = self.bench();
-        let should_archive = !before.shows(code) && !before.shows(&before.task.starter);
-        if should_archive {
-            Work::update(&before.task.key, |work| work.keep(before.code.clone()));
-        }
-        before.editor.replace(code);
-        self.permit_code();
-        self.set_failing_run(None);
-        if trust == Trust::Trusted || before.has_consent_for(code) || saved_code::is_own(&before.task.key, code) {
-            self.begin_run(Autoplay::On);
-        } else {
-            // Remove the shared link from the URL, or a reload would ask for consent again.
-            address::write(&self.state().screen.destination().into(), HistoryEntry::New);
-            self.clear_stage(None);
-            self.set_editor_note(None);
-        }
-        if should_archive {
-            self.change_bench(|bench| bench.note = Some(Note::Replaced(before.code.clone())));
-        }
-    }
-
-    /// Allows the code in the editor to run, resets the test results, and shows the task in the header.
-    pub fn permit_code(&self) {
-        self.cancel_trial();
-        self.change_bench(|bench| {
-            bench.permitted = true;
-            bench.tests = bench.tests.fresh();
-        });
-        let bench = self.bench();
-        if bench.guest.is_some() {
-            return self.set_summary(Summary::from(words::GUEST));
-        }
-        let summary = match &bench.task.exercise {
-            Some(exercise) => Summary::new(&exercise.title, exercise.task.lines().next().unwrap_or_default()),
-            None => Summary::from(words::DEFAULT_TASK),
-        };
-        self.set_summary(Summary { shows_task: true, ..summary });
-    }
-
-    /// Sets the status line below the editor. `None` restores the default text.
-    pub fn set_editor_note(&self, note: Option<&str>) {
-        self.change_bench(|bench| bench.note = note.map(|note| Note::Text(note.to_owned())));
-    }
-
-    pub fn set_summary(&self, summary: Summary) {
-        self.change_bench(|bench| bench.summary = summary);
-    }
-
-    /// Returns the code of the run on the stage.
-    pub fn running_code(&self) -> Option<String> {
-        let state = self.state();
-        if state.bench == WorkbenchStatus::Running {
-            Some(state.scenario.protocol.source()?.code.clone())
-        } else {
-            None
-        }
-    }
-
-    /// Removes the run from the stage. If `shared_run` is a link, it stays in the URL.
-    pub fn clear_stage(&self, shared_run: Option<&str>) {
-        let link = shared_run.filter(|text| link::in_file(text)).map(|text| Route::of_link(text).fragment());
-        self.playback.pause();
-        self.update(|state| {
-            state.bench = WorkbenchStatus::Waiting(link);
-            state.layout = Default::default();
-            state.lookahead = None;
-        });
-    }
-
-    /// Puts the run of a link or a scenario file on the stage. Its code must be allowed.
-    pub fn put_on_stage(&self, text: &str) {
-        let before = self.state();
-        self.report_error(self.open_trusted_link(text, before.screen.clone()));
-        // A test can finish while a dialog is open. Keep that dialog open.
-        self.update(|state| state.overlay.clone_from(&before.overlay));
-    }
+    let summary = match &bench.task.exercise {
+        Some(exercise) => Summary::new(&exercise.title, exercise.task.lines().next().unwrap_or_default()),
+        None => Summary::from(words::DEFAULT_TASK),
+    };
+    set_summary(cx, Summary { shows_task: true, ..summary });
 }

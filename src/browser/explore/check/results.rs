@@ -1,8 +1,12 @@
 //! The progress and result of a model checker search: a reducer that collects the checker's updates, and their view.
 
 use crate::browser::explore::rounds;
+use crate::browser::navigation::actions::report_error;
+use crate::browser::navigation::router::open_link;
+use crate::browser::navigation::state::ScreenState;
 use crate::browser::platform::checker::{Finding, Rounds, SearchProgress, Update};
-use crate::browser::play::actions::run::Actions;
+use crate::browser::platform::context::AppContext;
+use crate::browser::play::actions::screens::visit_with;
 use consensus_engine::scenario::Scenario;
 use consensus_presentation::authoring::internal::Fields;
 use consensus_presentation::check::words;
@@ -129,10 +133,10 @@ impl Reducible for Results {
 
 /// Renders the progress and the result of a search. For random walks, `progress.waiting` counts the remaining walks
 /// instead of the unexplored states.
-pub(super) fn results_view(actions: &Actions, results: &Results, kind: SearchKind) -> Html {
+pub(super) fn results_view(cx: &AppContext, results: &Results, kind: SearchKind) -> Html {
     let Results { progress, verdict, caveats, why, steps, link, rounds, .. } = results;
-    let open = |actions: &Actions, link: String| {
-        actions.report_error(actions.visit(|| actions.open_link(&link, actions.state().screen.clone())))
+    let open = |cx: &AppContext, link: String| {
+        report_error(cx, visit_with(cx, || open_link(cx, &link, cx.get::<ScreenState>().screen.clone())))
     };
     html! {
         <div class="found">
@@ -166,7 +170,7 @@ pub(super) fn results_view(actions: &Actions, results: &Results, kind: SearchKin
                 <p id="check-why">{ why }</p>
             }
             if let Some(link) = link {
-                <button type="button" class="button" id="check-open" onclick={actions.on_with(link.clone(), open)}>
+                <button type="button" class="button" id="check-open" onclick={cx.on_with(link.clone(), open)}>
                     { words::OPEN }
                 </button>
             }

@@ -2,13 +2,20 @@
 //!
 //! A lesson is a sequence of steps, each with a text, a question or tasks about a simulated run.
 
-use super::activity::passed_step;
 use super::bookmark;
+use super::screen::{set_activity, show_activity, show_session};
+use crate::browser::learn::state::LearnState;
 use crate::browser::library::learner;
+use crate::browser::navigation::actions::{notify, report_error};
 use crate::browser::navigation::error::ActionError;
-use crate::browser::navigation::state::{Activity, LessonProgress, Screen};
+use crate::browser::navigation::router::navigate;
+use crate::browser::navigation::state::{Activity, LessonProgress, Screen, ScreenState};
+use crate::browser::platform::context::AppContext;
 use crate::browser::platform::{address, results};
-use crate::browser::play::actions::run::Actions;
+use crate::browser::play::actions::planning::{defer, plan_for};
+use crate::browser::play::actions::screens::{resume_playback, set_screen, visit_with};
+use crate::browser::play::playback::Playback;
+use crate::browser::play::state::PlayState;
 use crate::route::Page;
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::lesson::{Answer, Exercise};
@@ -23,142 +30,153 @@ use consensus_presentation::record::internal::{end, next_page, pass};
 use serde_json::json;
 use std::rc::Rc;
 
-impl Actions {
-    /// Shows a lesson at the requested step, or where the learner left off.
-    pub fn begin_lesson(&self, lesson: Rc<Lesson>, requested_step: Option<usize>) -> Result<(), ActionError> {
-        let step = bookmark::initial_step(&lesson, requested_step);
-        if let Some(planning) = self.plan_step(&lesson, step) {
-            self.defer(planning, move |actions| actions.open_step(lesson.clone(), step));
-            return Ok(());
-        }
-        self.set_step(lesson, step)
+/// Shows a lesson at the requested step, or where the learner left off.
+pub fn begin_lesson(cx: &AppContext, lesson: Rc<Lesson>, requested_step: Option<usize>) -> Result<(), ActionError> {
+    let step = bookmark::initial_step(&lesson, requested_step);
+    if let Some(planning) = plan_step(cx, &lesson, step) {
+        defer(cx, planning, move |cx| open_step(cx, lesson.clone(), step));
+        return Ok(());
     }
+    set_step(cx, lesson, step)
+}
 
-    /// Goes to a step of a lesson.
-    pub fn open_step(&self, lesson: Rc<Lesson>, step: usize) {
-        if let Some(planning) = self.plan_step(&lesson, step) {
-            return self.defer(planning, move |actions| actions.open_step(lesson.clone(), step));
-        }
-        self.report_error(self.visit(|| self.set_step(lesson, step)));
+/// Goes to a step of a lesson.
+pub fn open_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) {
+    if let Some(planning) = plan_step(cx, &lesson, step) {
+        return defer(cx, planning, move |cx| open_step(cx, lesson.clone(), step));
     }
+    report_error(cx, visit_with(cx, || set_step(cx, lesson, step)));
+}
 
-    /// Returns the planning that is needed to open a step and to answer its question, if any.
-    pub fn plan_step(&self, lesson: &Rc<Lesson>, step: usize) -> Option<Planning> {
-        let copy = lesson.clone();
-        self.plan_for(lesson.steps.get(step)?.scenario.as_ref()?, move |_| {
-            if let Ok(Some(mut session)) = copy.try_open(step)
-                && let Exercise::Question(question) = &copy.steps[step].exercise
-            {
-                session.run_until(question.until.clone());
-            }
-        })
-    }
-
-    /// Shows a step of a lesson with its run. The run starts playing if the step has tasks.
-    pub fn set_step(&self, lesson: Rc<Lesson>, step: usize) -> Result<(), ActionError> {
-        let activity = Activity::lesson(lesson.clone(), step);
-        let is_next_step =
-            self.state().lesson().is_some_and(|earlier| earlier.lesson.id == lesson.id && earlier.step + 1 == step);
-        // A step without its own run continues the previous one. A learner who jumped here has no such run, and gets
-        // the author's solution to the most recent tasks.
-        let mut session = lesson.try_open(step)?;
-        if session.is_none() && !is_next_step {
-            session = (0..step).rev().find_map(|earlier| lesson.try_solved(earlier).ok());
-        }
-
-        match session {
-            Some(session) => self.show_session(session, activity),
-            None => {
-                self.set_screen(Screen::Activity(activity.clone()));
-                self.show_activity(activity);
-            }
-        }
-        match lesson.steps.get(step).map(|step| &step.exercise) {
-            Some(Exercise::Question(question)) => {
-                // Choose a speed at which the outcome takes only a few seconds, and mark where the question is asked.
-                self.playback.change(|player| player.set_pace(&question.until));
-                self.playback.change(Player::ask);
-            }
-            Some(Exercise::Tasks { .. }) => self.play(),
-            _ => {}
-        }
-        bookmark::set(&lesson, step);
-        Ok(())
-    }
-
-    /// Goes to the next step, or to the list of lessons after the last one.
-    pub fn next_step(&self, lesson: Rc<Lesson>, step: usize) {
-        // A quick click can arrive before `use_activity` has recorded the pass.
-        self.record_pass();
-        // An embedded lesson ignores saved progress, so that it skips no steps.
-        let record = if address::embedded() { Record::default() } else { learner::record() };
-        if let Some(next) = next_page(&record, &lesson, step) {
-            return self.open_step(lesson, next);
-        }
-        self.end_lesson(&lesson);
-        if self.has_embedded_item() {
-            return self.notify(consensus_presentation::labels::host::END_OF_LESSON.to_owned());
-        }
-        self.navigate(Page::Lessons);
-    }
-
-    /// Records the current lesson step as passed, if the learner has passed it.
-    pub fn record_pass(&self) {
-        if let Some((id, step)) = passed_step(&self.state()) {
-            learner::update(|record| pass(record, &id, &[step]));
-        }
-    }
-
-    /// Records and announces that the learner has reached the end of a lesson, even if some steps were not passed.
-    pub fn end_lesson(&self, lesson: &Lesson) {
-        let done = learner::update(|record| end(record, lesson));
-        bookmark::clear(lesson);
-        results::announce(&json!({"kind": "lesson", "id": lesson.id, "done": done}));
-    }
-
-    /// Answers the question of the lesson, or a part of it.
-    pub fn answer(&self, answer: Answer) {
-        self.update(|state| {
-            if let Screen::Activity(Activity::Lesson(progress)) = &mut state.screen {
-                progress.answer(answer);
-            }
-        });
-        // Record a correct answer now, because the learner may leave before the run reaches the verdict.
-        if let Some(progress) = self.state().lesson()
-            && progress.answered()
-            && progress.will_be_right()
+/// Returns the planning that is needed to open a step and to answer its question, if any.
+fn plan_step(cx: &AppContext, lesson: &Rc<Lesson>, step: usize) -> Option<Planning> {
+    let copy = lesson.clone();
+    plan_for(cx, lesson.steps.get(step)?.scenario.as_ref()?, move |_| {
+        if let Ok(Some(mut session)) = copy.try_open(step)
+            && let Exercise::Question(question) = &copy.steps[step].exercise
         {
-            learner::update(|record| pass(record, &progress.lesson.id, &[progress.step]));
+            session.run_until(question.until.clone());
+        }
+    })
+}
+
+/// Shows a step of a lesson with its run. The run starts playing if the step has tasks.
+pub fn set_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) -> Result<(), ActionError> {
+    let activity = Activity::lesson(lesson.clone(), step);
+    let is_next_step = cx
+        .get::<ScreenState>()
+        .lesson()
+        .is_some_and(|earlier| earlier.lesson.id == lesson.id && earlier.step + 1 == step);
+    // A step without its own run continues the previous one. A learner who jumped here has no such run, and gets
+    // the author's solution to the most recent tasks.
+    let mut session = lesson.try_open(step)?;
+    if session.is_none() && !is_next_step {
+        session = (0..step).rev().find_map(|earlier| lesson.try_solved(earlier).ok());
+    }
+
+    match session {
+        Some(session) => show_session(cx, session, activity),
+        None => {
+            set_screen(cx, Screen::Activity(activity.clone()));
+            show_activity(cx, activity);
         }
     }
-
-    /// Answers the lesson's question with the command at `index` in the log of `node`.
-    pub fn answer_with_command(&self, node: NodeId, index: u64) {
-        let value = self.playback.read(|session, _| {
-            let world = session.world();
-            Some(world.values().show(world.cluster().log_entry(node, index)?.command.value))
-        });
-        if let Some(value) = value {
-            self.answer(Answer::Command(value));
+    match lesson.steps.get(step).map(|step| &step.exercise) {
+        Some(Exercise::Question(question)) => {
+            // Choose a speed at which the outcome takes only a few seconds, and mark where the question is asked.
+            Playback::of(cx).change(|player| player.set_pace(&question.until));
+            Playback::of(cx).change(Player::ask);
         }
+        Some(Exercise::Tasks { .. }) => resume_playback(cx),
+        _ => {}
     }
+    bookmark::set(&lesson, step);
+    Ok(())
+}
 
-    /// Answers the lesson's question with the current event, and seeks to the correct one.
-    pub fn answer_with_current_event(&self, progress: &LessonProgress) {
-        let Some((progress, correct_event)) = self.playback.read(|session, _| progress.pointed(session)) else {
-            return;
-        };
-        self.playback.seek(correct_event);
-        self.show_feedback(progress, Session::head);
+/// Goes to the next step, or to the list of lessons after the last one.
+pub fn next_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) {
+    // A quick click can arrive before `use_activity` has recorded the pass.
+    record_pass(cx);
+    // An embedded lesson ignores saved progress, so that it skips no steps.
+    let record = if address::embedded() { Record::default() } else { learner::record() };
+    if let Some(next) = next_page(&record, &lesson, step) {
+        return open_step(cx, lesson, next);
     }
+    end_lesson(&lesson);
+    if cx.get::<ScreenState>().item.is_some() {
+        return notify(cx, consensus_presentation::labels::host::END_OF_LESSON.to_owned());
+    }
+    navigate(cx, Page::Lessons);
+}
 
-    /// Shows the feedback on an answer, and the correct answer if it was wrong. `world` selects the state against which
-    /// the answer was graded: `Session::world` is the one on screen, and `Session::head` the latest one simulated.
-    pub fn show_feedback(&self, progress: LessonProgress, world: fn(&Session) -> &World) {
-        let is_wrong = progress.feedback.as_ref().is_some_and(|reply| !reply.right);
-        let question = if is_wrong { progress.question() } else { None };
-        let right = self.playback.read(|session, _| RightAnswer::of(question?, world(session)));
-        self.update(|state| state.right_answer = right);
-        self.set_activity(Activity::Lesson(progress));
+/// Records the current lesson step as passed, if the learner has passed it.
+pub fn record_pass(cx: &AppContext) {
+    if let Some((id, step)) = passed_step(&cx.get(), &cx.get::<PlayState>().view.held) {
+        learner::update(|record| pass(record, &id, &[step]));
     }
+}
+
+/// Records and announces that the learner has reached the end of a lesson, even if some steps were not passed.
+pub fn end_lesson(lesson: &Lesson) {
+    let done = learner::update(|record| end(record, lesson));
+    bookmark::clear(lesson);
+    results::announce(&json!({"kind": "lesson", "id": lesson.id, "done": done}));
+}
+
+/// Answers the question of the lesson, or a part of it.
+pub fn give_answer(cx: &AppContext, answer: Answer) {
+    cx.update(|state: &mut ScreenState| {
+        if let Screen::Activity(Activity::Lesson(progress)) = &mut state.screen {
+            progress.answer(answer);
+        }
+    });
+    // Record a correct answer now, because the learner may leave before the run reaches the verdict.
+    if let Some(progress) = cx.get::<ScreenState>().lesson()
+        && progress.answered()
+        && progress.will_be_right()
+    {
+        learner::update(|record| pass(record, &progress.lesson.id, &[progress.step]));
+    }
+}
+
+/// Answers the lesson's question with the command at `index` in the log of `node`.
+pub fn answer_with_command(cx: &AppContext, node: NodeId, index: u64) {
+    let value = Playback::of(cx).read(|session, _| {
+        let world = session.world();
+        Some(world.values().show(world.cluster().log_entry(node, index)?.command.value))
+    });
+    if let Some(value) = value {
+        give_answer(cx, Answer::Command(value));
+    }
+}
+
+/// Answers the lesson's question with the current event, and seeks to the correct one.
+pub fn answer_with_current_event(cx: &AppContext, progress: &LessonProgress) {
+    let Some((progress, correct_event)) = Playback::of(cx).read(|session, _| progress.pointed(session)) else {
+        return;
+    };
+    Playback::of(cx).seek(correct_event);
+    show_feedback(cx, progress, Session::head);
+}
+
+/// Shows the feedback on an answer, and the correct answer if it was wrong. `world` selects the state against which
+/// the answer was graded: `Session::world` is the one on screen, and `Session::head` the latest one simulated.
+pub fn show_feedback(cx: &AppContext, progress: LessonProgress, world: fn(&Session) -> &World) {
+    let is_wrong = progress.feedback.as_ref().is_some_and(|reply| !reply.right);
+    let question = if is_wrong { progress.question() } else { None };
+    let right = Playback::of(cx).read(|session, _| RightAnswer::of(question?, world(session)));
+    cx.update(|learn: &mut LearnState| learn.right_answer = right);
+    set_activity(cx, Activity::Lesson(progress));
+}
+
+/// Returns the id of the open lesson and the index of its current step, if the learner has passed that step.
+pub fn passed_step(state: &ScreenState, tasks_done: &[bool]) -> Option<(String, usize)> {
+    let progress = state.lesson()?;
+    let passes = match progress.exercise() {
+        Exercise::Question(_) => progress.feedback.as_ref().is_some_and(|reply| reply.right),
+        Exercise::Tasks { .. } => progress.finished(tasks_done) && !progress.helped.watching,
+        Exercise::Read | Exercise::Challenges(_) => !address::embedded(),
+    };
+    passes.then(|| (progress.lesson.id.clone(), progress.step))
 }

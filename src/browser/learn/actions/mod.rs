@@ -1,11 +1,13 @@
 //! A learner's actions.
 
 pub mod activity;
-mod attempts;
+pub mod attempts;
 mod bookmark;
+pub mod course;
 pub mod deck;
 pub mod homework;
-mod lessons;
-mod position;
-mod practice;
+pub mod lessons;
+pub mod position;
+pub mod practice;
+pub mod screen;
 mod versions;

@@ -1,45 +1,45 @@
 //! Actions that open practice questions and the runs they ask about. A question is generated from a kind and a seed.
 
 use crate::browser::navigation::error::ActionError;
-use crate::browser::navigation::state::{Drill, Screen};
+use crate::browser::navigation::router::navigate;
+use crate::browser::navigation::state::{Drill, Screen, ScreenState};
+use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::Actions;
+use crate::browser::play::actions::screens::{set_screen, visit_screen};
 use crate::route::{Layout, Page, Pane, Route};
 use consensus_engine::scenario::link;
 use consensus_presentation::details::Details;
 use consensus_presentation::practice::{Kind, Question};
 
-impl Actions {
-    /// Opens the question for `seed`, or a random one. Remembers the lesson step it was opened from, to link back to
-    /// it.
-    pub fn open_practice(&self, kind: &'static Kind, seed: Option<u64>) {
-        let state = self.state();
-        let lesson = match &state.screen {
-            Screen::Practice(drill) => drill.lesson.clone(),
-            _ => state.lesson().map(|progress| (progress.lesson.clone(), progress.step)),
-        };
-        let drill = Drill { kind, seed: seed.unwrap_or_else(dom::random_seed), lesson };
-        self.visit_screen(Screen::Practice(drill));
-    }
+/// Opens the question for `seed`, or a random one. Remembers the lesson step it was opened from, to link back to
+/// it.
+pub fn open_practice(cx: &AppContext, kind: &'static Kind, seed: Option<u64>) {
+    let state = cx.get::<ScreenState>();
+    let lesson = match &state.screen {
+        Screen::Practice(drill) => drill.lesson.clone(),
+        _ => state.lesson().map(|progress| (progress.lesson.clone(), progress.step)),
+    };
+    let drill = Drill { kind, seed: seed.unwrap_or_else(dom::random_seed), lesson };
+    visit_screen(cx, Screen::Practice(drill));
+}
 
-    /// Opens the question with the kind and seed from a URL. If either is invalid, shows the list of kinds and fails.
-    pub fn open_named_practice(&self, id: &str, seed: Option<&str>) -> Result<(), ActionError> {
-        self.set_screen(Screen::Page(Page::Practice));
-        let kind = Kind::find(id).ok_or_else(|| ActionError::UnknownPracticeKind { id: id.to_owned() })?;
-        let parse_seed = |text: &str| text.parse().map_err(|_| ActionError::InvalidSeed { text: text.to_owned() });
-        let seed = seed.map(parse_seed).transpose()?;
-        self.set_screen(Screen::Practice(Drill { kind, seed: seed.unwrap_or_else(dom::random_seed), lesson: None }));
-        Ok(())
-    }
+/// Opens the question with the kind and seed from a URL. If either is invalid, shows the list of kinds and fails.
+pub fn open_named_practice(cx: &AppContext, id: &str, seed: Option<&str>) -> Result<(), ActionError> {
+    set_screen(cx, Screen::Page(Page::Practice));
+    let kind = Kind::find(id).ok_or_else(|| ActionError::UnknownPracticeKind { id: id.to_owned() })?;
+    let parse_seed = |text: &str| text.parse().map_err(|_| ActionError::InvalidSeed { text: text.to_owned() });
+    let seed = seed.map(parse_seed).transpose()?;
+    set_screen(cx, Screen::Practice(Drill { kind, seed: seed.unwrap_or_else(dom::random_seed), lesson: None }));
+    Ok(())
+}
 
-    /// Opens a question's run just after the event that it asks about, in the view that explains the answer.
-    pub fn watch_question(&self, question: &Question) {
-        let Some(Ok(link)) = question.run.as_ref().map(link::try_encode) else { return };
-        let layout = match question {
-            Question { handled: true, .. } => Layout { details: Some(Details::Algorithm(None)), ..Layout::default() },
-            Question { about_clients: true, .. } => Layout { pane: Pane::Clients, ..Layout::default() },
-            _ => Layout::default(),
-        };
-        self.navigate(Route { run: Some(link), layout, ..Route::default() });
-    }
+/// Opens a question's run just after the event that it asks about, in the view that explains the answer.
+pub fn watch_question(cx: &AppContext, question: &Question) {
+    let Some(Ok(link)) = question.run.as_ref().map(link::try_encode) else { return };
+    let layout = match question {
+        Question { handled: true, .. } => Layout { details: Some(Details::Algorithm(None)), ..Layout::default() },
+        Question { about_clients: true, .. } => Layout { pane: Pane::Clients, ..Layout::default() },
+        _ => Layout::default(),
+    };
+    navigate(cx, Route { run: Some(link), layout, ..Route::default() });
 }

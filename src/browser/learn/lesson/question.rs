@@ -1,7 +1,10 @@
 //! A question in a lesson. The learner predicts what the cluster will do, and the run then plays on to show the result.
 
+use crate::browser::learn::actions::lessons::{answer_with_current_event, give_answer};
+use crate::browser::library::state::CourseState;
 use crate::browser::navigation::state::LessonProgress;
-use crate::browser::play::actions::run::Actions;
+use crate::browser::platform::context::AppContext;
+use crate::browser::play::playback::Playback;
 use crate::browser::widgets::glossary::Explained;
 use consensus_engine::learning::lesson::{Answer, Answers, Question};
 use consensus_presentation::learning::right_answer::RightAnswer;
@@ -11,12 +14,13 @@ use yew::prelude::*;
 
 /// Renders a question in one of three states: unanswered, answered while the run plays to its result, or graded.
 pub(super) fn question_view(
-    actions: &Actions,
+    cx: &AppContext,
+    library: &CourseState,
     progress: &LessonProgress,
     question: &Question,
     right_answer: Option<&RightAnswer>,
 ) -> Html {
-    let lang = || actions.language(&progress.lesson.id);
+    let lang = || library.language_of(&progress.lesson.id);
     let learner_answer = progress.answer.as_ref().map(|answer| match (&question.answers, answer) {
         (Answers::Choices(choices), Answer::Choice(index)) => {
             choices.get(*index).map(|choice| choice.text.clone()).unwrap_or_default()
@@ -38,13 +42,12 @@ pub(super) fn question_view(
             </>
         };
     }
-    let skip_to_result = actions.on(|actions| actions.playback.change(Player::skip_until_conditions_hold));
-    let answer_with_moment =
-        actions.on_with(progress.clone(), |actions, progress| actions.answer_with_current_event(&progress));
+    let skip_to_result = cx.on(|cx| Playback::of(cx).change(Player::skip_until_conditions_hold));
+    let answer_with_moment = cx.on_with(progress.clone(), |cx, progress| answer_with_current_event(cx, &progress));
     let choice = |(index, text): (usize, &str)| {
         html! {
             <li>
-                <button type="button" class="card" onclick={actions.on_with(Answer::Choice(index), Actions::answer)}>
+                <button type="button" class="card" onclick={cx.on_with(Answer::Choice(index), give_answer)}>
                     { text }
                 </button>
             </li>

@@ -2,8 +2,10 @@
 //! state is reachable. It consists of findings and a *storyboard*, a series of snapshots of a run that reaches it.
 
 use super::board::{self, Annotations};
+use crate::browser::learn::actions::position::open_evidence;
 use crate::browser::platform::checker::position::FullSearch;
-use crate::browser::play::actions::run::{Actions, Autoplay};
+use crate::browser::platform::context::AppContext;
+use crate::browser::play::actions::screens::Autoplay;
 use consensus_position::internal::{Answer, Cell, Detail, Effort, Finding, Panel, Position, answer};
 use consensus_presentation::internal::position::{figure, words};
 use gloo::timers::callback::Timeout;
@@ -52,7 +54,7 @@ pub fn use_answer(position: Option<&Position>) -> (Option<Rc<Answer>>, bool) {
 
 /// Renders findings. Hovering over a finding, or focusing it, highlights the cells that it refers to.
 pub struct Findings {
-    pub actions: Actions,
+    pub cx: AppContext,
     pub highlight: UseStateSetter<Vec<Cell>>,
 }
 
@@ -84,8 +86,8 @@ impl Findings {
                 if let Some(((before, after), proof)) = parts {
                     { before }
                     <button type="button" class="link" title={words::OPENS_RUN}
-                        onclick={self.actions.on_with(proof.run.scenario.clone(), |actions, run| {
-                            actions.open_evidence(&run, Autoplay::On)
+                        onclick={self.cx.on_with(proof.run.scenario.clone(), |cx, run| {
+                            open_evidence(cx, &run, Autoplay::On)
                         })}>
                         { &proof.words }
                     </button>

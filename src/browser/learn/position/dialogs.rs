@@ -4,7 +4,7 @@
 use crate::browser::navigation::state::Overlay;
 use crate::browser::platform::{dom, download, png};
 use crate::browser::play::figure::svg_data_url;
-use crate::browser::shell::share;
+use crate::browser::widgets::copy_field::link_field;
 use crate::browser::widgets::dialog::Dialog;
 use crate::browser::widgets::link::Link;
 use crate::route::{Page, Route};
@@ -84,7 +84,7 @@ fn QuestionDialog(QuestionDialogProps { position, answer, route }: &QuestionDial
     html! {
         <>
             <Dialog title={words::ASK}>
-                { share::link_field(words::ASK_LINK, route) }
+                { link_field(words::ASK_LINK, route) }
                 <div class="figure-choices">
                     <Link class="link" to={route.clone()}>{ words::ASK_HERE }</Link>
                     { checkbox(figure_words::AS_SLIDE, &as_slide) }

@@ -1,9 +1,10 @@
 //! Connects the editor for *positions* (cluster states that the user types) to Yew. The editor's state survives
 //! navigating to another screen, and its text is mirrored in the URL.
 
-use crate::browser::navigation::state::Screen;
+use crate::browser::navigation::router::save_to_history;
+use crate::browser::navigation::state::{Screen, ScreenState};
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::{Actions, use_actions};
 use crate::route::Page;
 use consensus_presentation::internal::position::edit::Spot;
 use consensus_presentation::internal::position::editor::Editor;
@@ -32,7 +33,7 @@ pub enum Focus {
 #[derive(Clone)]
 pub struct Editing {
     pub snapshot: Rc<Editor>,
-    actions: Actions,
+    cx: AppContext,
     rerender: UseForceUpdateHandle,
     focus: Rc<RefCell<Option<Focus>>>,
 }
@@ -43,7 +44,7 @@ impl Editing {
         if let Some(focus) = EDITOR.with_borrow_mut(change) {
             self.focus.replace(Some(focus));
         }
-        sync_app_state(&self.actions);
+        sync_app_state(&self.cx);
         self.rerender.force_update();
     }
 
@@ -68,9 +69,9 @@ pub fn button_id(spot: Spot) -> String {
 }
 
 /// Copies the editor's text to the application state, from which the URL is built.
-fn sync_app_state(actions: &Actions) {
+fn sync_app_state(cx: &AppContext) {
     let (typed, is_valid) = EDITOR.with_borrow(|editor| (editor.text_for_address(), editor.current().is_some()));
-    actions.update(|state| {
+    cx.update(|state: &mut ScreenState| {
         if let Screen::Page(Page::Position { text, asks }) = &mut state.screen {
             *text = Some(typed);
             // A question that does not parse opens in the editor. Leave question mode, so that the editor does not
@@ -83,7 +84,7 @@ fn sync_app_state(actions: &Actions) {
 /// Returns a handle to the editor. The first render loads `text`, if given; otherwise the previous contents remain.
 #[hook]
 pub fn use_editing(text: Option<&str>) -> Editing {
-    let actions = use_actions();
+    let cx = use_app_context();
     let rerender = use_force_update();
     let focus = use_mut_ref(|| None);
     use_memo((), |()| {
@@ -91,14 +92,13 @@ pub fn use_editing(text: Option<&str>) -> Editing {
             EDITOR.with_borrow_mut(|editor| editor.open(text));
         }
     });
-    let editing =
-        Editing { snapshot: Rc::new(EDITOR.with_borrow(Editor::clone)), actions: actions.clone(), rerender, focus };
-    use_effect_with(actions.clone(), |actions| {
-        sync_app_state(actions);
-        actions.save_to_history();
+    let editing = Editing { snapshot: Rc::new(EDITOR.with_borrow(Editor::clone)), cx: cx.clone(), rerender, focus };
+    use_effect_with(cx.clone(), |cx| {
+        sync_app_state(cx);
+        save_to_history(cx);
     });
     use_effect_with(editing.snapshot.draft().text.clone(), |_| {
-        let timer = Timeout::new(URL_DEBOUNCE_MS, move || actions.save_to_history());
+        let timer = Timeout::new(URL_DEBOUNCE_MS, move || save_to_history(&cx));
         move || drop(timer)
     });
     let focus = editing.focus.clone();

@@ -10,10 +10,13 @@ mod dialogs;
 mod editing;
 mod text;
 
+use super::actions::position::open_evidence;
+use crate::browser::navigation::actions::open_overlay;
 use crate::browser::navigation::sections::words::EDIT_STATE;
-use crate::browser::navigation::state::{Overlay, State};
+use crate::browser::navigation::state::{Overlay, ScreenState};
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::{Actions, Autoplay, use_actions};
+use crate::browser::play::actions::screens::Autoplay;
 use crate::browser::widgets::link::Link;
 use crate::route::Page;
 use answer::{Findings, use_answer};
@@ -30,7 +33,7 @@ use yew::prelude::*;
 const ANNOUNCE_DEBOUNCE_MS: u32 = 700;
 
 /// Renders the screen. `text` initialises the editor once per navigation; after that, the editor updates it.
-pub fn screen(state: &State, text: Option<&str>, is_question: bool) -> Html {
+pub fn screen(state: &ScreenState, text: Option<&str>, is_question: bool) -> Html {
     let screen = html! {
         <Screen key={state.visit} text={text.map(str::to_owned)} {is_question} overlay={state.overlay.clone()} />
     };
@@ -47,7 +50,7 @@ struct ScreenProps {
 
 #[component]
 fn Screen(ScreenProps { text, is_question, overlay }: &ScreenProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let editing = use_editing(text.as_deref());
     let editor = &editing.snapshot;
     let draft = editing.snapshot.draft();
@@ -67,7 +70,7 @@ fn Screen(ScreenProps { text, is_question, overlay }: &ScreenProps) -> Html {
     let announced = use_announcement(draft.mistake.as_ref().map_or_else(|| title.clone(), words::mistake));
     let heading = use_growing_height(editor.kind() as usize);
 
-    let findings = Findings { actions: actions.clone(), highlight: highlighted.setter() };
+    let findings = Findings { cx: cx.clone(), highlight: highlighted.setter() };
     // Hide the inconclusive quick answer while the full search runs.
     let answer = if is_searching { None } else { answer };
     let annotations = annotate(answer.as_deref(), &highlighted, &findings);
@@ -108,7 +111,7 @@ fn Screen(ScreenProps { text, is_question, overlay }: &ScreenProps) -> Html {
                     }
                 </div>
                 if let Some(answer) = &answer {
-                    { buttons(&actions, answer, question.is_none(), is_outdated) }
+                    { buttons(&cx, answer, question.is_none(), is_outdated) }
                 }
             </div>
             if let Some((position, answer)) = answered {
@@ -194,10 +197,10 @@ fn questions(position: &Position, revealed: &UseStateHandle<bool>, text: &str) -
 }
 
 /// Renders the buttons that play or export an answer, and the answer's assumptions.
-fn buttons(actions: &Actions, answer: &Answer, is_editor: bool, disabled: bool) -> Html {
+fn buttons(cx: &AppContext, answer: &Answer, is_editor: bool, disabled: bool) -> Html {
     let dialog_button = |label: &'static str, overlay: Overlay| {
         html! {
-            <button type="button" class="button second" {disabled} onclick={actions.on_with(overlay, Actions::open)}>
+            <button type="button" class="button second" {disabled} onclick={cx.on_with(overlay, open_overlay)}>
                 { label }
             </button>
         }
@@ -207,8 +210,8 @@ fn buttons(actions: &Actions, answer: &Answer, is_editor: bool, disabled: bool) 
             // The witness is a run that ends in the position.
             if let Some(run) = &answer.witness {
                 <button type="button" class="button" {disabled}
-                    onclick={actions.on_with(run.scenario.clone(), |actions, run| {
-                        actions.open_evidence(&run, Autoplay::Off)
+                    onclick={cx.on_with(run.scenario.clone(), |cx, run| {
+                        open_evidence(cx, &run, Autoplay::Off)
                     })}>
                     { words::PLAY_ON }
                 </button>

@@ -1,58 +1,62 @@
 //! Actions that undo the user's changes to a run, or restart it with or without the injected faults.
 
-use super::run::Actions;
+use super::planning::{defer, plan_run};
+use super::screens::start_with;
+use crate::browser::navigation::actions::{notify, report_error, show_error};
+use crate::browser::navigation::state::ScreenState;
+use crate::browser::platform::context::AppContext;
+use crate::browser::play::playback::Playback;
+use crate::browser::play::state::PlayState;
 use consensus_engine::scenario::Scenario;
 use consensus_presentation::internal::changes;
 use consensus_presentation::labels;
 use consensus_presentation::player::Player;
 use std::rc::Rc;
 
-impl Actions {
-    /// Undoes the last change to the run.
-    pub fn undo(&self) {
-        self.playback.change(Player::undo);
-        // Some changes, such as making a node Byzantine, replace the scenario, so undoing them does too.
-        let scenario = Rc::new(self.playback.scenario());
-        self.update(|state| {
-            state.scenario = scenario;
-            state.overlay = None;
-            state.notice = None;
-        });
-    }
+/// Undoes the last change to the run.
+pub fn undo_change(cx: &AppContext) {
+    Playback::of(cx).change(Player::undo);
+    // Some changes, such as making a node Byzantine, replace the scenario, so undoing them does too.
+    let scenario = Rc::new(Playback::of(cx).scenario());
+    cx.update(|play: &mut PlayState| play.scenario = scenario);
+    cx.update(|state: &mut ScreenState| {
+        state.overlay = None;
+        state.notice = None;
+    });
+}
 
-    /// Starts the run again without its faults.
-    pub fn start_again(&self) {
-        if let Some(planning) = self.plan(changes::start_again) {
-            return self.defer(planning, Actions::start_again);
-        }
-        self.report_error(self.start_with(changes::start_again));
+/// Starts the run again without its faults.
+pub fn start_again(cx: &AppContext) {
+    if let Some(planning) = plan_run(cx, changes::start_again) {
+        return defer(cx, planning, start_again);
     }
+    report_error(cx, start_with(cx, changes::start_again));
+}
 
-    /// Applies `change` to the current scenario and starts the result without faults. Shows a notice if the user's
-    /// faults cannot be replayed in the new run.
-    pub fn start_changed(&self, change: impl FnOnce(&Scenario) -> Scenario + Clone + 'static) {
-        let copy = change.clone();
-        if let Some(planning) = self.plan(move |player| changes::start_changed(player, copy.clone())) {
-            return self.defer(planning, move |actions| actions.start_changed(change.clone()));
-        }
-        let had_changes = self.playback.query(changes::can_start_again);
-        match self.start_with(|player| changes::start_changed(player, change)) {
-            Err(error) => self.show_error(error),
-            Ok(()) if had_changes && !self.playback.query(changes::can_replay_faults) => {
-                self.notify(labels::WITHOUT_FAULTS.to_owned());
-            }
-            Ok(()) => {}
-        }
+/// Applies `change` to the current scenario and starts the result without faults. Shows a notice if the user's
+/// faults cannot be replayed in the new run.
+pub fn start_changed(cx: &AppContext, change: impl FnOnce(&Scenario) -> Scenario + Clone + 'static) {
+    let copy = change.clone();
+    if let Some(planning) = plan_run(cx, move |player| changes::start_changed(player, copy.clone())) {
+        return defer(cx, planning, move |cx| start_changed(cx, change.clone()));
     }
+    let had_changes = Playback::of(cx).query(changes::can_start_again);
+    match start_with(cx, |player| changes::start_changed(player, change)) {
+        Err(error) => show_error(cx, error),
+        Ok(()) if had_changes && !Playback::of(cx).query(changes::can_replay_faults) => {
+            notify(cx, labels::WITHOUT_FAULTS.to_owned());
+        }
+        Ok(()) => {}
+    }
+}
 
-    /// Starts the run again with the faults of the previous one.
-    pub fn replay_faults(&self) {
-        if let Some(planning) = self.plan(changes::replay_faults) {
-            return self.defer(planning, Actions::replay_faults);
-        }
-        match self.start_with(changes::replay_faults) {
-            Ok(()) => self.notify(labels::FAULTS_STAY.to_owned()),
-            Err(error) => self.show_error(error),
-        }
+/// Starts the run again with the faults of the previous one.
+pub fn replay_faults(cx: &AppContext) {
+    if let Some(planning) = plan_run(cx, changes::replay_faults) {
+        return defer(cx, planning, replay_faults);
+    }
+    match start_with(cx, changes::replay_faults) {
+        Ok(()) => notify(cx, labels::FAULTS_STAY.to_owned()),
+        Err(error) => show_error(cx, error),
     }
 }

@@ -1,73 +1,157 @@
-//! Applies the [`Layout`] in a URL: the main pane, the side panel and the dialog that are open around a run, and the
-//! *perspective*, which is the node whose knowledge is shown.
+//! Actions that change the [`Layout`] of a run: its main pane, its side panel and its perspective.
 
-use super::run::Actions;
+use crate::browser::navigation::actions::{open_overlay, show_error};
+use crate::browser::navigation::router::{current_route, save_to_history};
 use crate::browser::navigation::sections::words;
-use crate::browser::navigation::state::Overlay;
-use crate::browser::platform::address;
+use crate::browser::navigation::state::{Overlay, ScreenState, Tool};
+use crate::browser::platform::address::{self, HistoryEntry};
+use crate::browser::platform::context::AppContext;
+use crate::browser::play::playback::Playback;
+use crate::browser::play::state::PlayState;
 use crate::route::{Dialog, Layout, Pane};
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::compare::Kind;
 use consensus_presentation::details::Details;
-use consensus_presentation::{figure, workbench};
+use consensus_presentation::{figure, spacetime, workbench};
+use std::mem::discriminant;
 
-impl Actions {
-    /// Applies a layout from a URL, ignoring the parts that are invalid for the current run.
-    pub fn apply_layout(&self, requested: Layout) {
-        let state = self.state();
-        if !state.has_run() || requested == Layout::default() {
-            return;
-        }
-        let (event_count, message_count) =
-            self.playback.read(|session, _| (session.world().events(), session.world().trace().messages.len()));
-        let node_exists = |node: &NodeId| node.0 < state.scenario.nodes;
-        let mut layout = Layout { perspective: requested.perspective.filter(node_exists), ..Layout::default() };
-        // An embedded page takes only the perspective from its URL.
-        if address::embedded() {
-            return self.update(|state| state.layout = layout);
-        }
-
-        layout.pane = match requested.pane {
-            Pane::Compare(kind) if !Kind::of(&state.scenario).contains(&kind) => {
-                self.show_error(words::NO_COMPARISON);
-                Pane::Stage
-            }
-            pane => pane,
-        };
-        if matches!(layout.pane, Pane::Compare(_)) {
-            layout.fault = requested.fault;
-        }
-        if layout.pane == Pane::Diagram {
-            layout.explained = requested.explained.filter(|event| *event < event_count);
-            layout.clocks = requested.clocks;
-        }
-        if matches!(layout.pane, Pane::Stage | Pane::Diagram) {
-            layout.details = requested.details.filter(|details| match details {
-                Details::Node(node) => node_exists(node),
-                Details::Message(id) => (*id as usize) < message_count,
-                Details::Algorithm(node) => {
-                    node.iter().all(node_exists) && !workbench::is_javascript(state.scenario.protocol)
-                }
-                _ => true,
-            });
-        }
-
-        self.update(|state| state.layout = layout);
-        if let Some(dialog) = requested.dialog {
-            self.open_dialog(dialog);
-        }
+/// Applies a layout from a URL, ignoring the parts that are invalid for the current run.
+pub fn apply_layout(cx: &AppContext, requested: Layout) {
+    let state = cx.get::<ScreenState>();
+    if !state.has_run() || requested == Layout::default() {
+        return;
+    }
+    let (event_count, message_count) =
+        Playback::of(cx).read(|session, _| (session.world().events(), session.world().trace().messages.len()));
+    let node_exists = |node: &NodeId| node.0 < cx.get::<PlayState>().scenario.nodes;
+    let mut layout = Layout { perspective: requested.perspective.filter(node_exists), ..Layout::default() };
+    // An embedded page takes only the perspective from its URL.
+    if address::embedded() {
+        return cx.update(|state: &mut ScreenState| state.layout = layout);
     }
 
-    pub fn open_dialog(&self, dialog: Dialog) {
-        match dialog {
-            Dialog::Share => self.share(),
-            Dialog::Check => self.open(Overlay::Check),
-            Dialog::Settings => self.open(Overlay::Settings),
-            Dialog::Networks => self.open(Overlay::Models),
-            Dialog::Partition => self.open(Overlay::Partition),
-            Dialog::Figure => self.open(Overlay::Figure(figure::Request::default())),
-            Dialog::Keys => self.open(Overlay::Keys),
-            Dialog::More => self.open(Overlay::More),
+    layout.pane = match requested.pane {
+        Pane::Compare(kind) if !Kind::of(&cx.get::<PlayState>().scenario).contains(&kind) => {
+            show_error(cx, words::NO_COMPARISON);
+            Pane::Stage
         }
+        pane => pane,
+    };
+    if matches!(layout.pane, Pane::Compare(_)) {
+        layout.fault = requested.fault;
+    }
+    if layout.pane == Pane::Diagram {
+        layout.explained = requested.explained.filter(|event| *event < event_count);
+        layout.clocks = requested.clocks;
+    }
+    if matches!(layout.pane, Pane::Stage | Pane::Diagram) {
+        layout.details = requested.details.filter(|details| match details {
+            Details::Node(node) => node_exists(node),
+            Details::Message(id) => (*id as usize) < message_count,
+            Details::Algorithm(node) => {
+                node.iter().all(node_exists) && !workbench::is_javascript(cx.get::<PlayState>().scenario.protocol)
+            }
+            _ => true,
+        });
+    }
+
+    cx.update(|state: &mut ScreenState| state.layout = layout);
+    if let Some(dialog) = requested.dialog {
+        open_dialog(cx, dialog);
+    }
+}
+
+fn open_dialog(cx: &AppContext, dialog: Dialog) {
+    match dialog {
+        Dialog::Share => open_share(cx),
+        Dialog::Check => open_overlay(cx, Overlay::Check),
+        Dialog::Settings => open_overlay(cx, Overlay::Settings),
+        Dialog::Networks => open_overlay(cx, Overlay::Models),
+        Dialog::Partition => open_overlay(cx, Overlay::Partition),
+        Dialog::Figure => open_overlay(cx, Overlay::Figure(figure::Request::default())),
+        Dialog::Keys => open_overlay(cx, Overlay::Keys),
+        Dialog::More => open_overlay(cx, Overlay::More),
+    }
+}
+
+/// Pauses the run and opens the *Share* dialog.
+pub fn open_share(cx: &AppContext) {
+    let playing = Playback::of(cx).playing();
+    Playback::of(cx).pause();
+    open_overlay(cx, Overlay::Share(playing));
+}
+
+/// Opens the details panel beside the stage, or closes it for `None`.
+pub fn set_details(cx: &AppContext, details: Option<Details>) {
+    cx.update(|state: &mut ScreenState| {
+        state.layout.details = details;
+        state.overlay = None;
+        // Closing keeps the tool selected: the user may be uncovering the node to use it on.
+        if details.is_some() {
+            state.tool = None;
+        }
+    });
+}
+
+/// Switches to another view of the run without adding a history entry.
+pub fn set_pane(cx: &AppContext, pane: Pane) {
+    cx.update(|state: &mut ScreenState| {
+        state.layout.pane = pane;
+        state.layout.explained = None;
+        state.overlay = None;
+        state.tool = None;
+        state.layout.clocks = None;
+        if !matches!(pane, Pane::Compare(_)) {
+            state.layout.fault = None;
+        }
+        // The details panel describes nodes, which only these two panes show.
+        if !matches!(pane, Pane::Stage | Pane::Diagram) {
+            state.layout.details = None;
+        }
+    });
+}
+
+/// Shows only what `node` knows, or the whole cluster for `None`.
+pub fn see_as(cx: &AppContext, node: Option<NodeId>) {
+    cx.update(|state: &mut ScreenState| {
+        state.layout.perspective = node;
+        state.layout.details = None;
+    });
+}
+
+/// Selects the tool to apply to the next clicked node, or deselects it for `None`.
+pub fn select_tool(cx: &AppContext, tool: Option<Tool>) {
+    cx.update(|state: &mut ScreenState| state.tool = tool);
+}
+
+/// Opens the space–time diagram at an event and explains it.
+pub fn explain_event(cx: &AppContext, event: u32) {
+    Playback::of(cx).pause();
+    show_pane(cx, Pane::Diagram);
+    cx.update(|state: &mut ScreenState| {
+        state.layout.explained = Some(event);
+        state.layout.details = None;
+    });
+}
+
+/// Explains in the space–time diagram how the command at a log index was confirmed.
+pub fn explain_command(cx: &AppContext, index: u64) {
+    let event = Playback::of(cx).read(|session, _| spacetime::confirmed_at(session, index));
+    if let Some(event) = event {
+        explain_event(cx, event);
+    }
+}
+
+/// Switches to another view of the run. The back button returns to the previous view.
+pub fn show_pane(cx: &AppContext, pane: Pane) {
+    let state = cx.get::<ScreenState>();
+    let is_other_pane = discriminant(&pane) != discriminant(&state.layout.pane);
+    let adds_history_entry = is_other_pane && state.screen.has_history_of_panes();
+    if adds_history_entry {
+        save_to_history(cx);
+    }
+    set_pane(cx, pane);
+    if adds_history_entry {
+        address::write(&current_route(cx), HistoryEntry::New);
     }
 }

@@ -1,8 +1,8 @@
 //! The actions that start, change and show a run.
 
-mod byzantine;
-mod changes;
-mod layout;
-mod planning;
+pub mod byzantine;
+pub mod changes;
+pub mod layout;
+pub mod planning;
 pub mod run;
-mod screens;
+pub mod screens;

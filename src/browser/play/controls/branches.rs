@@ -1,7 +1,9 @@
 //! The dialog for switching between the branches of a run. When the user rewinds and then intervenes, the run forks
 //! into a new branch and keeps the old one.
 
-use crate::browser::play::actions::run::Actions;
+use crate::browser::navigation::actions::close_overlay;
+use crate::browser::platform::context::AppContext;
+use crate::browser::play::playback::Playback;
 use crate::browser::widgets::dialog::Dialog;
 use consensus_presentation::timeline::clock::{BranchLine, Clock};
 use consensus_presentation::timeline::words;
@@ -14,7 +16,7 @@ const MARGIN: u32 = 6;
 const MIN_BRANCH_LENGTH: f64 = 2.0;
 
 /// Renders the dialog. Each branch is a horizontal line on the time axis, starting where it forked from its parent.
-pub fn branches(actions: &Actions, clock: &Clock) -> Html {
+pub fn branches(cx: &AppContext, clock: &Clock) -> Html {
     let end_time = clock.branches.iter().map(|line| line.until).max().unwrap_or(0).max(1);
     let x = |time: u64| f64::from(MARGIN) + f64::from(WIDTH - 2 * MARGIN) * time as f64 / end_time as f64;
     let y = |row: usize| (ROW_HEIGHT * row + ROW_HEIGHT / 2) as f64;
@@ -30,9 +32,9 @@ pub fn branches(actions: &Actions, clock: &Clock) -> Html {
         html! { <path class={classes!("branch", (index == clock.branch).then_some("now"))} {d} /> }
     };
     let label = |(index, line): (usize, &BranchLine)| {
-        let onclick = actions.on_with(index, |actions, index| {
-            actions.playback.change(|player| player.switch(index));
-            actions.close();
+        let onclick = cx.on_with(index, |cx, index| {
+            Playback::of(cx).change(|player| player.switch(index));
+            close_overlay(cx);
         });
         html! {
             <li>

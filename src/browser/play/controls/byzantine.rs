@@ -1,8 +1,11 @@
 //! The controls for Byzantine faults. A Byzantine node (a *liar*) equivocates by running as two twins (*faces*), each
 //! of which talks to a different group of honest nodes. The user can make the leader Byzantine and choose the groups.
 
+use crate::browser::navigation::actions::open_overlay;
 use crate::browser::navigation::state::Overlay;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::platform::context::{AppContext, use_app_context};
+use crate::browser::play::actions::byzantine::{make_leader_byzantine, set_twin_audience};
+use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::dialog::Dialog;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_presentation::internal::controls::words::byzantine_note;
@@ -14,19 +17,19 @@ const MAX_SINGLE_COLUMN_NODES: usize = 7;
 
 /// Renders a button that makes the leader Byzantine, or opens the dialog if a node already is. Returns `None` if the
 /// scenario does not support Byzantine nodes, and in a lesson that has none.
-pub fn button(actions: &Actions, id: &'static str, class: &'static str) -> Option<Html> {
-    let scenario = actions.playback.scenario();
+pub fn button(cx: &AppContext, run: &Run, id: &'static str, class: &'static str) -> Option<Html> {
+    let scenario = run.session().scenario();
     let has_byzantine_nodes = scenario.setup().has_byzantine_nodes();
-    let is_allowed = has_byzantine_nodes || actions.state().lesson().is_none();
-    if !liars::are_possible(&scenario) || !is_allowed {
+    let is_allowed = has_byzantine_nodes || run.options.can_add_byzantine_node;
+    if !liars::are_possible(scenario) || !is_allowed {
         return None;
     }
     Some(html! {
         if has_byzantine_nodes {
             <button type="button" {id} {class} aria-haspopup="dialog"
-                onclick={actions.on(|actions| actions.open(Overlay::Twins))}>{ liars::TITLE }</button>
+                onclick={cx.on(|cx| open_overlay(cx, Overlay::Twins))}>{ liars::TITLE }</button>
         } else {
-            <button type="button" {id} {class} onclick={actions.on(Actions::make_leader_byzantine)}>
+            <button type="button" {id} {class} onclick={cx.on(make_leader_byzantine)}>
                 { liars::make_lie(scenario.protocol) }
             </button>
         }
@@ -34,17 +37,18 @@ pub fn button(actions: &Actions, id: &'static str, class: &'static str) -> Optio
 }
 
 /// Renders [`button`] for a list of actions, with an explanation of the fault.
-pub fn explained_button(actions: &Actions, id: &'static str) -> Option<Html> {
-    let button = button(actions, id, "")?;
-    let note = actions.playback.read(|session, _| byzantine_note(session.scenario().protocol));
+pub fn explained_button(cx: &AppContext, run: &Run, id: &'static str) -> Option<Html> {
+    let button = button(cx, run, id, "")?;
+    let note = byzantine_note(run.session().scenario().protocol);
     Some(html! { <>{ button }<p class="byzantine-note">{ note }</p></> })
 }
 
 /// Renders the dialog that assigns each honest node to one of the two twins.
 #[component]
 pub fn TwinsDialog() -> Html {
-    let actions = use_actions();
-    let audiences = actions.playback.read(|session, _| session.world().byzantine_config().audiences);
+    let cx = use_app_context();
+    let run = use_run();
+    let audiences = run.world().byzantine_config().audiences;
     // The nodes that talk to the second twin. All other honest nodes talk to the first.
     let second_group = use_state(|| audiences[1]);
     let row = |node: NodeId| {
@@ -71,7 +75,7 @@ pub fn TwinsDialog() -> Html {
     };
     let honest = audiences[0].union(audiences[1]);
     let chosen = *second_group;
-    let apply = actions.on_with(Some(chosen), Actions::set_twin_audience);
+    let apply = cx.on_with(Some(chosen), set_twin_audience);
     html! {
         <Dialog title={liars::TITLE}>
             <p class="soft">{ liars::NOTE }</p>
@@ -82,7 +86,7 @@ pub fn TwinsDialog() -> Html {
                 if chosen.is_empty() {
                     <p class="soft">{ liars::ONE_FACE }</p>
                 }
-                <button type="button" class="link" onclick={actions.on(|actions| actions.set_twin_audience(None))}>
+                <button type="button" class="link" onclick={cx.on(|cx| set_twin_audience(cx, None))}>
                     { liars::STOP }
                 </button>
                 <button type="button" class="button" disabled={chosen.is_empty()}

@@ -1,23 +1,22 @@
 //! The buttons that revert or repeat the user's changes to a run: *Undo*, *Start again* and *Replay the same faults*.
 
-use crate::browser::navigation::state::{Screen, State};
+use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom::ignore_double_click;
-use crate::browser::play::actions::run::Actions;
-use crate::route::Pane;
+use crate::browser::play::actions::changes::{replay_faults, start_again, undo_change};
+use crate::browser::play::run::Run;
 use consensus_presentation::internal::changes;
 use consensus_presentation::internal::controls::words;
 use yew::prelude::*;
 
 /// Renders the buttons for the run line, which shows the run's name above the headline. An unchanged run has none.
-pub fn buttons(actions: &Actions) -> Html {
-    let undo = undo(actions, "link");
-    let can_replay = actions.playback.query(changes::can_replay_faults);
+pub fn buttons(cx: &AppContext, run: &Run) -> Html {
+    let undo = undo(cx, run, "link");
+    let can_replay = changes::can_replay_faults(run);
     // The run of a slide must not be replaced.
-    let can_start_again =
-        actions.playback.query(changes::can_start_again) && !matches!(actions.state().screen, Screen::Slide(_));
-    let click_handler = |action: fn(&Actions)| {
-        let actions = actions.clone();
-        ignore_double_click(move || action(&actions))
+    let can_start_again = changes::can_start_again(run) && run.options.can_start_again;
+    let click_handler = |action: fn(&AppContext)| {
+        let cx = cx.clone();
+        ignore_double_click(move || action(&cx))
     };
     html! {
         if undo.is_some() || can_replay || can_start_again {
@@ -25,13 +24,13 @@ pub fn buttons(actions: &Actions) -> Html {
                 { undo }
                 if can_replay {
                     <button type="button" class="link" id="replay-faults"
-                        onclick={click_handler(Actions::replay_faults)}>
+                        onclick={click_handler(replay_faults)}>
                         { words::REPLAY }
                     </button>
                 }
                 if can_start_again {
                     <button type="button" class="link" id="start-again" title={words::START_AGAIN_HINT}
-                        onclick={click_handler(Actions::start_again)}>{ words::START_AGAIN }</button>
+                        onclick={click_handler(start_again)}>{ words::START_AGAIN }</button>
                 }
             </div>
         }
@@ -39,15 +38,14 @@ pub fn buttons(actions: &Actions) -> Html {
 }
 
 /// Renders *Undo* for a screen without a run line, such as a lesson. Returns `None` where [`buttons`] renders it.
-pub fn undo_without_run_line(actions: &Actions, state: &State, class: &'static str) -> Option<Html> {
-    let has_run_line = state.activity().is_none() && state.layout.pane != Pane::Clients;
-    if has_run_line { None } else { undo(actions, class) }
+pub fn undo_without_run_line(cx: &AppContext, run: &Run, class: &'static str) -> Option<Html> {
+    if run.options.has_run_line { None } else { undo(cx, run, class) }
 }
 
-fn undo(actions: &Actions, class: &'static str) -> Option<Html> {
-    let label = actions.playback.query(changes::undo_label)?;
+fn undo(cx: &AppContext, run: &Run, class: &'static str) -> Option<Html> {
+    let label = changes::undo_label(run)?;
     Some(html! {
-        <button type="button" class={classes!("undo", class)} title={label.clone()} onclick={actions.on(Actions::undo)}>
+        <button type="button" class={classes!("undo", class)} title={label.clone()} onclick={cx.on(undo_change)}>
             { label }
         </button>
     })

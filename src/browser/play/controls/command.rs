@@ -1,8 +1,12 @@
 //! The input for sending a client command to the cluster, and the line that shows the command's cost in message
 //! delays, messages and disk writes.
 
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::play::actions::layout::{set_details, show_pane};
+use crate::browser::play::actions::run::send_command;
+use crate::browser::play::actions::screens::start_or_report;
+use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::field::{Content, TextField};
 use crate::route::Pane;
 use consensus_engine::protocol::NodeId;
@@ -18,8 +22,8 @@ struct FieldProps {
 }
 
 /// Renders the command input. It sends to `node`, or lets the simulated client choose if that is `None`.
-pub fn field(actions: &Actions, node: Option<NodeId>) -> Html {
-    html! { <Field {node} example={actions.playback.read(|session, _| input::example(session.world()))} /> }
+pub fn field(run: &Run, node: Option<NodeId>) -> Html {
+    html! { <Field {node} example={input::example(run.world())} /> }
 }
 
 /// Renders the note that replaces the field for a protocol without commands, so that the buttons keep their positions.
@@ -29,17 +33,18 @@ pub fn single_decision_note() -> Html {
 
 #[component]
 fn Field(FieldProps { node, example }: &FieldProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
+    let run = use_run();
     let text = use_state(String::new);
     let error = use_state(|| None::<input::CommandError>);
     let node = *node;
     let onsubmit = {
-        let actions = actions.clone();
+        let cx = cx.clone();
         let text = text.clone();
         let error = error.setter();
         move |event: SubmitEvent| {
             event.prevent_default();
-            let outcome = actions.send(&text, node);
+            let outcome = send_command(&cx, &text, node);
             if outcome.is_ok() {
                 text.set(String::new());
                 // On a phone, the keyboard and the details panel would hide the command's effect.
@@ -47,17 +52,17 @@ fn Field(FieldProps { node, example }: &FieldProps) -> Html {
                     if let Some(field) = dom::find::<web_sys::HtmlElement>(".command :focus") {
                         let _ = field.blur();
                     }
-                    actions.set_details(None);
+                    set_details(&cx, None);
                 }
             }
             error.set(outcome.err());
         }
     };
-    let larger_run = error.as_ref().and_then(|error| input::with_spare_node(&actions.playback.scenario(), error));
+    let larger_run = error.as_ref().and_then(|error| input::with_spare_node(run.session().scenario(), error));
     let offer = larger_run.map(|scenario| {
-        let onclick = actions.on_with((scenario, error.setter()), |actions, (scenario, error)| {
+        let onclick = cx.on_with((scenario, error.setter()), |cx, (scenario, error)| {
             error.set(None);
-            actions.start_or_report(scenario);
+            start_or_report(cx, scenario);
             dom::focus_when_rendered(".command input".to_owned());
         });
         html! { <button type="button" class="link" {onclick}>{ words::WITH_SPARE_NODE }</button> }
@@ -80,11 +85,11 @@ fn Field(FieldProps { node, example }: &FieldProps) -> Html {
 }
 
 /// Renders the cost of the user's last command. Outside an embed, adds a button that compares all protocols.
-pub fn cost(actions: &Actions, commands: &CommandView, embed: bool) -> Html {
+pub fn cost(cx: &AppContext, commands: &CommandView, embed: bool) -> Html {
     let Some((client, cost)) = &commands.cost else { return html! {} };
     let (subject, metrics) = words::cost(client, *cost);
-    let compare = actions.on(|actions| {
-        actions.show_pane(Pane::Costs);
+    let compare = cx.on(|cx| {
+        show_pane(cx, Pane::Costs);
         dom::focus_when_rendered("#cost-chart".to_owned());
     });
     html! {

@@ -2,7 +2,7 @@
 //! and serves as the slider for seeking. A [`ProgressChart`] holds the plotted data.
 
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::use_actions;
+use crate::browser::play::playback::use_playback;
 use consensus_presentation::geometry::px;
 use consensus_presentation::timeline::curve::{Mark, MarkKind, ProgressChart};
 use consensus_presentation::timeline::words;
@@ -40,7 +40,7 @@ struct BeforeDrag {
 /// Renders the plot, and the range input that seeks in it.
 #[component]
 pub fn Curve(CurveProps { story, events }: &CurveProps) -> Html {
-    let playback = use_actions().playback;
+    let playback = use_playback();
     let container = use_node_ref();
     let (width, _) = dom::use_size(&container);
     // Measure again when the width changes, because projector mode changes the font size as well.

@@ -1,8 +1,11 @@
 //! Shows the state of the simulated network: charts of message delays, the nodes' clocks, and a button that changes the
 //! network's behaviour. Δ is the network model's upper bound on message delay.
 
+use crate::browser::navigation::actions::close_overlay;
+use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::Actions;
+use crate::browser::play::actions::run::perform;
+use crate::browser::play::actions::screens::resume_playback;
 use consensus_engine::scenario::{Model, Verb};
 use consensus_engine::simulation::LapseCause;
 use consensus_presentation::geometry::px;
@@ -45,7 +48,7 @@ pub fn status(status: &NetworkStatus, lapse: Option<LapseCause>, indicators: Ind
 }
 
 /// Renders the end of the network menu: the button that changes the network, and a table of the nodes' clocks.
-pub fn details(actions: &Actions, status: &NetworkStatus) -> Html {
+pub fn details(cx: &AppContext, status: &NetworkStatus) -> Html {
     let row = |(node, clock): (usize, &NodeClock)| {
         html! {
             <tr>
@@ -57,7 +60,7 @@ pub fn details(actions: &Actions, status: &NetworkStatus) -> Html {
     html! {
         <>
             if let Some(verb) = &status.step {
-                { step_button(actions, verb, None, "link") }
+                { step_button(cx, verb, None, "link") }
             }
             if !status.clocks_are_perfect() {
                 <h3 id="clocks">{ words::CLOCKS }</h3>
@@ -74,13 +77,13 @@ pub fn details(actions: &Actions, status: &NetworkStatus) -> Html {
 }
 
 /// Renders a button that applies the network change `verb` and resumes playback.
-pub fn step_button(actions: &Actions, verb: &Verb, id: Option<&'static str>, class: &'static str) -> Html {
+pub fn step_button(cx: &AppContext, verb: &Verb, id: Option<&'static str>, class: &'static str) -> Html {
     let label = interventions::verb(verb);
-    let (actions, verb) = (actions.clone(), verb.clone());
+    let (cx, verb) = (cx.clone(), verb.clone());
     let onclick = dom::ignore_double_click(move || {
-        actions.close();
-        actions.perform(verb.clone());
-        actions.play();
+        close_overlay(&cx);
+        perform(&cx, verb.clone());
+        resume_playback(&cx);
     });
     html! { <button type="button" {id} {class} {onclick}>{ label }</button> }
 }

@@ -1,6 +1,8 @@
 //! The dialog for cutting, restoring and slowing the network links of one node.
 
-use crate::browser::play::actions::run::Actions;
+use crate::browser::platform::context::AppContext;
+use crate::browser::play::actions::run::perform;
+use crate::browser::play::run::Run;
 use crate::browser::widgets::dialog::Dialog;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Verb;
@@ -12,20 +14,20 @@ use yew::prelude::*;
 const SLOW_US: u64 = 200_000;
 
 /// Renders a row for each direction of each link between `node` and another node.
-pub fn links(actions: &Actions, cluster: &Cluster, node: NodeId) -> Html {
+pub fn links(cx: &AppContext, run: &Run, cluster: &Cluster, node: NodeId) -> Html {
     let button = |label: &'static str, name: &str, pressed: bool, verb: Verb| {
         html! {
             <button type="button" aria-pressed={pressed.to_string()} aria-label={format!("{label}: {name}")}
-                onclick={actions.on_with(verb, Actions::perform)}>{ label }</button>
+                onclick={cx.on_with(verb, perform)}>{ label }</button>
         }
     };
     let link = |(from, to): (NodeId, NodeId)| {
         let name = format!("{from} → {to}");
-        let (is_cut, is_slow) = actions.playback.read(|session, _| {
-            let network = session.world().network();
+        let (is_cut, is_slow) = {
+            let network = run.world().network();
             let is_slow = network.slow_links().iter().any(|&(sender, receiver, _)| sender == from && receiver == to);
             (network.blocked(from, to), is_slow)
-        });
+        };
         let (label, verb) =
             if is_cut { (words::JOIN, Verb::Join { from, to }) } else { (words::CUT, Verb::Cut { from, to }) };
         // The button toggles: an added delay of zero restores the normal speed.
@@ -40,7 +42,7 @@ pub fn links(actions: &Actions, cluster: &Cluster, node: NodeId) -> Html {
             </li>
         }
     };
-    let in_order = actions.playback.read(|session, _| session.world().network().in_order());
+    let in_order = run.world().network().in_order();
     let others = cluster.nodes.iter().map(|other| other.id).filter(|other| *other != node);
     html! {
         <Dialog key="links" title={words::links_of(node)}>

@@ -1,6 +1,9 @@
 //! The dialog in which the user partitions the network by assigning each node to a group.
 
-use crate::browser::play::actions::run::use_actions;
+use crate::browser::navigation::actions::close_overlay;
+use crate::browser::platform::context::use_app_context;
+use crate::browser::play::actions::run::perform;
+use crate::browser::play::run::use_run;
 use crate::browser::widgets::dialog::Dialog;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::Verb;
@@ -22,8 +25,9 @@ pub struct PartitionProps {
 /// Renders a row of radio buttons per node, preset to the current partition or else to a suggested one.
 #[component]
 pub fn Partition(PartitionProps { cluster }: &PartitionProps) -> Html {
-    let actions = use_actions();
-    let groups = use_state(|| match actions.playback.read(|session, _| cuts::groups(session.world())) {
+    let cx = use_app_context();
+    let run = use_run();
+    let groups = use_state(|| match cuts::groups(run.world()) {
         current if current.len() > 1 => group_indices(&current, cluster),
         _ => suggested_groups(cluster),
     });
@@ -57,8 +61,8 @@ pub fn Partition(PartitionProps { cluster }: &PartitionProps) -> Html {
     let apply = {
         let groups = groups.clone();
         move |_| {
-            actions.close();
-            actions.perform(Verb::Partition { groups: node_sets(&groups) });
+            close_overlay(&cx);
+            perform(&cx, Verb::Partition { groups: node_sets(&groups) });
         }
     };
     html! {

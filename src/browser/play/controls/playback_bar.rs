@@ -2,25 +2,40 @@
 //! the buttons that open the detail panels.
 
 use super::{changes, curve};
-use crate::browser::navigation::state::{Overlay, State};
+use crate::browser::navigation::actions::open_overlay;
+use crate::browser::navigation::state::{Overlay, ScreenState};
+use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::Actions;
+use crate::browser::play::actions::layout::{set_details, show_pane};
 use crate::browser::play::beats;
+use crate::browser::play::playback::Playback;
+use crate::browser::play::run::use_run;
 use crate::route::Pane;
 use consensus_presentation::details::Details;
 use consensus_presentation::player::{Player, SPEEDS};
 use consensus_presentation::timeline::words;
 use std::mem::discriminant;
 use yew::prelude::*;
+use yewdux::use_store_value;
 
 // SVG paths for the play button.
 const PAUSE_ICON: &str = "M2 1h4v14H2zM10 1h4v14h-4z";
 const PLAY_ICON: &str = "M3 1l12 7-12 7z";
 const REPLAY_ICON: &str = "M8 2a6 6 0 1 0 6 6h-2a4 4 0 1 1-4-4v3l5-4-5-4z";
 
+#[derive(PartialEq, Properties)]
+pub struct PlaybackBarProps {
+    pub embed: bool,
+}
+
 /// Renders the playback bar. If the page is embedded in another (`embed`), the panel buttons are omitted.
-pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
-    let clock = &state.view.clock;
+#[component]
+pub fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html {
+    let cx = &use_app_context();
+    let state = &*use_store_value::<ScreenState>();
+    let run = &use_run();
+    let embed = *embed;
+    let clock = &run.view.clock;
     let (label, icon) = if clock.playing {
         (words::PAUSE, PAUSE_ICON)
     } else if clock.over && !clock.by_hand {
@@ -28,8 +43,8 @@ pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
     } else {
         (words::PLAY, PLAY_ICON)
     };
-    let onchange = actions
-        .handler(|actions, event| actions.playback.change(|player| player.set_speed(dom::selected_index(&event))));
+    let onchange =
+        cx.handler(|cx, event| Playback::of(cx).change(|player| player.set_speed(dom::selected_index(&event))));
     let speed = |(index, speed): (usize, &f64)| {
         html! { <option value={index.to_string()} selected={*speed == clock.speed}>{ words::speed(*speed) }</option> }
     };
@@ -38,25 +53,25 @@ pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
         let panel_after_click = if is_open { None } else { Some(panel) };
         html! {
             <button type="button" class="link" {id} aria-expanded={is_open.to_string()}
-                onclick={actions.on_with(panel_after_click, Actions::set_details)}>{ label }</button>
+                onclick={cx.on_with(panel_after_click, set_details)}>{ label }</button>
         }
     };
     let shows_diagram = state.layout.pane == Pane::Diagram;
-    let toggle_diagram = actions.on_with(if shows_diagram { Pane::Stage } else { Pane::Diagram }, Actions::show_pane);
+    let toggle_diagram = cx.on_with(if shows_diagram { Pane::Stage } else { Pane::Diagram }, show_pane);
     let algorithm_label = consensus_presentation::algorithm::words::OPEN;
     html! {
         <footer class="clock" aria-label={words::LABEL}>
-            <div class={classes!("transport", state.lesson().map(|_| "bare"))}>
-                { beats::back(actions) }
+            <div class={classes!("transport", (!run.options.labels_steps).then_some("bare"))}>
+                { beats::back(cx) }
                 <button type="button" class="play" id="play" aria-label={label} title={label}
-                    onclick={actions.on(|actions| actions.playback.change(Player::toggle))}>
+                    onclick={cx.on(|cx| Playback::of(cx).change(Player::toggle))}>
                     <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
                         <path d={icon} fill="currentColor" />
                     </svg>
                 </button>
-                { beats::next(actions) }
+                { beats::next(cx) }
             </div>
-            <curve::Curve story={state.view.story.clone()} events={clock.event} />
+            <curve::Curve story={run.view.story.clone()} events={clock.event} />
             <div class="pace">
                 <select id="speed" aria-label={words::SPEED} {onchange}>
                     { for SPEEDS.iter().enumerate().map(speed) }
@@ -65,9 +80,9 @@ pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
             </div>
             if !embed {
                 <nav class="closer" aria-label={words::CLOSER}>
-                    { changes::undo_without_run_line(actions, state, "link") }
+                    { changes::undo_without_run_line(cx, run, "link") }
                     // A protocol written in JavaScript has no pseudocode; the editor shows its source.
-                    if !consensus_presentation::workbench::is_javascript(state.scenario.protocol) {
+                    if !consensus_presentation::workbench::is_javascript(run.scenario.protocol) {
                         { panel_button("algorithm", algorithm_label, Details::Algorithm(None)) }
                     }
                     <button type="button" class="link" id="history" aria-pressed={shows_diagram.to_string()}
@@ -77,7 +92,7 @@ pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
                     { panel_button("properties", words::PROPERTIES, Details::Properties) }
                     { panel_button("events", words::EVENTS, Details::Events) }
                     <button type="button" class="link" id="more"
-                        onclick={actions.on_with(Overlay::More, Actions::open)}>
+                        onclick={cx.on_with(Overlay::More, open_overlay)}>
                         { words::MORE }
                     </button>
                 </nav>

@@ -4,37 +4,34 @@
 mod panels;
 
 use super::{changes, network};
+use crate::browser::navigation::actions::{close_overlay, open_overlay};
 use crate::browser::navigation::state::Overlay;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::platform::context::use_app_context;
+use crate::browser::play::run::use_run;
 use crate::browser::widgets::glossary::Explained;
-use consensus_engine::scenario::Scenario;
 use consensus_presentation::internal::{is_about_clocks, is_about_delays};
 use consensus_presentation::network::{NetworkStatus, Outlook, Timing, words as network_words};
 use consensus_presentation::setup::words;
-use consensus_presentation::timeline::clock::Clock;
 use panels::{Panel, model_panel, protocol_panel, size_panel};
-use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct RunSentenceProps {
-    pub scenario: Rc<Scenario>,
     pub overlay: Option<Overlay>,
-    /// The playback clock. If it is `None`, the network status is omitted.
-    #[prop_or_default]
-    pub clock: Option<Rc<Clock>>,
+
     /// Whether the page shows the global state, rather than what a single node knows.
-    #[prop_or(true)]
     pub shows_global_state: bool,
 }
 
 /// Renders the sentence and, below it, the panel that is open.
 #[component]
-pub fn RunSentence(RunSentenceProps { scenario, overlay, clock, shows_global_state }: &RunSentenceProps) -> Html {
-    let actions = use_actions();
+pub fn RunSentence(RunSentenceProps { overlay, shows_global_state }: &RunSentenceProps) -> Html {
+    let cx = use_app_context();
+    let run = use_run();
+    let scenario = &run.scenario;
     let menu_button = |id: &'static str, text: String, hint: &'static str, panel: Overlay| {
         let is_open = overlay.as_ref() == Some(&panel);
-        let onclick = if is_open { actions.on(Actions::close) } else { actions.on_with(panel, Actions::open) };
+        let onclick = if is_open { cx.on(close_overlay) } else { cx.on_with(panel, open_overlay) };
         // Keep browsers from translating protocol names such as "Raft".
         let translate = (id == "protocol").then_some("no");
         html! {
@@ -47,21 +44,13 @@ pub fn RunSentence(RunSentenceProps { scenario, overlay, clock, shows_global_sta
     let title = scenario.protocol.title;
     let title = if scenario.variant == "correct" { title.to_owned() } else { words::without_rule(title) };
 
-    let playback = &actions.playback;
     // Whether the network model's delay bound holds: always so far (`Kept`), not now, again, or never again (`Ended`).
-    let timing = playback.read(|session, time_us| Timing::of(session.world(), time_us));
-    let status = if clock.is_some() && *shows_global_state {
-        playback.read(|session, time_us| NetworkStatus::of(session.world(), time_us))
-    } else {
-        None
-    };
-    let remaining_guarantees = playback.read(|session, _| Outlook::of(session.world(), timing));
+    let timing = Timing::of(run.world(), run.shown());
+    let status = if *shows_global_state { NetworkStatus::of(run.world(), run.shown()) } else { None };
+    let remaining_guarantees = Outlook::of(run.world(), timing);
     // The fault that currently suspends the delay bound, if any.
-    let lapse = playback.read(|session, time_us| session.world().lapse_cause(time_us));
-    let indicators = playback.read(|session, _| network::Indicators {
-        delays: is_about_delays(session.world()),
-        clocks: is_about_clocks(session.world()),
-    });
+    let lapse = run.world().lapse_cause(run.shown());
+    let indicators = network::Indicators { delays: is_about_delays(run.world()), clocks: is_about_clocks(run.world()) };
 
     // The sentence says whether the delay bound currently holds only if delays matter to this run.
     let described_timing = if indicators.delays { timing } else { Timing::Kept };
@@ -88,9 +77,7 @@ pub fn RunSentence(RunSentenceProps { scenario, overlay, clock, shows_global_sta
                     if let Some(status) = status.as_ref() && (indicators.delays || indicators.clocks) {
                         { network::status(status, lapse, indicators) }
                     }
-                    if clock.is_some() {
-                        { changes::buttons(&actions) }
-                    }
+                    { changes::buttons(&cx, &run) }
                 </div>
             </div>
             if let Some((warning, note)) = network_words::note(scenario.protocol, timing, remaining_guarantees) {
@@ -103,9 +90,9 @@ pub fn RunSentence(RunSentenceProps { scenario, overlay, clock, shows_global_sta
             }
             {
                 match overlay {
-                    Some(Overlay::Protocols) => protocol_panel(&actions, scenario),
-                    Some(Overlay::Nodes) => size_panel(&actions, scenario),
-                    Some(Overlay::Models) => model_panel(&actions, scenario, status.as_ref()),
+                    Some(Overlay::Protocols) => protocol_panel(&cx, scenario),
+                    Some(Overlay::Nodes) => size_panel(&cx, scenario),
+                    Some(Overlay::Models) => model_panel(&cx, scenario, status.as_ref()),
                     Some(Overlay::Story) => html! {
                         <Panel key="story" title={words::STORY}>
                             <p class="lead"><Explained text={scenario.watch.clone()} /></p>

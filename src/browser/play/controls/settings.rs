@@ -3,8 +3,9 @@
 
 mod form;
 
+use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::use_actions;
+use crate::browser::play::actions::screens::start_scenario;
 use crate::browser::widgets::dialog::Dialog;
 use consensus_engine::protocol::{Problem, Setting, SettingKind, SettingValue};
 use consensus_engine::scenario::preset::Preset;
@@ -64,7 +65,7 @@ impl Draft {
 
 #[component]
 pub fn Settings(SettingsProps { scenario }: &SettingsProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let draft = use_reducer(|| Draft { scenario: (**scenario).clone(), has_had_gst: false, conflict: None });
     let apply = {
         let draft = draft.clone();
@@ -72,7 +73,7 @@ pub fn Settings(SettingsProps { scenario }: &SettingsProps) -> Html {
             event.prevent_default();
             let next = draft.finished();
             let conflict = Conflict::of(&next).or_else(|| {
-                let error = actions.start(next).err()?;
+                let error = start_scenario(&cx, next).err()?;
                 Some(Conflict { label: None, message: error.to_string() })
             });
             if let Some(conflict) = conflict {

@@ -2,7 +2,6 @@
 
 use crate::browser::platform::files::JavaScriptError;
 use crate::browser::platform::{download, png};
-use crate::browser::play::actions::run::Actions;
 use consensus_engine::protocol::{MessageKind, NodeId};
 use consensus_engine::session::Session;
 use consensus_presentation::figure::internal::has_storyboard;
@@ -193,21 +192,19 @@ impl Choices {
     }
 
     /// Returns a file name without extension, made of the run's name, the type of figure and its range.
-    fn file_name(&self, actions: &Actions) -> String {
-        let name = actions.playback.query(|player| {
-            let scenario = player.session().scenario();
-            let kind = self.figure_type.name();
-            let text = |number: Option<u64>| number.map(|number| number.to_string()).unwrap_or_default();
-            let from = if self.figure_type.has_range() { text(self.from) } else { String::new() };
-            let to = text(self.to);
-            let unit = if self.counts_events { "events" } else { "ms" };
-            let moments = if from.is_empty() && to.is_empty() {
-                format!("{} ms", player.shown() / 1000)
-            } else {
-                format!("{from} {to} {unit}")
-            };
-            format!("{} {} {kind} {moments}", scenario.protocol.id, scenario.title).to_lowercase()
-        });
+    fn file_name(&self, player: &Player) -> String {
+        let scenario = player.session().scenario();
+        let kind = self.figure_type.name();
+        let text = |number: Option<u64>| number.map(|number| number.to_string()).unwrap_or_default();
+        let from = if self.figure_type.has_range() { text(self.from) } else { String::new() };
+        let to = text(self.to);
+        let unit = if self.counts_events { "events" } else { "ms" };
+        let moments = if from.is_empty() && to.is_empty() {
+            format!("{} ms", player.shown() / 1000)
+        } else {
+            format!("{from} {to} {unit}")
+        };
+        let name = format!("{} {} {kind} {moments}", scenario.protocol.id, scenario.title).to_lowercase();
         let mut words: Vec<&str> =
             name.split(|character: char| !character.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
         // Many titles begin with the name of their protocol.
@@ -236,17 +233,15 @@ impl Choices {
     /// Calls `build` with the session, the current time, the request and the options.
     pub fn with_request<T>(
         &self,
-        actions: &Actions,
+        player: &Player,
         build: impl FnOnce(&Session, u64, &Request, &Options) -> Result<T, FigureError>,
     ) -> Result<T, ExportError> {
-        actions.playback.query(|player| {
-            let options = self.options(player.session().scenario().protocol.message_kinds());
-            Ok(build(player.session(), player.shown(), &self.request(player.perspective()), &options)?)
-        })
+        let options = self.options(player.session().scenario().protocol.message_kinds());
+        Ok(build(player.session(), player.shown(), &self.request(player.perspective()), &options)?)
     }
 
-    pub fn pictures(&self, actions: &Actions) -> Result<Pictures, ExportError> {
-        self.with_request(actions, |session, now_us, request, options| {
+    pub fn pictures(&self, player: &Player) -> Result<Pictures, ExportError> {
+        self.with_request(player, |session, now_us, request, options| {
             if self.figure_type == FigureType::EachBeat {
                 let slides = Slides::try_of(session, now_us, request, options)?;
                 return Ok(Pictures { svgs: slides.svgs(), advice: slides.advice().join(" ") });
@@ -261,17 +256,17 @@ impl Choices {
     /// Downloads the figure in `format`. `preview` is the image element that shows the first of `svgs`.
     pub async fn save(
         &self,
-        actions: &Actions,
+        player: &Player,
         format: Format,
         svgs: &[String],
         preview: &NodeRef,
     ) -> Result<(), ExportError> {
-        let name = self.file_name(actions);
+        let name = self.file_name(player);
         match format {
             Format::Svg => download::save(&format!("{name}.svg"), &svgs[0]),
             Format::Png => png::save(&format!("{name}.png"), preview).ok_or(ExportError::Png)?,
             Format::Mermaid => {
-                let text = self.with_request(actions, |session, now_us, request, options| {
+                let text = self.with_request(player, |session, now_us, request, options| {
                     Figure::try_with(session, now_us, request, options)?.try_mermaid()
                 })?;
                 download::save(&format!("{name}.mmd"), &text);

@@ -5,8 +5,16 @@
 //! challenge asks which rule is missing, access is `Concealed`: the panel shows only the correct pseudocode, because
 //! highlights would give away the answer.
 
+use crate::browser::navigation::actions::show_error;
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::play::actions::layout::set_details;
+use crate::browser::play::actions::planning::change_when_planned;
+use crate::browser::play::actions::run::restore_rule;
+use crate::browser::play::actions::screens::start_or_report;
+use crate::browser::play::playback::Playback;
+use crate::browser::play::run::use_run;
+use crate::browser::play::state::PlayState;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{NodeId, Variant};
 use consensus_engine::scenario::library;
@@ -43,12 +51,12 @@ struct SearchNote {
 /// Renders the step controls, the last step and the pseudocode.
 #[component]
 pub fn Algorithm(AlgorithmProps { node, nodes, hash, playing }: &AlgorithmProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
+    let run = use_run();
     let code = use_node_ref();
     let note = use_state(|| None::<SearchNote>);
-    let variant = actions.playback.read(|session, _| session.scenario().variant);
-    let model =
-        use_memo((*node, hash.clone(), variant), |(node, ..)| actions.playback.query(|player| player.algorithm(*node)));
+    let variant = run.session().scenario().variant;
+    let model = use_memo((*node, hash.clone(), variant), |(node, ..)| run.algorithm(*node));
     let step = model.as_ref().as_ref().and_then(|model| model.step.as_ref());
     // Do not scroll during playback, so that the lines can be read and clicked.
     use_effect_with((step.map(|step| step.event), *playing), {
@@ -62,13 +70,13 @@ pub fn Algorithm(AlgorithmProps { node, nodes, hash, playing }: &AlgorithmProps)
         }
     });
     let Some(model) = model.as_ref() else { return html! { <p>{ words::NO_PSEUDOCODE }</p> } };
-    let sections = actions.playback.read(|session, _| preamble(session.scenario()));
-    let protocol = actions.playback.read(|session, _| session.scenario().protocol);
-    let listing = Listing { actions: &actions, protocol, model, node: *node, note: &note };
+    let sections = preamble(run.session().scenario());
+    let protocol = run.session().scenario().protocol;
+    let listing = Listing { cx: &cx, protocol, model, node: *node, note: &note };
     let note_text = note.as_ref().filter(|note| note.hash == *hash).map(|note| note.text.clone());
     html! {
         <div class="algorithm">
-            { controls(&actions, *node, *nodes, *playing) }
+            { controls(&cx, *node, *nodes, *playing) }
             <section class="step" tabindex="0" aria-label={words::LAST_STEP}
                 aria-live={if *playing { "off" } else { "polite" }}>
                 if let Some(message) = note_text {
@@ -123,16 +131,16 @@ fn scroll_to_highlight(code: &Element) {
 }
 
 /// Renders the step buttons and the menu that selects which node to follow.
-fn controls(actions: &Actions, node: Option<NodeId>, nodes: usize, playing: bool) -> Html {
+fn controls(cx: &AppContext, node: Option<NodeId>, nodes: usize, playing: bool) -> Html {
     let button = |id: &'static str, name: &'static str, change: fn(&mut Player, Option<NodeId>)| {
-        let onclick = actions.on_with((change, node), |actions, (change, node)| {
-            actions.change_when_planned(move |player| change(player, node), |_, ()| {})
+        let onclick = cx.on_with((change, node), |cx, (change, node)| {
+            change_when_planned(cx, move |player| change(player, node), |_, ()| {})
         });
         html! { <button type="button" class="link" {id} {onclick}>{ name }</button> }
     };
-    let onchange = actions.handler(|actions, event: Event| {
+    let onchange = cx.handler(|cx, event: Event| {
         let node = dom::value(&event).parse().ok().map(NodeId);
-        actions.set_details(Some(Details::Algorithm(node)));
+        set_details(cx, Some(Details::Algorithm(node)));
     });
     let option =
         |id: NodeId| html! { <option value={id.0.to_string()} selected={node == Some(id)}>{ id.to_string() }</option> };
@@ -226,15 +234,16 @@ pub struct ReasonsProps {
 /// Renders the reasons for a node's behaviour in an event, for views without the pseudocode.
 #[component]
 pub fn Reasons(ReasonsProps { event }: &ReasonsProps) -> Html {
-    let playback = use_actions().playback;
-    let branch = playback.read(|session, _| session.branch());
-    let event_reasons = use_memo((*event, branch), |(event, _)| playback.query(|player| player.reasons(*event)));
+    let run = use_run();
+
+    let branch = run.session().branch();
+    let event_reasons = use_memo((*event, branch), |(event, _)| run.reasons(*event));
     html! { <div class="rule">{ reasons(&event_reasons, LineNumbers::Hidden) }</div> }
 }
 
 /// The pseudocode, and what its lines need to react to a click.
 struct Listing<'a> {
-    actions: &'a Actions,
+    cx: &'a AppContext,
     protocol: &'static AnyProtocol,
     model: &'a Model,
     node: Option<NodeId>,
@@ -303,35 +312,35 @@ impl Listing<'_> {
 
     /// Returns a click handler that moves the run to a step that executes `line`.
     fn run_to(&self, line: &Line) -> Callback<MouseEvent> {
-        let (actions, note, node) = (self.actions.clone(), self.note.clone(), self.node);
+        let (cx, note, node) = (self.cx.clone(), self.note.clone(), self.node);
         let (id, number) = (line.id, line.number);
         Callback::from(move |_| {
             let note = note.clone();
-            let report = move |actions: &Actions, found| {
+            let report = move |cx: &AppContext, found| {
                 let message = match found {
                     LineFound::Later => None,
                     LineFound::Earlier => Some(words::earlier(number)),
                     LineFound::Nowhere => Some(words::not_reached(number, node)),
                 };
-                note.set(message.map(|text| SearchNote { text, hash: actions.playback.view().hash }));
+                note.set(message.map(|text| SearchNote { text, hash: Playback::of(cx).view().hash }));
             };
-            actions.change_when_planned(move |player| player.run_to_line(id, node), report);
+            change_when_planned(&cx, move |player| player.run_to_line(id, node), report);
         })
     }
 
     /// Renders a button that opens the run in which the broken `variant` fails. Without a variant, the button replays
     /// the current steps on the correct protocol.
     fn variant_button(&self, text: &'static str, name: String, variant: Option<&'static Variant>) -> Html {
-        let (actions, note) = (self.actions.clone(), self.note.clone());
+        let (cx, note) = (self.cx.clone(), self.note.clone());
         let onclick = move |_| {
-            let protocol = actions.playback.read(|session, _| session.scenario().protocol.id);
+            let protocol = cx.get::<PlayState>().scenario.protocol.id;
             match variant.and_then(|variant| library::bug(protocol, variant.id)).map(|bug| bug.try_scenario()) {
-                Some(Ok(scenario)) => actions.start_or_report(scenario),
-                Some(Err(error)) => actions.show_error(error),
-                None => actions.restore_rule(),
+                Some(Ok(scenario)) => start_or_report(&cx, scenario),
+                Some(Err(error)) => show_error(&cx, error),
+                None => restore_rule(&cx),
             }
             // Starting a run closes this panel, so reopen it.
-            actions.set_details(Some(Details::Algorithm(None)));
+            set_details(&cx, Some(Details::Algorithm(None)));
             note.set(None);
         };
         html! {

@@ -5,19 +5,17 @@ use super::algorithm::Algorithm;
 use super::events::{self, first_visible_row, scroll_to_present};
 use super::inspector::inspector;
 use super::{messages, properties as guarantees};
+use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::use_actions;
+use crate::browser::play::actions::layout::set_details;
 use crate::browser::play::lookahead::LatestReport;
-use consensus_presentation::details::messages::Messages;
-use consensus_presentation::details::{Details as Opened, node, properties, words};
-use consensus_presentation::events::Log;
+use crate::browser::play::playback::Playback;
+use crate::browser::play::run::use_run;
+use consensus_presentation::details::{Details as Opened, words};
 use consensus_presentation::labels::dialog;
-use consensus_presentation::stage::cluster::Cluster;
-use consensus_presentation::stage::logs::Logs;
 use consensus_presentation::view::View;
 use gloo::timers::callback::Timeout;
 use gloo::utils::window;
-use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -28,53 +26,29 @@ const SHEET_GAP: f64 = 4.0;
 pub struct DetailsProps {
     /// Which content the panel shows.
     pub opened: Opened,
-    pub properties: Rc<properties::Properties>,
-    pub node: Option<Rc<node::NodeDetail>>,
-    pub messages: Rc<Messages>,
-    pub log: Rc<Log>,
-    pub cluster: Rc<Cluster>,
-    pub logs: Rc<Logs>,
+
     /// The model checker's report on how each possible next step affects the decision.
     pub lookahead: LatestReport,
-    /// The hash of the trace up to the cursor.
-    pub hash: String,
-    pub playing: bool,
-}
-
-impl DetailsProps {
-    /// Copies the data that the panel needs from `view`.
-    pub fn new(opened: Opened, view: &View, lookahead: LatestReport) -> DetailsProps {
-        DetailsProps {
-            opened,
-            properties: view.properties.clone(),
-            node: view.node.clone(),
-            messages: view.messages.clone(),
-            log: view.log.clone(),
-            cluster: view.cluster.clone(),
-            logs: view.logs.clone(),
-            lookahead,
-            hash: view.hash.clone(),
-            playing: view.clock.playing,
-        }
-    }
 }
 
 /// Renders the panel with its title and close button.
 #[component]
-pub fn Details(props: &DetailsProps) -> Html {
-    let actions = use_actions();
-    let DetailsProps { opened, log, cluster, .. } = props;
+pub fn Details(DetailsProps { opened, lookahead }: &DetailsProps) -> Html {
+    let cx = use_app_context();
+    let run = use_run();
+    let view = &*run.view;
+    let View { log, cluster, .. } = view;
     // Keep the current event's row (`log.present`) in view in the event list.
     let previous_row = use_mut_ref(|| None);
     use_effect_with((*opened, log.cursor, log.present, log.searched.is_some()), {
-        let (log, playback) = (log.clone(), actions.playback.clone());
+        let (log, playback) = (log.clone(), Playback::of(&cx));
         move |_| scroll_to_present(&log, previous_row.replace(log.present), playback.playing())
     });
     let panel = use_node_ref();
     use_scroll_stage_into_view(&panel, *opened);
-    use_close_when_empty(props);
+    use_close_when_empty(*opened, lookahead, view);
     let onscroll = {
-        let playback = actions.playback.clone();
+        let playback = Playback::of(&cx);
         let shows_events = *opened == Opened::Events;
         let rows = log.rows;
         move |event: Event| {
@@ -87,32 +61,35 @@ pub fn Details(props: &DetailsProps) -> Html {
     let (title, body) = match opened {
         Opened::Node(id) => {
             let node = &cluster.nodes[id.index().min(cluster.nodes.len() - 1)];
-            let node_log = &props.logs.lists[node.id.index()];
-            (id.to_string(), inspector(&actions, node, cluster, node_log, props.node.as_deref()))
+            let node_log = &view.logs.lists[node.id.index()];
+            (id.to_string(), inspector(&cx, &run, node, cluster, node_log, view.node.as_deref()))
         }
         Opened::Message(_) | Opened::Messages => {
             let is_single = matches!(opened, Opened::Message(_));
-            let body = messages::list(&actions, &props.messages, &props.lookahead, is_single);
-            let title = match (is_single, &props.messages.lines[..]) {
+            let body = messages::list(&cx, &run, &view.messages, lookahead, is_single);
+            let title = match (is_single, &view.messages.lines[..]) {
                 (true, [line]) => line.sentence.clone(),
                 (true, _) => words::ARRIVED.to_owned(),
                 (false, _) => words::MESSAGES.to_owned(),
             };
             (title, body)
         }
-        Opened::Properties => (words::PROPERTIES.to_owned(), guarantees::list(&actions.playback, &props.properties)),
-        Opened::Events => (words::EVENTS.to_owned(), events::list(&actions.playback, log)),
+        Opened::Properties => {
+            (words::PROPERTIES.to_owned(), guarantees::list(&run, &Playback::of(&cx), &view.properties))
+        }
+        Opened::Events => (words::EVENTS.to_owned(), events::list(&Playback::of(&cx), log)),
         Opened::Algorithm(node) => (
             consensus_presentation::algorithm::words::TITLE.to_owned(),
             html! {
-                <Algorithm node={*node} nodes={cluster.nodes.len()} hash={props.hash.clone()} playing={props.playing} />
+                <Algorithm node={*node} nodes={cluster.nodes.len()} hash={view.hash.clone()}
+                    playing={view.clock.playing} />
             },
         ),
     };
-    let search = (*opened == Opened::Events).then(|| events::search(&actions.playback, log));
-    let onkeydown = actions.handler(|actions, event: KeyboardEvent| {
+    let search = (*opened == Opened::Events).then(|| events::search(&Playback::of(&cx), log));
+    let onkeydown = cx.handler(|cx, event: KeyboardEvent| {
         if event.key() == "Escape" {
-            actions.set_details(None);
+            set_details(cx, None);
         }
     });
     html! {
@@ -120,7 +97,7 @@ pub fn Details(props: &DetailsProps) -> Html {
             <div class="head">
                 <h2 id="details-title">{ title }</h2>
                 <button type="button" class="icon" id="close-details" aria-label={dialog::CLOSE}
-                    onclick={actions.on(|actions| actions.set_details(None))}>{ "×" }</button>
+                    onclick={cx.on(|cx| set_details(cx, None))}>{ "×" }</button>
             </div>
             { for search }
             <div class="body" id="details-body" tabindex="0" role="region" aria-labelledby="details-title" {onscroll}>
@@ -164,17 +141,17 @@ fn use_scroll_stage_into_view(panel: &NodeRef, opened: Opened) {
 
 /// Closes the message panel once the user has delivered its last message and it has nothing else to show.
 #[hook]
-fn use_close_when_empty(props: &DetailsProps) {
-    let actions = use_actions();
+fn use_close_when_empty(opened: Opened, lookahead: &LatestReport, view: &View) {
+    let cx = use_app_context();
     let last_nonempty_panel = use_mut_ref(|| None);
-    let DetailsProps { opened, messages, playing, lookahead, .. } = props;
+    let View { messages, clock, .. } = view;
     let is_manual_delivery = messages.inboxes;
-    let is_idle = is_manual_delivery && !playing && lookahead.is_none();
-    use_effect_with((*opened, messages.lines.is_empty(), is_idle), move |&(opened, is_empty, is_idle)| {
+    let is_idle = is_manual_delivery && !clock.playing && lookahead.is_none();
+    use_effect_with((opened, messages.lines.is_empty(), is_idle), move |&(opened, is_empty, is_idle)| {
         if !is_empty {
             last_nonempty_panel.replace(Some(opened));
         } else if is_idle && last_nonempty_panel.take() == Some(opened) {
-            actions.set_details(None);
+            set_details(&cx, None);
         }
     });
 }

@@ -1,10 +1,14 @@
 //! The node inspector: buttons that inject or repair faults at one node, and the node's durable and volatile state.
 
 use super::algorithm;
-use crate::browser::navigation::state::{Overlay, Screen};
+use crate::browser::navigation::actions::open_overlay;
+use crate::browser::navigation::state::Overlay;
+use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::{Actions, SLOW_US};
+use crate::browser::play::actions::layout::{see_as, set_details};
+use crate::browser::play::actions::run::{SLOW_US, intervene_together};
 use crate::browser::play::controls::{byzantine, command};
+use crate::browser::play::run::Run;
 use crate::browser::play::stage::logs;
 use crate::browser::widgets::symbols::colour_class;
 use consensus_engine::protocol::Datum;
@@ -17,33 +21,40 @@ use consensus_presentation::stage::logs::List;
 use yew::prelude::*;
 
 /// Renders the available actions for `node`, followed by its state.
-pub fn inspector(actions: &Actions, node: &Node, cluster: &Cluster, log: &List, detail: Option<&NodeDetail>) -> Html {
+pub fn inspector(
+    cx: &AppContext,
+    run: &Run,
+    node: &Node,
+    cluster: &Cluster,
+    log: &List,
+    detail: Option<&NodeDetail>,
+) -> Html {
     let action_button = |(label, verbs): (String, Vec<Verb>)| {
-        let onclick = actions.on_with(verbs, |actions, verbs| {
-            actions.intervene_together(&verbs.into_iter().map(Intervention::Step).collect::<Vec<_>>());
+        let onclick = cx.on_with(verbs, |cx, verbs| {
+            intervene_together(cx, &verbs.into_iter().map(Intervention::Step).collect::<Vec<_>>());
             // On a phone, the panel would hide the action's effect.
             if dom::media_matches("(max-width: 640px)") {
-                actions.set_details(None);
+                set_details(cx, None);
             }
         });
         // The key keeps Yew from reusing a focused button for a different action.
         html! { <li key={label.clone()}><button type="button" {onclick}>{ label }</button></li> }
     };
     let id = node.id;
-    let open_links = actions.on_with(Overlay::Links(id), Actions::open);
-    let see_as = actions.on_with(Some(id), Actions::see_as);
-    let has_byzantine_nodes = actions.playback.read(|session, _| session.scenario().setup().has_byzantine_nodes());
-    let is_byzantine = actions.playback.read(|session, _| session.world().byzantine_nodes().contains(id));
+    let open_links = cx.on_with(Overlay::Links(id), open_overlay);
+    let see_as = cx.on_with(Some(id), see_as);
+    let has_byzantine_nodes = run.session().scenario().setup().has_byzantine_nodes();
+    let is_byzantine = run.world().byzantine_nodes().contains(id);
     // The button configures an existing Byzantine node or, if there is none, makes the leader Byzantine.
     let is_eligible = if has_byzantine_nodes { is_byzantine } else { node.status == Status::Leads };
-    let is_offered = is_eligible && matches!(actions.state().screen, Screen::Run);
-    let byzantine_button = if is_offered { byzantine::explained_button(actions, "lie-node") } else { None };
+    let is_offered = is_eligible && run.options.inspector_offers_byzantine;
+    let byzantine_button = if is_offered { byzantine::explained_button(cx, run, "lie-node") } else { None };
     let proposal = Intervention::Step(Verb::Propose { node: id, value: String::new() });
-    let takes_commands = node.up() && actions.playback.query(|player| player.allows(&proposal));
+    let takes_commands = node.up() && run.allows(&proposal);
     html! {
         <>
             <ul class="action-list">
-                { for available_actions(actions, node, cluster).into_iter().map(action_button) }
+                { for available_actions(run, node, cluster).into_iter().map(action_button) }
                 if let Some(byzantine_button) = byzantine_button {
                     <li>{ byzantine_button }</li>
                 }
@@ -53,7 +64,7 @@ pub fn inspector(actions: &Actions, node: &Node, cluster: &Cluster, log: &List, 
                 }
             </ul>
             if takes_commands {
-                { command::field(actions, Some(id)) }
+                { command::field(run, Some(id)) }
             }
             if let Some(detail) = detail {
                 { state(detail, log) }
@@ -63,7 +74,7 @@ pub fn inspector(actions: &Actions, node: &Node, cluster: &Cluster, log: &List, 
 }
 
 /// Returns the actions that are currently allowed on `node`, each as a label and the scenario steps that it performs.
-fn available_actions(actions: &Actions, node: &Node, cluster: &Cluster) -> Vec<(String, Vec<Verb>)> {
+fn available_actions(run: &Run, node: &Node, cluster: &Cluster) -> Vec<(String, Vec<Verb>)> {
     let id = node.id;
     let mut verbs = Vec::new();
     let mut add = |label: &str, verb: Verb| verbs.push((label.to_owned(), vec![verb]));
@@ -85,10 +96,10 @@ fn available_actions(actions: &Actions, node: &Node, cluster: &Cluster) -> Vec<(
 
     let shares_partition = cluster.side(id).nodes.len() > 1;
     if shares_partition {
-        add(words::ISOLATE, actions.playback.read(|session, _| cuts::cut_off(session.world(), id)));
+        add(words::ISOLATE, cuts::cut_off(run.world(), id));
     } else if cluster.sides.len() > 2 || !cluster.cuts.is_empty() {
         // With only two partitions and no cut links, Heal has the same effect as Reconnect.
-        let steps = actions.playback.read(|session, _| cuts::reconnect(session.world(), id));
+        let steps = cuts::reconnect(run.world(), id);
         verbs.push((network::words::RECONNECT.to_owned(), steps));
     }
     let mut add = |label: &str, verb: Verb| verbs.push((label.to_owned(), vec![verb]));
@@ -101,15 +112,15 @@ fn available_actions(actions: &Actions, node: &Node, cluster: &Cluster) -> Vec<(
     }
     // With manual scheduling, the user also decides when each timer fires.
     if cluster.manual {
-        actions.playback.read(|session, _| {
-            let (world, names) = (session.world(), session.scenario().protocol.timers());
+        {
+            let (world, names) = (run.world(), run.session().scenario().protocol.timers());
             for (timer, ..) in world.timers(id) {
                 let name = names.get(usize::from(timer)).unwrap_or(&"");
                 add(&words::fire(name), Verb::Fire { node: id, timer });
             }
-        });
+        };
     }
-    let allowed = |verb: &Verb| actions.playback.query(|player| player.allows(&Intervention::Step(verb.clone())));
+    let allowed = |verb: &Verb| run.allows(&Intervention::Step(verb.clone()));
     verbs.retain(|(_, steps)| !steps.is_empty() && steps.iter().all(allowed));
     verbs
 }

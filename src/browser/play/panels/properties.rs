@@ -2,6 +2,7 @@
 //! run has broken. Each violation links to the event that caused it.
 
 use crate::browser::play::playback::Playback;
+use crate::browser::play::run::Run;
 use consensus_presentation::details::properties::{BrokenAssumption, Properties as PropertiesView, PropertyLine};
 use consensus_presentation::details::words;
 use consensus_presentation::network::{self, Timing};
@@ -9,7 +10,7 @@ use consensus_presentation::{english, workbench};
 use yew::prelude::*;
 
 /// Renders the properties, followed by the broken assumptions.
-pub fn list(playback: &Playback, properties: &PropertiesView) -> Html {
+pub fn list(run: &Run, playback: &Playback, properties: &PropertiesView) -> Html {
     let jump_button = |name: &str, event: u32| {
         let playback = playback.clone();
         // Events are numbered from 0: the effect of event 5 is visible after 6 events.
@@ -18,7 +19,7 @@ pub fn list(playback: &Playback, properties: &PropertiesView) -> Html {
                 onclick={move |_| playback.seek(event + 1)}>{ words::jump(event) }</button>
         }
     };
-    let problem = playback.read(|session, _| session.scenario().protocol.problem);
+    let problem = run.session().scenario().protocol.problem;
     let property_item = |line: &PropertyLine| {
         let (class, symbol) = match line.status {
             "holds" => ("holds", "✓"),
@@ -60,8 +61,8 @@ pub fn list(playback: &Playback, properties: &PropertiesView) -> Html {
             </li>
         }
     };
-    let timing = playback.read(|session, shown| Timing::of(session.world(), shown));
-    let (note, none_broken) = if playback.read(|session, _| workbench::is_javascript(session.scenario().protocol)) {
+    let timing = Timing::of(run.world(), run.shown());
+    let (note, none_broken) = if workbench::is_javascript(run.session().scenario().protocol) {
         (workbench::words::PROPERTIES_NOTE, workbench::words::NONE_BROKEN)
     } else {
         (words::PROPERTIES_NOTE, words::NONE_BROKEN)

@@ -2,8 +2,8 @@
 //! description of the selected event's timestamps.
 
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::use_actions;
-use consensus_engine::scenario::{Intervention, Scenario};
+use crate::browser::play::playback::use_playback;
+use crate::browser::play::run::use_run;
 use consensus_presentation::spacetime::clock_words as words;
 use consensus_presentation::spacetime::clocks::{ClockKind, first_counted};
 use yew::prelude::*;
@@ -25,14 +25,9 @@ pub fn menu(selected: Option<ClockKind>, on_select: Callback<Option<ClockKind>>)
 pub struct ReadingProps {
     /// The selected event.
     pub event: Option<u32>,
-    /// Invalidates the cached description, because an event number means something else in another run.
-    pub run: Run,
     /// Receives the event to select next.
     pub choose: Callback<u32>,
 }
-
-/// The scenario and the interventions, which determine a run.
-pub type Run = (Scenario, Vec<Intervention>);
 
 #[derive(Clone, Copy, PartialEq)]
 enum Direction {
@@ -42,10 +37,11 @@ enum Direction {
 
 /// Describes the selected event's timestamps, with buttons for the previous and next event that the clocks count.
 #[component]
-pub fn Reading(ReadingProps { event, run, choose }: &ReadingProps) -> Html {
-    let playback = use_actions().playback;
-    let text = use_memo((*event, run.clone()), |(event, _)| {
-        event.and_then(|event| playback.read(|session, _| words::reading(session, event)))
+pub fn Reading(ReadingProps { event, choose }: &ReadingProps) -> Html {
+    let run = use_run();
+    let playback = use_playback();
+    let text = use_memo((*event, run.scenario.clone(), run.session().interventions().to_vec()), |(event, ..)| {
+        event.and_then(|event| words::reading(run.session(), event))
     });
     // An event without a description counts as no selection.
     let event = if text.is_some() { *event } else { None };

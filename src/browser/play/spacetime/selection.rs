@@ -3,9 +3,8 @@
 //! The viewport's `fixed` is its left edge, which stops following playback once it is set. Its `round` is set while the
 //! diagram is zoomed to the messages that committed a command.
 
-use crate::browser::play::actions::run::use_actions;
 use crate::browser::play::canvas::{STEP, Viewport};
-use crate::browser::play::playback::Playback;
+use crate::browser::play::playback::{Playback, use_playback};
 use consensus_engine::session::Session;
 use consensus_presentation::events::detail::EventDetail;
 use consensus_presentation::internal::Culprit;
@@ -119,7 +118,7 @@ pub fn use_selection(
     viewport: &Rc<Viewport>,
     requested: Option<u32>,
 ) -> (Selection, UseStateHandle<Option<Explanation>>) {
-    let playback = use_actions().playback;
+    let playback = use_playback();
     let explanation = use_state(|| None);
     let selection = Selection { playback, viewport: viewport.clone(), explanation: explanation.setter() };
     use_effect_with(requested, {

@@ -2,10 +2,12 @@
 
 use super::logical_clocks;
 use super::viewport::ViewportChange;
-use crate::browser::navigation::state::Notice;
-use crate::browser::play::actions::run::use_actions;
+use crate::browser::navigation::state::{Notice, ScreenState};
+use crate::browser::platform::context::use_app_context;
+use crate::browser::play::actions::layout::show_pane;
 use crate::browser::play::figure::Opener;
-use crate::browser::play::headline::notice_line;
+use crate::browser::play::playback::Playback;
+use crate::browser::widgets::notice::notice_line;
 use crate::route::Pane;
 use consensus_presentation::details;
 use consensus_presentation::figure::Request;
@@ -35,7 +37,7 @@ pub struct ToolbarProps {
 #[component]
 pub fn Toolbar(props: &ToolbarProps) -> Html {
     let ToolbarProps { is_overview, follows, selected, clocks, notice, figure, on_change, on_select_last, .. } = props;
-    let actions = use_actions();
+    let cx = use_app_context();
     let click = |change: ViewportChange| on_change.reform(move |_: MouseEvent| change);
     let axis_button = |axis: Axis| {
         // Logical clocks label individual events, which the rounds axis does not show.
@@ -55,19 +57,19 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         }
     };
     let seek_button = selected.map(|event| {
-        let playback = actions.playback.clone();
+        let playback = Playback::of(&cx);
         html! {
             <button type="button" class="link" aria-label={details::words::jump_to(words::GO, event)}
                 onclick={move |_| playback.seek(event + 1)}>{ words::GO }</button>
         }
     });
-    let notice = notice.as_ref().map(|notice| notice_line(&actions, notice));
-    let show_clocks = actions.handler(|actions, kind| actions.update(|state| state.layout.clocks = kind));
+    let notice = notice.as_ref().map(|notice| notice_line(&cx, notice));
+    let show_clocks = cx.handler(|cx, kind| cx.update(|state: &mut ScreenState| state.layout.clocks = kind));
     html! {
         <div class="history-tools">
             <div class="try">
                 <button type="button" class="button" id="back-to-now"
-                    onclick={actions.on(|actions| actions.show_pane(Pane::Stage))}>{ words::BACK }</button>
+                    onclick={cx.on(|cx| show_pane(cx, Pane::Stage))}>{ words::BACK }</button>
                 <span class="axes" role="group" aria-label={axis::LABEL}>{ for Axis::ALL.map(axis_button) }</span>
                 <button type="button" class="link" id="far" onclick={click(ViewportChange::ToggleOverview)}>
                     { if *is_overview { words::NEAR } else { words::FAR } }

@@ -7,8 +7,9 @@
 
 use super::pan_zoom::PanZoom;
 use super::selection::Selection;
-use crate::browser::play::actions::run::use_actions;
 use crate::browser::play::canvas::{INITIAL_WIDTH_US, STEP, SpaceTime, Surface, Viewport};
+use crate::browser::play::playback::use_playback;
+use crate::browser::play::run::Run;
 use consensus_engine::session::Session;
 use consensus_presentation::figure::{Kind, Moment, Request};
 use consensus_presentation::internal::axis::Axis;
@@ -31,9 +32,9 @@ const MIN_OVERVIEW_US: u64 = 6_000_000;
 
 /// Creates the viewport, and paints it on `canvas` while the component is mounted.
 #[hook]
-pub fn use_viewport(canvas: &NodeRef) -> Rc<Viewport> {
-    let playback = use_actions().playback;
-    let viewport = use_memo((), |()| Viewport::new(playback.read(|session, _| Axis::clearest(session.scenario()))));
+pub fn use_viewport(run: &Run, canvas: &NodeRef) -> Rc<Viewport> {
+    let playback = use_playback();
+    let viewport = use_memo((), |()| Viewport::new(Axis::clearest(run.session().scenario())));
     use_effect_with((), {
         let (canvas, viewport) = (canvas.clone(), viewport.clone());
         move |()| {

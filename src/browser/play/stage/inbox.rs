@@ -3,9 +3,13 @@
 
 use super::positioning::use_area;
 use super::row::focus_node;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::platform::context::{AppContext, use_app_context};
+use crate::browser::platform::dom::use_first_focus;
+use crate::browser::play::actions::layout::set_details;
+use crate::browser::play::actions::run::intervene;
 use crate::browser::play::panels::messages::other_actions;
-use crate::browser::shell::focus::use_first_focus;
+use crate::browser::play::playback::Playback;
+use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::symbols::{Mark, colour_class, mark};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Action;
@@ -62,16 +66,16 @@ fn relative_to_row(area: Rect, row_top: f64) -> Rect {
 
 /// Returns the accessible name and the click handler of a message's button. A click delivers the message if the user
 /// may do so, and otherwise opens its details.
-fn message_button(actions: &Actions, message: &Waiting, by_hand: bool) -> (String, Callback<MouseEvent>) {
-    let actions = actions.clone();
+fn message_button(cx: &AppContext, run: &Run, message: &Waiting, by_hand: bool) -> (String, Callback<MouseEvent>) {
+    let cx = cx.clone();
     let id = message.id;
-    let delivers = by_hand && actions.playback.query(|player| player.allows(&Action::DeliverMessage { id }));
+    let delivers = by_hand && run.allows(&Action::DeliverMessage { id });
     let onclick = Callback::from(move |_: MouseEvent| {
         if delivers {
-            actions.intervene(Action::DeliverMessage { id });
+            intervene(&cx, Action::DeliverMessage { id });
         } else {
-            actions.playback.pause();
-            actions.set_details(Some(Details::Message(id)));
+            Playback::of(&cx).pause();
+            set_details(&cx, Some(Details::Message(id)));
         }
     });
     (words::card(message, delivers), onclick)
@@ -94,11 +98,12 @@ pub struct InboxProps {
 /// Renders the cards and an arrow from them to the node. With manual delivery, clicking the arrow opens the tray.
 #[component]
 pub fn Inbox(InboxProps { inbox, messages, by_hand, row_top, open, on_open }: &InboxProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
+    let run = use_run();
     let node = messages[0].to;
     let arrow = use_area(relative_to_row(inbox.arrow.unwrap_or_default(), *row_top));
     let toggle = {
-        let (playback, on_open) = (actions.playback.clone(), on_open.clone());
+        let (playback, on_open) = (Playback::of(&cx), on_open.clone());
         let (open, by_hand) = (*open, *by_hand);
         Callback::from(move |_: MouseEvent| {
             // Pause on opening, or the messages would be delivered while the user reads them.
@@ -113,7 +118,7 @@ pub fn Inbox(InboxProps { inbox, messages, by_hand, row_top, open, on_open }: &I
         let single_message = messages.iter().find(|message| card.face.sign.is_some() && card.messages == [message.id]);
         let key = single_message.map_or_else(|| "count".to_owned(), |message| message.id.to_string());
         let (name, onclick) = match single_message {
-            Some(message) => message_button(&actions, message, *by_hand),
+            Some(message) => message_button(&cx, &run, message, *by_hand),
             None => (words::open_inbox(node), toggle.clone()),
         };
         html! {
@@ -192,15 +197,16 @@ pub struct TrayProps {
 /// Lists all of a node's pending messages, each with a description and action buttons.
 #[component]
 pub fn Tray(TrayProps { area, messages, by_hand, row_top, on_open }: &TrayProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
+    let run = use_run();
     let element = use_area(relative_to_row(*area, *row_top));
     use_first_focus(&element);
     let ids: Vec<u32> = messages.iter().map(|message| message.id).collect();
-    let lines = actions.playback.read(|session, time_us| Messages::among(session.world(), time_us, &ids));
+    let lines = Messages::among(run.world(), run.shown(), &ids);
     let list_item = |line: &MessageLine| {
         let message = messages.iter().find(|message| message.id == line.id)?;
-        let (name, onclick) = message_button(&actions, message, *by_hand);
-        let show_details = actions.on_with(Some(Details::Message(line.id)), Actions::set_details);
+        let (name, onclick) = message_button(&cx, &run, message, *by_hand);
+        let show_details = cx.on_with(Some(Details::Message(line.id)), set_details);
         Some(html! {
             <li key={line.id}>
                 <button type="button" class="letter" title={name.clone()} {onclick}>
@@ -208,7 +214,7 @@ pub fn Tray(TrayProps { area, messages, by_hand, row_top, on_open }: &TrayProps)
                     <span aria-hidden="true">{ message_icon(&message.sign) }</span><span>{ &line.sentence }</span>
                 </button>
                 <p class="action-list">
-                    { other_actions(&actions, line, *by_hand) }
+                    { other_actions(&cx, &run, line, *by_hand) }
                     if *by_hand {
                         <button type="button" onclick={show_details}>{ details::words::LABEL }</button>
                     }

@@ -5,7 +5,8 @@
 //! `Unheard` entry is chosen, but this node does not know that. A `Confirmed` entry is known to be committed. A cell's
 //! `position` is its log index.
 
-use crate::browser::play::actions::run::use_actions;
+use crate::browser::platform::context::use_app_context;
+use crate::browser::play::run::RunHandlers;
 use crate::browser::widgets::symbols::colour_class;
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::internal::EntryKey;
@@ -137,7 +138,7 @@ pub fn status_class(cell: &CellModel) -> &'static str {
 /// Renders one log entry.
 #[component]
 fn Cell(CellProps { cell, is_new, holders, asked, term, follows_gap, meaning, is_committed }: &CellProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     // Keep the class from the first render. Removing it in the next one would cut the animation short.
     let animation = *use_memo((), |()| is_new.then_some("arrives"));
     let index = cell.position;
@@ -156,7 +157,7 @@ fn Cell(CellProps { cell, is_new, holders, asked, term, follows_gap, meaning, is
             if let Some(node) = *asked {
                 <button type="button" class="name" onclick={move |event: MouseEvent| {
                     event.stop_propagation();
-                    actions.answer_with_command(node, index);
+                    (cx.get::<RunHandlers>().pick_entry)(&cx, node, index);
                 }}>{ cell.text.to_string() }</button>
             } else if cell.text.is_empty() {
                 <i class="no-op"></i><span class="hidden">{ words::NO_COMMAND }</span>

@@ -1,8 +1,8 @@
 //! Hooks that connect the *stage* (the view of the nodes) to the painter that animates messages on its canvas. The
 //! painter runs on every frame, outside Yew.
 
-use crate::browser::play::actions::run::use_actions;
 use crate::browser::play::canvas::{MessagePainter, Report, Shared, Surface};
+use crate::browser::play::playback::use_playback;
 use consensus_presentation::stage::layout::Board;
 use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
@@ -11,7 +11,7 @@ use yew::prelude::*;
 /// Attaches the painter while the component is mounted. Returns its latest report, which includes the inboxes.
 #[hook]
 pub fn use_painter(canvas: &NodeRef, shared: &Rc<Shared>) -> UseStateHandle<Report> {
-    let playback = use_actions().playback;
+    let playback = use_playback();
     let canvas = canvas.clone();
     let shared = shared.clone();
     let report = use_state_eq(Report::default);
@@ -34,7 +34,7 @@ pub fn use_painter(canvas: &NodeRef, shared: &Rc<Shared>) -> UseStateHandle<Repo
 /// also tells the player how many log columns fit.
 #[hook]
 pub fn use_gutter(shared: &Rc<Shared>, board: &Board, is_measured: bool) {
-    let playback = use_actions().playback;
+    let playback = use_playback();
     let shared = shared.clone();
     use_effect_with((board.gutter.clone(), is_measured.then_some(board.sizes.columns)), move |(gutter, columns)| {
         shared.gutter.replace(gutter.clone());

@@ -2,7 +2,7 @@
 //! beside every node, and notes below. Plain logs (`Picture::Lists`) are rendered by the rows themselves.
 
 use super::{ballots, known_values, orders, votes};
-use crate::browser::play::actions::run::Actions;
+use crate::browser::play::run::Run;
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::protocols::broadcast::held_back;
 use consensus_presentation::protocols::picture::Picture;
@@ -30,14 +30,18 @@ pub fn notes(picture: &Picture) -> Html {
 }
 
 /// Renders the content of one node's row.
-pub fn node_row(picture: &Picture, node: NodeId, actions: &Actions) -> Html {
+pub fn node_row(picture: &Picture, node: NodeId, held_back: Option<String>) -> Html {
     match picture {
         Picture::Lists => html! {},
         Picture::Attempts(attempts) => ballots::node_row(attempts, node),
         Picture::Knowledge(knowledge) => known_values::node_row(knowledge, node),
         Picture::Votes(votes) => votes::node_row(votes, node),
-        Picture::Orders(orders) => {
-            orders::node_row(orders, node, actions.playback.read(|session, _| held_back::note(session.world(), node)))
-        }
+        Picture::Orders(orders) => orders::node_row(orders, node, held_back),
     }
+}
+
+/// Says for each node of a broadcast which messages it holds back.
+pub fn held_back_notes(run: &Run) -> Vec<Option<String>> {
+    let Picture::Orders(_) = *run.view.picture else { return Vec::new() };
+    NodeId::all(run.view.cluster.nodes.len()).map(|node| held_back::note(run.world(), node)).collect()
 }

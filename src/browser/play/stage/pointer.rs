@@ -1,8 +1,10 @@
 //! Handles clicks and hovering on the *stage*, the view of the nodes. Messages in flight are drawn on a canvas, so they
 //! are found by hit testing.
 
-use crate::browser::play::actions::run::Actions;
+use crate::browser::platform::context::AppContext;
+use crate::browser::play::actions::layout::{explain_command, set_details};
 use crate::browser::play::canvas::Shared;
+use crate::browser::play::playback::Playback;
 use consensus_presentation::details::Details;
 use consensus_presentation::geometry::Point;
 use std::rc::Rc;
@@ -13,7 +15,7 @@ use yew::prelude::*;
 /// The handlers of the stage's pointer events.
 #[derive(Clone)]
 pub struct PointerHandlers {
-    pub actions: Actions,
+    pub cx: AppContext,
     pub shared: Rc<Shared>,
     /// The element that layout coordinates are relative to.
     pub rows: NodeRef,
@@ -25,19 +27,19 @@ impl PointerHandlers {
     pub fn on_click(&self, is_picking_node: bool) -> Callback<MouseEvent> {
         let handlers = self.clone();
         Callback::from(move |event: MouseEvent| {
-            let PointerHandlers { actions, shared, .. } = &handlers;
+            let PointerHandlers { cx, shared, .. } = &handlers;
             let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
             let closest = |selector: &str| target.as_ref().and_then(|target| target.closest(selector).ok()?);
             let log_index = closest(".cell").and_then(|cell| cell.get_attribute("data-position")?.parse().ok());
             if let Some(log_index) = log_index {
-                return actions.explain_command(log_index);
+                return explain_command(cx, log_index);
             }
             if let Some(id) = handlers.position(&event).and_then(|point| shared.hit(point))
                 && !is_picking_node
                 && closest("button, .tray").is_none()
             {
-                actions.playback.pause();
-                return actions.set_details(Some(Details::Message(id)));
+                Playback::of(cx).pause();
+                return set_details(cx, Some(Details::Message(id)));
             }
             // Touch screens cannot hover, so a tap shows the fields of a message whose details are no longer available.
             handlers.hover(handlers.position(&event));
@@ -56,7 +58,7 @@ impl PointerHandlers {
 
     fn hover(&self, point: Option<Point>) {
         self.shared.point_at(point);
-        self.actions.playback.repaint();
+        Playback::of(&self.cx).repaint();
     }
 
     fn position(&self, event: &MouseEvent) -> Option<Point> {

@@ -4,8 +4,10 @@
 
 use super::positioning::use_area;
 use crate::browser::navigation::state::Tool;
+use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::use_actions;
+use crate::browser::play::actions::layout::set_details;
+use crate::browser::play::actions::run::apply_tool;
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::details::Details;
 use consensus_presentation::geometry::Rect;
@@ -88,7 +90,7 @@ pub fn focus_node(node: NodeId) {
 /// Renders a node's row, with the children as its log.
 #[component]
 pub fn Row(props: &RowProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let element = use_area(props.area);
     let RowProps { node, name, tool, node_count, .. } = props;
     let id = node.id;
@@ -100,8 +102,8 @@ pub fn Row(props: &RowProps) -> Html {
         move |_: MouseEvent| {
             set_tab_stop.set(id);
             match tool {
-                Some(tool) => actions.use_tool(tool, id),
-                None => actions.set_details((!is_inspected).then_some(Details::Node(id))),
+                Some(tool) => apply_tool(&cx, tool, id),
+                None => set_details(&cx, (!is_inspected).then_some(Details::Node(id))),
             }
         }
     };

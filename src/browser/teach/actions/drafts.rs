@@ -1,26 +1,23 @@
 //! Actions that edit, save and hand out *drafts*: the challenges, lessons, decks and courses that a lecturer is
 //! writing, which are stored in the browser. [`Authoring`] is the state of the authoring toolbar.
 
-use crate::browser::library::courses;
+use crate::browser::learn::actions::homework::open_for_marking;
 use crate::browser::library::drafts::{self, Key};
+use crate::browser::navigation::actions::close_overlay;
 use crate::browser::navigation::error::ActionError;
-use crate::browser::navigation::state::{Authoring, SavedDraft};
+use crate::browser::navigation::router::navigate;
+use crate::browser::navigation::state::{Material, SavedDraft, Screen};
+use crate::browser::platform::context::AppContext;
 use crate::browser::platform::download::save;
-use crate::browser::platform::{dom, storage};
-use crate::browser::play::actions::run::Actions;
+use crate::browser::platform::storage;
+use crate::browser::play::actions::screens::visit_screen;
+use crate::browser::teach::state::{Authoring, TOOLBAR_KEY, TeachState};
 use crate::route::{Page, Route};
+use consensus_engine::scenario::json;
 use consensus_presentation::authoring::challenge::{self, Review};
-use consensus_presentation::authoring::steps::lesson;
-use consensus_presentation::authoring::{self, Draft, History, Kind};
+use consensus_presentation::authoring::{self, Draft, Kind};
 use consensus_presentation::outline::{Entry, Offer, Outline};
-
-/// The per-tab storage key that records whether the authoring toolbar is open.
-const TOOLBAR_KEY: &str = "making";
-
-/// Returns the initial state of the authoring toolbar, or `None` unless it was left open in this tab.
-pub fn stored_authoring_state() -> Option<Authoring> {
-    (storage::read_in_tab(TOOLBAR_KEY).as_deref() == Some("on")).then(Authoring::default)
-}
+use std::rc::Rc;
 
 /// Returns a random number that distinguishes the id of a new challenge from others.
 pub(super) fn random_id_suffix() -> u16 {
@@ -43,77 +40,63 @@ pub(super) fn ready_to_save(key: Key) -> Result<Draft, ActionError> {
     Ok(outline.try_finish(&draft, &available)?)
 }
 
-impl Actions {
-    /// Edits a draft as one undo step. Consecutive edits in the same `text_field` share a step.
-    pub fn edit_draft(&self, key: Key, text_field: Option<&str>, edit: impl FnOnce(&mut Draft)) {
-        self.change_draft(key, |draft, history| {
-            let before = draft.clone();
-            edit(draft);
-            if *draft != before {
-                history.record(before, text_field);
-            }
-        });
-    }
+/// Stores a draft, unless one with the same content exists, and opens its editor.
+pub fn open_draft(cx: &AppContext, draft: Draft) {
+    navigate(cx, Page::Draft(drafts::add_or_reuse(draft).to_string()));
+}
 
-    /// Changes a draft and its undo history directly, and re-renders the page.
-    pub fn change_draft(&self, key: Key, change: impl FnOnce(&mut Draft, &mut History)) {
-        drafts::change(key, change);
-        self.update(|_| {});
-    }
+/// Downloads the lecturer's copy of a draft, which includes the solutions. Returns the file's name and text.
+pub fn download_lecturer_copy(key: Key) -> Result<(String, String), ActionError> {
+    let draft = ready_to_save(key)?;
+    // Only the lecturer's own challenges count. A built-in one or a students' copy cannot become a draft.
+    let has_solution = |entry: &Entry| entry.to_draft().is_some_and(|item| item.kind == Kind::Challenge);
+    let suffix = if Outline::read(&draft).entries().any(has_solution) { "-with-solutions.json" } else { ".json" };
+    let name = draft.file_name().replace(".json", suffix);
+    let text = draft.try_text()?;
+    save(&name, &text);
+    Ok((name, text))
+}
 
-    /// Stores a draft, unless one with the same content exists, and opens its editor.
-    pub fn open_draft(&self, draft: Draft) {
-        self.navigate(Page::Draft(drafts::add_or_reuse(draft).to_string()));
+/// Downloads the lecturer's copy as a backup, because browser storage can be lost, and then opens the screen that
+/// exports the students' copy.
+pub async fn hand_out_draft(cx: &AppContext, key: Key) -> Result<(), ActionError> {
+    let draft = ready_to_save(key)?;
+    if draft.kind == Kind::Challenge {
+        // Only the validation is needed here.
+        Review::try_begin(&draft)?;
     }
+    let (file_name, text) = download_lecturer_copy(key)?;
+    show_handout(cx, &text, Some(SavedDraft { key, file_name }), challenge::gives_hints(&draft)).await
+}
 
-    /// Opens the editor with a copy of the challenge, lesson or course at `address`.
-    pub async fn edit_copy(&self, address: &str) -> Result<(), ActionError> {
-        let text = courses::fetch(address).await?;
-        let Draft { kind, file, .. } = Draft::try_from_file(&text)?;
-        match kind {
-            Kind::Challenge => self.open_draft(challenge::try_from_shipped(&text, random_id_suffix())?),
-            Kind::Lesson => self.open_draft(Draft::new(kind, lesson::copy(file, dom::random_seed()))),
-            _ => self.edit_course(&courses::fetch_inlined(address).await?)?,
-        }
-        Ok(())
-    }
+/// Opens the authoring toolbar with this state, or closes it for `None`.
+pub fn set_authoring(cx: &AppContext, authoring: Option<Authoring>) {
+    storage::write_in_tab(TOOLBAR_KEY, if authoring.is_some() { "on" } else { "off" });
+    cx.update(|teach: &mut TeachState| teach.authoring = authoring);
+    close_overlay(cx);
+}
 
-    /// Downloads the lecturer's copy of a draft, which includes the solutions. Returns the file's name and text.
-    pub fn download_lecturer_copy(&self, key: Key) -> Result<(String, String), ActionError> {
-        let draft = ready_to_save(key)?;
-        // Only the lecturer's own challenges count. A built-in one or a students' copy cannot become a draft.
-        let has_solution = |entry: &Entry| entry.to_draft().is_some_and(|item| item.kind == Kind::Challenge);
-        let suffix = if Outline::read(&draft).entries().any(has_solution) { "-with-solutions.json" } else { ".json" };
-        let name = draft.file_name().replace(".json", suffix);
-        let text = draft.try_text()?;
-        save(&name, &text);
-        Ok((name, text))
-    }
+/// Navigates to the playground with the authoring toolbar open.
+pub fn begin_authoring(cx: &AppContext) {
+    set_authoring(cx, Some(Authoring::default()));
+    navigate(cx, Route::default());
+}
 
-    /// Downloads the lecturer's copy as a backup, because browser storage can be lost, and then opens the screen that
-    /// exports the students' copy.
-    pub async fn hand_out_draft(&self, key: Key) -> Result<(), ActionError> {
-        let draft = ready_to_save(key)?;
-        if draft.kind == Kind::Challenge {
-            // Only the validation is needed here.
-            Review::try_begin(&draft)?;
-        }
-        let (file_name, text) = self.download_lecturer_copy(key)?;
-        self.show_handout(&text, Some(SavedDraft { key, file_name }), challenge::gives_hints(&draft)).await
-    }
+/// Opens the screen that exports the students' copy of a file.
+pub async fn open_handout_screen(cx: &AppContext, text: &str) -> Result<(), ActionError> {
+    let hints_by_default = false;
+    show_handout(cx, text, None, hints_by_default).await
+}
 
-    /// Opens the authoring toolbar with this state, or closes it for `None`.
-    pub fn set_authoring(&self, authoring: Option<Authoring>) {
-        storage::write_in_tab(TOOLBAR_KEY, if authoring.is_some() { "on" } else { "off" });
-        self.update(|state| {
-            state.authoring = authoring;
-            state.overlay = None;
-        });
-    }
-
-    /// Navigates to the playground with the authoring toolbar open.
-    pub fn begin_authoring(&self) {
-        self.set_authoring(Some(Authoring::default()));
-        self.navigate(Route::default());
-    }
+/// Works like [`Self::open_handout_screen`], for a file that may come from a draft.
+async fn show_handout(
+    cx: &AppContext,
+    text: &str,
+    draft: Option<SavedDraft>,
+    hints_by_default: bool,
+) -> Result<(), ActionError> {
+    let file = json::try_parse(text.as_bytes())?;
+    let source = open_for_marking(text).await?;
+    visit_screen(cx, Screen::Handout(Rc::new(Material { file, source, draft, hints_by_default })));
+    Ok(())
 }

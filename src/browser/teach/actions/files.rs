@@ -6,15 +6,24 @@
 //! There are three entry points. `open_file` is for lecturers, and prefers to edit a file. `open_course_file` opens it
 //! for use instead, as a student would. `open_embedded_file` accepts only what an iframe can show.
 
-use super::course::drafted_assignments;
-use crate::browser::learn::actions::homework::{is_handout, markable_assignments, open_for_marking};
+use super::course::{drafted_assignments, edit_course};
+use super::drafts::{open_draft, open_handout_screen};
+use crate::browser::learn::actions::attempts::set_challenge;
+use crate::browser::learn::actions::course::show_course;
+use crate::browser::learn::actions::deck::{open_deck, store_deck};
+use crate::browser::learn::actions::homework::{is_handout, markable_assignments, open_for_marking, open_practice_set};
+use crate::browser::learn::actions::lessons::begin_lesson;
 use crate::browser::library::courses::{self, OpenedCourse};
 use crate::browser::library::drafts::{self, Key};
 use crate::browser::library::learner;
+use crate::browser::library::state::load_course;
+use crate::browser::navigation::actions::{notify, set_notice};
 use crate::browser::navigation::error::ActionError;
+use crate::browser::navigation::router::navigate;
 use crate::browser::navigation::sections;
-use crate::browser::navigation::state::Screen;
-use crate::browser::play::actions::run::Actions;
+use crate::browser::navigation::state::{Screen, ScreenState};
+use crate::browser::platform::context::AppContext;
+use crate::browser::play::actions::screens::{open_run_file, visit_screen, visit_with};
 use crate::browser::teach::single_file;
 use crate::browser::workbench::task::Task;
 use crate::route::{Destination, Page};
@@ -22,7 +31,7 @@ use consensus_engine::input;
 use consensus_engine::learning::Document;
 use consensus_engine::learning::class::Table;
 use consensus_engine::learning::practice::PracticeSet;
-use consensus_engine::scenario::{Scenario, bounds, json, link, program};
+use consensus_engine::scenario::{bounds, json};
 use consensus_presentation::authoring::internal::{Fields, Header};
 use consensus_presentation::authoring::{Draft, Kind};
 use consensus_presentation::collection::Part;
@@ -91,168 +100,131 @@ fn marking_candidates(course: &courses::Course) -> Vec<Assignment> {
     candidates
 }
 
-impl Actions {
-    /// Spawns an asynchronous task, and shows its error as a notice if it fails.
-    pub fn spawn(&self, task: impl AsyncFnOnce(&Actions) -> Result<(), ActionError> + 'static) {
-        let actions = self.clone();
-        yew::platform::spawn_local(async move { actions.report_error(task(&actions).await) });
-    }
-
-    /// Opens a scenario file or a file that contains a link. On error, the screen is unchanged.
-    pub fn open_run_file(&self, text: &str) -> Result<(), ActionError> {
-        if link::in_file(text) || program::peek(text).is_some() {
-            return self.visit(|| self.open_link_when_planned(text));
-        }
-        self.start(Scenario::try_from_json(text)?)
-    }
-
-    /// Opens any file for a lecturer, in its editor if it has one. On the *Marking* page, makes the file's assignments
-    /// available for marking instead.
-    pub async fn open_file(&self, bytes: &[u8]) -> Result<(), ActionError> {
-        let Some(text) = extract_json(bytes).await? else { return self.open_course_file(bytes).await };
-        input::try_check_size(text.len() as u64, bounds::FILE_BYTES)?;
-        let file = json::try_parse(text.as_bytes())?;
-        // `part` is the kind of course item in the file, or `None` if the file is not a single item.
-        let part = Part::of(&file);
-        match part {
-            Some(Part::Scenario) => return self.open_run_file(&text),
-            Some(Part::Exercise) => {
-                self.navigate(Destination::Workbench(Task::store(text.as_bytes())?));
-                return Ok(());
-            }
-            // A course has a title. Other JSON, such as saved progress, has no editor.
-            None if file.get("title").is_none() => return self.open_course_file(bytes).await,
-            _ => {}
-        }
-
-        let screen = self.state().screen.clone();
-        if screen.destination() == Destination::Page(Page::Marking) {
-            let source = open_for_marking(&text).await?;
-            if !source.assignments.is_empty() {
-                return self.continue_marking(&screen, &source).await;
-            }
-        }
-
-        // A handout cannot be edited, so open the draft that it was made from, if this browser has it.
-        let header = Header::read(&file);
-        if header.handout
-            && let Some(key) = source_draft(&text)
-        {
-            self.navigate(Page::Draft(key.to_string()));
+/// Opens any file for a lecturer, in its editor if it has one. On the *Marking* page, makes the file's assignments
+/// available for marking instead.
+pub async fn open_file(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionError> {
+    let Some(text) = extract_json(bytes).await? else { return open_course_file(cx, bytes).await };
+    input::try_check_size(text.len() as u64, bounds::FILE_BYTES)?;
+    let file = json::try_parse(text.as_bytes())?;
+    // `part` is the kind of course item in the file, or `None` if the file is not a single item.
+    let part = Part::of(&file);
+    match part {
+        Some(Part::Scenario) => return open_run_file(cx, &text),
+        Some(Part::Exercise) => {
+            navigate(cx, Destination::Workbench(Task::store(text.as_bytes())?));
             return Ok(());
         }
-        // Without an editor for the file, offer to export it for students.
-        if header.handout || part == Some(Part::Practice) {
-            return self.open_handout_screen(&text).await;
-        }
-        self.open_in_editor(&text)
+        // A course has a title. Other JSON, such as saved progress, has no editor.
+        None if file.get("title").is_none() => return open_course_file(cx, bytes).await,
+        _ => {}
     }
 
-    /// Marks the open submissions again, now that the assignments in `source` are known. If no submissions are open,
-    /// asks for them.
-    pub async fn continue_marking(&self, screen: &Screen, source: &Source) -> Result<(), ActionError> {
-        if let Screen::Marks(class) = screen
-            && let Some(table) = &class.file
-        {
-            return self.open_course_file(table).await;
-        }
-        self.notify(sections::words::open_for_marking(source.title()));
-        Ok(())
-    }
-
-    pub fn open_in_editor(&self, text: &str) -> Result<(), ActionError> {
-        let draft = Draft::try_from_file(text)?;
-        if draft.kind == Kind::Course {
-            return self.edit_course(text);
-        }
-        self.open_draft(draft);
-        Ok(())
-    }
-
-    /// Marks a table of students' submissions, and shows the marks.
-    pub async fn open_submissions(&self, bytes: &[u8]) -> Result<(), ActionError> {
-        let table = Table::try_read(bytes)?;
-        // If the course fails to load, challenges opened from files are enough for marking.
-        let course = courses::with_site_edits(self.course().await.unwrap_or_default()).await;
-        let mut class = Class::of(table, &marking_candidates(&course));
-        class.file = Some(bytes.into());
-        self.visit_screen(Screen::Marks(Rc::new(class)));
-        Ok(())
-    }
-
-    /// Opens a lesson, a challenge, a practice set, a collection, saved progress, or a table of students' submissions.
-    pub async fn open_course_file(&self, bytes: &[u8]) -> Result<(), ActionError> {
-        let text = input::try_text(bytes)?;
-        self.set_notice(None);
-        if !json::resembles(&text) {
-            return self.open_submissions(bytes).await;
-        }
-        match self.open_if_activity(&text)? {
-            Some(Document::Collection(_)) => self.open_collection(&text).await,
-            Some(Document::Progress(_)) => self.import_progress(&text),
-            _ => Ok(()),
+    let screen = cx.get::<ScreenState>().screen.clone();
+    if screen.destination() == Destination::Page(Page::Marking) {
+        let source = open_for_marking(&text).await?;
+        if !source.assignments.is_empty() {
+            return continue_marking(cx, &screen, &source).await;
         }
     }
 
-    /// Opens a collection as a course, or as a slide deck if it contains only scenarios.
-    pub async fn open_collection(&self, text: &str) -> Result<(), ActionError> {
-        let file = json::try_parse(text.as_bytes())?;
-        let is_course = Part::ALL.iter().any(|part| *part != Part::Scenario && file.get(part.field()).is_some());
-        if is_course {
-            let opened = OpenedCourse { text: text.to_owned(), draft: None };
-            return self.show_course(opened, Destination::Page(Page::Lessons)).await;
-        }
-        if let Some(deck) = courses::read_deck(text, "").await? {
-            self.store_deck(text);
-            self.open_deck(deck);
-        }
-        Ok(())
+    // A handout cannot be edited, so open the draft that it was made from, if this browser has it.
+    let header = Header::read(&file);
+    if header.handout
+        && let Some(key) = source_draft(&text)
+    {
+        navigate(cx, Page::Draft(key.to_string()));
+        return Ok(());
     }
+    // Without an editor for the file, offer to export it for students.
+    if header.handout || part == Some(Part::Practice) {
+        return open_handout_screen(cx, &text).await;
+    }
+    open_in_editor(cx, &text)
+}
 
-    /// Merges an exported progress file into the learner's record.
-    pub fn import_progress(&self, text: &str) -> Result<(), ActionError> {
-        let added = learner::update(|record| record.merge(&Record::from_json(text)));
-        self.navigate(Page::Lessons);
-        if !learner::is_persisted() {
-            return Err(ActionError::ProgressNotStored);
-        }
-        self.notify(record::words::merged(added));
-        Ok(())
+/// Marks the open submissions again, now that the assignments in `source` are known. If no submissions are open,
+/// asks for them.
+async fn continue_marking(cx: &AppContext, screen: &Screen, source: &Source) -> Result<(), ActionError> {
+    if let Screen::Marks(class) = screen
+        && let Some(table) = &class.file
+    {
+        return open_course_file(cx, table).await;
     }
+    notify(cx, sections::words::open_for_marking(source.title()));
+    Ok(())
+}
 
-    /// Opens a file that the host page has passed to this iframe. An embedded run starts paused.
-    pub fn open_embedded_file(&self, bytes: &[u8]) -> Result<(), ActionError> {
-        input::try_check_size(bytes.len() as u64, bounds::FILE_BYTES)?;
-        let text = input::try_text(bytes)?;
-        let scenario_fields = ["protocol", "nodes", "script"];
-        let is_run = match json::try_parse(text.as_bytes()) {
-            Ok(file) => scenario_fields.iter().any(|field| file.get(field).is_some()),
-            // The text may be a link. If it is not, the scenario parser reports the syntax error.
-            Err(_) => true,
-        };
-        if is_run {
-            self.open_run_file(&text)?;
-            self.playback.pause();
-            return Ok(());
-        }
-        match self.open_if_activity(&text)? {
-            None => Ok(()),
-            Some(_) => Err(ActionError::NotEmbeddable),
-        }
+fn open_in_editor(cx: &AppContext, text: &str) -> Result<(), ActionError> {
+    let draft = Draft::try_from_file(text)?;
+    if draft.kind == Kind::Course {
+        return edit_course(cx, text);
     }
+    open_draft(cx, draft);
+    Ok(())
+}
 
-    /// Opens a lesson, a challenge or a practice set and returns `None`. Any other document is returned unopened.
-    pub fn open_if_activity(&self, text: &str) -> Result<Option<Document>, ActionError> {
-        if json::try_parse(text.as_bytes()).is_ok_and(|json| PracticeSet::resembles(&json)) {
-            self.visit(|| self.open_practice_set(text).unwrap_or(Ok(())))?;
-            return Ok(None);
-        }
-        match Document::try_from_json(text)? {
-            Document::Lesson(lesson) => self.visit(|| self.begin_lesson(Rc::new(*lesson), Some(0)))?,
-            Document::Challenge(challenge) => self.visit(|| self.set_challenge(Rc::new(*challenge)))?,
-            other => return Ok(Some(other)),
-        }
-        courses::store_file(text);
-        Ok(None)
+/// Marks a table of students' submissions, and shows the marks.
+async fn open_submissions(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionError> {
+    let table = Table::try_read(bytes)?;
+    // If the course fails to load, challenges opened from files are enough for marking.
+    let course = courses::with_site_edits(load_course(cx).await.unwrap_or_default()).await;
+    let mut class = Class::of(table, &marking_candidates(&course));
+    class.file = Some(bytes.into());
+    visit_screen(cx, Screen::Marks(Rc::new(class)));
+    Ok(())
+}
+
+/// Opens a lesson, a challenge, a practice set, a collection, saved progress, or a table of students' submissions.
+pub async fn open_course_file(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionError> {
+    let text = input::try_text(bytes)?;
+    set_notice(cx, None);
+    if !json::resembles(&text) {
+        return open_submissions(cx, bytes).await;
     }
+    match open_if_activity(cx, &text)? {
+        Some(Document::Collection(_)) => open_collection(cx, &text).await,
+        Some(Document::Progress(_)) => import_progress(cx, &text),
+        _ => Ok(()),
+    }
+}
+
+/// Opens a collection as a course, or as a slide deck if it contains only scenarios.
+async fn open_collection(cx: &AppContext, text: &str) -> Result<(), ActionError> {
+    let file = json::try_parse(text.as_bytes())?;
+    let is_course = Part::ALL.iter().any(|part| *part != Part::Scenario && file.get(part.field()).is_some());
+    if is_course {
+        let opened = OpenedCourse { text: text.to_owned(), draft: None };
+        return show_course(cx, opened, Destination::Page(Page::Lessons)).await;
+    }
+    if let Some(deck) = courses::read_deck(text, "").await? {
+        store_deck(text);
+        open_deck(cx, deck);
+    }
+    Ok(())
+}
+
+/// Merges an exported progress file into the learner's record.
+fn import_progress(cx: &AppContext, text: &str) -> Result<(), ActionError> {
+    let added = learner::update(|record| record.merge(&Record::from_json(text)));
+    navigate(cx, Page::Lessons);
+    if !learner::is_persisted() {
+        return Err(ActionError::ProgressNotStored);
+    }
+    notify(cx, record::words::merged(added));
+    Ok(())
+}
+
+/// Opens a lesson, a challenge or a practice set and returns `None`. Any other document is returned unopened.
+pub fn open_if_activity(cx: &AppContext, text: &str) -> Result<Option<Document>, ActionError> {
+    if json::try_parse(text.as_bytes()).is_ok_and(|json| PracticeSet::resembles(&json)) {
+        visit_with(cx, || open_practice_set(cx, text).unwrap_or(Ok(())))?;
+        return Ok(None);
+    }
+    match Document::try_from_json(text)? {
+        Document::Lesson(lesson) => visit_with(cx, || begin_lesson(cx, Rc::new(*lesson), Some(0)))?,
+        Document::Challenge(challenge) => visit_with(cx, || set_challenge(cx, Rc::new(*challenge)))?,
+        other => return Ok(Some(other)),
+    }
+    courses::store_file(text);
+    Ok(None)
 }

@@ -1,7 +1,7 @@
 //! A lecturer's actions.
 
 pub mod challenge;
-mod course;
+pub mod course;
 pub mod drafts;
-mod files;
-mod steps;
+pub mod files;
+pub mod steps;

@@ -2,6 +2,7 @@
 
 use super::{EditContext, MAX_LABEL_CHARS, set};
 use crate::browser::library::drafts;
+use crate::browser::navigation::router::navigate;
 use crate::browser::platform::dom;
 use crate::browser::widgets::field::TextField;
 use crate::route::Page;
@@ -95,7 +96,7 @@ fn entry_row(context: &EditContext, location: At, entry: &Entry) -> Html {
                     entry.draft = Some(key);
                 }
             });
-            context.actions.navigate(Page::Draft(key.to_string()));
+            navigate(&context.cx, Page::Draft(key.to_string()));
         };
         html! { <button type="button" class="tool" aria-label={words::edit(&title)} {onclick}>{ words::EDIT }</button> }
     });

@@ -5,11 +5,14 @@ mod contents;
 mod offers;
 mod set;
 
+use super::actions::course::preview_course;
 use super::draft_field::{text_field, typed_field};
 use crate::browser::library::courses;
-use crate::browser::library::drafts::{self, Key};
+use crate::browser::library::drafts::{self, Key, edit_draft};
+use crate::browser::navigation::actions::spawn_action;
 use crate::browser::navigation::sections;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::platform::context::{AppContext, use_app_context};
+use crate::browser::platform::storage::use_storage;
 use crate::route::{Destination, Page};
 use consensus_presentation::authoring::{self, Draft};
 use consensus_presentation::collection::Part;
@@ -27,7 +30,7 @@ const MAX_LABEL_CHARS: usize = 60;
 /// The course being edited, shared by all parts of the editor.
 #[derive(Clone, PartialEq)]
 struct EditContext {
-    actions: Actions,
+    cx: AppContext,
     key: Key,
     draft: Rc<Draft>,
     outline: Rc<Outline>,
@@ -38,7 +41,7 @@ struct EditContext {
 impl EditContext {
     /// Applies `change` to the outline. Consecutive changes with the same `field_id` form one undo step.
     fn change(&self, field_id: Option<&str>, change: impl FnOnce(&mut Outline)) {
-        self.actions.edit_draft(self.key, field_id, |draft| {
+        edit_draft(self.key, field_id, |draft| {
             let mut outline = Outline::read(draft);
             change(&mut outline);
             outline.write(draft);
@@ -61,7 +64,8 @@ pub struct EditorProps {
 
 #[component]
 pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
+    use_storage();
     let key = *number;
     let drafts = drafts::all();
     let stored = Outline::read(draft);
@@ -69,27 +73,24 @@ pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
     outline.refresh(&drafts);
     // Entries that link to other drafts may have changed. Save those updates without adding an undo step.
     use_effect_with((outline != stored).then(|| outline.clone()), {
-        let actions = actions.clone();
         move |refreshed| {
             if let Some(outline) = refreshed {
-                actions.change_draft(key, |draft, _| outline.write(draft));
+                drafts::change(key, |draft, _| outline.write(draft));
             }
         }
     });
-    let Some(offers) = offers::use_offers(&actions) else { return html! { <p class="soft">{ LOADING }</p> } };
-    let context =
-        EditContext { actions: actions.clone(), key, draft: draft.clone(), outline: Rc::new(outline), offers };
+    let Some(offers) = offers::use_offers(&cx) else { return html! { <p class="soft">{ LOADING }</p> } };
+    let context = EditContext { cx: cx.clone(), key, draft: draft.clone(), outline: Rc::new(outline), offers };
     let language = draft.file["language"].as_str().unwrap_or_default().to_owned();
     let set_language = Callback::from({
-        let actions = actions.clone();
         move |text: String| {
             let tag = Some(text.trim()).filter(|tag| !tag.is_empty());
-            actions.edit_draft(key, Some("/language"), |draft| draft.set("/language", tag.into()));
+            edit_draft(key, Some("/language"), |draft| draft.set("/language", tag.into()));
         }
     });
     let preview = |label: &'static str, destination: Destination| {
-        let onclick = actions.on_with((key, destination), |actions, (key, destination)| {
-            actions.spawn(async move |actions| actions.preview_course(key, destination).await)
+        let onclick = cx.on_with((key, destination), |cx, (key, destination)| {
+            spawn_action(cx, async move |cx| preview_course(cx, key, destination).await)
         });
         html! { <button type="button" class="button second" {onclick}>{ label }</button> }
     };
@@ -103,7 +104,7 @@ pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
                 { preview(PRINT, Destination::Page(Page::Print(String::new()))) }
                 { preview(authoring::challenge::words::TRY, Destination::Page(Page::Lessons)) }
             </p>
-            { text_field(&actions, key, words::TITLE, "/title", MAX_TITLE_CHARS) }
+            { text_field(key, words::TITLE, "/title", MAX_TITLE_CHARS) }
             { typed_field(words::internal::LANGUAGE, language, MAX_LANGUAGE_TAG_CHARS, set_language) }
             <div class="course-editor">
                 <section aria-label={words::CHOOSE}>

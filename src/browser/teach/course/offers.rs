@@ -5,8 +5,10 @@ use super::EditContext;
 use crate::browser::library::courses::{self, LoadError};
 use crate::browser::library::drafts;
 use crate::browser::library::exercises::{CATALOGUE, CatalogueEntry};
+use crate::browser::navigation::actions::{report_error, set_notice, show_error};
+use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::Actions;
+use crate::browser::platform::storage::use_storage;
 use crate::browser::widgets::file::OpenFile;
 use consensus_engine::scenario::bounds;
 use consensus_presentation::authoring;
@@ -20,9 +22,9 @@ const DECK: &str = "consensus";
 
 /// Loads the built-in items. Returns `None` until they have arrived.
 #[hook]
-pub(super) fn use_offers(actions: &Actions) -> Option<Rc<Vec<Offer>>> {
+pub(super) fn use_offers(cx: &AppContext) -> Option<Rc<Vec<Offer>>> {
     let offers = use_state(|| None);
-    let actions = actions.clone();
+    let cx = cx.clone();
     let set_offers = offers.setter();
     use_effect_with((), move |()| {
         yew::platform::spawn_local(async move {
@@ -31,7 +33,7 @@ pub(super) fn use_offers(actions: &Actions) -> Option<Rc<Vec<Offer>>> {
                 Offer::new(Part::Exercise, id, title, summary)
             };
             offers.extend(CATALOGUE.exercises.iter().map(exercise));
-            actions.report_error(fetch_offers(&mut offers).await);
+            report_error(&cx, fetch_offers(&mut offers).await);
             set_offers.set(Some(Rc::new(offers)));
         });
     });
@@ -60,6 +62,7 @@ pub(super) struct OffersProps {
 /// Renders a checkbox for each draft, and for each built-in item that matches the search text.
 #[component]
 pub(super) fn Offers(OffersProps { context }: &OffersProps) -> Html {
+    use_storage();
     let filter = use_state(String::new);
     let oninput = dom::bind(&filter, dom::value);
     let mut drafts = drafts::all();
@@ -127,10 +130,10 @@ fn section(context: &EditContext, part: Part, filter: &str) -> Option<Html> {
 fn add_file(context: &EditContext, text: &str) {
     let mut result = Ok(());
     context.change(None, |outline| result = outline.try_add_file(text));
-    context.actions.set_notice(None);
+    set_notice(&context.cx, None);
     if let Err(error) = result {
         dom::scroll_to_top();
-        context.actions.show_error(error);
+        show_error(&context.cx, error);
     }
 }
 

@@ -1,9 +1,11 @@
 //! Loads and shows the ready-made lecture plans in `www/courses/`: their list, a single plan, or its printable handout.
 
 use crate::browser::library::courses::{self, Course, LoadError};
+use crate::browser::navigation::actions::spawn_action;
 use crate::browser::navigation::sections::words;
 use crate::browser::platform::address;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::platform::context::{AppContext, use_app_context};
+use crate::browser::teach::actions::course::{edit_copy, hand_out_homework};
 use crate::browser::teach::download::Download;
 use crate::browser::teach::printed_course;
 use crate::browser::widgets::link::{Link, card};
@@ -25,13 +27,13 @@ pub struct PlansProps {
 /// Loads what the page needs, and shows it.
 #[component]
 pub fn Plans(PlansProps { page }: &PlansProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let loaded = use_state(|| None::<(Page, Html)>);
     let setter = loaded.setter();
     use_effect_with(page.clone(), |page| {
         let page = page.clone();
         yew::platform::spawn_local(async move {
-            let content = load_page(&actions, &page).await;
+            let content = load_page(&cx, &page).await;
             let error_page = |error: LoadError| {
                 html! { <section class="lessons"><h1 role="alert">{ error.to_string() }</h1></section> }
             };
@@ -44,14 +46,14 @@ pub fn Plans(PlansProps { page }: &PlansProps) -> Html {
     }
 }
 
-async fn load_page(actions: &Actions, page: &Page) -> Result<Html, LoadError> {
+async fn load_page(cx: &AppContext, page: &Page) -> Result<Html, LoadError> {
     let (Page::Plan(name) | Page::Print(name)) = page else {
         let index = courses::fetch(&courses::plan("index")).await?;
         return Ok(plan_list(&json::try_parse(index.as_bytes())?));
     };
     // An empty name refers to the current course.
     let course = if name.is_empty() { courses::load().await } else { courses::load_from(&courses::plan(name)).await }?;
-    Ok(if matches!(page, Page::Print(_)) { printed_course::page(&course) } else { plan_page(actions, name, &course) })
+    Ok(if matches!(page, Page::Print(_)) { printed_course::page(&course) } else { plan_page(cx, name, &course) })
 }
 
 fn plan_list(index: &Value) -> Html {
@@ -73,14 +75,13 @@ fn plan_list(index: &Value) -> Html {
     }
 }
 
-fn plan_page(actions: &Actions, name: &str, course: &Course) -> Html {
+fn plan_page(cx: &AppContext, name: &str, course: &Course) -> Html {
     let address = courses::plan(name);
-    let hand_out = actions.on_with(address.clone(), |actions, address| {
-        actions.spawn(async move |actions| actions.hand_out_homework(&address).await)
+    let hand_out = cx.on_with(address.clone(), |cx, address| {
+        spawn_action(cx, async move |cx| hand_out_homework(cx, &address).await)
     });
-    let copy = actions.on_with(address.clone(), |actions, address| {
-        actions.spawn(async move |actions| actions.edit_copy(&address).await)
-    });
+    let copy =
+        cx.on_with(address.clone(), |cx, address| spawn_action(cx, async move |cx| edit_copy(cx, &address).await));
     let link_item = |to: Destination, title: &str, about: &str| {
         html! { <li><Link {to}>{ title }</Link>{ " " }<span class="soft">{ about }</span></li> }
     };

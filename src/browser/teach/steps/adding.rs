@@ -5,8 +5,11 @@ use super::lesson::StepForm;
 use super::list::PartKind;
 use super::slides::SlideForm;
 use crate::browser::library::drafts::{self, Key};
+use crate::browser::navigation::actions::{close_overlay, report_error};
+use crate::browser::navigation::router::navigate;
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::teach::actions::steps::{add_part, add_slide, arrange_parts, ask_here};
 use crate::browser::widgets::dialog::Dialog;
 use crate::route::Page;
 use consensus_presentation::authoring::steps::questions::{Offer, Proposal};
@@ -17,15 +20,15 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 /// Renders the authoring toolbar's buttons for adding a question and a slide.
-pub fn buttons(actions: &Actions) -> Html {
+pub fn buttons(cx: &AppContext) -> Html {
     html! {
         <>
             <button type="button" class="tool" id="ask-here" aria-haspopup="dialog"
-                onclick={actions.on(Actions::ask_here)}>
+                onclick={cx.on(ask_here)}>
                 { words::ASK_HERE }
             </button>
             <button type="button" class="tool" id="add-slide" aria-haspopup="dialog"
-                onclick={actions.on(Actions::add_slide)}>
+                onclick={cx.on(add_slide)}>
                 { words::ADD_SLIDE }
             </button>
         </>
@@ -33,10 +36,10 @@ pub fn buttons(actions: &Actions) -> Html {
 }
 
 /// Renders the dialog in which the lecturer picks a question.
-pub fn ask(actions: &Actions, offer: &Offer) -> Html {
+pub fn ask(cx: &AppContext, offer: &Offer) -> Html {
     let card = |step: &Value, content: Html| {
-        let onclick = actions
-            .on_with(step.clone(), |actions, step| actions.add_part(Kind::Lesson, drafts::latest(Kind::Lesson), step));
+        let onclick =
+            cx.on_with(step.clone(), |cx, step| add_part(cx, Kind::Lesson, drafts::latest(Kind::Lesson), step));
         html! { <li><button type="button" class="card" {onclick}>{ content }</button></li> }
     };
     let question = |Proposal { ask, right, reply, step, .. }: &Proposal| {
@@ -80,7 +83,7 @@ struct AddedDialogProps {
 
 #[component]
 fn AddedDialog(AddedDialogProps { draft_key: key, index, draft }: &AddedDialogProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let key = *key;
     let index = *index;
     let part_kind = PartKind::of(draft.kind);
@@ -95,21 +98,21 @@ fn AddedDialog(AddedDialogProps { draft_key: key, index, draft }: &AddedDialogPr
     // `arrange_parts` keeps only the listed parts, so passing these indices removes the new part.
     let other_indices: Vec<usize> = (0..parts.len()).filter(|other| *other != index).collect();
     let move_to_new_draft = parts.get(index).map(|part| {
-        let (actions, other_indices, part) = (actions.clone(), other_indices.clone(), part.clone());
+        let (cx, other_indices, part) = (cx.clone(), other_indices.clone(), part.clone());
         let kind = draft.kind;
         move |_| {
-            let result = actions.arrange_parts(key, &other_indices);
+            let result = arrange_parts(key, &other_indices);
             if result.is_ok() {
-                actions.add_part(kind, None, part.clone());
+                add_part(&cx, kind, None, part.clone());
             }
-            actions.report_error(result)
+            report_error(&cx, result)
         }
     });
-    let discard = actions.on_with((key, other_indices), |actions, (key, other_indices)| {
-        actions.report_error(actions.arrange_parts(key, &other_indices));
-        actions.close();
+    let discard = cx.on_with((key, other_indices), |cx, (key, other_indices)| {
+        report_error(cx, arrange_parts(key, &other_indices));
+        close_overlay(cx);
     });
-    let open_editor = actions.on_with(Page::Draft(key.to_string()), Actions::navigate);
+    let open_editor = cx.on_with(Page::Draft(key.to_string()), navigate);
     let file = draft.file.clone();
     html! {
         <Dialog title={words::added(part_kind.name, index, draft.title())}>
@@ -120,7 +123,7 @@ fn AddedDialog(AddedDialogProps { draft_key: key, index, draft }: &AddedDialogPr
             }
             <p class="alarm step-mistake" role="status">{ (part_kind.find_error)(&draft.file) }</p>
             <p class="foot">
-                <button type="button" class="button" onclick={actions.on(Actions::close)}>{ words::DONE }</button>
+                <button type="button" class="button" onclick={cx.on(close_overlay)}>{ words::DONE }</button>
                 <button type="button" onclick={open_editor}>{ part_kind.open_label }</button>
                 if let Some(onclick) = move_to_new_draft && parts.len() > 1 {
                     <button type="button" {onclick}>{ part_kind.new_draft_label }</button>

@@ -1,8 +1,7 @@
 //! The editor in which a lecturer changes a draft lesson: its texts, duration, steps and takeaways.
 
 use super::list::PartList;
-use crate::browser::library::drafts::Key;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::library::drafts::{Key, edit_draft};
 use crate::browser::teach::draft_field::{Choice, field, fields};
 use consensus_presentation::authoring::Kind;
 use consensus_presentation::authoring::internal::{Fields, LessonFile, StepFile};
@@ -14,47 +13,43 @@ use yew::prelude::*;
 const MAX_MINUTES: usize = 60;
 
 /// Renders the editor for the draft stored under `key`, whose JSON is `file`.
-pub fn editor(actions: &Actions, key: Key, file: &Value) -> Html {
+pub fn editor(key: Key, file: &Value) -> Html {
     let form = Callback::from(move |(file, index)| html! { <StepForm draft={key} {file} {index} /> });
     html! {
         <>
-            { fields(actions, key, file, &texts::of_lesson()) }
-            { duration_menu(actions, key, file) }
+            { fields(key, file, &texts::of_lesson()) }
+            { duration_menu(key, file) }
             <div class="step-editor">
                 <PartList {key} draft={key} kind={Kind::Lesson} file={file.clone()} {form}>
-                    { takeaways(actions, key, file) }
+                    { takeaways(key, file) }
                 </PartList>
             </div>
         </>
     }
 }
 
-fn edit_lesson(actions: &Actions, key: Key, change: impl FnOnce(&mut LessonFile)) {
-    actions.edit_draft(key, None, |draft| LessonFile::edit(&mut draft.file, change));
+fn edit_lesson(key: Key, change: impl FnOnce(&mut LessonFile)) {
+    edit_draft(key, None, |draft| LessonFile::edit(&mut draft.file, change));
 }
 
-fn duration_menu(actions: &Actions, key: Key, file: &Value) -> Html {
-    let actions = actions.clone();
-    let choose = move |index: usize| edit_lesson(&actions, key, |lesson| lesson.minutes = index + 1);
+fn duration_menu(key: Key, file: &Value) -> Html {
+    let choose = move |index: usize| edit_lesson(key, |lesson| lesson.minutes = index + 1);
     let options: Vec<_> = (1..=MAX_MINUTES).map(|minutes| minutes.to_string()).collect();
     let chosen = LessonFile::read(file).minutes.saturating_sub(1);
     html! { <Choice label={words::MINUTES} {options} {chosen} {choose} /> }
 }
 
 /// Renders the fields for the takeaways that end the lesson.
-fn takeaways(actions: &Actions, key: Key, file: &Value) -> Html {
+fn takeaways(key: Key, file: &Value) -> Html {
     let current = LessonFile::read(file).remember;
-    let replace_with = |updated: Vec<Value>| {
-        actions.on_with((key, updated), |actions, (key, updated)| {
-            edit_lesson(actions, key, |lesson| lesson.remember = updated)
-        })
-    };
+    let replace_with =
+        |updated: Vec<Value>| move |_: MouseEvent| edit_lesson(key, |lesson| lesson.remember = updated.clone());
     let takeaway_fields = |index: usize| {
         let remove = replace_with([&current[..index], &current[index + 1..]].concat());
         html! {
             <fieldset>
                 <legend>{ words::numbered(words::TAKEAWAY, index) }</legend>
-                { fields(actions, key, file, &texts::of_takeaway(index)) }
+                { fields(key, file, &texts::of_takeaway(index)) }
                 <button type="button" class="tool" aria-label={words::button(words::REMOVE, words::TAKEAWAY, index)}
                     onclick={remove}>
                     { words::REMOVE }
@@ -82,7 +77,6 @@ pub struct StepFormProps {
 /// Renders the text fields of the step at `index`, and the correct answer if the step is a question.
 #[component]
 pub fn StepForm(StepFormProps { draft, file, index }: &StepFormProps) -> Html {
-    let actions = use_actions();
     let step = lesson::steps(file).get(*index).unwrap_or(&Value::Null);
     // The skeleton omits the texts, so typing does not recompute the answer.
     let answer = use_memo((lesson::skeleton(file), *index), |(skeleton, index)| lesson::right_answer(skeleton, *index));
@@ -94,7 +88,7 @@ pub fn StepForm(StepFormProps { draft, file, index }: &StepFormProps) -> Html {
         if detail.choice.is_some_and(is_correct) {
             detail.label = words::right_choice(&detail.label);
         }
-        field(&actions, *draft, file, &detail)
+        field(*draft, file, &detail)
     };
     let correct_choice = (0..choices.len()).find(|choice| is_correct(*choice));
     let correct_text = correct_choice.map(|choice| words::right_answer(&choices[choice].text));
@@ -103,7 +97,7 @@ pub fn StepForm(StepFormProps { draft, file, index }: &StepFormProps) -> Html {
             if lesson::continues(step) && *index > 0 {
                 <p class="soft">{ words::CONTINUES }</p>
             }
-            { fields(&actions, *draft, file, &main) }
+            { fields(*draft, file, &main) }
             if let Some(answer) = &*answer {
                 <p class="step-answer">{ correct_text.unwrap_or_else(|| answer.sentence.clone()) }</p>
             }

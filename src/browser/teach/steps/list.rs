@@ -2,8 +2,10 @@
 //! remove them.
 
 use crate::browser::library::drafts::{self, Key};
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::teach::actions::drafts::begin_authoring;
+use crate::browser::teach::actions::steps::{arrange_parts, show_part};
 use consensus_presentation::authoring::Kind;
 use consensus_presentation::authoring::steps::{lesson, slide, texts, words};
 use serde_json::Value;
@@ -67,7 +69,7 @@ pub struct PartListProps {
 /// The state that the list's buttons share.
 #[derive(Clone)]
 struct Controls {
-    actions: Actions,
+    cx: AppContext,
     key: Key,
     name: &'static str,
     count: usize,
@@ -89,7 +91,7 @@ impl Controls {
     /// Keeps only the parts at the indices in `order`, in that order, and focuses the button `focus_id`. Rows are keyed
     /// by index, so that button exists even before the next render.
     fn arrange(&self, order: Vec<usize>, success_message: String, focus_id: String) {
-        if let Err(error) = self.actions.arrange_parts(self.key, &order) {
+        if let Err(error) = arrange_parts(self.key, &order) {
             return self.set_status(error.to_string());
         }
         self.expanded_index.set(order.iter().position(|index| Some(*index) == *self.expanded_index));
@@ -134,7 +136,7 @@ impl Controls {
     fn preview(&self, index: usize) {
         let controls = self.clone();
         yew::platform::spawn_local(async move {
-            if let Err(error) = controls.actions.show_part(controls.key, index).await {
+            if let Err(error) = show_part(&controls.cx, controls.key, index).await {
                 controls.set_status(error.to_string());
             }
         });
@@ -161,19 +163,13 @@ impl Controls {
 
 #[component]
 pub fn PartList(PartListProps { draft, kind, file, form, children }: &PartListProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let part_kind = PartKind::of(*kind);
     let parts = (part_kind.parts_of)(file);
     let expanded_index = use_state(|| None);
     let status = use_state(|| None);
-    let controls = Controls {
-        actions: actions.clone(),
-        key: *draft,
-        name: part_kind.name,
-        count: parts.len(),
-        expanded_index,
-        status,
-    };
+    let controls =
+        Controls { cx: cx.clone(), key: *draft, name: part_kind.name, count: parts.len(), expanded_index, status };
     let row = |(index, part): (usize, &Value)| {
         let (kind, title) = (part_kind.summary)(part);
         html! {
@@ -194,7 +190,7 @@ pub fn PartList(PartListProps { draft, kind, file, form, children }: &PartListPr
             </li>
         }
     };
-    let preview = actions.on_with(controls.clone(), |_, controls| controls.preview(0));
+    let preview = cx.on_with(controls.clone(), |_, controls| controls.preview(0));
     let error = (part_kind.find_error)(file);
     // Hide a status message that is outdated or only repeats the error.
     let status = controls
@@ -210,7 +206,7 @@ pub fn PartList(PartListProps { draft, kind, file, form, children }: &PartListPr
                     { part_kind.preview_label }
                 </button>
                 <button type="button" class="button second" id="add-part"
-                    onclick={actions.on(Actions::begin_authoring)}>
+                    onclick={cx.on(begin_authoring)}>
                     { part_kind.add_label }
                 </button>
             </p>

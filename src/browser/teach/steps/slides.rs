@@ -8,8 +8,9 @@
 //! at the other two.
 
 use super::list::PartList;
-use crate::browser::library::drafts::Key;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::library::drafts::{Key, edit_draft};
+use crate::browser::platform::context::AppContext;
+use crate::browser::teach::actions::steps::add_part;
 use crate::browser::teach::draft_field::{Choice, field, fields};
 use consensus_engine::learning::internal::PlainSlide;
 use consensus_presentation::authoring::Kind;
@@ -21,12 +22,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Renders the editor for the draft stored under `key`, whose JSON is `file`.
-pub fn editor(actions: &Actions, key: Key, file: &Value) -> Html {
+pub fn editor(cx: &AppContext, key: Key, file: &Value) -> Html {
     let form = Callback::from(move |(file, index)| html! { <SlideForm draft={key} {file} {index} /> });
-    let add_plain = actions.on_with(key, |actions, key| actions.add_part(Kind::Slides, Some(key), new_plain_slide()));
+    let add_plain = cx.on_with(key, |cx, key| add_part(cx, Kind::Slides, Some(key), new_plain_slide()));
     html! {
         <>
-            { fields(actions, key, file, &texts::of_deck()) }
+            { fields(key, file, &texts::of_deck()) }
             <div class="step-editor">
                 <PartList {key} draft={key} kind={Kind::Slides} file={file.clone()} {form}>
                     <p class="aids">
@@ -48,23 +49,21 @@ pub struct SlideFormProps {
 /// Renders the form for the slide at `index`: its caption, and either its range and stops or its plain content.
 #[component]
 pub fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) -> Html {
-    let actions = use_actions();
     let key = *draft;
     let entry = slide::slides(file).get(*index).unwrap_or(&Value::Null);
     let link = SlideFile::read(entry).link;
     let outline = use_memo(link.clone(), |_| Outline::try_of(entry).map(Rc::new));
     let edit_error = use_state(|| None);
     let replace = Callback::from({
-        let actions = actions.clone();
         let json_pointer = format!("/scenarios/{index}");
         let edit_error = edit_error.clone();
         move |changed: Result<Value, SlideError>| {
-            let result = changed.map(|slide| actions.edit_draft(key, None, |draft| draft.set(&json_pointer, slide)));
+            let result = changed.map(|slide| edit_draft(key, None, |draft| draft.set(&json_pointer, slide)));
             edit_error.set(result.err());
         }
     });
     if PlainSlide::resembles(entry) {
-        return plain_form(&actions, key, file, *index, &replace);
+        return plain_form(key, file, *index, &replace);
     }
     let content = match &*outline {
         // The entry is a bare run. It must be converted to a slide with a caption before it can have stops.
@@ -78,13 +77,13 @@ pub fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) -> Html
             <>
                 { range_menus(outline, entry, &replace) }
                 { stop_checkboxes(outline, entry, &replace) }
-                { narration_fields(&actions, key, file, *index, outline) }
+                { narration_fields(key, file, *index, outline) }
             </>
         },
     };
     html! {
         <div class="step-form">
-            { fields(&actions, key, file, &texts::of_slide(file, *index)) }
+            { fields(key, file, &texts::of_slide(file, *index)) }
             { content }
             if let Some(error) = &*edit_error {
                 <p class="alarm" role="alert">{ error.to_string() }</p>
@@ -97,7 +96,7 @@ pub fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) -> Html
 type ReplaceSlide = Callback<Result<Value, SlideError>>;
 
 /// Renders the form of a slide without a run.
-fn plain_form(actions: &Actions, key: Key, file: &Value, index: usize, replace: &ReplaceSlide) -> Html {
+fn plain_form(key: Key, file: &Value, index: usize, replace: &ReplaceSlide) -> Html {
     let slide = &slide::slides(file)[index];
     let size_menu = |extent: Extent| {
         let sizes = extent.choices();
@@ -114,13 +113,13 @@ fn plain_form(actions: &Actions, key: Key, file: &Value, index: usize, replace: 
     let (definitions, cells) = rest.split_at(2 * Extent::Definitions.of(slide));
     html! {
         <div class="step-form">
-            { fields(actions, key, file, heading) }
+            { fields(key, file, heading) }
             { size_menu(Extent::Definitions) }
-            <div class="slide-fields">{ fields(actions, key, file, definitions) }</div>
+            <div class="slide-fields">{ fields(key, file, definitions) }</div>
             { size_menu(Extent::Rows) }
             if columns > 0 {
                 { size_menu(Extent::Columns) }
-                <div class="slide-fields" data-columns={columns.to_string()}>{ fields(actions, key, file, cells) }</div>
+                <div class="slide-fields" data-columns={columns.to_string()}>{ fields(key, file, cells) }</div>
             }
         </div>
     }
@@ -172,12 +171,12 @@ fn stop_checkboxes(outline: &Rc<Outline>, slide: &Value, replace: &ReplaceSlide)
 }
 
 /// Renders a field for the lecturer's own narration at each stop, together with the generated narration.
-fn narration_fields(actions: &Actions, key: Key, file: &Value, index: usize, outline: &Outline) -> Html {
+fn narration_fields(key: Key, file: &Value, index: usize, outline: &Outline) -> Html {
     let stops = outline.stops(&slide::slides(file)[index]);
     let stop_field = |(point, stop): (&Point, &Option<usize>)| {
         let mut narration = texts::of_stop(index, (*stop)?);
         narration.label = format!("{} ({})", narration.label, point.label);
-        Some(html! { <>{ field(actions, key, file, &narration) }<small class="soft">{ &point.explanation }</small></> })
+        Some(html! { <>{ field(key, file, &narration) }<small class="soft">{ &point.explanation }</small></> })
     };
     html! {
         if !stops.is_empty() {

@@ -2,10 +2,13 @@
 //! hints above the editor. The editor holds either the user's draft or a read-only *guest* program from a link or file.
 
 use crate::browser::library::saved_code;
+use crate::browser::navigation::actions::open_overlay;
 use crate::browser::navigation::state::Overlay;
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::download::save;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::platform::storage::use_storage;
 use crate::browser::widgets::link::Link;
+use crate::browser::workbench::actions::replace_draft;
 use crate::browser::workbench::model::{Note, Trust, Workbench};
 use crate::browser::workbench::words;
 use crate::route::{Destination, Page};
@@ -32,7 +35,8 @@ pub struct CodeProps {
 
 #[component]
 pub fn Code(CodeProps { bench: SharedWorkbench(bench) }: &CodeProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
+    use_storage();
     let editor = use_memo((), |()| Html::VRef(bench.editor.element()));
     // The exercise's key and its open tab. Only one tab is open at a time, to leave space for the code.
     let open_tab = use_state(|| None::<(String, usize)>);
@@ -62,12 +66,12 @@ pub fn Code(CodeProps { bench: SharedWorkbench(bench) }: &CodeProps) -> Html {
                 <h2>{ title }</h2>
                 <div class="links">
                     if bench.guest.is_some() {
-                        { replace_button(&actions, words::COPY, &bench.code) }
+                        { replace_button(&cx, words::COPY, &bench.code) }
                         <Link class="link" to={Destination::Workbench(key.clone())}>{ words::MY_DRAFT }</Link>
                     } else {
                         <Link class="link" to={Page::Exercises}>{ words::EXERCISES }</Link>
                         <button type="button" class="link"
-                            onclick={actions.on(|actions| actions.open(Overlay::Templates))}>
+                            onclick={cx.on(|cx| open_overlay(cx, Overlay::Templates))}>
                             { words::TEMPLATES }
                         </button>
                         <button type="button" class="link" onclick={download}>{ words::SAVE }</button>
@@ -82,7 +86,7 @@ pub fn Code(CodeProps { bench: SharedWorkbench(bench) }: &CodeProps) -> Html {
             }
             { (*editor).clone() }
             <div class="below">
-                { status_note(&actions, bench) }
+                { status_note(&cx, bench) }
                 <p class="leave">{ words::LEAVE }</p>
             </div>
         </section>
@@ -90,18 +94,18 @@ pub fn Code(CodeProps { bench: SharedWorkbench(bench) }: &CodeProps) -> Html {
 }
 
 /// Renders a button that replaces the user's draft with `code`.
-fn replace_button(actions: &Actions, label: &'static str, code: &str) -> Html {
-    let onclick = actions.on_with(code.to_owned(), |actions, code| actions.replace_draft(&code, Trust::Untrusted));
+fn replace_button(cx: &AppContext, label: &'static str, code: &str) -> Html {
+    let onclick = cx.on_with(code.to_owned(), |cx, code| replace_draft(cx, &code, Trust::Untrusted));
     html! { <button type="button" class="link" {onclick}>{ label }</button> }
 }
 
 /// Renders the note below the editor, followed by a warning if the draft is not stored.
-fn status_note(actions: &Actions, bench: &Workbench) -> Html {
+fn status_note(cx: &AppContext, bench: &Workbench) -> Html {
     let is_unsaved = bench.guest.is_none() && !saved_code::is_persisted(&bench.task.key);
     let note = match &bench.note {
         Some(Note::Text(text)) => html! { text },
         Some(Note::Replaced(previous_code)) => {
-            html! { <>{ words::REPLACED }{ " " }{ replace_button(actions, words::RESTORE, previous_code) }</> }
+            html! { <>{ words::REPLACED }{ " " }{ replace_button(cx, words::RESTORE, previous_code) }</> }
         }
         None if bench.guest.is_some() => html! { words::READ_ONLY },
         None => html! { if !is_unsaved { { words::KEPT } } },

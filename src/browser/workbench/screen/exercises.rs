@@ -2,7 +2,9 @@
 
 use crate::browser::library::exercises::{CATALOGUE, CatalogueEntry};
 use crate::browser::library::saved_code::Work;
-use crate::browser::play::actions::run::Actions;
+use crate::browser::navigation::actions::report_error;
+use crate::browser::navigation::router::navigate;
+use crate::browser::platform::context::AppContext;
 use crate::browser::widgets::file::OpenBytes;
 use crate::browser::widgets::link::card;
 use crate::browser::workbench::task::Task;
@@ -15,13 +17,13 @@ use yew::prelude::*;
 
 /// Renders a card for each exercise, cards for free coding and for auditing a log, and a button to open an exercise
 /// file.
-pub fn page(actions: &Actions) -> Html {
+pub fn page(cx: &AppContext) -> Html {
     let exercise_card = |(number, CatalogueEntry { id, title, summary, .. }): (usize, &CatalogueEntry)| {
         let passed_suffix = if Work::of(id).pass.is_some() { words::PASSED } else { "" };
         card(Destination::Workbench(id.clone()).into(), &format!("{number}. {title}{passed_suffix}"), summary)
     };
-    let open = actions.handler(|actions, bytes: Vec<u8>| {
-        actions.report_error(Task::store(&bytes).map(|key| actions.navigate(Destination::Workbench(key))));
+    let open = cx.handler(|cx, bytes: Vec<u8>| {
+        report_error(cx, Task::store(&bytes).map(|key| navigate(cx, Destination::Workbench(key))));
     });
     let (free_coding_title, free_coding_summary) = words::NO_EXERCISE;
     html! {

@@ -6,44 +6,64 @@ pub mod exercises;
 mod steps;
 pub mod templates;
 
+use super::actions::{check_code, take_offer};
 use super::model::Workbench;
+use super::state::WorkbenchState;
 use super::summary::Offer;
+use super::trials::{run_code, test_code};
 use super::words;
 use crate::browser::library::saved_code::Work;
-use crate::browser::navigation::state::{State, WorkbenchStatus};
-use crate::browser::play::actions::run::Actions;
-use crate::browser::play::headline::{deliver_all_button, notice_line, tools};
+use crate::browser::navigation::state::{ScreenState, WorkbenchStatus};
+use crate::browser::platform::context::{AppContext, use_app_context};
+use crate::browser::platform::storage::use_storage;
+use crate::browser::play::actions::run::follow_suggestion;
+use crate::browser::play::headline::{deliver_all_button, tools};
+use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::glossary::Explained;
+use crate::browser::widgets::notice::notice_line;
 use consensus_presentation::workbench::{self as run, words as run_words};
 use consensus_workbench::Scope;
-use std::rc::Rc;
 use yew::prelude::*;
+use yewdux::use_store_value;
+
+#[derive(PartialEq, Properties)]
+pub struct WorkbenchScreenProps {
+    pub stage: Html,
+    pub by_hand: bool,
+}
 
 /// Renders the screen. `by_hand` is true if messages are waiting for the user to deliver them manually.
-pub fn screen(actions: &Actions, state: &State, stage: Html, by_hand: bool) -> Html {
-    let notice = state.notice.as_ref().map(|notice| notice_line(actions, notice));
+#[component]
+pub fn WorkbenchScreen(WorkbenchScreenProps { stage, by_hand }: &WorkbenchScreenProps) -> Html {
+    let cx = &use_app_context();
+    let workbench = use_store_value::<WorkbenchState>();
+    use_storage();
+    let state = &*use_store_value::<ScreenState>();
+    let run = &use_run();
+    let by_hand = *by_hand;
+    let notice = state.notice.as_ref().map(|notice| notice_line(cx, notice));
     // The header (`summary`) has no title while an exercise is loading.
-    let Some(bench) = state.workbench.as_ref().filter(|bench| !bench.summary.title.is_empty()) else {
+    let Some(bench) = workbench.workbench.as_ref().filter(|bench| !bench.summary.title.is_empty()) else {
         return html! { <><h1>{ run_words::LOADING }</h1>{ notice }</> };
     };
-    let headline = &state.view.headline;
-    let clock = &state.view.clock;
+    let headline = &run.view.headline;
+    let clock = &run.view.clock;
     let (lead_start, lead_rest) = &headline.lead;
     let lead = format!("{lead_start} {lead_rest}").trim().to_owned();
     let suggestion = headline.suggestion.clone().map(|suggestion| {
-        let actions = actions.clone();
+        let cx = cx.clone();
         let action = suggestion.what;
         html! {
             <button type="button" class="link"
-                onclick={move |_| actions.follow_suggestion(&action)}>{ suggestion.label }</button>
+                onclick={move |_| follow_suggestion(&cx, &action)}>{ suggestion.label }</button>
         }
     });
-    let duplicate_class = duplicate_report_class(actions, bench);
+    let duplicate_class = duplicate_report_class(run, bench);
 
     html! {
         <>
             <div class="bench">
-                { header(actions, bench) }
+                { header(cx, bench) }
                 <code::Code bench={code::SharedWorkbench(bench.clone())} />
             </div>
             if state.bench == WorkbenchStatus::Running {
@@ -54,15 +74,14 @@ pub fn screen(actions: &Actions, state: &State, stage: Html, by_hand: bool) -> H
                             <p class={classes!("soft", duplicate_class)}>{ lead }</p>
                         }
                         { suggestion }
-                        { deliver_all_button(actions, by_hand && headline.broken.is_none()) }
+                        { deliver_all_button(cx, run, by_hand && headline.broken.is_none()) }
                         if headline.broken.is_none() && !clock.over {
-                            { tools(actions, state.tool, None) }
+                            { tools(cx, run, state.tool, None) }
                         }
                         { notice }
                     </div>
-                    { stage }
-                    <steps::StepList hash={state.view.hash.clone()} playing={clock.playing}
-                        run={Rc::as_ptr(&state.scenario) as usize} />
+                    { stage.clone() }
+                    <steps::StepList />
                 </section>
             } else {
                 <div class="bench-run">{ notice }</div>
@@ -72,34 +91,32 @@ pub fn screen(actions: &Actions, state: &State, stage: Html, by_hand: bool) -> H
 }
 
 /// Returns a CSS class for the run's description if the header already reports the same error or violation.
-fn duplicate_report_class(actions: &Actions, bench: &Workbench) -> Option<&'static str> {
+fn duplicate_report_class(run: &Run, bench: &Workbench) -> Option<&'static str> {
     let is_in_header = |text: Option<String>| text.is_some_and(|text| bench.summary.lead.contains(&text));
-    actions.playback.read(|session, _| {
-        let world = session.world();
-        if is_in_header(world.failure().map(|failure| failure.sentence)) {
-            Some("told-error")
-        } else if bench.summary.tested.is_some() && is_in_header(run::violation(world)) {
-            Some("told-violation")
-        } else {
-            None
-        }
-    })
+    let world = run.world();
+    if is_in_header(world.failure().map(|failure| failure.sentence)) {
+        Some("told-error")
+    } else if bench.summary.tested.is_some() && is_in_header(run::violation(world)) {
+        Some("told-violation")
+    } else {
+        None
+    }
 }
 
 /// Renders the task or the verdict, the suggested next actions (offers), and the buttons that run and test the code.
-fn header(actions: &Actions, bench: &Workbench) -> Html {
+fn header(cx: &AppContext, bench: &Workbench) -> Html {
     let summary = &bench.summary;
     // A verdict gets a different title once the code that it judged has been edited.
     let outdated_verdict = summary.tested.as_ref().filter(|tested| !bench.shows(&tested.code));
     let title = outdated_verdict.map_or(&summary.title, |tested| &tested.outdated_title);
     let offer_button = |(index, offer): (usize, &Offer)| {
-        let actions = actions.clone();
+        let cx = cx.clone();
         let label = offer.label();
         let offer = offer.clone();
         html! {
             // Keyed by label, so that the focus does not stay on a button whose action has changed.
             <button type="button" key={label.clone()} class={if index == 0 { "button" } else { "link" }}
-                onclick={move |_| actions.take_offer(&offer)}>{ &label }</button>
+                onclick={move |_| take_offer(&cx, &offer)}>{ &label }</button>
         }
     };
     // Below the task, mention a stored earlier solution that passed its tests.
@@ -128,14 +145,14 @@ fn header(actions: &Actions, bench: &Workbench) -> Html {
                 if bench.permitted {
                     <div class="tests">
                         <button type="button" id="run-code" class={run_class} title={words::RUN_KEY}
-                            onclick={actions.on(Actions::run_code)}>
+                            onclick={cx.on(run_code)}>
                             { words::RUN }
                         </button>
                         <button type="button" class="button second"
-                            onclick={actions.on(|actions| actions.test_code(Scope::Faults))}>
+                            onclick={cx.on(|cx| test_code(cx, Scope::Faults))}>
                             { words::FAULTS }
                         </button>
-                        <button type="button" class="button second" onclick={actions.on(Actions::check_code)}>
+                        <button type="button" class="button second" onclick={cx.on(check_code)}>
                             { words::CHECK }
                         </button>
                     </div>

@@ -1,8 +1,11 @@
 //! Lists the steps that the user's JavaScript protocol executed, like a debugger's trace. The current step also shows
 //! the node's variables, and clicking a step seeks to it.
 
-use crate::browser::play::actions::run::use_actions;
+use crate::browser::platform::context::use_app_context;
+use crate::browser::play::playback::Playback;
+use crate::browser::play::run::use_run;
 use crate::browser::widgets::symbols::value;
+use crate::browser::workbench::reports::follow_stage;
 use consensus_presentation::details::node::Variable;
 use consensus_presentation::details::words::CHANGED;
 use consensus_presentation::workbench::steps::{Step, StepDetail, Steps};
@@ -12,27 +15,19 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-#[derive(Clone, PartialEq, Properties)]
-pub struct StepListProps {
-    /// The hash of the trace up to the current step. It serves only to trigger a render.
-    pub hash: String,
-    pub playing: bool,
-    /// Identifies the run, because two different programs can have the same trace hash.
-    pub run: usize,
-}
-
 /// Renders the steps around the current one, and tells the code editor which handler ran last.
 #[component]
-pub fn StepList(props: &StepListProps) -> Html {
-    let actions = use_actions();
+pub fn StepList() -> Html {
+    let cx = use_app_context();
+    let run = use_run();
     let list = use_node_ref();
-    let playback = actions.playback.clone();
-    let (steps, details) = playback.read(|session, _| Steps::with_details(session));
+    let playback = Playback::of(&cx);
+    let (steps, details) = Steps::with_details(run.session());
     let steps = Rc::new(steps);
     use_effect({
         let (list, steps) = (list.clone(), steps.clone());
         move || {
-            actions.follow_stage(&steps);
+            follow_stage(&cx, &steps);
             if let Some(list) = list.cast::<Element>() {
                 scroll_to_current(&list);
             }
@@ -74,7 +69,7 @@ pub fn StepList(props: &StepListProps) -> Html {
                     <p class="changes">{ changes }</p>
                 }
                 { for log_lines }
-                if is_current && !props.playing {
+                if is_current && !run.view.clock.playing {
                     { variables(words::MEMORY, &steps.memory) }
                     { variables(words::DISK, &steps.disk) }
                 }

@@ -2,10 +2,14 @@
 
 use crate::browser::library::exercises::{CATALOGUE, CatalogueEntry};
 use crate::browser::library::saved_code::Work;
-use crate::browser::play::actions::run::Actions;
+use crate::browser::navigation::actions::close_overlay;
+use crate::browser::navigation::state::ScreenState;
+use crate::browser::platform::context::AppContext;
 use crate::browser::widgets::dialog::Dialog;
 use crate::browser::widgets::file::OpenBytes;
+use crate::browser::workbench::actions::replace_draft;
 use crate::browser::workbench::model::{Trust, Workbench};
+use crate::browser::workbench::state::set_editor_note;
 use crate::browser::workbench::words;
 use consensus_engine::scenario::bounds;
 use consensus_workbench::submission;
@@ -13,11 +17,11 @@ use std::fmt::Display;
 use yew::prelude::*;
 
 /// Closes the dialog and replaces the draft with `code`, or shows the error below the editor.
-fn load_code(actions: &Actions, code: Result<String, impl Display>, trust: Trust) {
-    actions.close();
+fn load_code(cx: &AppContext, code: Result<String, impl Display>, trust: Trust) {
+    close_overlay(cx);
     match code {
-        Ok(code) => actions.replace_draft(&code, trust),
-        Err(error) => actions.set_editor_note(Some(&error.to_string())),
+        Ok(code) => replace_draft(cx, &code, trust),
+        Err(error) => set_editor_note(cx, Some(&error.to_string())),
     }
 }
 
@@ -26,24 +30,24 @@ fn card(title: &str, description: &str, onclick: Callback<MouseEvent>) -> Html {
 }
 
 /// Renders a card for the exercise's starter code, for each template and for each saved version.
-pub fn dialog(actions: &Actions, bench: &Workbench) -> Html {
+pub fn dialog(cx: &AppContext, bench: &Workbench) -> Html {
     let task = &bench.task;
     let Work { earlier, pass, .. } = Work::of(&bench.task.key);
     let load_on_click = |code: String, trust| {
-        actions.on_with((code, trust), |actions, (code, trust)| {
-            actions.close();
-            actions.replace_draft(&code, trust);
+        cx.on_with((code, trust), |cx, (code, trust)| {
+            close_overlay(cx);
+            replace_draft(cx, &code, trust);
         })
     };
     let template_card = |template: &'static CatalogueEntry| {
-        let actions = actions.clone();
+        let cx = cx.clone();
         let onclick = move |_| {
-            let (actions, visit) = (actions.clone(), actions.state().visit);
+            let (cx, visit) = (cx.clone(), cx.get::<ScreenState>().visit);
             yew::platform::spawn_local(async move {
                 let code = template.load().await;
                 // Ignore the result if the user navigated away during the download.
-                if actions.state().visit == visit {
-                    load_code(&actions, code, Trust::Trusted);
+                if cx.get::<ScreenState>().visit == visit {
+                    load_code(&cx, code, Trust::Trusted);
                 }
             });
         };
@@ -60,8 +64,7 @@ pub fn dialog(actions: &Actions, bench: &Workbench) -> Html {
     for version in earlier {
         versions.push(version_card(&words::version(version.at), version.code));
     }
-    let open =
-        actions.handler(|actions, bytes: Vec<u8>| load_code(actions, submission::try_code(&bytes), Trust::Untrusted));
+    let open = cx.handler(|cx, bytes: Vec<u8>| load_code(cx, submission::try_code(&bytes), Trust::Untrusted));
 
     let starter_trust = if task.is_built_in { Trust::Trusted } else { Trust::Untrusted };
     let (starter_title, starter_description) = words::STARTER;

@@ -1,10 +1,13 @@
 //! The panels in which the user picks a protocol, a cluster size or a network model. Each choice starts a new run.
 
-use crate::browser::navigation::state::Overlay;
-use crate::browser::platform::dom;
-use crate::browser::play::actions::run::{Actions, use_actions};
+use crate::browser::navigation::actions::{close_overlay, open_overlay};
+use crate::browser::navigation::router::navigate;
+use crate::browser::navigation::state::{Overlay, ScreenState};
+use crate::browser::platform::context::{AppContext, use_app_context};
+use crate::browser::platform::dom::{self, use_first_focus};
+use crate::browser::play::actions::changes::start_changed;
+use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::play::controls::network;
-use crate::browser::shell::focus;
 use crate::browser::widgets::glossary::Terms;
 use crate::route::{Destination, Page};
 use consensus_engine::erased::AnyProtocol;
@@ -32,27 +35,27 @@ pub struct PanelProps {
 /// switching panels mounts a new one and moves the focus.
 #[component]
 pub fn Panel(PanelProps { title, links_to_map, children }: &PanelProps) -> Html {
-    let actions = use_actions();
+    let cx = use_app_context();
     let node = use_node_ref();
-    focus::use_first_focus(&node);
-    let onkeydown = actions.handler(|actions, event: KeyboardEvent| {
+    use_first_focus(&node);
+    let onkeydown = cx.handler(|cx, event: KeyboardEvent| {
         if event.key() == "Escape" {
-            actions.close();
+            close_overlay(cx);
         }
     });
-    let settings = actions.on(|actions| actions.open(Overlay::Settings));
+    let settings = cx.on(|cx| open_overlay(cx, Overlay::Settings));
     html! {
         <section class="panel" role="dialog" aria-label={*title} ref={node} {onkeydown}>
             <div class="head">
                 <h2>{ *title }</h2>
                 if *links_to_map {
                     <button type="button" class="link" id="map"
-                        onclick={actions.on(|actions| actions.navigate(Page::MAP))}>
+                        onclick={cx.on(|cx| navigate(cx, Page::MAP))}>
                         { map::words::OPEN }
                     </button>
                 }
                 <button type="button" class="link" id="settings" onclick={settings}>{ words::MORE }</button>
-                <button type="button" class="icon" aria-label={dialog::CLOSE} onclick={actions.on(Actions::close)}>
+                <button type="button" class="icon" aria-label={dialog::CLOSE} onclick={cx.on(close_overlay)}>
                     { "×" }
                 </button>
             </div>
@@ -63,24 +66,24 @@ pub fn Panel(PanelProps { title, links_to_map, children }: &PanelProps) -> Html 
 
 /// Renders an option that applies `change` to the scenario and starts a new run.
 fn card(
-    actions: &Actions,
+    cx: &AppContext,
     id: String,
     chosen: bool,
     change: impl Fn(&Scenario) -> Scenario + Clone + 'static,
     content: Html,
 ) -> Html {
-    let actions = actions.clone();
-    let onclick = move |_| actions.start_changed(change.clone());
+    let cx = cx.clone();
+    let onclick = move |_| start_changed(&cx, change.clone());
     html! {
         <button type="button" class="card" {id} aria-pressed={chosen.to_string()} {onclick}>{ content }</button>
     }
 }
 
-pub fn protocol_panel(actions: &Actions, scenario: &Scenario) -> Html {
+pub fn protocol_panel(cx: &AppContext, scenario: &Scenario) -> Html {
     let protocol = |info: &'static AnyProtocol| {
         let change_scenario = move |scenario: &Scenario| setup::first_run(scenario, info);
         let content = html! { <><b translate="no">{ info.title }</b><span>{ info.about }</span></> };
-        card(actions, format!("protocol-{}", info.id), info.id == scenario.protocol.id, change_scenario, content)
+        card(cx, format!("protocol-{}", info.id), info.id == scenario.protocol.id, change_scenario, content)
     };
     let group = |family: setup::Family| {
         let class = format!("of-{}", family.protocols().count());
@@ -99,7 +102,7 @@ pub fn protocol_panel(actions: &Actions, scenario: &Scenario) -> Html {
                     <div class="cards">
                         <button type="button" class="card" id="protocol-own"
                             aria-pressed={workbench::is_javascript(scenario.protocol).to_string()}
-                            onclick={actions.on(|actions| actions.navigate(workbench_destination(actions)))}>
+                            onclick={cx.on(|cx| navigate(cx, workbench_destination(cx)))}>
                             <b>{ workbench::words::WRITE }</b><span>{ workbench::words::ABOUT }</span>
                         </button>
                     </div>
@@ -111,21 +114,20 @@ pub fn protocol_panel(actions: &Actions, scenario: &Scenario) -> Html {
 }
 
 /// Returns the destination of the workbench, where users write their own protocol. An open exercise stays open.
-fn workbench_destination(actions: &Actions) -> Destination {
-    match actions.state().screen.destination() {
+fn workbench_destination(cx: &AppContext) -> Destination {
+    match cx.get::<ScreenState>().screen.destination() {
         open @ Destination::Workbench(_) => open,
         _ => Destination::Workbench(String::new()),
     }
 }
 
-pub fn size_panel(actions: &Actions, scenario: &Scenario) -> Html {
+pub fn size_panel(cx: &AppContext, scenario: &Scenario) -> Html {
     let size_card = |nodes: u8| {
         let change_scenario = move |scenario: &Scenario| setup::resized(scenario, nodes);
-        card(actions, format!("nodes-{nodes}"), nodes == scenario.nodes, change_scenario, html! { <b>{ nodes }</b> })
+        card(cx, format!("nodes-{nodes}"), nodes == scenario.nodes, change_scenario, html! { <b>{ nodes }</b> })
     };
-    let reseed = actions.on_with(scenario.clone(), |actions, current| {
-        actions.start_or_report(Scenario { seed: dom::random_seed(), ..current })
-    });
+    let reseed = cx
+        .on_with(scenario.clone(), |cx, current| start_or_report(cx, Scenario { seed: dom::random_seed(), ..current }));
     html! {
         <Panel key="nodes" title={words::NODES}>
             <div class="cards numbers">{ for CLUSTER_SIZES.map(size_card) }</div>
@@ -136,7 +138,7 @@ pub fn size_panel(actions: &Actions, scenario: &Scenario) -> Html {
     }
 }
 
-pub fn model_panel(actions: &Actions, scenario: &Scenario, status: Option<&NetworkStatus>) -> Html {
+pub fn model_panel(cx: &AppContext, scenario: &Scenario, status: Option<&NetworkStatus>) -> Html {
     let model_card = |model: Model| {
         let [summary, promises @ ..] = words::promises(model);
         let change_scenario = move |scenario: &Scenario| setup::with_model(scenario, model);
@@ -150,7 +152,7 @@ pub fn model_panel(actions: &Actions, scenario: &Scenario, status: Option<&Netwo
                 { for words::PROMISE_NAMES.into_iter().zip(promises).map(line) }
             </>
         };
-        card(actions, format!("network-{}", model as u8), model == scenario.network.model, change_scenario, content)
+        card(cx, format!("network-{}", model as u8), model == scenario.network.model, change_scenario, content)
     };
     let descriptions =
         setup::MODELS.map(|model| format!("{} {}", words::model(model), words::promises(model).join(" ")));
@@ -159,7 +161,7 @@ pub fn model_panel(actions: &Actions, scenario: &Scenario, status: Option<&Netwo
             <div class="cards three">{ for setup::MODELS.map(model_card) }</div>
             <Terms text={descriptions.join(" ")} />
             <p class="soft foot">{ words::DOTS }</p>
-            { for status.map(|status| network::details(actions, status)) }
+            { for status.map(|status| network::details(cx, status)) }
         </Panel>
     }
 }

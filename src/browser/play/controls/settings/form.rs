@@ -39,7 +39,9 @@ impl Form<'_> {
                 Box::new(remedy)
             });
             html! {
-                <p class="no-effect">{ message }{ " " }<button type="button" class="link" {onclick}>{ offer }</button></p>
+                <p class="no-effect">
+                    { message }{ " " }<button type="button" class="link" {onclick}>{ offer }</button>
+                </p>
             }
         });
         html! {

@@ -1,0 +1,78 @@
+//! [`Run`], the immutable snapshot from which components render, and what the screen around a run passes in.
+
+use crate::browser::platform::context::{AppContext, store};
+use consensus_engine::protocol::NodeId;
+use consensus_engine::scenario::Scenario;
+use consensus_engine::simulation::World;
+use consensus_presentation::player::Player;
+use consensus_presentation::view::View;
+use std::ops::Deref;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The run at one moment. It dereferences to a copy of the player, for what the view does not contain.
+#[derive(Clone)]
+pub struct Run {
+    pub player: Rc<Player>,
+    pub view: Rc<View>,
+    pub scenario: Rc<Scenario>,
+    pub options: RunOptions,
+}
+
+/// What the current screen shows and allows.
+#[derive(Clone, PartialEq)]
+pub struct RunOptions {
+    /// A title that replaces that of the current beat.
+    pub title: Option<String>,
+    /// The languages of the title and the text, if an author has written them.
+    pub languages: [Option<String>; 2],
+    /// Whether the screen has the line with the run's settings and its *Undo* button.
+    pub has_run_line: bool,
+    /// Whether *Back* and *Next* have labels, which could be mistaken for the screen's own buttons.
+    pub labels_steps: bool,
+    pub can_start_again: bool,
+    pub can_add_byzantine_node: bool,
+    /// Whether a node's panel has the button for Byzantine faults.
+    pub inspector_offers_byzantine: bool,
+}
+
+/// The actions that depend on the screen around the run. The shell supplies them.
+pub struct RunHandlers {
+    pub next: fn(&AppContext),
+    pub previous: fn(&AppContext),
+    /// Takes a node that was clicked with `Tool::Pick`.
+    pub pick_node: fn(&AppContext, NodeId),
+    /// Takes a clicked entry of a node's log, while the stage asks for one.
+    pub pick_entry: fn(&AppContext, NodeId, u64),
+}
+
+store!(RunHandlers);
+
+/// Returns the run, and renders the component again whenever it changes.
+#[hook]
+pub fn use_run() -> Run {
+    use_context().expect("the shell provides the run")
+}
+
+impl Run {
+    pub fn world(&self) -> &World {
+        self.session().world()
+    }
+}
+
+impl Deref for Run {
+    type Target = Player;
+
+    fn deref(&self) -> &Player {
+        &self.player
+    }
+}
+
+impl PartialEq for Run {
+    fn eq(&self, other: &Run) -> bool {
+        Rc::ptr_eq(&self.player, &other.player)
+            && Rc::ptr_eq(&self.view, &other.view)
+            && Rc::ptr_eq(&self.scenario, &other.scenario)
+            && self.options == other.options
+    }
+}

@@ -1,0 +1,110 @@
+//! The store of the run: the last view that [`Playback`] has published, and what the page keeps about the run.
+
+use super::planning::PlanningJob;
+use super::playback::Playback;
+use crate::browser::platform::context::{AppContext, store};
+use consensus_engine::checker::lookahead::LookaheadReport;
+use consensus_engine::scenario::{Recording, Scenario};
+use consensus_presentation::view::View;
+use std::rc::Rc;
+
+#[derive(Clone)]
+pub struct PlayState {
+    pub view: Rc<View>,
+    pub scenario: Rc<Scenario>,
+    pub suspended: SuspendedRun,
+    pub deferred: Option<DeferredAction>,
+    /// The look-ahead; `None` while it is switched off.
+    pub lookahead: Option<LookaheadStatus>,
+}
+
+store!(PlayState);
+
+impl PlayState {
+    /// Creates the player and this store, which receives the views that the player publishes.
+    pub fn init(cx: &AppContext, autoplay: bool) {
+        let playback = Playback::of(cx);
+        cx.stores().init(|_| PlayState {
+            view: Rc::new(playback.view()),
+            scenario: Rc::new(playback.scenario()),
+            suspended: SuspendedRun { playing: autoplay, ..SuspendedRun::default() },
+            deferred: None,
+            lookahead: None,
+        });
+        playback.subscribe(cx.handler(|cx, view: Rc<View>| {
+            if view != cx.get::<PlayState>().view {
+                cx.update(|play: &mut PlayState| play.show(&view));
+            }
+        }));
+    }
+
+    fn show(&mut self, view: &View) {
+        if view.clock.playing || view.hash != self.view.hash {
+            self.deferred = None;
+        }
+        self.view = share_unchanged_parts(&self.view, view);
+    }
+}
+
+/// The status of the *look-ahead*: a model checker search for the outcomes that are still reachable.
+#[derive(Clone, Debug, PartialEq)]
+pub enum LookaheadStatus {
+    /// The checker has not answered yet.
+    Waiting,
+    /// The answer so far; the flag says whether it is complete.
+    Found(Rc<LookaheadReport>, bool),
+    /// The reason why there is no answer.
+    Failed(String),
+}
+
+impl LookaheadStatus {
+    /// Returns the answer so far, and whether it is complete.
+    pub fn found(&self) -> Option<(Rc<LookaheadReport>, bool)> {
+        match self {
+            LookaheadStatus::Found(lookahead, complete) => Some((lookahead.clone(), *complete)),
+            LookaheadStatus::Waiting | LookaheadStatus::Failed(_) => None,
+        }
+    }
+}
+
+/// The playground's run, saved while the visitor is on another screen.
+#[derive(Clone, Default)]
+pub struct SuspendedRun {
+    /// `None` until the visitor has seen the playground.
+    pub recording: Option<Rc<Recording>>,
+    /// The link that identifies the run in the browser's history.
+    pub link: Option<String>,
+    pub playing: bool,
+    /// Whether the player has loaded another run since this one was saved.
+    pub replaced: bool,
+}
+
+/// An action that waits until the FLP scheduler has planned its events.
+#[derive(Clone)]
+pub struct DeferredAction {
+    pub job: PlanningJob,
+    pub resume: yew::Callback<()>,
+}
+
+/// Copies `new`, reusing the `Rc`s of `old` for unchanged parts, so that components can compare them by pointer.
+fn share_unchanged_parts(old: &View, new: &View) -> Rc<View> {
+    fn reuse<T: PartialEq>(old: &Rc<T>, new: &Rc<T>) -> Rc<T> {
+        if old == new { old.clone() } else { new.clone() }
+    }
+    Rc::new(View {
+        headline: reuse(&old.headline, &new.headline),
+        broken: if old.broken == new.broken { old.broken.clone() } else { new.broken.clone() },
+        cluster: reuse(&old.cluster, &new.cluster),
+        logs: reuse(&old.logs, &new.logs),
+        picture: reuse(&old.picture, &new.picture),
+        story: reuse(&old.story, &new.story),
+        clock: reuse(&old.clock, &new.clock),
+        properties: reuse(&old.properties, &new.properties),
+        node: new.node.clone(),
+        messages: reuse(&old.messages, &new.messages),
+        log: reuse(&old.log, &new.log),
+        hash: new.hash.clone(),
+        held: new.held.clone(),
+        held_after: new.held_after,
+    })
+}

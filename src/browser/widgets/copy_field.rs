@@ -1,0 +1,128 @@
+//! Read-only fields with a link or a snippet, and a button that copies it.
+
+use crate::browser::navigation::sections::words as page_words;
+use crate::browser::platform::address;
+use crate::route::Route;
+use consensus_presentation::labels::dialog as words;
+use consensus_presentation::learning::words as learning_words;
+use gloo::utils::window;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// Renders snippets that embed `link` as a `<consensus-playground>` and as an iframe. `link` starts with `?` or `#`.
+pub fn embed_snippets(link: &str) -> Html {
+    let page = address::public_page();
+    let (folder, file) = page.rsplit_once('/').unwrap_or_default();
+    let element = format!(r#"<consensus-playground link="{}"></consensus-playground>"#, link.replace('&', "&amp;"));
+    // The embedding page cannot load an absolute `file:` URL, but it can load a copy in its own folder.
+    let is_local = page.starts_with("file:");
+    let source = if is_local { file } else { &page };
+    let frame = format!(
+        r#"<iframe src="{source}?view=embed{}" width="100%" height="640" title="Consensus playground"></iframe>"#,
+        link.replacen('?', "&", 1)
+    );
+    // The custom element needs `embed.js`, which only the full site has.
+    let is_site = is_web_index(folder, file) && (address::is_hosted() || address::on_disk());
+    if !is_site {
+        let label = if is_local { page_words::FRAME_FROM_DISK } else { page_words::FRAME };
+        return html! { <CopyField {label} text={frame} /> };
+    }
+    html! {
+        <>
+            <CopyField label={words::ELEMENT_NOTE}
+                text={format!(r#"<script src="{folder}/embed.js"></script>{element}"#)} />
+            <CopyField label={words::EMBED_NOTE} text={frame} />
+        </>
+    }
+}
+
+/// Returns whether the URL `folder/file` is an index page on a web server.
+fn is_web_index(folder: &str, file: &str) -> bool {
+    folder.starts_with("http") && matches!(file, "" | "index.html")
+}
+
+/// Renders a `<consensus-playground>` snippet that contains the user's JSON file inline.
+pub fn file_embedding(label: &'static str, json: &str) -> Html {
+    let page = address::public_page();
+    let site = page.rsplit_once('/').filter(|(folder, file)| is_web_index(folder, file));
+    let folder = site.map_or("playground", |(folder, _)| folder);
+    // Join the lines, because the snippet is shown in a single-line input.
+    let mut json = json.lines().map(str::trim).collect::<String>();
+    // Escape the characters that HTML or Markdown would interpret. They can occur only inside JSON strings.
+    for character in "'&<>`*".chars() {
+        json = json.replace(character, &format!("\\u{:04x}", u32::from(character)));
+    }
+    let element = format!("<consensus-playground json='{json}'></consensus-playground>");
+    html! {
+        <>
+            <CopyField {label} text={format!(r#"<script src="{folder}/embed.js"></script>{element}"#)} />
+            if site.is_none() {
+                <p class="soft">{ consensus_presentation::homework::words::EMBED_FOLDER }</p>
+            }
+        </>
+    }
+}
+
+/// Renders the address of a route in a field, with a button that copies it.
+pub fn link_field(label: &'static str, route: &Route) -> Html {
+    html! { <CopyField {label} text={address::shareable_url(route)} /> }
+}
+
+/// Does the same as [`link_field`] for a link that a student hands in.
+pub fn answer_field(label: &'static str, route: &Route) -> Html {
+    html! {
+        <CopyField {label} text={address::shareable_url(route)} local_file_note={learning_words::HAND_IN_FROM_DISK} />
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct CopyFieldProps {
+    label: &'static str,
+    text: String,
+    /// The note to show if `text` is a `file:` URL.
+    #[prop_or(words::LINK_FROM_DISK)]
+    local_file_note: &'static str,
+}
+
+/// Renders a read-only input with a copy button. If copying fails, it selects the text for the user to copy.
+#[component]
+fn CopyField(CopyFieldProps { label, text, local_file_note }: &CopyFieldProps) -> Html {
+    let status = use_state(|| "");
+    let field = use_node_ref();
+    let copy = {
+        let (text, status, field) = (text.clone(), status.clone(), field.clone());
+        move |_| {
+            let (text, status, field) = (text.clone(), status.clone(), field.clone());
+            yew::platform::spawn_local(async move {
+                let copied = copy_to_clipboard(&text).await;
+                if !copied && let Some(field) = field.cast::<HtmlInputElement>() {
+                    field.select();
+                }
+                status.set(if copied { words::COPIED } else { words::COPY_BY_HAND });
+            });
+        }
+    };
+    html! {
+        <>
+            <div class="copy">
+                <label>
+                    <span class="soft">{ *label }</span>
+                    <input readonly=true value={text.clone()} ref={field} />
+                </label>
+                <button type="button" class="button" onclick={copy}>{ words::COPY }</button>
+            </div>
+            if text.starts_with("file:") {
+                <p class="soft">{ *local_file_note }</p>
+            }
+            <p class="soft" role="status">{ *status }</p>
+        </>
+    }
+}
+
+/// Copies `text` and returns whether that succeeded. Iframes and insecure pages may have no clipboard access.
+async fn copy_to_clipboard(text: &str) -> bool {
+    let navigator = window().navigator();
+    let available = js_sys::Reflect::has(&navigator, &"clipboard".into()).unwrap_or(false);
+    available && JsFuture::from(navigator.clipboard().write_text(text)).await.is_ok()
+}
