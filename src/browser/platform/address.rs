@@ -1,4 +1,4 @@
-//! Reads, writes and watches the page's URL. All access to the address bar goes through this module.
+//! Reads, writes and watches the page's URL.
 //!
 //! A URL consists of a [`Route`], which identifies a screen, and a [`Context`]: the query parameters that persist
 //! across navigation. A *collection* is the JSON file that defines a course.

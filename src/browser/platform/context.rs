@@ -7,7 +7,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::Store;
 
-/// A cheaply cloned handle to the stores. Only actions, event handlers and effects read them through it.
+/// A cheaply cloned handle to the stores. Reading through it does not subscribe a component to changes.
 #[derive(Clone, Default)]
 pub struct AppContext(Rc<yewdux::Context>);
 

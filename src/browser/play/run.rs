@@ -10,7 +10,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The run at one moment. It dereferences to a copy of the player, for what the view does not contain.
+/// The last published view. It dereferences to a copy of the player, which can be newer, for what the view lacks.
 #[derive(Clone)]
 pub struct Run {
     pub player: Rc<Player>,

@@ -6,6 +6,7 @@
 //! There are four ways to change the screen. `navigate` takes a route, writes it to the history and opens it.
 //! `visit_with` opens content that is already in memory, and derives the route from it. `show_route` opens a route
 //! that is already in the address bar, as after the back button. `set_screen` ignores the history.
+//! `visit_with` and `set_screen` are in [`screens`](crate::browser::play::actions::screens).
 
 use crate::browser::embed::item::pin_embedded_item;
 use crate::browser::learn::actions::activity::load_activity;

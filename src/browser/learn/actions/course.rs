@@ -35,7 +35,7 @@ pub async fn show_course(cx: &AppContext, opened: OpenedCourse, destination: Des
     Ok(())
 }
 
-/// Closes the course opened by [`Self::show_course`], so that the one in the URL applies again.
+/// Closes the course opened by [`show_course`], so that the one in the URL applies again.
 pub fn close_course(cx: &AppContext) {
     courses::store_course(None);
     cx.update(|library: &mut CourseState| library.course = None);

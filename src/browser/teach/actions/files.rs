@@ -3,8 +3,8 @@
 //! A *collection* is the JSON file of a course. A *draft* is a lecturer's editable item, stored in the browser, and a
 //! *handout* is the students' copy of it, without solutions.
 //!
-//! There are three entry points. `open_file` is for lecturers, and prefers to edit a file. `open_course_file` opens it
-//! for use instead, as a student would. `open_embedded_file` accepts only what an iframe can show.
+//! There are two entry points. `open_file` is for lecturers, and prefers to edit a file. `open_course_file` opens it
+//! for use instead, as a student would.
 
 use super::course::{drafted_assignments, edit_course};
 use super::drafts::{open_draft, open_handout_screen};
