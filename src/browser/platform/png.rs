@@ -13,6 +13,8 @@ use yew::NodeRef;
 #[wasm_bindgen]
 extern "C" {
     type Image;
+    #[wasm_bindgen(method)]
+    fn decode(this: &Image) -> Promise;
     #[wasm_bindgen(method, getter, js_name = naturalWidth)]
     fn width(this: &Image) -> f64;
     #[wasm_bindgen(method, getter, js_name = naturalHeight)]
@@ -39,11 +41,9 @@ pub async fn save_slides(name: &str, slides: Vec<String>) -> Result<(), JavaScri
 }
 
 /// Offers the `img` element `image` for download. Returns `None` if the browser cannot draw it.
-pub fn save(name: &str, image: &NodeRef) -> Option<()> {
+pub async fn save(name: &str, image: &NodeRef) -> Option<()> {
     let image: Image = image.get()?.unchecked_into();
-    if image.width() <= 0.0 {
-        return None;
-    }
+    JsFuture::from(image.decode()).await.ok()?;
     let scale = png_scale(image.width(), image.height());
     let (width, height) = ((image.width() * scale) as u32, (image.height() * scale) as u32);
     let canvas: HtmlCanvasElement = document().create_element("canvas").ok()?.unchecked_into();

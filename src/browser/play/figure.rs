@@ -58,13 +58,12 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     let run = use_run();
     let choices = use_state(|| Choices::new(request, &run));
     let save_error = use_state(|| None::<ExportError>);
-    let is_saving = use_state(|| false);
+    let saving = use_state(|| None::<Format>);
     let page = use_state(|| 0_usize);
     let preview = use_node_ref();
     use_effect_with(Playback::of(&cx), |playback| playback.pause());
     let plan = |choices: &Choices| {
         let choices = choices.clone();
-
         plan_run(&cx, move |player| choices.pictures(player))
     };
     let planning = use_planning((*choices).clone(), plan, cx.on(close_overlay));
@@ -84,24 +83,29 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
         words::episodes(&names.unwrap_or_default())
     });
 
-    let save_button = |&format: &Format| {
-        let disabled = figure.is_err() || *is_saving || planning.is_some();
-        let shared = (run.clone(), (*choices).clone(), figure.clone(), preview.clone());
-        let (is_saving, save_error) = (is_saving.clone(), save_error.setter());
-        let onclick = move |_| {
-            let (run, choices, figure, preview) = shared.clone();
-            let (is_saving, save_error) = (is_saving.clone(), save_error.clone());
+    // A click on a button also finishes the field that it leaves, so saving waits until that value has been rendered.
+    use_effect_with((*saving, planning.is_none()), {
+        let (run, choices, figure, preview) = (run.clone(), (*choices).clone(), figure.clone(), preview.clone());
+        let (saving, save_error) = (saving.setter(), save_error.setter());
+        move |&request| {
+            let (Some(format), true) = request else { return };
             yew::platform::spawn_local(async move {
-                if let Ok(pictures) = &*figure
-                    && !*is_saving
-                    && field::check_fields()
-                {
-                    // Only the archive of slides is built asynchronously, and so needs a progress message.
-                    is_saving.set(matches!(format, Format::Zip));
+                if let Ok(pictures) = &*figure {
                     save_error.set(choices.save(&run, format, &pictures.svgs, &preview).await.err());
-                    is_saving.set(false);
                 }
+                saving.set(None);
             });
+        }
+    });
+    // Only the archive of slides takes long enough to need a progress message.
+    let is_saving = *saving == Some(Format::Zip);
+    let save_button = |&format: &Format| {
+        let disabled = figure.is_err() || is_saving;
+        let saving = saving.setter();
+        let onclick = move |_| {
+            if field::check_fields() {
+                saving.set(Some(format));
+            }
         };
         html! { <button type="button" class="button second" {disabled} {onclick}>{ format.label() }</button> }
     };
@@ -127,7 +131,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
                     <img ref={preview.clone()} alt={words::PREVIEW} src={svg_data_url(svg)} />
                 }
             </div>
-            <p class="soft figure-advice" role="status">{ if *is_saving { words::SAVING_SLIDES } else { advice } }</p>
+            <p class="soft figure-advice" role="status">{ if is_saving { words::SAVING_SLIDES } else { advice } }</p>
             if let Some(error) = error {
                 <p class="refused" role="alert">{ upper(error.trim_end_matches('.')) }{ "." }</p>
             }

@@ -329,8 +329,10 @@ fn Outcome(EditorProps { number, draft }: &EditorProps) -> Html {
     dom::use_slices(SLICE_MS, advance, move || update.force_update());
     let review = review.borrow();
     let error = review.as_ref().err().map(ToString::to_string).or_else(|| challenge::text_error(draft));
-    let preview = cx.on_with(draft.clone(), |cx, draft| {
-        if field::check_fields() {
+    let preview = cx.on_with(key, |cx, key| {
+        if field::check_fields()
+            && let Some(draft) = drafts::read(key)
+        {
             report_error(cx, try_challenge(cx, &draft));
         }
     });

@@ -5,6 +5,7 @@
 
 use super::deck::file::DeckFile;
 use super::error::DocumentError;
+use super::language::is_language_tag;
 use super::practice::PracticeSet;
 use super::{
     Challenge, Deck, EXPECTED_ID, Lesson, MAX_COLLECTION_TITLE_CHARS, MAX_TITLE_CHARS, deck, open_versioned, parse_id,
@@ -112,11 +113,7 @@ impl Supplements {
 
 /// Reads a language tag of BCP 47: two or three letters, and perhaps further parts after hyphens.
 fn parse_language_tag(json: &Value) -> Option<&str> {
-    let tag = json.as_str()?;
-    let mut parts = tag.split('-');
-    let is_language = |part: &str| (2..=3).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_alphabetic());
-    let is_subtag = |part: &str| (1..=8).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_alphanumeric());
-    (parts.next().is_some_and(is_language) && parts.all(is_subtag)).then_some(tag)
+    json.as_str().filter(|tag| is_language_tag(tag))
 }
 
 /// Validates only the fields needed to list a programming exercise, and returns its JSON unchanged.

@@ -30,6 +30,7 @@ mod error;
 pub mod grade;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod help;
+mod language;
 pub mod lesson;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod personal;
@@ -46,6 +47,7 @@ mod twin;
 pub mod internal {
     pub use super::deck::file::{DeckEntry, DeckFile, Slide};
     pub use super::deck::plain::{Definition, PlainSlide};
+    pub use super::language::is_language_tag;
     pub use super::stamp::Stamp;
 }
 

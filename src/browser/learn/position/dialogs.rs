@@ -138,7 +138,11 @@ fn Preview(PreviewProps { position, answer, shows, as_slide, children }: &Previe
     };
     let save_png = {
         let (preview, png_failed) = (preview.clone(), png_failed.setter());
-        move |_| png_failed.set(png::save(&format!("{name}.png"), &preview).is_none())
+        move |_| {
+            let file_name = format!("{name}.png");
+            let (png_failed, preview) = (png_failed.clone(), preview.clone());
+            yew::platform::spawn_local(async move { png_failed.set(png::save(&file_name, &preview).await.is_none()) });
+        }
     };
     html! {
         <>

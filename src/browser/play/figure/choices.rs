@@ -79,7 +79,7 @@ impl FigureType {
 }
 
 /// A kind of file that the dialog saves.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq)]
 pub(super) enum Format {
     Svg,
     Png,
@@ -264,7 +264,7 @@ impl Choices {
         let name = self.file_name(player);
         match format {
             Format::Svg => download::save(&format!("{name}.svg"), &svgs[0]),
-            Format::Png => png::save(&format!("{name}.png"), preview).ok_or(ExportError::Png)?,
+            Format::Png => png::save(&format!("{name}.png"), preview).await.ok_or(ExportError::Png)?,
             Format::Mermaid => {
                 let text = self.with_request(player, |session, now_us, request, options| {
                     Figure::try_with(session, now_us, request, options)?.try_mermaid()

@@ -6,14 +6,16 @@ mod offers;
 mod set;
 
 use super::actions::course::preview_course;
-use super::draft_field::{text_field, typed_field};
+use super::draft_field::text_field;
 use crate::browser::library::courses;
 use crate::browser::library::drafts::{self, Key, edit_draft};
 use crate::browser::navigation::actions::spawn_action;
 use crate::browser::navigation::sections;
 use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::storage::use_storage;
+use crate::browser::widgets::field::{Content, TextField};
 use crate::route::{Destination, Page};
+use consensus_engine::learning::internal::is_language_tag;
 use consensus_presentation::authoring::{self, Draft};
 use consensus_presentation::collection::Part;
 use consensus_presentation::deck::internal::words::PRINT;
@@ -23,7 +25,6 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 const MAX_TITLE_CHARS: usize = 100;
-const MAX_LANGUAGE_TAG_CHARS: usize = 35;
 /// The maximum length of the title of a group or a practice set, and of the prompt for an ID.
 const MAX_LABEL_CHARS: usize = 60;
 
@@ -84,7 +85,7 @@ pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
     let language = draft.file["language"].as_str().unwrap_or_default().to_owned();
     let set_language = Callback::from({
         move |text: String| {
-            let tag = Some(text.trim()).filter(|tag| !tag.is_empty());
+            let tag = Some(text).filter(|tag| !tag.is_empty());
             edit_draft(key, Some("/language"), |draft| draft.set("/language", tag.into()));
         }
     });
@@ -105,7 +106,8 @@ pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
                 { preview(authoring::challenge::words::TRY, Destination::Page(Page::Lessons)) }
             </p>
             { text_field(key, words::TITLE, "/title", MAX_TITLE_CHARS) }
-            { typed_field(words::internal::LANGUAGE, language, MAX_LANGUAGE_TAG_CHARS, set_language) }
+            <TextField class="draft-field" label={words::internal::LANGUAGE} value={language}
+                content={Content::Paragraph(1)} validate={validate_language} on_change={set_language} />
             <div class="course-editor">
                 <section aria-label={words::CHOOSE}>
                     <h2>{ words::CHOOSE }</h2>
@@ -117,5 +119,14 @@ pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
                 </section>
             </div>
         </>
+    }
+}
+
+fn validate_language(text: String) -> Result<String, AttrValue> {
+    let tag = text.trim();
+    if tag.is_empty() || is_language_tag(tag) {
+        Ok(tag.to_owned())
+    } else {
+        Err(words::internal::NOT_A_LANGUAGE.into())
     }
 }

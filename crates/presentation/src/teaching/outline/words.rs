@@ -83,6 +83,7 @@ pub const SHIPPED_STAY: &str = "Shipped challenges keep their hints and solution
 #[doc(hidden)]
 pub mod internal {
     pub const LANGUAGE: &str = "Language of your own texts, if not English (such as de or pt-BR)";
+    pub const NOT_A_LANGUAGE: &str = "Enter a language code such as de or pt-BR, or leave this empty for English.";
     pub const HAND_OUT: &str = "Hand out";
     pub const FORM: &str = "How do students get it?";
     pub const SAVE_FOR_STUDENTS: &str = "Save for your students";
