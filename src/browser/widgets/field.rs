@@ -82,6 +82,9 @@ pub struct TextFieldProps {
     pub error: Option<AttrValue>,
     #[prop_or_default]
     pub id: Option<AttrValue>,
+    /// The name by which the search finds the field of a setting.
+    #[prop_or_default]
+    pub setting: Option<AttrValue>,
     #[prop_or_default]
     pub class: Classes,
     #[prop_or_default]
@@ -137,7 +140,7 @@ pub fn TextField(props: &TextFieldProps) -> Html {
                     <input type="text" ref={node} {id} {inputmode} {placeholder} {disabled} autocomplete="off"
                         autocapitalize={unless_prose("none")} spellcheck={unless_prose("false")}
                         translate={unless_prose("no")} aria-invalid={is_invalid} aria-describedby={&*notes_id}
-                        {oninput} {onchange} {onblur} {oninvalid} />
+                        data-setting={props.setting.clone()} {oninput} {onchange} {onblur} {oninvalid} />
                 }
             </label>
             <div class="field-notes" id={&*notes_id}>

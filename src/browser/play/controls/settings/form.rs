@@ -45,7 +45,7 @@ impl Form<'_> {
             }
         });
         html! {
-            <TextField class="in-row" error={self.error(&label)} ..props>
+            <TextField class="in-row" setting={label.clone()} error={self.error(&label)} ..props>
                 <div aria-live="polite">{ warning }</div>
             </TextField>
         }
@@ -107,7 +107,7 @@ impl Form<'_> {
             <div>
                 <label class="row">
                     <span>{ label }</span>
-                    <select aria-invalid={error.is_some().then_some("true")} {onchange}>
+                    <select data-setting={label.to_owned()} aria-invalid={error.is_some().then_some("true")} {onchange}>
                         { for names.iter().enumerate().map(option) }
                     </select>
                 </label>
