@@ -16,7 +16,7 @@ use choices::{Choices, ExportError, FigureType, Format, Pictures};
 use consensus_engine::protocol::MessageKind;
 use consensus_engine::scenario::bounds;
 use consensus_presentation::english::upper;
-use consensus_presentation::figure::{Figure, Request, WIDTH_MM, words};
+use consensus_presentation::figure::{Figure, FigureError, Request, WIDTH_MM, words};
 use consensus_presentation::internal::forms::number::NumberFormat;
 use consensus_presentation::internal::{axis, episodes};
 use yew::prelude::*;
@@ -59,6 +59,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     let choices = use_state(|| Choices::new(request, &run));
     let save_error = use_state(|| None::<ExportError>);
     let saving = use_state(|| None::<Format>);
+    let is_typing = use_state_eq(|| false);
     let page = use_state(|| 0_usize);
     let preview = use_node_ref();
     use_effect_with(Playback::of(&cx), |playback| playback.pause());
@@ -99,8 +100,10 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     });
     // Only the archive of slides takes long enough to need a progress message.
     let is_saving = *saving == Some(Format::Zip);
+    // The error belongs to the last finished input, so it must not block the click that finishes a correction.
+    let figure_error = if *is_typing { None } else { (*figure).as_ref().err() };
     let save_button = |&format: &Format| {
-        let disabled = figure.is_err() || is_saving;
+        let disabled = figure_error.is_some() || is_saving;
         let saving = saving.setter();
         let onclick = move |_| {
             if field::check_fields() {
@@ -116,14 +119,16 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     };
     let page_index = (*page).min(svgs.len().saturating_sub(1));
     let kinds = run.session().scenario().protocol.message_kinds();
-    let error = match &*figure {
-        Ok(_) => save_error.as_ref().map(ExportError::to_string),
-        Err(error) => Some(error.to_string()),
+    let message = |error: &ExportError| AttrValue::from(format!("{}.", upper(error.to_string().trim_end_matches('.'))));
+    let (range_error, error) = match figure_error.or(save_error.as_ref()) {
+        Some(error @ ExportError::Figure(FigureError::StartAfterEnd { .. })) => (Some(message(error)), None),
+        error => (None, error.map(message)),
     };
+    let slider = slide_slider(&page, page_index, svgs.len());
     let episode_names = Vec::from_iter(episodes.iter().map(String::as_str));
     html! {
         <Dialog title={words::TITLE}>
-            { form(&choices, &save_error, kinds, &episode_names, slide_slider(&page, page_index, svgs.len())) }
+            { form(&choices, &save_error, &is_typing, range_error, kinds, &episode_names, slider) }
             { planning.clone() }
             <div class={classes!("figure-preview", (figure_type.has_width() && !choices.as_slide).then_some("long"))}
                 role="group" aria-label={words::TITLE} tabindex="0">
@@ -133,7 +138,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
             </div>
             <p class="soft figure-advice" role="status">{ if is_saving { words::SAVING_SLIDES } else { advice } }</p>
             if let Some(error) = error {
-                <p class="refused" role="alert">{ upper(error.trim_end_matches('.')) }{ "." }</p>
+                <p class="refused" role="alert">{ error }</p>
             }
             <div class="foot">{ for figure_type.formats().iter().map(save_button) }</div>
         </Dialog>
@@ -144,6 +149,8 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
 fn form(
     choices: &UseStateHandle<Choices>,
     save_error: &UseStateHandle<Option<ExportError>>,
+    is_typing: &UseStateHandle<bool>,
+    range_error: Option<AttrValue>,
     kinds: &[MessageKind],
     episode_names: &[&str],
     slide_slider: Option<Html>,
@@ -186,28 +193,32 @@ fn form(
         checkbox(kind.name, !is_omitted, on_message.clone())
     };
     let (to_label, to_placeholder) = if has_range { (words::TO, words::AUTOMATIC) } else { (words::AT, words::NOW) };
-    let number = |label, placeholder: &str, format, value, set: fn(&mut Choices, Option<u64>)| {
-        let field = field::optional_number(label, format, value, on_edit(choices, save_error, set));
-        html! { <TextField placeholder={placeholder.to_owned()} report={Report::WhenDone} ..field /> }
-    };
+    let number =
+        |label, placeholder: &str, format, value, error: Option<AttrValue>, set: fn(&mut Choices, Option<u64>)| {
+            let field = field::optional_number(label, format, value, on_edit(choices, save_error, set));
+            html! { <TextField placeholder={placeholder.to_owned()} report={Report::WhenDone} {error} ..field /> }
+        };
     let moment = NumberFormat::whole(0, bounds::AT_MS).with_unit(if choices.counts_events { "" } else { "ms" });
-    let from = number(words::FROM, words::AUTOMATIC, moment, choices.from, |choices, from| {
+    let from = number(words::FROM, words::AUTOMATIC, moment, choices.from, None, |choices, from| {
         choices.from = from;
         choices.is_range_typed = true;
     });
-    let to = number(to_label, to_placeholder, moment, choices.to, |choices, to| {
+    let to = number(to_label, to_placeholder, moment, choices.to, range_error, |choices, to| {
         choices.to = to;
         choices.is_range_typed = true;
         choices.episode = 0;
     });
     let width_format = NumberFormat::whole(min_width_mm, max_width_mm).with_unit("mm");
     let width =
-        number(words::WIDTH, &default_width_mm.to_string(), width_format, choices.width_mm, |choices, width| {
+        number(words::WIDTH, &default_width_mm.to_string(), width_format, choices.width_mm, None, |choices, width| {
             choices.width_mm = width
         });
 
+    let oninput: Callback<InputEvent> = dom::bind(is_typing, |_| true);
+    let onchange: Callback<Event> = dom::bind(is_typing, |_| false);
+    let onfocusout: Callback<FocusEvent> = dom::bind(is_typing, |_| false);
     html! {
-        <div class="figure-choices">
+        <div class="figure-choices" {oninput} {onchange} {onfocusout}>
             { select(words::KIND, &FigureType::MENU.map(|(_, label)| label), type_index, on_kind) }
             if episode_names.len() > 1 {
                 { select(words::EPISODE, episode_names, choices.episode, on_episode) }
