@@ -160,7 +160,8 @@ test("the events can be read while the run plays, and Escape closes them", async
   const followed = await top();
   await button(page, "Play").click();
   await goesOn(page, event + 60);
-  assert((await top()) > followed);
+  // Yew scrolls in an effect, which it postpones after a slow render.
+  await eventually(async () => assert((await top()) > followed));
   await body.evaluate((body) => body.scrollTo(0, 240));
   await drawn(page);
   await goesOn(page, (await moment(page)).event + 60);

@@ -23,6 +23,21 @@ export function installDriver() {
   const frame = () => callbacks.splice(0).forEach((callback) => callback(performance.now()));
   window.requestAnimationFrame = (callback) => (callbacks.push(callback), realFrame(frame));
 
+  // After a slow render, Yew continues from a timer without delay. `scheduler.yield` would starve it, and stop all rendering.
+  const dueTimers = new Map();
+  const [realSetTimeout, realClearTimeout] = [setTimeout, clearTimeout];
+  window.clearTimeout = (id) => (dueTimers.delete(id), realClearTimeout(id));
+  window.setTimeout = (callback, ms, ...parameters) => {
+    const fire = () => (clearTimeout(id), callback(...parameters));
+    const id = realSetTimeout(fire, ms);
+    if (!ms) dueTimers.set(id, fire);
+    return id;
+  };
+  async function nextTask() {
+    await scheduler.yield();
+    for (const id of [...dueTimers.keys()]) dueTimers.get(id)?.();
+  }
+
   const all = (selector) => [...document.querySelectorAll(selector)];
   const isLoading = () => requests > 0 || !document.querySelector("[data-event]") || /^(One moment|Loading).* …$/.test(document.querySelector("h1")?.textContent);
 
@@ -42,7 +57,7 @@ export function installDriver() {
       for (let left = ms; left > 0 && callbacks.length > 0; left -= FRAME_MS) {
         skippedMs += FRAME_MS;
         frame();
-        await scheduler.yield();
+        await nextTask();
       }
     },
 
@@ -65,7 +80,7 @@ export function installDriver() {
       const init = { bubbles: true, cancelable: true, clientX: x + width / 2, clientY: y + height / 2 };
       element.focus();
       for (const type of ["pointerdown", "pointerup", "click"]) element.dispatchEvent(new PointerEvent(type, init));
-      await scheduler.yield();
+      await nextTask();
       await driver.wait(FRAME_MS);
     },
 
