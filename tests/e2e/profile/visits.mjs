@@ -70,6 +70,16 @@ async function actAfter({ ms, command }) {
   await driver.play(1000);
 }
 
+/** Runs in the page. The narration of a crash depends on the messages that are in flight. */
+async function crashAfter(events) {
+  const event = () => Number(document.querySelector("[data-event]").dataset.event);
+  await driver.settle();
+  const target = event() + events;
+  while (event() < target) await driver.play(100).then(() => scheduler.postTask(() => {}));
+  await driver.click("#suggestion.intervenes");
+  await driver.wait(10_000);
+}
+
 /** Runs in the page: answers the question of a lesson, and plays to the verdict. */
 async function answer() {
   await driver.click(".lesson .choices:not(.offered) .card");
@@ -188,6 +198,7 @@ const BY_PART = {
         act: (page) => page.evaluate(actAfter, { ms, command }),
       })),
     ),
+    ...numbers(20).map((step) => ({ title: `a crash after ${3 * step} events`, ...PHONE, act: (page) => page.evaluate(crashAfter, 3 * step) })),
   ],
   runs: [
     { title: "each protocol", act: chooseEachProtocol },

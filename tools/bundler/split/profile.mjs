@@ -13,6 +13,8 @@ export const PROFILE = fileURLToPath(new URL("profile.json", import.meta.url));
 const DIGEST_LENGTH = 6;
 /** A module is in use if this share of its bytes ran. One function proves little, because the compiler merges equal ones. */
 const MIN_USED_SHARE = 0.15;
+/** An insertion into a hash table compares keys only if their hashes collide, so a recording sees that by chance. */
+const HASH_LOOKUP = /^<hashbrown.*::find_or_find_insert_index::/;
 
 /**
  * Returns a name without the hashes and serial numbers that differ between builds.
@@ -31,7 +33,7 @@ export function readProfile(path) {
   /** @type {Record<string, string>} */
   const profile = JSON.parse(readFileSync(path, "utf8"));
   const parts = new Map(Object.entries(PART).flatMap(([name, part]) => (profile[name] ?? "").split(" ").map((key) => [key, part])));
-  return (/** @type {string} */ name) => parts.get(digest(name)) ?? PART.first;
+  return (/** @type {string} */ name) => (HASH_LOOKUP.test(name) ? PART.first : (parts.get(digest(name)) ?? PART.first));
 }
 
 /**
