@@ -1,9 +1,10 @@
 // Any protocol in any network: the two choosers, what the networks do to a replicated log, and the map.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { IS_QUICK } from "./effort.mjs";
 import { clock, pick, playUntil } from "./choosers.mjs";
-import { assertAccessible, assertQuiet, button, choose, details, drawn, eventually, node, open, says, setUp, speed } from "./lib.mjs";
+import { assertAccessible, assertQuiet, button, choose, details, drawn, eventually, headline, node, open, openFile, says, setUp, speed } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -81,6 +82,26 @@ for (const protocol of LOGS) {
     await page.context().close();
   });
 }
+
+test("a stall offers the replay that ends it, and Undo returns to the stall", async () => {
+  const page = await open(stage, { reducedMotion: "reduce" });
+  const cases = [
+    ["raft-votes", /“Election timeout” is 150 to 300 ms/, "Replay with longer timeouts"],
+    ["loss-called-lateness", /85 % of all messages are lost/, "Replay without loss"],
+  ];
+  for (const [name, cause, label] of cases) {
+    await openFile(page, readFileSync(new URL(`../../crates/simulation/tests/testdata/stalls/${name}.json`, import.meta.url), "utf8"));
+    await says(page.locator(".lead"), cause);
+    const stalled = await clock(page);
+    await button(page, label).click();
+    await speed(page, "10 times faster");
+    await playUntil(page, ({ committed }) => committed > stalled.committed + 2);
+    await button(page, /^Undo/).click();
+    await headline(page, /log stalls/);
+  }
+  assertQuiet(page);
+  await page.context().close();
+});
 
 test("what a visitor does to the network travels in the link", async () => {
   const page = await open(stage, { reducedMotion: "reduce" });

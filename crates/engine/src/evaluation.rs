@@ -293,12 +293,7 @@ impl<'a> Evaluator<'a> {
             }
             Condition::Network { whole } => world.network().is_fully_connected() == *whole,
             Condition::Stalled(None) => diagnose(world).is_some(),
-            // The cause may be either what the nodes are waiting for, or the root cause that the report gives.
-            Condition::Stalled(Some(cause)) => {
-                let diagnosis = diagnose(world);
-                diagnosis.as_ref().is_some_and(|found| found.cause == cause)
-                    || stall::reported(world, diagnosis).is_some_and(|found| found.cause == cause)
-            }
+            Condition::Stalled(Some(cause)) => stall::has_cause(world, cause),
             // Is any assumption of the protocol broken? The ledger records faults such as a lost disk. Timing bounds
             // and the limits on Byzantine nodes are tracked separately.
             Condition::Broken(None) => {

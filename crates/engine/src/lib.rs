@@ -112,7 +112,12 @@ pub mod internal {
     }
 
     pub mod stall {
-        pub use consensus_simulation::diagnosis::stall::{Explanation, RootCause, Stall, UnavailablePrimaries};
+        pub use consensus_simulation::diagnosis::stall::*;
+
+        /// Returns the cached experiments on the run of `session`.
+        pub fn watch(session: &crate::Session) -> std::cell::RefMut<'_, StallWatch> {
+            session.stall_watch.borrow_mut()
+        }
     }
 
     pub mod trace {

@@ -16,12 +16,14 @@ pub use explanation::{Explanation, Reason, VariableChange};
 use crate::evaluation::{self, Evaluation};
 use consensus_checker::checker::adversary::FlpAdversary;
 use consensus_protocols::protocol::{NodeId, SettingsError};
+use consensus_simulation::diagnosis::stall::StallWatch;
 use consensus_simulation::diagnosis::{Diagnosis, diagnose};
 use consensus_simulation::properties::Property;
 use consensus_simulation::report::Report;
 pub use consensus_simulation::report::{describe, describe_milestone};
 use consensus_simulation::scenario::{Action, Condition, Intervention, Recording, Scenario, Scheduler, Verb};
 use consensus_simulation::simulation::{Adversary, Branch, Options, Timeline, World};
+use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -29,6 +31,7 @@ use std::sync::Arc;
 #[derive(Clone)]
 pub struct Session {
     timeline: Timeline,
+    pub(crate) stall_watch: RefCell<StallWatch>,
 }
 
 impl Session {
@@ -65,6 +68,7 @@ impl Session {
         let adversarial = scenario.network.scheduler == Scheduler::Adversary;
         let adversary = adversarial.then(|| Rc::new(FlpAdversary::new(&scenario)) as Rc<dyn Adversary>);
         Ok(Session {
+            stall_watch: RefCell::default(),
             timeline: Timeline::try_new(
                 Arc::new(scenario),
                 interventions,
@@ -267,7 +271,8 @@ impl Session {
         recording
     }
 
-    /// Returns the reason why the run makes no progress, if there is one.
+    /// Returns what the nodes are waiting for, if the run makes no progress. The [report](Session::report) finds the
+    /// cause by experiment, which takes longer.
     pub fn diagnosis(&self) -> Option<Diagnosis> {
         diagnose(self.world())
     }

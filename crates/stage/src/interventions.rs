@@ -21,8 +21,20 @@ pub fn restart(crashed: NodeSet) -> String {
 
 /// Returns one label for all steps of a stall's remedy, or an empty string if the diagnosis has no remedy.
 pub fn change(diagnosis: &Diagnosis) -> String {
-    let restarted = diagnosis.change.iter().map(|verb| match verb {
-        Verb::Restart { node, disk_lost: false } => Some(*node),
+    let actions = remedy_actions(diagnosis);
+    if actions.is_empty() && diagnosis.restart_with.is_some() { LONGER_TIMEOUTS.to_owned() } else { repair(&actions) }
+}
+
+/// Returns the interventions of a stall's remedy.
+pub(crate) fn remedy_actions(diagnosis: &Diagnosis) -> Vec<Action> {
+    let steps = diagnosis.change.iter().cloned().map(Action::Step);
+    steps.chain(diagnosis.release.iter().map(|&id| Action::ReleaseMessage { id })).collect()
+}
+
+/// Returns one label for the interventions that end a stall.
+pub(crate) fn repair(actions: &[Action]) -> String {
+    let restarted = actions.iter().map(|action| match action {
+        Action::Step(Verb::Restart { node, disk_lost: false }) => Some(*node),
         _ => None,
     });
     // A remedy that consists only of restarts lists the nodes after a single "Restart".
@@ -31,12 +43,10 @@ pub fn change(diagnosis: &Diagnosis) -> String {
     {
         return restart(crashed.into_iter().collect());
     }
-    let mut labels: Vec<String> = diagnosis.change.iter().map(verb).collect();
-    if !diagnosis.release.is_empty() {
-        labels.push(RELEASE.to_owned());
-    }
+    let label = |action: &Action| if let Action::Step(step) = action { verb(step) } else { RELEASE.to_owned() };
+    let mut labels: Vec<String> = actions.iter().map(label).collect();
+    labels.dedup();
     match &labels[..] {
-        [] if diagnosis.restart_with.is_some() => LONGER_TIMEOUTS.to_owned(),
         [] => String::new(),
         [label] => label.clone(),
         [first, middle @ .., last] => {
@@ -50,7 +60,8 @@ pub fn change(diagnosis: &Diagnosis) -> String {
 const RELEASE: &str = "Release it";
 
 /// The label for a new run whose timeouts outlast its delays.
-const LONGER_TIMEOUTS: &str = "Start again with longer timeouts";
+pub(crate) const LONGER_TIMEOUTS: &str = "Replay with longer timeouts";
+pub(crate) const WITHOUT_LOSS: &str = "Replay without loss";
 
 /// Returns the label for one step of a scenario's script.
 pub fn verb(verb: &Verb) -> String {

@@ -254,7 +254,7 @@ impl Playback {
         inner.paint(should_publish);
         let view = if should_publish { Some(inner.view_to_publish(now)) } else { None };
 
-        // A text search in the event list also advances a little in each frame.
+        // The experiments on a stall and a text search in the event list also advance a little in each frame.
         let searching = inner.player.continue_search();
         if searching {
             inner.stale = true;

@@ -22,6 +22,7 @@ use crate::spacetime::milestones::Milestones;
 use crate::spacetime::transcript::{NodeAction, NodeActionKind, Transcript};
 use crate::spacetime::words::WAITS;
 use consensus_engine::diagnosis::diagnose;
+use consensus_engine::internal::stall::{Progress, Stall};
 use consensus_engine::protocol::{Command, NodeId, Problem, Purpose};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{MilestoneKind, World};
@@ -143,11 +144,13 @@ impl Episodes {
         let search_start = if start > 0 { start + WARM_UP_EVENTS } else { 0 };
         let mut all = episodes::list(&source, search_start..cursor, present);
 
-        let stall = diagnose(present).filter(|diagnosis| diagnosis.stuck).map(|diagnosis| diagnosis.why);
+        let stall = Stall::of(present, diagnose(present).as_ref());
+        let is_blocked = stall.as_ref().is_some_and(|stall| stall.diagnosis.stuck);
+        let stall = stall.filter(|stall| stall.progress == Progress::Stalled).map(|stall| stall.explanation.reason);
         // Faults from event `since` onwards influence which episode is the default.
         let recent = present.trace().events.partition_point(|event| event.at + RECENT_FAULT_US < present.now()) as u32;
         let since = if has_explicit_end { recent.max(start) } else { start };
-        let default = episodes::choose(default_candidates(&source, &all), world, since, present, stall.is_some());
+        let default = episodes::choose(default_candidates(&source, &all), world, since, present, is_blocked);
         if let Some(index) = default {
             extend_to_last_fault(&mut all, index, present, stall.is_some());
         }

@@ -155,6 +155,11 @@ pub trait Cluster {
     fn failure(&self, _value: &dyn Fn(Value) -> String) -> Option<ProgramFailure> {
         None
     }
+    /// Replaces the settings of all nodes, and keeps their state. Experiments on a stall try longer timeouts this way.
+    #[doc(hidden)]
+    fn reconfigure(&mut self, _setup: &Setup<'_>) -> Result<(), SettingsError> {
+        Err(SettingsError::Configure { message: "the settings of these nodes cannot change".to_owned() })
+    }
     /// Returns a copy, which shares memory with the original.
     fn boxed(&self) -> Box<dyn Cluster>;
     /// Returns `self`, so that a caller that knows the protocol can downcast it to [`Nodes`].
@@ -437,6 +442,11 @@ impl<P: Inspect> Cluster for Nodes<P> {
 
     fn recovering(&self, node: NodeId) -> bool {
         self.state(node).is_some_and(P::recovering)
+    }
+
+    fn reconfigure(&mut self, setup: &Setup<'_>) -> Result<(), SettingsError> {
+        self.config = P::configure(setup).map_err(|message| SettingsError::Configure { message })?;
+        Ok(())
     }
 
     fn boxed(&self) -> Box<dyn Cluster> {

@@ -79,6 +79,12 @@ pub enum Cause {
     OldLeader,
     /// The only nodes that reach a quorum have older logs than their voters.
     OutdatedLog,
+    /// The network or the script loses too many messages.
+    LostMessages,
+    /// Commands commit, but with long pauses.
+    SlowProgress,
+    /// The run will resume by itself.
+    Recovering,
 }
 
 impl Cause {
@@ -120,6 +126,9 @@ impl Cause {
             Cause::UnavailablePrimary => "the next primary is unavailable",
             Cause::OldLeader => "an old leader is still heard",
             Cause::OutdatedLog => "the candidates' logs are outdated",
+            Cause::LostMessages => "lost messages",
+            Cause::SlowProgress => "slow progress",
+            Cause::Recovering => "recovering",
             Cause::NoProgress => "no progress",
         }
     }

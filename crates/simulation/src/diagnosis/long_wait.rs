@@ -28,7 +28,7 @@ pub fn threshold_us(world: &World) -> u64 {
 
 /// Returns how long a command can wait by design in a synchronous protocol, or 0 for other protocols. An epoch always
 /// takes f + 1 rounds, and a command that misses the start of one epoch is delivered at the end of the next.
-fn synchronous_latency_us(world: &World) -> u64 {
+pub fn synchronous_latency_us(world: &World) -> u64 {
     if world.scenario().protocol.timing != TimingModel::Synchronous {
         return 0;
     }
@@ -202,6 +202,13 @@ fn external_reason(world: &World) -> Option<Reason> {
     Some(Reason::new(Cause::LateMessages, text.to_owned(), world.running()))
 }
 
+/// Returns the running nodes that are slowed down, or that send over a slow link.
+pub fn slowed_nodes(world: &World) -> NodeSet {
+    let network = world.network();
+    let has_slow_link = |node: NodeId| network.slow_links().iter().any(|(from, ..)| *from == node);
+    world.running().iter().filter(|node| network.slowness(*node, *node) > 0 || has_slow_link(*node)).collect()
+}
+
 /// Reports an injected fault that is recent or still in effect.
 fn injected_fault(world: &World) -> Option<Reason> {
     let running = world.running();
@@ -210,9 +217,7 @@ fn injected_fault(world: &World) -> Option<Reason> {
         return Some(Reason::new(Cause::RepeatedFaults, "One fault follows another".to_owned(), running));
     }
 
-    let network = world.network();
-    let is_slowed = |node: &NodeId| running.iter().any(|other| other != *node && network.slowness(*node, other) > 0);
-    let slowed: NodeSet = running.iter().filter(is_slowed).collect();
+    let slowed = slowed_nodes(world);
     if !slowed.is_empty() {
         let text = format!("Messages of {} are slowed down", names(slowed));
         return Some(Reason::new(Cause::LateMessages, text, slowed));

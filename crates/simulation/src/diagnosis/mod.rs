@@ -1,5 +1,5 @@
-//! Explains why a simulated run makes no progress: the cause, the nodes involved, and the smallest change that ends the
-//! stall.
+//! Says what the nodes of a simulated run are waiting for, from its present state alone. This is cheap enough for every
+//! event, so conditions and properties use it. Reports and the page also experiment on copies of the run.
 //!
 //! Each submodule detects one family of causes, and [`diagnose`] tries them in order of precedence. A change is a list
 //! of script actions ([`Verb`]s), such as restarting a node. A node is *up* unless it has crashed, and *running* if it
@@ -190,7 +190,7 @@ fn idle_us(world: &World) -> u64 {
 
 /// Returns how long a run may be idle before a missing reply is reported.
 fn patience_us(world: &World) -> u64 {
-    let timeout_us = timeouts::longest(world).map_or(0, |timeout| timeout.high_ms * 1000);
+    let timeout_us = timeouts::longest_us(world);
     BASE_PATIENCE_US + PATIENCE_TIMEOUTS * timeout_us + PATIENCE_DELAYS * world.network().config().delta_us
 }
 

@@ -16,10 +16,20 @@ pub fn find(world: &World) -> Option<Diagnosis> {
         world.up().iter().filter(|node| world.cluster().recovering(*node) && !may_recover(world, *node)).collect();
     let running = world.running().intersection(members).difference(recovering);
     let connected = group_below_quorum(world, running, quorum)?;
+    let group_size = connected.len();
     let change = restore_quorum(world, running, quorum);
 
-    let down = members.difference(world.up());
-    let paused = members.difference(down).difference(world.running());
+    // Name the absent nodes and the cut links only if they make a difference.
+    let cuts_alone_block = group_below_quorum(world, members, quorum).is_some();
+    let absences_alone_block = running.len() < quorum;
+    let connected = if absences_alone_block && !cuts_alone_block { running } else { connected };
+    let absent = if cuts_alone_block && !absences_alone_block {
+        NodeSet::default()
+    } else {
+        members.difference(world.running())
+    };
+    let down = absent.difference(world.up());
+    let paused = absent.difference(down);
     let mut reasons = Vec::new();
     if !down.is_empty() {
         reasons.push(format!("{} {} down.", names(down), is_or_are(down)));
@@ -42,6 +52,7 @@ pub fn find(world: &World) -> Option<Diagnosis> {
     let (log_requirement, singular, plural) =
         if recovering.is_empty() { ("", "is", "are") } else { (" and have the log", "qualifies", "qualify") };
     let shortfall = match connected.len() {
+        count if count > group_size => format!("at most {count} {plural}"),
         0 => format!("no node {singular}"),
         1 => format!("only 1 {singular}"),
         count => format!("only {count} {plural}"),

@@ -67,19 +67,24 @@ fn describe(world: &World, timeout: Timeout, round_trip_ms: u64) -> Diagnosis {
 }
 
 /// A timeout setting and its range in this run.
-pub(super) struct Timeout {
+struct Timeout {
     name: &'static str,
-    pub low_ms: u64,
-    pub high_ms: u64,
+    low_ms: u64,
+    high_ms: u64,
 }
 
 /// Returns the protocol's longest timeout.
-pub(super) fn longest(world: &World) -> Option<Timeout> {
+fn longest(world: &World) -> Option<Timeout> {
     let settings = world.scenario().protocol.settings.iter();
     let timeouts = settings.filter(|setting| matches!(setting.kind, SettingKind::Timeout { .. }));
     let read =
         |&Setting { name, .. }| world.setting_range_ms(name).map(|(low_ms, high_ms)| Timeout { name, low_ms, high_ms });
     timeouts.filter_map(read).max_by_key(|timeout| timeout.high_ms)
+}
+
+/// Returns the upper end of the protocol's longest timeout, µs, or 0 if it has none.
+pub(super) fn longest_us(world: &World) -> u64 {
+    longest(world).map_or(0, |timeout| timeout.high_ms * 1000)
 }
 
 /// Returns the median delay of the most recent messages between different nodes.

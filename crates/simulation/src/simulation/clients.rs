@@ -151,10 +151,9 @@ impl Clients {
         Some(invoked_at)
     }
 
-    /// Returns each command that waits for a reply, with the node to which its client sends.
-    pub(crate) fn waiting_commands(&self) -> impl Iterator<Item = (Command, NodeId)> {
-        let clients = self.regular.iter().chain(self.one_shot.iter());
-        clients.filter_map(|client| Some((self.history[client.waiting? as usize].command, client.target)))
+    /// Returns whether a client of the workload has not sent all its operations yet.
+    pub(crate) fn has_operations_left(&self) -> bool {
+        self.regular.iter().any(|client| client.invocations < self.operations())
     }
 
     fn oldest_retried(&self) -> Option<&ClientOperation> {

@@ -40,5 +40,5 @@ pub use timeline::{Branch, Timeline};
 pub use trace::{Event, EventKind, MessageRecord, MessageStatus, Milestone, MilestoneKind, Trace};
 pub use types::{EndReason, Lapse, LapseCause, LeadershipInterval, MessageCounts, Options, Period};
 pub use values::{Op, Values, letters};
-pub(crate) use world::Obligation;
 pub use world::{Adversary, Judge, NoHonestQuorum, Pick, TimingAssumption, TimingBreach, TooManyLiars, World};
+pub(crate) use world::{Arrival, Expiry, Measurements, MessageRule, Obligation};

@@ -77,6 +77,8 @@ pub struct Network {
     /// The start and end of each period in which Δ does not hold, in µs. The last end is GST, which may be in the
     /// future.
     pub(super) unstable: Vec<(u64, u64)>,
+    /// Whether messages are lost even after GST. An experiment sets this to tell lateness from loss.
+    pub(super) loses_after_gst: bool,
 }
 
 /// A TCP-like connection that a partition or a cut is blocking.
@@ -102,6 +104,7 @@ impl Network {
             arrived: if fifo { vec![0; MAX_NODES * MAX_NODES] } else { Vec::new() },
             stalled: Vec::new(),
             lateness: None,
+            loses_after_gst: false,
             unstable: if config.gst_us > 0 { vec![(0, config.gst_us)] } else { Vec::new() },
         }
     }
@@ -255,7 +258,7 @@ impl Network {
     pub(super) fn lossy(&self, now: u64) -> bool {
         match self.config.model {
             Model::Synchronous => false,
-            Model::PartiallySynchronous => now < self.config.gst_us,
+            Model::PartiallySynchronous => now < self.config.gst_us || self.loses_after_gst,
             Model::Asynchronous => true,
         }
     }

@@ -25,6 +25,8 @@ pub(super) struct TimerState {
     pub at: u64,
     /// The time at which it was armed.
     pub since: u64,
+    /// The shortest and the longest duration that the node has asked for.
+    pub range: (u64, u64),
     /// The sequence number reserved in the event queue when the timer was last armed.
     pub seq: u64,
     /// The sequence number of the timer's entry in the event queue, or 0 if it has none. Re-arming the timer for a

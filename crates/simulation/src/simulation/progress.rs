@@ -9,6 +9,8 @@ pub(super) struct ProgressTracker {
     /// The time at which a new command was last delivered. For a replicated log, only a command's first delivery
     /// counts; for other protocols, every delivery does.
     pub advanced_at: u64,
+    /// The number of those deliveries.
+    pub new_deliveries: u64,
     /// The highest log index that any node has delivered.
     pub frontier: u64,
     /// The highest epoch that any node has entered.
@@ -24,6 +26,7 @@ impl ProgressTracker {
     pub fn note_delivery(&mut self, now: u64, position: u64, is_new_command: bool) {
         if is_new_command {
             self.advanced_at = now;
+            self.new_deliveries += 1;
         }
         self.frontier = self.frontier.max(position);
         self.last_progress_at = now;
@@ -49,6 +52,8 @@ impl ProgressTracker {
 pub(super) struct Disturbances {
     /// The time of the last disturbance. The deadline for progress is measured from here.
     pub stable_since: u64,
+    /// The time of the last step that began or ended a fault.
+    pub changed_at: u64,
     /// The time of the last fault, intervention or client operation.
     pub last_input_at: u64,
     /// The last three distinct times at which a fault began or ended, oldest first, padded with leading zeros.

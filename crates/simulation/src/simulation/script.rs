@@ -5,7 +5,8 @@ use super::network::InFlight;
 use super::step_failure::{StepError, StepFailure};
 use super::traffic::{MessageHandle, matches_pattern};
 use super::types::EndReason;
-use crate::scenario::{Intervention, Pattern, Scenario};
+use crate::scenario::{Intervention, Pattern, Scenario, Verb};
+use consensus_protocols::persistent_vec::PersistentVec;
 use consensus_protocols::protocol::*;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -80,6 +81,8 @@ pub(super) struct Script {
     /// The step that has ended the run.
     pub failure: Option<StepFailure>,
     pub retries: Option<Retries>,
+    /// The executed steps of the script and of the user, with their times in µs. A manual scheduler records none.
+    pub performed: PersistentVec<(u64, Verb)>,
 }
 
 impl Script {

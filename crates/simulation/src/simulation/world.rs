@@ -10,6 +10,7 @@ mod connections;
 mod durability;
 mod effects;
 mod expectations;
+mod experiment;
 mod faults;
 mod handlers;
 mod init;
@@ -31,6 +32,7 @@ mod withholding;
 
 pub use adversary::{Adversary, Pick};
 pub use byzantine::{NoHonestQuorum, TooManyLiars};
+pub(crate) use experiment::{Arrival, Expiry, Measurements, MessageRule};
 pub(crate) use obligations::Obligation;
 pub use timing::{TimingAssumption, TimingBreach};
 
@@ -131,6 +133,8 @@ pub struct World {
     quiescence_check: QuiescenceCheck,
     /// Evaluates `expect` steps.
     judge: Option<Judge>,
+    /// Recorded only in an experiment on a stall.
+    measurements: Option<Box<Measurements>>,
 }
 
 impl World {

@@ -22,6 +22,8 @@ mod models;
 mod presets;
 mod report;
 mod stability;
+mod stall_cases;
+mod stall_experiments;
 mod stalls;
 mod stop;
 mod trace;

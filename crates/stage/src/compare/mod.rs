@@ -221,6 +221,10 @@ impl Comparing {
         // The FLP scheduler needs milliseconds for a single event.
         let events = if run.world.network().adversarial() { 1 } else { events };
         for _ in 0..events {
+            if let Some(observer) = run.observer.as_mut().filter(|observer| observer.is_busy()) {
+                observer.poll(&run.world);
+                return true;
+            }
             let has_ended = !run.world.step() || run.world.now() >= span;
             let now = if has_ended { span } else { run.world.now() };
             let is_drawn = run.observer.is_some();

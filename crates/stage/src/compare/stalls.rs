@@ -4,9 +4,11 @@
 //! For example, a stall after the leader crashes may have a `NoLeader` spell during the election, and then an
 //! `Uncommitted` spell while the new leader replicates its entries.
 
+use crate::setup::setting_words::with_labels;
 use crate::state::run;
 use consensus_engine::diagnosis::diagnose;
-use consensus_engine::protocol::{LeaderModel, LivenessCondition, NodeId};
+use consensus_engine::internal::stall::{self, Progress, RootCause, StallWatch};
+use consensus_engine::protocol::{LivenessCondition, NodeId};
 use consensus_engine::simulation::World;
 
 /// An interval in which a run commits nothing.
@@ -61,17 +63,24 @@ pub enum Reason {
     AwaitsAll,
     /// This node leads the highest epoch, and is Byzantine.
     Lies(NodeId),
+    /// Experiments have found another cause. Holds its description.
+    Found(String),
 }
 
 impl Reason {
-    fn of(world: &World) -> Reason {
-        if let Some(diagnosis) = diagnose(world).filter(|cause| cause.stuck) {
-            return Reason::Stuck(diagnosis.why);
+    /// Returns the cause of `stall`, or the state of the leader if the pause has no lasting cause.
+    fn of(world: &World, stall: Option<stall::Stall>) -> Reason {
+        match stall.map(|stall| (stall.cause, stall.explanation.reason)) {
+            Some((RootCause::Blocked(proof), _)) => Reason::Stuck(proof.why),
+            Some((RootCause::Adversary, _)) => Reason::Adversary,
+            Some((RootCause::Unstable, _)) => Reason::Unstable,
+            Some((_, text)) if !text.is_empty() => Reason::Found(with_labels(&text, world.scenario().protocol)),
+            _ if world.network().adversarial() => Reason::Adversary,
+            _ => Reason::of_leader(world),
         }
-        let is_adversary_active = world.has_active_adversary();
-        if is_adversary_active {
-            return Reason::Adversary;
-        }
+    }
+
+    fn of_leader(world: &World) -> Reason {
         let summary = |node| Some((node, world.cluster().summary(node)?));
         let leaders = run::running(world).iter().filter_map(summary).filter(|(_, summary)| summary.leads);
         let has_quorum = |node| world.network().neighbors(node, run::taking_part(world)).len() >= world.quorum();
@@ -81,8 +90,6 @@ impl Reason {
 
         if !has_quorum(leader) {
             Reason::NoQuorum(leader)
-        } else if world.is_unstable() {
-            Reason::Unstable
         } else if world.byzantine_nodes().contains(leader) {
             Reason::Lies(leader)
         } else if state.committed < state.last {
@@ -115,24 +122,39 @@ pub(super) struct StallObserver {
     spells: Vec<Spell>,
     /// The time of the last poll or commit.
     polled_at: u64,
+    watch: StallWatch,
+    /// Whether the last poll has found that the run commits nothing unless something changes.
+    is_stalled: bool,
 }
 
 impl StallObserver {
     /// Discards all spells, because the run has committed a command at `now`.
     pub fn restart(&mut self, now: u64) {
-        *self = StallObserver { spells: Vec::new(), polled_at: now };
+        self.spells.clear();
+        self.polled_at = now;
     }
 
-    /// Records the current reason if the poll interval has passed.
+    /// Records the current reason if the poll interval has passed. Does only a small part of any experiments.
     pub fn poll(&mut self, world: &World) {
-        if world.now() >= self.polled_at + POLL_INTERVAL_US {
+        if world.now() < self.polled_at + POLL_INTERVAL_US {
+            return;
+        }
+        self.watch.advance(world, &|| false);
+        if !self.is_busy() {
             self.record(world, world.now());
         }
     }
 
+    /// Returns whether the same state has to be polled again.
+    pub fn is_busy(&self) -> bool {
+        self.watch.is_busy()
+    }
+
     /// Extends the last spell to `now`, and starts a new spell if the reason has changed.
     fn record(&mut self, world: &World, now: u64) {
-        let reason = Reason::of(world);
+        let stall = self.watch.stall(world, diagnose(world).as_ref());
+        self.is_stalled = stall.as_ref().is_some_and(|stall| stall.progress == Progress::Stalled);
+        let reason = Reason::of(world, stall);
         let event = world.events();
         self.polled_at = now;
         if let Some(last) = self.spells.last_mut() {
@@ -164,10 +186,7 @@ impl StallObserver {
         spells
             .retain(|spell| spell.event == event || spell.event == longest_event || length(spell) > STALL_THRESHOLD_US);
 
-        // An adversary can block a leader-based protocol forever, but can only slow down a leaderless one.
-        let has_leader = world.scenario().protocol.model().leadership != LeaderModel::None;
-        let is_blocked = matches!(reason, Reason::Stuck(_)) || (reason == Reason::Adversary && has_leader);
-        let is_lasting = !recovers && is_blocked;
+        let is_lasting = !recovers && self.is_stalled;
         Stall { from, to, reason, event, spells, is_lasting }
     }
 }

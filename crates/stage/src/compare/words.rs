@@ -356,7 +356,7 @@ pub fn stalls(stalls: &[Stall], span: u64) -> Vec<(String, String)> {
 
 fn reason(reason: &Reason) -> String {
     match reason {
-        Reason::Stuck(why) => why.clone(),
+        Reason::Stuck(why) | Reason::Found(why) => why.clone(),
         Reason::Adversary => "The adversary holds messages back.".to_owned(),
         Reason::Unstable => "The network is unstable, so messages are late.".to_owned(),
         Reason::NoLeader => "No running node leads.".to_owned(),

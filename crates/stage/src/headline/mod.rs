@@ -36,7 +36,7 @@ use crate::state::names::name_commands;
 use crate::state::violation::{self, BrokenGuarantee};
 use crate::state::{origin, run};
 use consensus_engine::diagnosis::{Cause, Diagnosis};
-use consensus_engine::internal::stall::Stall;
+use consensus_engine::internal::stall::{Progress, Stall, is_beyond_experiments, watch};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EndReason, World};
@@ -88,8 +88,9 @@ impl Headline {
             )
         };
         let stall_diagnosis = match &summary.stall {
+            Some(stall) if stall.progress == Progress::Slow && run::is_log(session.world()) => None,
             Some(stall) => Some(&stall.diagnosis),
-            None => diagnosis,
+            None => diagnosis.filter(|diagnosis| is_beyond_experiments(session.world(), diagnosis)),
         };
 
         Headline {
@@ -141,7 +142,9 @@ impl Summary {
         if is_javascript {
             return program::summary(situation, picture);
         }
-        network::without_refuted_gst(session.head(), ongoing(situation, logs, picture, diagnosis))
+        let stall = watch(session).stall(world, diagnosis);
+        let diagnosis = diagnosis.filter(|diagnosis| is_beyond_experiments(world, diagnosis));
+        network::without_refuted_gst(session.head(), ongoing(situation, logs, picture, stall, diagnosis))
     }
 }
 
@@ -198,14 +201,23 @@ fn suggestions_after_violation(world: &World, guarantee: &BrokenGuarantee) -> Ve
 /// Describes a run that has broken no guarantee.
 ///
 /// A stall takes priority, then Byzantine nodes, and then normal progress.
-fn ongoing(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnosis: Option<&Diagnosis>) -> Summary {
+fn ongoing(
+    situation: Situation<'_>,
+    logs: &Logs,
+    picture: &Picture,
+    stall: Option<Stall>,
+    diagnosis: Option<&Diagnosis>,
+) -> Summary {
     let world = situation.world;
     // Late messages are not to blame for a lack of progress while no node has anything to send.
     let is_idle =
         || broadcast::why_clients_are_idle(situation).is_some() || decision::without_proposers(situation).is_some();
-    match Stall::of(world, diagnosis) {
+    match stall {
         Some(stall) if stall.diagnosis.stuck || !is_idle() => {
-            network::add_suggestion(world, stall::summary(situation, stall))
+            // The tested repairs already include the end of a disruption that matters.
+            let is_tested = !stall.repairs.is_empty();
+            let summary = stall::summary(situation, stall);
+            if is_tested { summary } else { network::add_suggestion(world, summary) }
         }
         _ if !world.byzantine_nodes().is_empty() => byzantine::summary(situation, diagnosis),
         _ => network::add_suggestion(world, progressing(situation, logs, picture, diagnosis)),

@@ -1,15 +1,17 @@
-//! Builds the headline (the text above the nodes) for a stalled run: who waits for what, the root cause, and what
-//! would end the stall. The text stays the same for as long as the cause does.
+//! Builds the headline (the text above the nodes) for a stalled run: the faults that matter, what is going on,
+//! and the repairs that have worked on a copy of the run.
 
 use super::faults::Faults;
 use super::suggestion::{Suggestion, Try};
 use super::summary::{Situation, Summary};
 use super::{broadcast, words};
 use crate::claims::{LiarClaim, NodeClaim, StallClaim, Verdict};
+use crate::setup::setting_words::with_labels;
 use crate::state::names::name_commands;
 use crate::state::{origin, run, violation};
 use consensus_engine::diagnosis::{Cause, Diagnosis};
-use consensus_engine::internal::stall::{RootCause, Stall};
+use consensus_engine::internal::stall::{Progress, RootCause, Stall};
+use consensus_engine::scenario::Verb;
 use consensus_engine::simulation::World;
 
 /// Explains a stall, and suggests the change that ends it.
@@ -22,19 +24,22 @@ pub(super) fn summary(situation: Situation<'_>, stall: Stall) -> Summary {
             .with_body(quote(world, &stall.explanation.waiting))
             .with_body(violation::outside_model(world).map(Verdict::OutsideModel)),
     };
-    // A Byzantine root cause already names those nodes.
-    let mention_byzantine = !world.byzantine_nodes().is_empty() && !matches!(stall.cause, RootCause::Byzantine(_));
+    // Byzantine nodes matter if no repair works. A Byzantine root cause already names them.
+    let mention_byzantine = !world.byzantine_nodes().is_empty()
+        && stall.repairs.is_empty()
+        && !matches!(stall.cause, RootCause::Byzantine(_));
     let summary = summary
         .with_body(mention_byzantine.then(|| LiarClaim::Lie(world.byzantine_nodes())))
         .with_body(quote(world, &stall.explanation.ending))
-        .with_suggestions(suggest_remedy(situation, &stall))
-        .with_suggestions(suggest_randomised_log(world, &stall.cause));
+        .with_suggestions(suggest_repairs(world, &stall))
+        .with_suggestions(suggest_randomised_log(world, &stall));
     Summary { stall: Some(stall), ..summary }
 }
 
 /// Wraps a sentence from the engine's diagnosis in a claim, unless it is empty.
 fn quote(world: &World, sentence: &str) -> Option<Verdict> {
-    (!sentence.is_empty()).then(|| Verdict::Because(name_commands(sentence, world)))
+    (!sentence.is_empty())
+        .then(|| Verdict::Because(name_commands(&with_labels(sentence, world.scenario().protocol), world)))
 }
 
 /// Explains why nothing can be delivered until the visitor intervenes.
@@ -50,30 +55,37 @@ fn blocked(situation: Situation<'_>, diagnosis: &Diagnosis) -> Summary {
     if diagnosis.kind != Cause::NoQuorum || quorum_lacks_links {
         return Summary::titled(Verdict::Stuck(diagnosis.kind)).with_body(quote(world, &diagnosis.why));
     }
+    let cuts_matter = taking_part.len() >= world.quorum() || diagnosis.change.contains(&Verb::Heal);
     Summary::titled(NodeClaim::NoQuorum)
         .with_emphasis(Some(NodeClaim::TooFew { taking_part: taking_part.len(), quorum: situation.quorum() }))
-        .with_faults(situation)
+        .with_body(if diagnosis.nodes.is_empty() { Vec::new() } else { situation.unavailable_nodes() })
+        .with_body(if cuts_matter { situation.cut() } else { None })
         .with_body((!taking_part.is_empty()).then_some(StallClaim::AwaitQuorum(taking_part)))
         .with_body(diagnosis.change.is_empty().then_some(NodeClaim::Irrecoverable))
 }
 
-/// Suggests the diagnosed remedy. Without one, suggests going back to before a fatal crash, or a general repair.
-fn suggest_remedy(situation: Situation<'_>, stall: &Stall) -> Option<Suggestion> {
-    let world = situation.world;
-    if let Some(remedy) = Suggestion::remedy(&stall.diagnosis) {
-        return Some(remedy);
+/// Suggests the repairs that have worked. A proof has its own remedy, or else suggests going back to before a fatal crash.
+fn suggest_repairs(world: &World, stall: &Stall) -> Vec<Suggestion> {
+    let mut suggestions: Vec<Suggestion> = stall.repairs.iter().filter_map(Suggestion::repair).collect();
+    suggestions.dedup();
+    if suggestions.is_empty() {
+        suggestions.extend(Suggestion::remedy(&stall.diagnosis));
     }
-    if stall.diagnosis.stuck {
-        let crash = Faults::of(world).last_crash()?;
-        return Some(Suggestion::new(words::BEFORE_CRASH, Try::Seek(crash)));
+    if suggestions.is_empty() && stall.diagnosis.stuck {
+        let crash = Faults::of(world).last_crash();
+        suggestions.extend(crash.map(|crash| Suggestion::new(words::BEFORE_CRASH, Try::Seek(crash))));
     }
-    Suggestion::heal(world).or(Suggestion::resume(world)).or(Suggestion::restart(situation.cluster.crashed()))
+    // There is room for two buttons, and the page has no other control for a replay.
+    if let [_, others @ ..] = &mut suggestions[..] {
+        others.sort_by_key(|suggestion| matches!(suggestion.what, Try::Act(_)));
+    }
+    suggestions
 }
 
 /// Suggests the randomised Ben-Or log, which no adversary can stall, if an adversary has stalled a leader-based log.
-fn suggest_randomised_log(world: &World, cause: &RootCause) -> Option<Suggestion> {
+fn suggest_randomised_log(world: &World, stall: &Stall) -> Option<Suggestion> {
     let has_leader = run::is_log(world) && !world.scenario().protocol.is_leaderless_log();
-    if !has_leader || *cause != RootCause::Adversary {
+    if !has_leader || stall.cause != RootCause::Adversary || stall.progress != Progress::Stalled {
         return None;
     }
     Some(Suggestion::new(words::OPEN_RANDOMISED_LOG, Try::Open("ben-or-log-adversary")))

@@ -4,9 +4,13 @@ use super::words;
 use crate::protocols::view::Demonstration;
 use crate::{interventions, protocols};
 use consensus_engine::diagnosis::Diagnosis;
+use consensus_engine::internal::stall::Repair;
 use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
 use consensus_engine::scenario::{Action, Verb};
 use consensus_engine::simulation::World;
+
+/// The argument of [`Try::RestartWith`] for a replay without lost messages.
+pub(crate) const NO_LOSS: (&str, SettingValue) = ("network.loss", SettingValue::Integer(0));
 
 /// A button's label, and the action that a click performs.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,7 +26,8 @@ pub enum Try {
     Act(Vec<Action>),
     /// Goes to an event, and executes these interventions there.
     ActAt(u32, Vec<Action>),
-    /// Restarts the scenario with this longer timeout, and raises the other timeouts to suit the network's delays.
+    /// Replays the run with this longer timeout, and raises the other timeouts as needed. The name `network.loss` stands
+    /// for a replay without lost messages.
     RestartWith((&'static str, SettingValue)),
     /// Goes to an event.
     Seek(u32),
@@ -94,11 +99,20 @@ impl Suggestion {
 
     /// Returns the change that ends a stall, if the diagnosis knows one.
     pub(crate) fn remedy(diagnosis: &Diagnosis) -> Option<Suggestion> {
-        let verbs = diagnosis.change.iter().map(|verb| Action::Step(verb.clone()));
-        let actions: Vec<Action> =
-            verbs.chain(diagnosis.release.iter().map(|id| Action::ReleaseMessage { id: *id })).collect();
+        let actions = interventions::remedy_actions(diagnosis);
         let what = if actions.is_empty() { Try::RestartWith(diagnosis.restart_with?) } else { Try::Act(actions) };
         Some(Suggestion::new(interventions::change(diagnosis), what))
+    }
+
+    /// Returns the button for a tested repair, unless the user would have to edit the scenario.
+    pub(crate) fn repair(repair: &Repair) -> Option<Suggestion> {
+        if !repair.actions.is_empty() {
+            return Some(Suggestion::new(interventions::repair(&repair.actions), Try::Act(repair.actions.clone())));
+        }
+        Some(match repair.replay.as_ref()?.timeout {
+            Some(timeout) => Suggestion::new(interventions::LONGER_TIMEOUTS, Try::RestartWith(timeout)),
+            None => Suggestion::new(interventions::WITHOUT_LOSS, Try::RestartWith(NO_LOSS)),
+        })
     }
 
     /// Returns whether it makes the network unstable or adds an adversary.

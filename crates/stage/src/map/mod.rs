@@ -4,7 +4,7 @@
 //! A click on a cell shows the relevant theorem and, for each protocol of the row, the runs with seeds 1 to 20 and one
 //! example to watch. In these runs, three clients send seven commands each. A run counts as stalled if a running node
 //! still lacks a command, a decision or a message after 8 s. Single decisions and broadcasts get 30 s against the
-//! adversary, which chooses the delays. A log gets 60 s, unless the adversary delays its leaders.
+//! adversary, which chooses the delays. A log gets 60 s if a copy of it shows that it is only slow.
 //!
 //! The faults are injected as follows:
 //!
@@ -38,6 +38,7 @@ pub mod internal {
 use crate::setup::{self, Family, LateMessages, MODELS, Promise};
 use crate::state::run;
 use consensus_engine::erased::AnyProtocol;
+use consensus_engine::internal::stall;
 use consensus_engine::properties::{Property, Status};
 use consensus_engine::protocol::{NodeId, Problem, TimingModel};
 use consensus_engine::protocols::registry;
@@ -223,7 +224,10 @@ impl Trial {
         // The time limit can be later than the end of the curve.
         let is_slowed = self.adversary && self.cell.protocol.problem != Problem::Replication;
         advance(&mut world, if is_slowed { ADVERSARY_LIMIT_US } else { LIMIT_US });
-        while self.needs_more_time(&world) && world.step() {}
+        let is_unfinished = |world: &World| run::is_log(world) && measure_progress(world) < self.cell.most();
+        if is_unfinished(&world) && !stall::is_stalled(&world) {
+            while is_unfinished(&world) && world.now() < SLOW_LIMIT_US && world.step() {}
+        }
 
         let properties = world.properties(None);
         let violated =
@@ -242,13 +246,6 @@ impl Trial {
             // Counting would be wrong here: the others need not deliver every message of a crashed node.
             Problem::Consensus | Problem::Broadcast => !properties.iter().any(is_unmet),
         }
-    }
-
-    /// Returns whether an unfinished log may only be slow, and so should run on instead of counting as stalled.
-    fn needs_more_time(self, world: &World) -> bool {
-        let may_be_slow =
-            self.cell.protocol.is_leaderless_log() || (run::is_log(world) && !self.adversary && world.can_progress());
-        may_be_slow && measure_progress(world) < self.cell.most() && world.now() < SLOW_LIMIT_US
     }
 }
 

@@ -4,9 +4,11 @@
 
 use super::{Player, StartError};
 use crate::controls::words;
+use crate::headline::suggestion::NO_LOSS;
 use crate::setup::restart::{self, FaultSchedule};
 use crate::setup::{self, OPENING_US};
-use consensus_engine::protocol::SettingsError;
+use consensus_engine::internal::stall;
+use consensus_engine::protocol::{SettingValue, SettingsError};
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario};
 use consensus_engine::session::Session;
 
@@ -191,6 +193,21 @@ pub fn start_changed(player: &mut Player, change: impl FnOnce(&Scenario) -> Scen
     player.changes.replay = earlier_faults.as_ref().and_then(|faults| faults.applied_to(&next));
     player.changes.earlier_faults = earlier_faults;
     Ok(())
+}
+
+/// Follows [`Try::RestartWith`](crate::headline::Try::RestartWith): opens the replay that has ended the present stall.
+pub fn replay_with(player: &mut Player, change: (&'static str, SettingValue)) -> Result<(), StartError> {
+    let session = &player.session;
+    let stall = stall::watch(session).stall(session.world(), session.diagnosis().as_ref());
+    let mut replays = stall.into_iter().flat_map(|stall| stall.repairs).filter_map(|repair| repair.replay);
+    let removes_loss = change == NO_LOSS;
+    let scenario = match replays.find(|replay| replay.timeout.is_none() == removes_loss) {
+        Some(replay) => Scenario::clone(&replay.scenario),
+        // The stall has ended since the button was drawn.
+        None if removes_loss => return Ok(()),
+        None => restart::with_longer_timeouts(session.scenario(), change),
+    };
+    player.revise_by(words::REPLAYED_FAULTS, |player| player.try_start(&scenario))
 }
 
 /// Returns whether the faults of the previous run can be replayed. The offer ends with the visitor's next change.

@@ -197,6 +197,7 @@ impl Player {
 
     /// Returns the view of the current moment. It fills caches, and leaves the run as it is.
     pub fn view(&mut self) -> View {
+        self.examine_stall();
         let Player { playing, speed, run_until, .. } = *self;
         let quiet = playing && self.narrator.is_none() && (self.pace.quiet() || self.fast_forwards());
         let status = PlaybackStatus { shown: self.shown(), playing, speed, quiet, run_until };
@@ -227,9 +228,11 @@ impl Player {
         before != self.options
     }
 
-    /// Continues the search in the event list, if that panel is open. Returns whether there was more to search.
+    /// Continues the search in the event list, if that panel is open. Returns whether there was more to search, or
+    /// the experiments on a stall are unfinished. In both cases the caller should ask for another view.
     pub fn continue_search(&mut self) -> bool {
-        self.options.details == Some(Details::Events) && self.cache.search.advance(&self.session)
+        let is_searching = self.options.details == Some(Details::Events) && self.cache.search.advance(&self.session);
+        is_searching || self.is_examining_stall()
     }
 
     /// Searches the list of events.

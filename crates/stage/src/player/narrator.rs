@@ -311,7 +311,6 @@ impl Player {
         };
         if let Some(limit) = limit {
             self.narrator = Some(Narrator { reached: 1, automatic: true, limit, ..Narrator::new(story) });
-            self.end_narration_in_stall();
         }
     }
 
@@ -360,7 +359,6 @@ impl Player {
                 }
             }
         }
-        self.end_narration_in_stall();
     }
 
     /// Skips the rest of the current beat's animation.

@@ -1,11 +1,15 @@
-//! Ends the step-by-step narration when a run stops making progress, so that the headline can explain the stall.
+//! Spreads the experiments on a stall over several frames, and ends the narration so that the headline can explain it.
 
 use super::Player;
+use super::narrator::Narrator;
+use crate::setup::setting_words::with_labels;
 use crate::state::names::name_commands;
 use consensus_engine::diagnosis::{Diagnosis, diagnose};
-use consensus_engine::internal::stall::Stall;
+use consensus_engine::internal::stall::{self, Progress, StallWatch};
 use consensus_engine::simulation::World;
 
+/// The real time that the experiments may add to a view, ms.
+const EXPERIMENT_MS: f64 = 16.0;
 /// The maximum number of events to search for a stall.
 const MAX_SEARCHED_EVENTS: u32 = 2000;
 /// The number of events between two attempts to diagnose a stall.
@@ -20,25 +24,44 @@ impl Player {
         if self.perspective().is_some() || self.session.scenario().protocol.source().is_some() {
             return None;
         }
-        let (event, diagnosis) = next_stall(self.session.world().clone())?;
+        let (event, diagnosis) = next_stall(self.session.world().clone(), &mut stall::watch(&self.session))?;
         self.jump_to_event(event);
-        Some(Diagnosis { why: name_commands(&diagnosis.why, self.session.world()), ..diagnosis })
+        let why = with_labels(&diagnosis.why, self.session.scenario().protocol);
+        Some(Diagnosis { why: name_commands(&why, self.session.world()), ..diagnosis })
     }
 
-    /// Ends an automatic narration if the run is stalled, so that it does not replace the explanation of the stall.
-    pub(super) fn end_narration_in_stall(&mut self) {
+    /// Continues the experiments for the next view. Ends an automatic narration that would hide their result.
+    pub(super) fn examine_stall(&mut self) {
+        if self.perspective().is_some() {
+            return;
+        }
         let world = self.session.world();
-        self.narrator
-            .take_if(|narrator| narrator.is_automatic() && Stall::of(world, diagnose(world).as_ref()).is_some());
+        let clock = self.clock;
+        let deadline = clock() + EXPERIMENT_MS;
+        let mut watch = stall::watch(&self.session);
+        watch.advance(world, &|| clock() < deadline);
+        if self.narrator.as_ref().is_some_and(Narrator::is_automatic)
+            && watch.stall(world, diagnose(world).as_ref()).is_some_and(|stall| stall.progress != Progress::Recovering)
+        {
+            self.narrator = None;
+        }
+    }
+
+    pub(super) fn is_examining_stall(&self) -> bool {
+        self.perspective().is_none() && stall::watch(&self.session).is_busy()
     }
 }
 
 /// Simulates until a stall is diagnosed, and returns the number of events at that point and the root cause.
-fn next_stall(mut world: World) -> Option<(u32, Diagnosis)> {
+fn next_stall(mut world: World, watch: &mut StallWatch) -> Option<(u32, Diagnosis)> {
     for _ in 0..MAX_SEARCHED_EVENTS / DIAGNOSIS_INTERVAL {
         if let Some(diagnosis) = diagnose(&world) {
-            let root_cause = Stall::of(&world, Some(&diagnosis)).map(|stall| stall.diagnosis);
-            return Some((world.events(), root_cause.unwrap_or(diagnosis)));
+            if let Some(stall) = watch.stall(&world, Some(&diagnosis)) {
+                return Some((world.events(), stall.diagnosis));
+            }
+            if stall::is_beyond_experiments(&world, &diagnosis) {
+                return Some((world.events(), diagnosis));
+            }
         }
         if world.network().adversarial() || !(0..DIAGNOSIS_INTERVAL).all(|_| world.step()) {
             break;

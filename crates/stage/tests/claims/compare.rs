@@ -120,6 +120,12 @@ fn every_stall_has_a_reason_that_was_true_during_it() {
                     Reason::NoQuorum(node) => leading(node).is_some() && !has_quorum(node),
                     Reason::Uncommitted(node) => leading(node).is_some_and(|summary| summary.committed < summary.last),
                     Reason::NoRequest(node) => leading(node).is_some_and(|summary| summary.committed >= summary.last),
+                    Reason::Found(ref text) => {
+                        let is_slowed = |from| witness.all.iter().any(|to| world.network().slowness(from, to) > 0);
+                        (!text.contains("slow") || witness.all.iter().any(is_slowed))
+                            && (!text.contains("link") || !world.network().whole())
+                            && !text.contains("not found")
+                    }
                     Reason::AwaitsAll => bar.scenario.protocol.id == "lamport",
                     _ => false,
                 };

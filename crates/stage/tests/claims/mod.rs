@@ -33,7 +33,7 @@ mod wording;
 
 use crate::cases::{Case, cases};
 use crate::effort::{TestEffort, env_number};
-use consensus_engine::scenario::Model;
+use consensus_engine::scenario::{Model, Scenario};
 use consensus_presentation::claims::{LiarClaim, OrderClaim};
 use consensus_presentation::internal::Statement;
 use std::collections::{BTreeMap, BTreeSet};
@@ -195,7 +195,13 @@ fn what_is_said_about_long_stalls_is_true() {
     for case in cases(TestEffort::new(48, 240).overridden_by("VISITORS").seeds_from("FIRST_VISITOR", 0)) {
         causes.append(&mut findings.examine_long_wait(case));
     }
-    visitor::watch(steady::rejected_pre_vote(), |moment| findings.examine(moment));
+    let two_primaries_down = include_str!("../../../simulation/tests/testdata/stalls/vr-time-out-again.json");
+    for scenario in [steady::rejected_pre_vote(), Scenario::from_json(two_primaries_down).unwrap()] {
+        visitor::watch(scenario, |moment| {
+            findings.examine(moment);
+            causes.extend(moment.view.headline.stalled);
+        });
+    }
     findings.assert_none();
     let rare = ["the next primary is unavailable", "an old leader is still heard"];
     assert!(rare.iter().all(|cause| causes.contains(cause)) && causes.len() >= 7, "{causes:?}");

@@ -53,52 +53,19 @@ pub fn check(moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-/// Checks that a remedy ends the stall. If the headline says that it may not be enough, the fault that it names must
-/// remain.
+/// Checks that each repair of a stall works.
 pub fn ending(moment: &Moment<'_>) -> Checked {
     let Some(stall) = moment.summary().stall else { return Ok(()) };
-    let (sentence, change) = (&stall.explanation.ending, &stall.diagnosis.change);
-    // Under a manual scheduler, no message arrives without a further step.
-    if sentence.is_empty() || change.is_empty() || moment.world.network().manual() {
+    // No repair allows for a node that is about to turn Byzantine.
+    if moment.world.byzantine_config().nodes != moment.world.byzantine_nodes() {
         return Ok(());
     }
-    let mut future = Future::of(moment);
-    ensure!(change.iter().all(|verb| future.perform(verb.clone())), "{change:?} has no effect");
-    let Some((_, fault)) = sentence.split_once("may not be enough") else {
-        let has_progress = match moment.world.scenario().protocol.problem {
-            Problem::Consensus => progresses_unaided(moment, &mut future),
-            _ => makes_progress(moment, &mut future),
-        };
-        ensure!(has_progress, "“{sentence}” is false");
-        return Ok(());
-    };
-    ensure!(remains(fault, &future), "“{sentence}” names no fault that remains");
+    for repair in stall.repairs.iter().filter(|repair| !repair.actions.is_empty()) {
+        let mut future = Future::of(moment);
+        ensure!(repair.actions.iter().all(|action| future.act(action.clone())), "{repair:?} has no effect");
+        ensure!(progresses_unaided(moment, &mut future), "“{}” is false", stall.explanation.ending);
+    }
     Ok(())
-}
-
-/// Returns whether the run has the fault that `clause` names.
-fn remains(clause: &str, future: &Future) -> bool {
-    let (world, witness) = (future.session.world(), &future.witness);
-    let is_slowed = |from| witness.all.iter().any(|to| world.network().slowness(from, to) > 0);
-    let is_message_rule = |verb: &Verb| matches!(verb, Verb::Drop { .. } | Verb::Delay { .. } | Verb::Duplicate { .. });
-    let faults = [
-        ("honest", lacks_honest_nodes(future)),
-        ("adversary", world.has_active_adversary()),
-        ("unstable", world.is_unstable()),
-        ("slowed", witness.all.iter().any(is_slowed)),
-        ("cut", !world.network().whole()),
-        ("vote", witness.taking_part(world) != witness.all),
-        ("timeouts", !world.timing_breaches().is_empty()),
-        ("held", world.in_flight().any(|(_, flight)| flight.held)),
-        ("script", world.scenario().script.iter().any(|step| is_message_rule(&step.verb))),
-        (
-            "membership",
-            world.clients().history().iter().any(|operation| operation.command.value.membership().is_some()),
-        ),
-        ("propose", witness.running() != witness.all || world.clients().outstanding() == 0),
-        ("variant", world.scenario().variant != "correct"),
-    ];
-    faults.iter().any(|(keyword, is_present)| *is_present && clause.contains(keyword))
 }
 
 /// Returns whether the scenario has more Byzantine nodes than the protocol tolerates, or a quorum depends on one.
@@ -138,12 +105,12 @@ fn progresses_unaided(moment: &Moment<'_>, future: &mut Future) -> bool {
 
 #[test]
 fn a_stable_network_promises_nothing_while_another_obstacle_remains() {
-    let propose = |value: &str| json!({"at_ms": 1, "do": "propose", "node": 0, "value": value});
+    let late = json!({"do": "destabilize", "min_ms": 1000, "max_ms": 1600});
+    let crash = |node: u8| json!({"do": "crash", "node": node});
     let cases = [
-        ("raft", json!([]), "This ends when the network stabilises"),
-        ("raft", json!([propose("remove n2")]), "a change of membership"),
-        ("raft", json!([{"at_ms": 1, "do": "drop", "match": {}, "count": 1000}]), "the script interferes"),
-        ("paxos", json!([propose("red"), {"at_ms": 2, "do": "crash", "node": 0}]), "no running node is asked"),
+        ("raft", json!([late]), "Stabilising the network would"),
+        ("raft", json!([late, crash(0), crash(1)]), "Stabilising the network and restarting n0 would"),
+        ("raft", json!([late, {"do": "drop", "match": {}, "count": 1_000_000}]), "and letting those messages through"),
     ];
     for (protocol, script, expected) in cases {
         let scenario = json!({
@@ -152,7 +119,7 @@ fn a_stable_network_promises_nothing_while_another_obstacle_remains() {
         });
         let mut session = Session::new(Scenario::from_json(scenario.to_string()).unwrap()).unwrap();
         session.play(3000, 1000);
-        let ending = Stall::of(session.world(), None).unwrap().explanation.ending;
+        let ending = Stall::of(session.world(), session.diagnosis().as_ref()).unwrap().explanation.ending;
         assert!(ending.contains(expected), "{script}: {ending}");
     }
 }

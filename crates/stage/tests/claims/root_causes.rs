@@ -4,15 +4,15 @@ use crate::claims::future::Future;
 use crate::claims::visitor::Moment;
 use crate::claims::witness::{self, linked};
 use crate::claims::{Checked, network};
-use consensus_engine::internal::stall::{RootCause, UnavailablePrimaries};
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::internal::stall::{Progress, RootCause, UnavailablePrimaries};
+use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::scenario::Model;
 use consensus_engine::simulation::EventKind;
 use consensus_presentation::internal::StallClaim;
 
 pub fn check(claim: &StallClaim, moment: &Moment<'_>) -> Checked {
     match claim {
-        StallClaim::Stalled { cause, .. } => root_cause(cause, moment),
+        StallClaim::Stalled { cause, .. } => root_cause(cause, moment).and_then(|()| progress(moment)),
         StallClaim::AwaitQuorum(waiting) => {
             ensure!(*waiting == moment.witness.taking_part(moment.world) && available(moment).is_empty());
             Ok(())
@@ -60,27 +60,23 @@ fn root_cause(cause: &RootCause, moment: &Moment<'_>) -> Checked {
         }
         RootCause::Byzantine(liars) => {
             ensure!(!liars.is_empty() && liars == world.byzantine_nodes());
-            has_waited(moment)?;
         }
         RootCause::Slowed(slowed) => {
             let is_slowed = |node| witness.all.iter().any(|other| world.network().slowness(node, other) > 0);
             ensure!(!slowed.is_empty() && slowed.iter().all(is_slowed));
-            has_waited(moment)?;
         }
         RootCause::PartialCuts => {
             let running = witness.running();
             ensure!(running.iter().any(|one| running.iter().any(|other| !linked(world, one, other))));
-            has_waited(moment)?;
         }
         RootCause::UnboundedDelays => {
             ensure!(world.scenario().network.model == Model::Asynchronous);
-            has_waited(moment)?;
         }
         RootCause::NoFault => {
             ensure!(witness.running().len() >= witness::quorum(world));
-            has_waited(moment)?;
         }
-        RootCause::Diagnosed(ref diagnosis) => ensure!(!diagnosis.why.is_empty()),
+        // `remedies::ending` checks these by removing them.
+        RootCause::Diagnosed(_) => {}
         _ => panic!("{cause:?} has no check"),
     }
     Ok(())
@@ -101,18 +97,16 @@ fn unavailable_primaries(skipped: &UnavailablePrimaries, moment: &Moment<'_>) ->
     Ok(())
 }
 
-/// Checks that a client has waited for more than ten message delays, and that no new command was delivered in that
-/// time.
-fn has_waited(moment: &Moment<'_>) -> Checked {
-    let Moment { world, witness, .. } = *moment;
-    let since = world.now() - 10 * world.network().max_timely_delay_us();
-    let mut operations = world.clients().history().iter();
-    ensure!(operations.any(|operation| operation.answered.is_none() && operation.invoked.0 < since));
-    let delivered_by = |at: u64| {
-        let deliveries = witness.deliveries.iter().filter(|delivery| delivery.at <= at);
-        witness::distinct(deliveries.map(|delivery| delivery.command)).len()
-    };
-    // The honest nodes of a run with Byzantine ones can deliver different commands at one index.
-    ensure!(!world.byzantine_nodes().is_empty() || delivered_by(since) == delivered_by(world.now()));
+/// Checks that a stalled run commits nothing unless its scenario repairs it, and that any other run commits.
+fn progress(moment: &Moment<'_>) -> Checked {
+    let world = moment.world;
+    if world.scripted() || world.stabilizes_at().is_some() || world.scenario().protocol.problem == Problem::Broadcast {
+        return Ok(());
+    }
+    let has_committed = |future: &Future| future.session.world().last_new_delivery_at() > world.last_new_delivery_at();
+    match moment.summary().stall.map(|stall| stall.progress) {
+        Some(Progress::Stalled) => ensure!(!has_committed(&Future::of(moment).later()), "it commits"),
+        _ => ensure!(world.clients().all_answered() || Future::of(moment).eventually(has_committed), "it stalls"),
+    }
     Ok(())
 }

@@ -5,6 +5,7 @@ use crate::claims::known_cases::{assert_says, view};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Recording, Scenario, library};
 use consensus_engine::session::Session;
+use consensus_presentation::beats::Story;
 use consensus_presentation::details::node::{NodeDetail, WorldBefore};
 use consensus_presentation::timeline;
 use serde_json::{Value, json};
@@ -21,11 +22,29 @@ fn case(name: &str) -> Session {
 #[test]
 fn the_headline_names_disks_timeouts_and_a_primary_that_only_sends() {
     let forbidden = ["guarantee is broken"];
-    let view = assert_says(&mut case("slow-disk"), &["The disks are too slow for the timeouts"], &forbidden);
+    let view = assert_says(&mut case("slow-disk"), &["The disks take up to 150 ms", "can take 400 ms"], &forbidden);
     assert_eq!(view.properties.broken[0].breach, "the disks are too slow for the timeouts");
     assert_says(&mut case("far-multi-paxos"), &["Timeouts are too short"], &forbidden);
     assert_says(&mut case("deaf-primary"), &["known gap of VR"], &forbidden);
     assert_says(&mut case("wiped-of-two"), &["n1 has lost its disk"], &forbidden);
+}
+
+#[test]
+fn a_synchronous_network_does_not_excuse_a_short_timeout() {
+    let file = include_str!("../../../simulation/tests/testdata/stalls/synchronous-cannot-know.json");
+    let mut session = Session::new(Scenario::from_json(file).unwrap()).unwrap();
+    session.advance(4_700_000);
+    let mut story = Story::new(&session, session.world().events()..u32::MAX);
+    let texts: Vec<String> = (0..20).filter_map(|index| Some(story.get(index)?.sentence.clone())).collect();
+    let says = |phrase| texts.iter().any(|text| text.contains(phrase));
+    assert!(says("too short for the known bound") && !says("cannot know"), "{texts:#?}");
+}
+
+#[test]
+fn clients_of_an_old_leader_are_the_cause_of_a_split_brain_stall() {
+    let mut session = Session::new(library::find("raft-split-brain").unwrap().scenario().unwrap()).unwrap();
+    session.advance(5_000_000);
+    assert_says(&mut session, &["n4 still leads without a quorum, and no command reaches a leader that has one."], &[]);
 }
 
 #[test]

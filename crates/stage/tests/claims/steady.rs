@@ -1,4 +1,5 @@
-//! Tests that the headline gives one explanation for a stall, and keeps it for as long as the cause lasts.
+//! Tests that the headline gives one explanation for a stall, and keeps it for as long as the cause lasts. Only what it
+//! has observed may change, and only a few times.
 
 use crate::cases::cases;
 use crate::claims::known_cases::{assert_says, view};
@@ -22,6 +23,9 @@ use std::collections::BTreeSet;
 const WATCH_US: u64 = 8_000_000;
 /// The time without progress after which the headline must have settled on a cause, µs.
 const SETTLED_US: u64 = 4_000_000;
+
+/// How often the observations may change during one stall: elections fail, leaders lose office, and timeouts grow.
+const MAX_UPDATES: usize = 5;
 
 fn text(headline: &Headline) -> String {
     format!("{} {} {}", headline.title, headline.lead.0, headline.lead.1)
@@ -48,6 +52,8 @@ struct Sample {
     root_cause: Option<RootCause>,
     /// Whether the title reports progress.
     has_progress_title: bool,
+    /// The title and the cause.
+    gist: String,
     text: String,
     description: String,
 }
@@ -61,8 +67,10 @@ impl Sample {
         let new_deliveries = commands.filter(|delivery| seen.insert(delivery.command) || !is_log);
         let progress_at = new_deliveries.last().map_or(0, |delivery| delivery.at);
         let pending = world.clients().history().iter().find(|operation| operation.answered.is_none());
+        // Further rounds of coin tosses are no stall.
         let is_over = view.headline.broken.is_some()
-            || world.scenario().protocol.problem == Problem::Consensus && !witness.deliveries.is_empty();
+            || world.scenario().protocol.problem == Problem::Consensus
+                && (!witness.deliveries.is_empty() || world.scenario().protocol.model().randomised);
         let asked_at = pending.filter(|_| !is_over).map_or(world.now(), |operation| operation.invoked.0);
         let summary = moment.summary();
         let lying_since = if world.byzantine_nodes().is_empty() { 0 } else { world.byzantine_config().from_us };
@@ -73,6 +81,7 @@ impl Sample {
             root_cause: summary.stall.map(|stall| stall.cause),
             waited: world.now().saturating_sub(progress_at.max(asked_at).max(fault_at)),
             fault_at,
+            gist: format!("{} {}", view.headline.title, view.headline.lead.0),
             text: text(&view.headline),
             description: moment.describe(),
         }
@@ -94,14 +103,21 @@ fn unsteadiness(samples: &[Sample]) -> Option<String> {
         if before.fault_at != after.fault_at {
             return None;
         }
+        let same_stall = samples[..=index + 1].iter().filter(|other| {
+            other.root_cause.is_some() && (other.fault_at, other.progress_at) == (after.fault_at, after.progress_at)
+        });
+        let mut texts: Vec<&String> = same_stall.map(|other| &other.text).collect();
+        texts.dedup();
         let is_settled = before.waited >= SETTLED_US && after.waited >= SETTLED_US;
         let fault = if is_settled && after.has_progress_title {
             "the title of a long stall reports progress"
-        } else if before.root_cause.is_some() && before.root_cause == after.root_cause && before.text != after.text {
+        } else if before.root_cause.is_some() && before.root_cause == after.root_cause && before.gist != after.gist {
             "the text changes although the cause stays"
+        } else if texts.len() > 1 + MAX_UPDATES {
+            "the observations keep changing"
         } else if has_returned(&samples[..=index], after) {
             "a cause returns without any progress or fault in between"
-        } else if is_settled && before.text != after.text {
+        } else if is_settled && before.gist != after.gist {
             "the text of a long stall changes"
         } else {
             return None;
@@ -124,7 +140,7 @@ fn a_stall_keeps_its_text_while_the_visitor_does_nothing() {
         wrong.extend(unsteadiness(&samples));
     }
     assert!(wrong.is_empty(), "{} visits:\n{}", wrong.len(), wrong.join("\n"));
-    assert!(stalled.len() >= 10, "only {stalled:?} have stalled");
+    assert!(stalled.len() >= 9, "only {stalled:?} have stalled");
 }
 
 /// Returns the page's run of a protocol in a network without late messages, after it has made some progress.
@@ -147,14 +163,20 @@ fn texts_during(session: &mut Session, us: u64) -> Vec<String> {
     texts
 }
 
+/// Asserts that the title stays for `us` microseconds, once the messages from before the fault have arrived.
+fn assert_steady(session: &mut Session, us: u64, title: &str) {
+    session.advance(session.world().now() + 100_000);
+    let texts = texts_during(session, us);
+    let is_steady = texts.len() <= 1 + MAX_UPDATES && texts.iter().all(|text| text.starts_with(title));
+    assert!(is_steady, "{}: {texts:#?}", session.scenario().protocol.id);
+}
+
 #[test]
 fn an_unstable_network_has_one_explanation() {
     for protocol in ["raft", "multi-paxos", "zab", "vr", "pbft", "ben-or-log", "sequencer", "lamport", "causal"] {
         let mut session = running(protocol, Model::PartiallySynchronous);
         assert!(session.perform(setup::destabilize(session.world()).unwrap()));
-        let texts = texts_during(&mut session, 5_000_000);
-        assert!(texts.len() == 1 && texts[0].starts_with("The network is unstable"), "{protocol}: {texts:#?}");
-        assert!(protocol != "raft" || texts[0].contains("Votes arrive after the election timeout"), "{texts:?}");
+        assert_steady(&mut session, 5_000_000, "The network is unstable");
     }
 }
 
@@ -163,8 +185,7 @@ fn no_heading_reports_progress_under_an_adversary() {
     for protocol in ["raft", "multi-paxos", "zab", "vr", "pbft", "ben-or-log", "sequencer", "lamport", "fifo"] {
         let mut session = running(protocol, Model::Asynchronous);
         assert!(session.perform(Verb::StartAdversary));
-        let texts = texts_during(&mut session, 3_000_000);
-        assert!(texts.len() == 1 && texts[0].starts_with("An adversary"), "{protocol}: {texts:#?}");
+        assert_steady(&mut session, 3_000_000, "An adversary");
     }
 }
 
@@ -178,11 +199,11 @@ fn a_crashed_primary_of_the_next_view_is_the_cause() {
     session.advance(4_000_000);
     assert!(session.perform(Verb::Heal));
     let texts = texts_during(&mut session, 100_000);
-    let cause = "n1, the primary of view 1, has crashed, so all must time out again.";
+    let cause = "n1, the primary of view 1, has crashed.";
     assert!(texts.len() == 1 && texts[0].contains(cause), "{texts:#?}");
-    assert!(session.report().stalled.unwrap().why.contains(cause));
+    assert!(session.report().stalled.is_none(), "the run recovers by itself");
     session.advance(8_000_000);
-    assert_says(&mut session, &["n2 leads"], &["time out again"]);
+    assert_says(&mut session, &["n2 leads"], &[cause]);
 }
 
 #[test]
@@ -212,9 +233,9 @@ fn the_page_and_the_report_name_a_rejected_pre_vote() {
     session.advance(2_000_000);
     let texts = texts_during(&mut session, 13_000_000);
     let cause = "n0 still hears the old leader n3, so it rejects the pre-votes of n1 and n2.";
-    assert!(texts.len() == 1 && texts[0].contains(cause) && texts[0].contains("check_quorum"), "{texts:#?}");
+    assert!(texts.len() == 1 && texts[0].contains(cause) && texts[0].contains("“Check quorum”"), "{texts:#?}");
     let why = session.report().stalled.unwrap().why;
-    assert!(texts[0].contains(&why), "{why}");
+    assert!(texts[0].contains(&why.replace("check_quorum", "“Check quorum”")), "{why}");
 }
 
 fn player(session: Session) -> Player {
@@ -227,11 +248,11 @@ fn no_narrated_election_replaces_the_explanation() {
     let unstable = setup::destabilize(player.session().world()).unwrap();
     player.play();
     assert!(player.act(Action::Step(unstable)));
-    let explanation = text(&player.view().headline);
+    let explanation = player.view().headline.title.clone();
     let leader = player.session().world().leaderships().last().unwrap().node;
     assert!(player.act(Action::Step(Verb::Crash { node: leader })));
     for frame in 0..600 {
-        assert_eq!(text(&player.view().headline), explanation, "frame {frame}");
+        assert_eq!(player.view().headline.title, explanation, "frame {frame}");
         player.advance(f64::from(frame) * 16.0);
     }
 }

@@ -18,7 +18,7 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{self, Scenario, Scheduler, Verb, library};
 use consensus_presentation::headline::{self, Try};
-use consensus_presentation::internal::changes::{Outcome, act_together, with_longer_timeouts};
+use consensus_presentation::internal::changes::{Outcome, act_together, replay_with};
 use consensus_presentation::internal::{arrival, command};
 use consensus_presentation::network::cuts;
 use consensus_presentation::player::Player;
@@ -87,7 +87,7 @@ pub fn follow_suggestion(cx: &AppContext, suggestion: &Try) {
             }
             intervene_together(cx, steps);
         }
-        Try::RestartWith(setting) => start_or_report(cx, with_longer_timeouts(&Playback::of(cx).scenario(), *setting)),
+        Try::RestartWith(setting) => report_error(cx, Playback::of(cx).change(|player| replay_with(player, *setting))),
         Try::Seek(event) => Playback::of(cx).seek(*event),
         Try::Scenarios => navigate(cx, Page::Scenarios(Filter::default())),
         Try::Lesson(id) => navigate(cx, Destination::Lesson((*id).to_owned(), 0)),
@@ -112,7 +112,7 @@ pub fn follow_suggestion(cx: &AppContext, suggestion: &Try) {
         Try::Explain(event) => explain_event(cx, *event),
     }
     // Resume after a change to the current run, so that the user sees its effect.
-    if matches!(suggestion, Try::Act(_) | Try::ActAt(..) | Try::BreakRule(..)) {
+    if matches!(suggestion, Try::Act(_) | Try::ActAt(..) | Try::BreakRule(..) | Try::RestartWith(_)) {
         resume_playback(cx);
     }
 }

@@ -5,6 +5,7 @@
 
 use super::MAX_ENTRIES;
 use consensus_engine::diagnosis::{Diagnosis, diagnose};
+use consensus_engine::internal::stall::{Progress, StallWatch};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{FIRST_ONE_SHOT, World};
@@ -198,6 +199,7 @@ impl Snapshot {
 pub struct Reader {
     values: IndexSet<Rc<str>>,
     previous_rows: Vec<Row>,
+    stall_watch: StallWatch,
 }
 
 impl Reader {
@@ -206,6 +208,7 @@ impl Reader {
         let mut past = Past::default();
         past.follow(session);
         self.previous_rows.clear();
+        self.stall_watch = StallWatch::default();
         moments.iter().map(|events| self.snapshot(session.at(*events), &past)).collect()
     }
 
@@ -221,11 +224,21 @@ impl Reader {
             Picture::Knowledge(knowledge) => self.read_floodset(&mut rows, knowledge, &cluster),
             Picture::Votes(votes) => read_estimates(&mut rows, votes),
         }
-        // FloodSet cannot stall: its rounds end on time even if messages are missing.
-        let may_stall = !world.network().manual() && !matches!(picture, Picture::Knowledge(_));
-        let is_overdue = may_stall && world.now() >= world.progress_at() + STALL_US;
-        let stall = diagnose(&world).filter(|stall| !run::has_decided(&world) && (stall.stuck || is_overdue));
+        let stall = self.stall(&world);
         Snapshot { cluster, picture, rows, stall, world }
+    }
+
+    /// Returns why the run is stalled. Without a proof, it must have stood still for a while.
+    fn stall(&mut self, world: &World) -> Option<Diagnosis> {
+        let diagnosis = diagnose(world);
+        if diagnosis.as_ref().is_some_and(|diagnosis| diagnosis.stuck) && !run::has_decided(world) {
+            return diagnosis;
+        }
+        if world.now() < world.last_new_delivery_at() + STALL_US {
+            return None;
+        }
+        let stall = self.stall_watch.stall(world, diagnosis.as_ref())?;
+        (stall.progress == Progress::Stalled).then_some(stall.diagnosis)
     }
 
     fn read_floodset(&mut self, rows: &mut [Row], knowledge: &Knowledge, cluster: &Cluster) {

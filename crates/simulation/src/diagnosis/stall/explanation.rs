@@ -1,20 +1,19 @@
-//! Turns the root cause of a stall into the English text that the user sees.
+//! Writes the text about a stall. Settings appear under their names in a scenario file.
 //!
-//! The text must not change while the cause lasts, so it omits counters, the current election's epoch (term, ballot or
-//! view) and the current candidate. GST is the global stabilisation time, after which delays are at most Δ.
+//! The text has to stay steady while a run plays, so it has rounded figures, and no counters.
 
-use super::leaders;
-use super::remaining_fault::RemainingFault;
-use super::root_cause::{RootCause, UnavailablePrimaries};
-use crate::diagnosis::{Cause, Diagnosis, byzantine, has_or_have, is_or_are, names, timeouts};
+mod faults;
+mod observations;
+
+use super::Progress;
+use super::faults::Fault;
+use super::finding::Finding;
+use super::root_cause::RootCause;
+use crate::diagnosis::{Cause, Diagnosis};
 use crate::english::capitalized;
-use crate::scenario::{Verb, bounds};
+use crate::scenario::Action;
 use crate::simulation::World;
-use consensus_protocols::erased::AnyProtocol;
-use consensus_protocols::protocol::known_settings::CHECK_QUORUM;
-use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, Problem, TimingModel};
-
-const HEALING_ADVICE: &str = "Healing the network would end the stall.";
+use consensus_protocols::protocol::Problem;
 
 /// The description of a stall, in four parts. A part that does not apply is empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,323 +21,195 @@ const HEALING_ADVICE: &str = "Healing the network would end the stall.";
 pub struct Explanation {
     /// What has stalled.
     pub title: String,
-    /// The root cause.
+    /// The faults that make a difference.
     pub reason: String,
-    /// Who waits for what.
+    /// What is going on in the run.
     pub waiting: String,
-    /// What would end the stall, or why its remedy may not be enough.
+    /// What would end the stall.
     pub ending: String,
 }
 
 impl Explanation {
-    /// Explains `cause`, with a warning if another fault would remain after its remedy.
-    pub(super) fn of(world: &World, cause: &RootCause) -> Explanation {
-        let mut explanation = Explanation::of_single_fault(world, cause);
-        let remedy = super::remedy(world, cause);
-        if let Some(repairs) = describe_repairs(&remedy)
-            && let Some(fault) = RemainingFault::after(world, &remedy)
-        {
-            explanation.ending = format!("{repairs} may not be enough, because {}.", fault_clause(fault));
-        }
-        explanation
+    /// Explains a run that cannot make progress. `finding` has the repairs, if they were tried.
+    pub(super) fn proven(world: &World, proof: &Diagnosis, finding: Option<&Finding>) -> Explanation {
+        let mut remedy = Fault::active(world);
+        remedy.retain(|fault| matches!(&fault.actions(world)[..], [Action::Step(verb)] if proof.change.contains(verb)));
+        let effect = match proof.kind {
+            Cause::NoQuorum | Cause::LostDisk => "restore a quorum",
+            _ => "remove this obstacle",
+        };
+        let promise = capitalized(&format!("{} would {effect}", faults::removal(world, &remedy, "and")));
+        let ending = match finding {
+            Some(finding) if finding.repairs.iter().any(|repair| repair.faults != remedy) => repairs(world, finding),
+            _ if remedy.is_empty() => String::new(),
+            Some(finding) if finding.repairs.is_empty() => {
+                format!("{promise}, but that was not enough when it was tried.")
+            }
+            _ => format!("{promise}."),
+        };
+        let title = title(world, Progress::Stalled, &RootCause::NoFault);
+        Explanation { title, reason: proof.why.clone(), waiting: String::new(), ending }
     }
 
-    /// Explains a stall as if `cause` were the only fault of the run.
-    fn of_single_fault(world: &World, cause: &RootCause) -> Explanation {
-        let protocol = world.scenario().protocol;
-        match *cause {
-            RootCause::Blocked(ref diagnosis) | RootCause::Diagnosed(ref diagnosis) => diagnosed(protocol, diagnosis),
-            RootCause::Adversary => adversary(protocol),
-            RootCause::Unstable => unstable(world),
-            RootCause::UnavailablePrimaries(ref skipped) => unavailable_primaries(world, skipped),
-            RootCause::OldLeader { leader, followers, rejected } => old_leader(world, leader, followers, rejected),
-            RootCause::OutdatedCandidates { candidates, voters } => outdated_candidates(protocol, candidates, voters),
-            RootCause::Byzantine(_) => Explanation {
-                title: stall_title(protocol, "too few nodes are honest"),
-                reason: byzantine::reason(world),
-                waiting: "The honest nodes wait for matching answers from a quorum.".to_owned(),
-                ending: String::new(),
-            },
-            RootCause::Slowed(nodes) => Explanation {
-                title: stall_title(protocol, "messages are slow"),
-                reason: format!("The messages of {} are slowed down.", names(nodes)),
-                waiting: format!("{}.", waiting_clause(protocol)),
-                ending: "Removing the slowdown would end the stall.".to_owned(),
-            },
-            RootCause::PartialCuts => partial_cuts(world),
-            RootCause::UnboundedDelays => Explanation {
-                title: stall_title(protocol, "messages and timers are late"),
-                reason: "In an asynchronous network, any message or timer can be late.".to_owned(),
-                waiting: format!("{}.", waiting_clause(protocol)),
-                ending: "The stall ends when enough messages happen to be on time.".to_owned(),
-            },
-            RootCause::NoFault => no_fault(world),
+    /// Explains the result of the experiments.
+    pub(super) fn found(world: &World, finding: &Finding, cause: &RootCause) -> Explanation {
+        let blamed = finding.blamed();
+        let reason = match observations::obstacle(world, cause) {
+            Some(obstacle) if blamed.iter().all(|fault| *fault == Fault::Cuts) => obstacle,
+            Some(obstacle) => sentences([faults::describe(world, &blamed), obstacle]),
+            None if !blamed.is_empty() => faults::describe(world, &blamed),
+            None if finding.progress == Progress::Recovering => String::new(),
+            None if world.scenario().variant == "correct" => "The cause was not found.".to_owned(),
+            None => "No repair was found. This variant skips one of the protocol’s rules.".to_owned(),
+        };
+        let agreement = if finding.logs_agree { "The logs still agree." } else { "" };
+        Explanation {
+            title: title(world, finding.progress, cause),
+            reason,
+            waiting: sentences([observations::describe(world, finding, cause), agreement.to_owned()]),
+            ending: sentences([outlook(world, finding), repairs(world, finding)]),
         }
+    }
+
+    /// Explains the delays of the FLP scheduler, or those of a broadcast.
+    pub(super) fn untested(world: &World, progress: Progress, cause: &RootCause) -> Explanation {
+        let reason = if world.network().adversarial() {
+            "The adversary chooses the order of all messages and timeouts, and has so far prevented every new delivery."
+                .to_owned()
+        } else {
+            let mut delays = Fault::active(world);
+            delays.retain(|fault| matches!(fault, Fault::Adversary | Fault::Loss | Fault::Lateness));
+            faults::describe(world, if *cause == RootCause::Adversary { &[Fault::Adversary] } else { &delays })
+        };
+        Explanation { title: title(world, progress, cause), reason, waiting: String::new(), ending: String::new() }
     }
 
     /// Returns the sentences below the title as one text.
     pub fn text(&self) -> String {
-        let parts = [&self.reason, &self.waiting, &self.ending].map(String::as_str);
-        parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
+        sentences([&self.reason, &self.waiting, &self.ending].map(String::clone))
     }
 }
 
-/// Returns the repairs in `change` as the subject of a sentence, or `None` if there is no repair.
-fn describe_repairs(change: &[Verb]) -> Option<String> {
-    let (mut restarted, mut resumed) = (NodeSet::default(), NodeSet::default());
-    let mut repairs = Vec::new();
-    for verb in change {
-        match *verb {
-            Verb::Heal => repairs.push("healing the network".to_owned()),
-            Verb::Stabilize => repairs.push("a stable network".to_owned()),
-            Verb::StopAdversary => repairs.push("stopping the adversary".to_owned()),
-            Verb::Slow { .. } | Verb::SlowLink { .. } => repairs.push("removing the slowdown".to_owned()),
-            Verb::Restart { node, .. } => _ = restarted.insert(node),
-            Verb::Resume { node } => _ = resumed.insert(node),
-            _ => {}
-        }
-    }
-    repairs.dedup();
-    for (action, nodes) in [("resuming", resumed), ("restarting", restarted)] {
-        if !nodes.is_empty() {
-            repairs.push(format!("{action} {}", names(nodes)));
-        }
-    }
-    (!repairs.is_empty()).then(|| capitalized(&repairs.join(" and ")))
-}
-
-/// Returns the noun phrase for what has stalled.
-fn stalled_subject(protocol: &AnyProtocol) -> &'static str {
-    match protocol.problem {
+/// Returns the noun phrase for what is held up.
+fn subject(world: &World) -> &'static str {
+    match world.scenario().protocol.problem {
         Problem::Replication => "the log",
         Problem::Consensus => "the decision",
         Problem::Broadcast => "delivery",
     }
 }
 
-/// Returns a title such as "The log stalls: messages are slow."
-fn stall_title(protocol: &AnyProtocol, cause: &str) -> String {
-    capitalized(&format!("{} stalls: {cause}.", stalled_subject(protocol)))
-}
-
-/// Returns whether the nodes give up a leader or a ballot after a timeout.
-fn uses_timeouts(protocol: &AnyProtocol) -> bool {
-    protocol.timing == TimingModel::PartiallySynchronous
-}
-
-/// Returns who waits for what while messages are late, as a clause.
-fn waiting_clause(protocol: &AnyProtocol) -> String {
-    match (protocol.problem, protocol.liveness_condition) {
-        (Problem::Replication, _) if uses_timeouts(protocol) => {
-            format!("The nodes wait for a stable {}", protocol.leader_word())
+fn title(world: &World, progress: Progress, cause: &RootCause) -> String {
+    let subject = subject(world);
+    capitalized(&match (progress, cause) {
+        (Progress::Stalled, RootCause::Adversary) => format!("an adversary stalls {subject}."),
+        (Progress::Stalled, RootCause::Unstable) => format!("the network is unstable, and {subject} stalls."),
+        (Progress::Stalled, RootCause::OldLeader { .. }) => {
+            format!("{subject} stalls: the {} has no quorum.", world.scenario().protocol.leader_word())
         }
-        (Problem::Consensus, _) if uses_timeouts(protocol) => "The proposers wait for answers from a quorum".to_owned(),
-        (Problem::Replication | Problem::Consensus, _) => "Each node waits for the votes of a quorum".to_owned(),
-        (Problem::Broadcast, LivenessCondition::Setting(_)) => "The nodes wait for the sequencer’s numbers".to_owned(),
-        (Problem::Broadcast, LivenessCondition::AllNodes) => "Each node waits to hear from every other one".to_owned(),
-        (Problem::Broadcast, _) => "Each node waits for the messages of the others".to_owned(),
-    }
+        (Progress::Stalled, RootCause::OutdatedCandidates { .. }) => format!("{subject} stalls: no candidate can win."),
+        (Progress::Stalled, _) => format!("{subject} stalls."),
+        (_, RootCause::Adversary) => format!("an adversary slows {subject} down."),
+        (_, RootCause::Unstable) => format!("the network is unstable, and slows {subject} down."),
+        (Progress::Slow, _) => format!("{subject} is slow, but not stalled."),
+        (Progress::Recovering, _) => format!("{subject} is held up for a while."),
+        (Progress::Unknown, _) => format!("{subject} is held up."),
+    })
 }
 
-fn format_range_ms(low: u64, high: u64) -> String {
-    if low == high { format!("{low} ms") } else { format!("{low} to {high} ms") }
-}
-
-/// Builds an explanation around the text of an existing diagnosis.
-fn diagnosed(protocol: &AnyProtocol, diagnosis: &Diagnosis) -> Explanation {
-    let outcome = match diagnosis.kind {
-        Cause::NoQuorum | Cause::LostDisk => "restore a quorum".to_owned(),
-        _ => format!("let {} go on", stalled_subject(protocol)),
-    };
-    Explanation {
-        title: capitalized(&format!("{} stalls.", stalled_subject(protocol))),
-        reason: diagnosis.why.clone(),
-        waiting: String::new(),
-        ending: describe_repairs(&diagnosis.change)
-            .map(|repairs| format!("{repairs} would {outcome}."))
-            .unwrap_or_default(),
+/// Says how the run goes on if nothing changes.
+fn outlook(world: &World, finding: &Finding) -> String {
+    // The experiments leave out a GST that is still to come.
+    if let Some(gst) = world.stabilizes_at()
+        && world.scenario().stop.at_us.is_none_or(|end| gst <= end)
+        && finding.blamed().iter().any(|fault| matches!(fault, Fault::Lateness | Fault::Loss))
+    {
+        return format!("GST comes at {}.", time(gst));
     }
-}
-
-/// Describes a remaining fault in a clause that can follow "because".
-fn fault_clause(fault: RemainingFault) -> String {
-    match fault {
-        RemainingFault::TooFewVoters => "too few nodes can vote".to_owned(),
-        RemainingFault::TooFewHonest => "too few running nodes are honest".to_owned(),
-        RemainingFault::CutLinks => "some links are cut".to_owned(),
-        RemainingFault::Adversary => "an adversary delays messages".to_owned(),
-        RemainingFault::Unstable => "the network is unstable".to_owned(),
-        RemainingFault::Slowed(nodes) => format!("messages of {} are slowed down", names(nodes)),
-        RemainingFault::Timing(assumption) => assumption.breach().to_owned(),
-        RemainingFault::HeldMessages => "some messages are held".to_owned(),
-        RemainingFault::MessageRules => "the script interferes with further messages".to_owned(),
-        RemainingFault::MembershipChange => "a change of membership is pending".to_owned(),
-        RemainingFault::AbsentProposers => "no running node is asked to propose a value".to_owned(),
-        RemainingFault::BrokenVariant => "this variant skips a rule".to_owned(),
-    }
-}
-
-fn adversary(protocol: &AnyProtocol) -> Explanation {
-    let subject = stalled_subject(protocol);
-    let waiting = waiting_clause(protocol);
-    if protocol.model().randomised {
-        return Explanation {
-            title: format!("An adversary slows {subject} down."),
-            reason: "The adversary delays every message, but it cannot predict the coins.".to_owned(),
-            waiting: format!("{waiting}, which arrive in the end."),
-            ending: "Stopping the adversary would restore the usual speed.".to_owned(),
-        };
-    }
-    let reason = if uses_timeouts(protocol) {
-        let (leader, epoch) = (protocol.leader_word(), protocol.epoch_word());
-        format!("The adversary delays each {leader}’s messages until the others time out and start a new {epoch}.")
-    } else {
-        "The adversary delays every message, but must deliver it in the end.".to_owned()
-    };
-    Explanation {
-        title: format!("An adversary stalls {subject}."),
-        reason,
-        waiting: format!("{waiting}."),
-        ending: "Stopping the adversary would end the stall.".to_owned(),
-    }
-}
-
-/// Explains a stall before GST. If every message is late, the text compares the delays with the timeout or with Δ.
-fn unstable(world: &World) -> Explanation {
-    let protocol = world.scenario().protocol;
-    let network = world.network();
-    let subject = stalled_subject(protocol);
-    let waiting = waiting_clause(protocol);
-    let epoch = protocol.epoch_word();
-    let with_reason = |reason: String| Explanation {
-        title: format!("The network is unstable, and holds up {subject}."),
-        reason,
-        waiting: format!("{waiting}."),
-        ending: "This ends when the network stabilises (GST).".to_owned(),
-    };
-
-    let lateness_of_all_messages = network.lateness().filter(|lateness| lateness.share_ppm == bounds::MILLION);
-    let Some(lateness) = lateness_of_all_messages else {
-        let outcome = if network.config().loss_ppm > 0 { "late or lost" } else { "late" };
-        let effect =
-            if uses_timeouts(protocol) { format!(", and a timeout starts a new {epoch}") } else { String::new() };
-        return with_reason(format!("Before GST, any message can be {outcome}{effect}."));
-    };
-    let delays = format_range_ms(lateness.min_us / 1000, lateness.max_us / 1000);
-
-    let exceeded_timeout = timeouts::longest(world).filter(|timeout| timeout.high_ms * 1000 < lateness.min_us);
-    let timeout = match exceeded_timeout {
-        Some(timeout) if uses_timeouts(protocol) => format_range_ms(timeout.low_ms, timeout.high_ms),
-        _ => {
-            return with_reason(format!(
-                "Messages take {delays}, although Δ is {} ms.",
-                network.max_timely_delay_us() / 1000
-            ));
+    match (finding.progress, finding.next_commit_at(world), finding.evidence.latency_us) {
+        (Progress::Recovering, Some(at), _) => {
+            let event =
+                if world.scenario().protocol.problem == Problem::Consensus { "decision" } else { "next commit" };
+            format!("If nothing changes, the {event} comes at {}.", time(at))
         }
-    };
-
-    if protocol.model().has_fixed_vote_deadline {
-        return Explanation {
-            title: format!("The network is unstable, and {subject} stalls."),
-            waiting: format!("{waiting}, but messages take {delays}, and the timeout is {timeout}."),
-            ..with_reason("Votes arrive after the election timeout, so no candidate wins.".to_owned())
-        };
-    }
-    // Without such a deadline, an election can still succeed.
-    Explanation {
-        waiting: format!("{waiting}, but messages take {delays}, and the first timeout is {timeout}."),
-        ..with_reason(format!("Whenever answers arrive after the timeout, the nodes start a new {epoch}."))
+        (Progress::Slow, Some(at), Some(latency_us)) if finding.is_long_wait() => {
+            format!(
+                "If nothing changes, commits resume at {}, and then take about {} each.",
+                time(at),
+                rounded(latency_us)
+            )
+        }
+        (Progress::Slow, _, Some(latency_us)) => {
+            format!("Commands still commit, in about {} each.", rounded(latency_us))
+        }
+        (Progress::Slow, _, None) => "Commands commit only now and then.".to_owned(),
+        _ => String::new(),
     }
 }
 
-fn unavailable_primaries(world: &World, skipped: &UnavailablePrimaries) -> Explanation {
-    let UnavailablePrimaries { first_view, primaries, successor } = *skipped;
-    let successor_view = first_view + primaries.len() as u64;
-    let state = if primaries.is_disjoint(world.up()) {
-        format!("{} crashed", has_or_have(primaries))
-    } else if primaries.iter().all(|node| world.paused(node)) {
-        format!("{} paused", is_or_are(primaries))
-    } else if primaries.is_subset(world.running().intersection(world.recovered())) {
-        "cannot reach a quorum".to_owned()
+/// Names the repairs that have worked.
+fn repairs(world: &World, finding: &Finding) -> String {
+    let effect = match finding.progress {
+        Progress::Stalled => "end the stall",
+        Progress::Recovering => "shorten the wait",
+        _ => "speed the log up",
+    };
+    let (repairs, timeouts) = match &finding.repairs[..] {
+        [] => return String::new(),
+        [repairs @ .., last] if !repairs.is_empty() && last.faults[0].is_timeout() => (repairs, Some(last)),
+        repairs => (repairs, None),
+    };
+    // Several repairs always remove one fault each.
+    let conjunction = if repairs.len() > 1 { "or" } else { "and" };
+    let removed: Vec<Fault> = repairs.iter().flat_map(|repair| repair.faults.clone()).collect();
+    let alternative = timeouts.map(|repair| format!("So would {}.", faults::removal(world, &repair.faults, "and")));
+    sentences([
+        capitalized(&format!("{} would {effect}.", faults::removal(world, &removed, conjunction))),
+        alternative.unwrap_or_default(),
+    ])
+}
+
+fn sentences<const N: usize>(parts: [String; N]) -> String {
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
+}
+
+/// Joins clauses into a sentence, or returns an empty text if there are none.
+fn sentence(mut clauses: Vec<String>) -> String {
+    let Some(last) = clauses.pop() else { return String::new() };
+    let text = if clauses.is_empty() { format!("{last}.") } else { format!("{}, and {last}.", clauses.join(", ")) };
+    // The names of nodes and settings are case-sensitive.
+    let starts_with_word = text.split(' ').next().is_some_and(|word| word.chars().all(char::is_alphabetic));
+    if starts_with_word { capitalized(&text) } else { text }
+}
+
+/// Formats a measured duration with two significant digits if it begins with 1 or 2, and otherwise with one.
+fn rounded(us: u64) -> String {
+    let magnitude = 10_u64.pow(us.max(10).ilog10());
+    let step = if us < 3 * magnitude { magnitude / 10 } else { magnitude };
+    duration((us + step / 2) / step * step)
+}
+
+/// Formats a moment of the run, as in "3.2 s".
+fn time(at_us: u64) -> String {
+    let tenths = (at_us + 50_000) / 100_000;
+    format!("{}.{} s", tenths / 10, tenths % 10)
+}
+
+fn duration(us: u64) -> String {
+    range(us, us)
+}
+
+/// Formats a range of durations, as in "150 to 300 ms" or "1 to 1.6 s".
+fn range(min_us: u64, max_us: u64) -> String {
+    let (unit_us, unit) =
+        if max_us < 1_000_000 || !min_us.is_multiple_of(100_000) { (1000, "ms") } else { (1_000_000, "s") };
+    let number = |us: u64| {
+        let decimal = format!("{}.{:03}", us / unit_us, us % unit_us * 1000 / unit_us);
+        decimal.trim_end_matches('0').trim_end_matches('.').to_owned()
+    };
+    if min_us == max_us {
+        format!("{} {unit}", number(max_us))
     } else {
-        "cannot take part".to_owned()
-    };
-    let (subject, role) = match primaries.len() {
-        1 => ("the next primary", format!("the primary of view {first_view}")),
-        2 => ("the next primaries", format!("the primaries of views {first_view} and {}", successor_view - 1)),
-        _ => ("the next primaries", format!("the primaries of views {first_view} to {}", successor_view - 1)),
-    };
-    Explanation {
-        title: stall_title(world.scenario().protocol, &format!("{subject} {state}")),
-        reason: format!("{}, {role}, {state}, so all must time out again.", names(primaries)),
-        waiting: "The replicas wait for a new primary, and take turns in a fixed order.".to_owned(),
-        ending: format!("{successor} can take over in view {successor_view}."),
-    }
-}
-
-fn old_leader(world: &World, leader: NodeId, followers: NodeSet, rejected: NodeSet) -> Explanation {
-    let protocol = world.scenario().protocol;
-    let leader_word = protocol.leader_word();
-    let (hear, they, verb_suffix) = if followers.len() == 1 { ("hears", "it", "s") } else { ("hear", "they", "") };
-    let effect = if rejected.is_empty() {
-        format!("{they} see{verb_suffix} no reason to replace it")
-    } else {
-        format!("{they} reject{verb_suffix} the pre-votes of {}", names(rejected))
-    };
-    let step_down_note = match world.flag(CHECK_QUORUM) {
-        Some(false) => format!(" Without {CHECK_QUORUM}, it never steps down."),
-        _ => protocol.model().deaf_leader.map(|note| format!(" {note}")).unwrap_or_default(),
-    };
-    Explanation {
-        title: stall_title(protocol, &format!("the {leader_word} has no quorum")),
-        reason: format!("{} still {hear} the old {leader_word} {leader}, so {effect}.", names(followers)),
-        waiting: format!("{leader} waits for answers that the cut links stop.{step_down_note}"),
-        ending: HEALING_ADVICE.to_owned(),
-    }
-}
-
-fn outdated_candidates(protocol: &AnyProtocol, candidates: NodeSet, voters: NodeSet) -> Explanation {
-    let (reach, its) = if candidates.len() == 1 { ("reaches", "its") } else { ("reach", "their") };
-    let (logs, reject) = if voters.len() == 1 { ("has a newer log", "rejects") } else { ("have newer logs", "reject") };
-    Explanation {
-        title: stall_title(protocol, "no candidate can win"),
-        reason: format!(
-            "Only {} {reach} a quorum, but {} {logs}, and {reject} {its} requests for votes.",
-            names(candidates),
-            names(voters)
-        ),
-        waiting: format!("The nodes wait for a {}.", protocol.leader_word()),
-        ending: HEALING_ADVICE.to_owned(),
-    }
-}
-
-fn partial_cuts(world: &World) -> Explanation {
-    let protocol = world.scenario().protocol;
-    let (leader, epoch) = (protocol.leader_word(), protocol.epoch_word());
-    let available = leaders::available(world);
-    let quorum_note = match available.len() {
-        count if count == 0 || available == world.running() => String::new(),
-        1 => format!(", and only {} reaches a quorum", names(available)),
-        _ => format!(", and only {} reach a quorum", names(available)),
-    };
-    Explanation {
-        title: stall_title(protocol, "some links are cut"),
-        reason: format!("Nodes that do not hear a {leader} keep calling for a new {epoch}."),
-        waiting: format!("{}{quorum_note}.", waiting_clause(protocol)),
-        ending: HEALING_ADVICE.to_owned(),
-    }
-}
-
-fn no_fault(world: &World) -> Explanation {
-    let waiting = if world.scenario().variant == "correct" {
-        "The nodes wait for a timeout before they try again."
-    } else {
-        "This variant skips one of the protocol’s rules."
-    };
-    Explanation {
-        title: capitalized(&format!("{} stalls.", stalled_subject(world.scenario().protocol))),
-        reason: "A quorum is up and connected, but has not committed the commands that wait.".to_owned(),
-        waiting: waiting.to_owned(),
-        ending: String::new(),
+        format!("{} to {} {unit}", number(min_us), number(max_us))
     }
 }

@@ -1,260 +1,250 @@
-//! Finds the root cause of a stall, and the script actions ([`Verb`]s) that remove it.
+//! Explains a stall by experiment. This module is internal, and can change in any release.
 //!
-//! A [`Diagnosis`] describes what the nodes are waiting for at one moment, which changes with every election. A
-//! [`Stall`] is derived from the faults, the network and the settings, so it stays the same until one of them changes
-//! or the run makes progress.
+//! 1. `trial` continues a copy of the run without its future faults and repairs, and `finding` judges the outcome.
+//! 2. `search` removes `faults` from further copies, to find the smallest [`Repair`]s.
+//! 3. `evidence` measures the run, and `explanation` writes the text.
 //!
-//! The run is *blocked* if it cannot progress without a change, as when a majority is down; this is reported at once.
-//! Most other causes are reported only when a client is *overdue*: it has waited longer than a change of leader takes.
+//! The experiments have a budget in events, and never change the run. A run that is provably stuck, as without a quorum,
+//! keeps the proof of its [`Diagnosis`], and only its repairs are tried.
 
+mod conditions;
+mod evidence;
 mod explanation;
+mod faults;
+mod finding;
 mod leaders;
-mod remaining_fault;
+mod repair;
 mod root_cause;
+mod search;
+mod trial;
+mod watch;
 
+pub use conditions::has_cause;
 pub use explanation::Explanation;
+pub use repair::{Repair, Replay};
 pub use root_cause::{RootCause, UnavailablePrimaries};
+pub use watch::StallWatch;
 
 use super::{Cause, Diagnosis, all_nodes, long_wait, timeouts, unavailable_sequencer};
-use crate::scenario::{Model, Verb};
+use crate::scenario::{Action, Verb};
 use crate::simulation::World;
-use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, Problem, TimingModel};
+use consensus_protocols::protocol::{LivenessCondition, NodeSet, Problem, TimingModel};
+use faults::Fault;
+use finding::Finding;
 
 /// The number of timeouts that an ordinary change of leader may take.
 const FAILOVER_TIMEOUTS: u64 = 2;
 /// The number of message delays, each with a disk write, that it may take in addition.
 const FAILOVER_STEPS: u64 = 10;
-/// A leader commits a command within this many messages: the request, the entry and its acknowledgement.
-const COMMIT_STEPS: u64 = 3;
-/// A report mentions a stall once a client has waited for this many message delays.
-const REPORTED_STEPS: u64 = 3;
+/// A longer wait for timers is explained even if the settings make it ordinary, µs.
+const MAX_UNEXPLAINED_TIMERS_US: u64 = 3_000_000;
 
-/// A stall and its explanation.
+/// What becomes of a run if nothing changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Progress {
+    /// It commits nothing, provably or for as long as it was tried.
+    Stalled,
+    /// It commits, but much more slowly than it could.
+    Slow,
+    /// It resumes by itself.
+    Recovering,
+    /// The experiment ran out of events.
+    Unknown,
+}
+
+/// Why a run is stalled, slow or taking long to recover.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Stall {
-    /// The fault or setting that is responsible.
+    pub progress: Progress,
+    /// The fault or setting that is mainly responsible.
     pub cause: RootCause,
     /// The text that is shown to the user.
     pub explanation: Explanation,
-    /// The same cause in the form that reports use, with the nodes involved and the remedy.
+    /// The same result in the form that reports use.
     pub diagnosis: Diagnosis,
+    /// The smallest changes that have worked in a copy of the run. Each one is enough.
+    pub repairs: Vec<Repair>,
 }
 
 impl Stall {
     /// Returns the stall of a run, if it has one. `diagnosis` is the result of [`diagnose`](super::diagnose) for
-    /// `world`.
+    /// `world`. This can take many milliseconds, so use a [`StallWatch`] to follow a run.
     pub fn of(world: &World, diagnosis: Option<&Diagnosis>) -> Option<Stall> {
-        let cause = root_cause(world, diagnosis)?;
-        let explanation = Explanation::of(world, &cause);
-        let diagnosis = to_diagnosis(world, &cause, explanation.text());
-        Some(Stall { cause, explanation, diagnosis })
+        StallWatch::default().stall(world, diagnosis)
+    }
+
+    fn explain(world: &World, diagnosis: Option<&Diagnosis>, finding: Option<&Finding>) -> Option<Stall> {
+        if is_starting(world) || has_decided(world) {
+            return None;
+        }
+        if let Some(proof) = proof(world, diagnosis) {
+            return Some(Stall::proven(world, proof, finding));
+        }
+        match finding {
+            Some(finding) => finding.is_notable(world).then(|| Stall::found(world, finding)),
+            None => Stall::untested(world),
+        }
+    }
+
+    fn proven(world: &World, proof: Diagnosis, finding: Option<&Finding>) -> Stall {
+        let finding = finding.filter(|_| matches!(proof.kind, Cause::NoQuorum | Cause::LostDisk));
+        let repairs = finding.map(|finding| finding.repairs.clone()).unwrap_or_default();
+        Stall {
+            progress: Progress::Stalled,
+            explanation: Explanation::proven(world, &proof, finding),
+            diagnosis: if repairs.is_empty() { proof.clone() } else { with_remedy(proof.clone(), &repairs) },
+            cause: RootCause::Blocked(proof),
+            repairs,
+        }
+    }
+
+    fn found(world: &World, finding: &Finding) -> Stall {
+        let blamed = finding.blamed();
+        let cause = finding.root_cause(world);
+        let explanation = Explanation::found(world, finding, &cause);
+        let kind = match (finding.progress, cause.kind()) {
+            (Progress::Slow, _) => Cause::SlowProgress,
+            (Progress::Recovering, kind) if kind != Cause::UnavailablePrimary => Cause::Recovering,
+            (_, kind) => kind,
+        };
+        let faulty: NodeSet = blamed.iter().filter_map(Fault::node).collect();
+        let nodes = if faulty.is_empty() { cause.nodes(world) } else { faulty };
+        let diagnosis = with_remedy(Diagnosis::pending(kind, explanation.text(), nodes), &finding.repairs);
+        Stall { progress: finding.progress, cause, explanation, diagnosis, repairs: finding.repairs.clone() }
+    }
+
+    /// Explains without an experiment how the FLP scheduler stalls a run, or late messages slow a broadcast down.
+    fn untested(world: &World) -> Option<Stall> {
+        let network = world.network();
+        let is_broadcasting = world.scenario().protocol.problem == Problem::Broadcast
+            && world.scenario().nodes > 1
+            && !network.manual()
+            && (!world.clients().all_answered() || world.in_flight().next().is_some());
+        let (progress, cause, change) = if network.adversarial() && has_long_standstill(world) {
+            (Progress::Stalled, RootCause::Adversary, Vec::new())
+        } else if is_broadcasting && world.has_active_adversary() {
+            (Progress::Slow, RootCause::Adversary, vec![Verb::StopAdversary])
+        } else if is_broadcasting && world.is_unstable() {
+            (Progress::Slow, RootCause::Unstable, vec![Verb::Stabilize])
+        } else {
+            return None;
+        };
+        let explanation = Explanation::untested(world, progress, &cause);
+        let diagnosis = Diagnosis { change, ..Diagnosis::pending(cause.kind(), explanation.text(), world.running()) };
+        Some(Stall { progress, cause, explanation, diagnosis, repairs: Vec::new() })
     }
 }
 
-/// Returns the diagnosis to print in a report: the root cause if it is known, and otherwise what the nodes wait for.
+/// Replaces the remedy of `diagnosis` by the first of `repairs` that it can express.
+fn with_remedy(mut diagnosis: Diagnosis, repairs: &[Repair]) -> Diagnosis {
+    diagnosis.change.clear();
+    let actions = repairs.iter().map(|repair| &repair.actions).find(|actions| !actions.is_empty());
+    for action in actions.into_iter().flatten() {
+        match action {
+            Action::Step(verb) => diagnosis.change.push(verb.clone()),
+            Action::ReleaseMessage { id } => diagnosis.release.push(*id),
+            _ => {}
+        }
+    }
+    diagnosis.restart_with = repairs.iter().find_map(|repair| repair.replay.as_ref()?.timeout);
+    diagnosis
+}
+
+/// Returns the diagnosis to print in a report. A run that is only slow or recovering gets one after a long standstill.
 /// `diagnosis` is the result of [`diagnose`](super::diagnose) for `world`.
-#[doc(hidden)]
 pub fn reported(world: &World, diagnosis: Option<Diagnosis>) -> Option<Diagnosis> {
-    let patience = REPORTED_STEPS * world.network().max_timely_delay_us();
-    let has_waited = world.clients().waiting_since().is_some_and(|since| world.now() - since > patience);
-    // Root causes rely on the rules of the built-in protocols, which a user's program need not follow.
     let is_user_program = world.scenario().protocol.source().is_some();
-    let may_be_stalled = diagnosis.is_some() || has_waited;
-    if is_user_program || !may_be_stalled {
+    if is_user_program || (diagnosis.is_none() && world.clients().waiting_since().is_none()) {
         return diagnosis;
     }
     match Stall::of(world, diagnosis.as_ref()) {
-        Some(stall) if stall.cause != RootCause::NoFault || diagnosis.is_none() => Some(stall.diagnosis),
-        _ => diagnosis,
+        Some(stall) if stall.progress == Progress::Stalled || has_long_standstill(world) => Some(stall.diagnosis),
+        _ => diagnosis.filter(|diagnosis| is_beyond_experiments(world, diagnosis)),
     }
 }
 
-/// Tries the possible root causes in order of precedence.
-fn root_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause> {
+/// Returns whether `diagnosis` is worth showing although the experiments have found no stall. They ask only whether
+/// a log can grow under the present faults, and not whether every node and every client is served.
+pub fn is_beyond_experiments(world: &World, diagnosis: &Diagnosis) -> bool {
+    let is_tested_log = world.scenario().protocol.problem == Problem::Replication && is_testable(world);
+    let has_lagging_node = || !has_clients(world) && long_wait::find(world).is_some();
+    !is_tested_log
+        || diagnosis.stuck
+        || matches!(diagnosis.kind, Cause::RepeatedFaults | Cause::ClientCutOff | Cause::OlderEntry)
+        || has_lagging_node()
+}
+
+/// Returns whether a log would commit nothing if it continued unchanged. This takes only the first experiment.
+pub fn is_stalled(world: &World) -> bool {
+    super::unavailable_nodes(world).is_some() || trial::forecast(world).first_commit_at.is_none()
+}
+
+/// Returns whether experiments can say anything about a run. A user's program is too slow for them, a broadcast has no
+/// common progress, and the synchronous rounds of a single decision always end on time.
+fn is_testable(world: &World) -> bool {
     let protocol = world.scenario().protocol;
-    let is_starting = world.events() < u32::from(world.scenario().nodes);
-    let has_decided = protocol.problem == Problem::Consensus && world.max_delivered_index() > 0;
-    if is_starting || has_decided {
-        return None;
-    }
-
-    if let Some(blocked) = blocked_broadcast(world) {
-        return Some(RootCause::Blocked(blocked));
-    }
-    if let Some(diagnosis) = diagnosis
-        && diagnosis.stuck
-    {
-        return Some(RootCause::Blocked(diagnosis.clone()));
-    }
-
-    // Elapsed time is meaningless under a manual scheduler, and synchronous rounds end on time even without messages.
-    if world.network().manual() || protocol.timing == TimingModel::Synchronous || !has_work(world) {
-        return None;
-    }
-
-    // These causes are certain enough to be reported before a client has waited long.
-    let uses_network = world.scenario().nodes > 1;
-    let adversary_is_active = world.has_active_adversary();
-    if uses_network && adversary_is_active {
-        return Some(RootCause::Adversary);
-    }
-    if uses_network && world.is_unstable() {
-        return Some(RootCause::Unstable);
-    }
-    if let Some(old_leader) = leaders::old_leader(world) {
-        return Some(old_leader);
-    }
-    if !is_overdue(world) {
-        return short_timeouts(world).or_else(|| leaders::unavailable_primaries(world));
-    }
-    // A persistent fault causes repeated view changes. Some of them hit an unavailable primary, but that is only a
-    // symptom, so the fault takes precedence.
-    persistent_cause(world, diagnosis)
-        .or_else(|| leaders::unavailable_primaries(world))
-        .or_else(|| fallback_cause(world))
-}
-
-/// Finds an unavailable node that a broadcast protocol depends on, even if no message is pending yet.
-fn blocked_broadcast(world: &World) -> Option<Diagnosis> {
-    let protocol = world.scenario().protocol;
-    if protocol.problem == Problem::Broadcast && protocol.liveness_condition == LivenessCondition::AllNodes {
-        return all_nodes::find(world);
-    }
-    unavailable_sequencer(world, world.needed_node()?)
-}
-
-/// Returns whether the run has anything to wait for. A log needs its leader even while no client waits.
-fn has_work(world: &World) -> bool {
-    world.scenario().protocol.problem == Problem::Replication
-        || !world.clients().all_answered()
-        || world.in_flight().next().is_some()
-}
-
-/// Returns whether a client has waited longer than a change of leader takes, since the last fault or new delivery. A
-/// randomised protocol can take any number of rounds, so it is never overdue.
-fn is_overdue(world: &World) -> bool {
-    let limit = FAILOVER_TIMEOUTS * longest_timeout_us(world) + FAILOVER_STEPS * longest_step_us(world);
-    client_wait_us(world) > limit && !world.scenario().protocol.model().randomised
-}
-
-/// Finds timeouts that are shorter than the scenario's delays. With such long delays it would take long for the wait to
-/// become overdue, so this cause is reported earlier.
-fn short_timeouts(world: &World) -> Option<RootCause> {
-    let limit = (timeouts::MIN_ATTEMPTS * longest_timeout_us(world)).max(COMMIT_STEPS * longest_step_us(world));
-    if client_wait_us(world) <= limit {
-        return None;
-    }
-    long_wait::timing_breach(world).filter(|diagnosis| diagnosis.kind == Cause::ShortTimeouts).map(RootCause::Diagnosed)
-}
-
-/// Returns the time for which a client has waited since the last fault and the last new delivery, µs.
-fn client_wait_us(world: &World) -> u64 {
-    let Some(requested_at) = world.clients().waiting_since() else { return 0 };
-    world.now().saturating_sub(requested_at.max(world.last_new_delivery_at()).max(world.stable_since()))
-}
-
-/// Returns the longest timeout of the protocol, µs, or 0 if it has none.
-fn longest_timeout_us(world: &World) -> u64 {
-    timeouts::longest(world).map_or(0, |timeout| timeout.high_ms * 1000)
-}
-
-/// Returns the longest time for a message and a write, µs.
-fn longest_step_us(world: &World) -> u64 {
-    world.network().max_timely_delay_us() + world.scenario().disk.max_us
-}
-
-/// Finds a fault or a setting that explains a long wait.
-fn persistent_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause> {
-    if !world.byzantine_nodes().is_empty() && !world.can_progress() {
-        return Some(RootCause::Byzantine(world.byzantine_nodes()));
-    }
-    if let Some(diagnosis) = lasting_diagnosis(world, diagnosis) {
-        return Some(RootCause::Diagnosed(diagnosis));
-    }
-    if let Some(outdated) = leaders::outdated_candidates(world) {
-        return Some(outdated);
-    }
-    let slowed = slowed_nodes(world, world.running());
-    if !slowed.is_empty() {
-        return Some(RootCause::Slowed(slowed));
-    }
-    let needs_quorum = world.scenario().protocol.problem != Problem::Broadcast;
-    (needs_quorum && has_partial_cuts(world, world.running())).then_some(RootCause::PartialCuts)
-}
-
-/// Returns a diagnosis that will not change while the stall lasts: the `current` one if it qualifies, and otherwise a
-/// problem in the scenario's setup.
-fn lasting_diagnosis(world: &World, current: Option<&Diagnosis>) -> Option<Diagnosis> {
-    if let Some(current) = current
-        && matches!(current.kind, Cause::HeldMessage | Cause::OlderEntry)
-    {
-        return Some(current.clone());
-    }
-    long_wait::unreachable_leader(world).or_else(|| long_wait::timing_breach(world))
-}
-
-/// Returns the cause of a long wait that no fault explains. This applies only to replicated logs: in other protocols a
-/// client keeps waiting for one particular node, which may simply be unavailable.
-fn fallback_cause(world: &World) -> Option<RootCause> {
-    if world.scenario().protocol.problem != Problem::Replication {
-        return None;
-    }
-    let is_asynchronous = world.network().config().model == Model::Asynchronous;
-    Some(if is_asynchronous { RootCause::UnboundedDelays } else { RootCause::NoFault })
-}
-
-/// Returns the `running` nodes that are slowed down, or that send over a slow link.
-fn slowed_nodes(world: &World, running: NodeSet) -> NodeSet {
-    let network = world.network();
-    let has_slow_link = |node: NodeId| network.slow_links().iter().any(|(from, ..)| *from == node);
-    running.iter().filter(|node| network.slowness(*node, *node) > 0 || has_slow_link(*node)).collect()
-}
-
-/// Returns whether connectivity among the `running` nodes is asymmetric or not transitive, unlike in a clean partition.
-fn has_partial_cuts(world: &World, running: NodeSet) -> bool {
-    let network = world.network();
-    running.iter().any(|from| {
-        let group = network.neighbors(from, running);
-        running.iter().any(|to| !network.blocked(from, to) && network.neighbors(to, running) != group)
-    })
-}
-
-/// Returns the steps that remove every slowdown of `nodes`.
-fn speed_up(world: &World, nodes: NodeSet) -> Vec<Verb> {
-    let network = world.network();
-    let slow = nodes.iter().filter(|node| network.slowness(*node, *node) > 0).map(|node| Verb::Slow { node, by_us: 0 });
-    let links = network.slow_links().iter().filter(|(from, ..)| nodes.contains(*from));
-    slow.chain(links.map(|&(from, to, _)| Verb::SlowLink { from, to, by_us: 0 })).collect()
-}
-
-/// Returns the steps that remove a root cause. There are none if only time or a new run can remove it.
-fn remedy(world: &World, cause: &RootCause) -> Vec<Verb> {
-    match *cause {
-        RootCause::Blocked(ref diagnosis) | RootCause::Diagnosed(ref diagnosis) => diagnosis.change.clone(),
-        RootCause::Adversary => vec![Verb::StopAdversary],
-        RootCause::Unstable => vec![Verb::Stabilize],
-        RootCause::OldLeader { .. } | RootCause::OutdatedCandidates { .. } | RootCause::PartialCuts => vec![Verb::Heal],
-        RootCause::Slowed(nodes) => speed_up(world, nodes),
-        RootCause::UnavailablePrimaries(_)
-        | RootCause::Byzantine(_)
-        | RootCause::UnboundedDelays
-        | RootCause::NoFault => Vec::new(),
-    }
-}
-
-fn to_diagnosis(world: &World, cause: &RootCause, why: String) -> Diagnosis {
-    let running = world.running();
-    let (kind, nodes) = match *cause {
-        RootCause::Blocked(ref diagnosis) | RootCause::Diagnosed(ref diagnosis) => return diagnosis.clone(),
-        RootCause::Adversary | RootCause::Unstable | RootCause::UnboundedDelays => (Cause::LateMessages, running),
-        RootCause::UnavailablePrimaries(ref skipped) => (Cause::UnavailablePrimary, skipped.primaries),
-        RootCause::OldLeader { leader, followers, .. } => (Cause::OldLeader, followers.union(NodeSet::of(leader))),
-        RootCause::OutdatedCandidates { candidates, .. } => (Cause::OutdatedLog, candidates),
-        RootCause::Byzantine(nodes) => (Cause::Liars, nodes),
-        RootCause::Slowed(nodes) => (Cause::LateMessages, nodes),
-        RootCause::PartialCuts => (Cause::DisturbedElections, running),
-        RootCause::NoFault => (Cause::NoProgress, running),
+    let has_work = match protocol.problem {
+        Problem::Replication => protocol.restarts || !world.up().is_empty(),
+        Problem::Consensus => {
+            protocol.timing != TimingModel::Synchronous && !has_decided(world) && world.clients().outstanding() > 0
+        }
+        Problem::Broadcast => false,
     };
-    Diagnosis { change: remedy(world, cause), ..Diagnosis::pending(kind, why, nodes) }
+    let runs_by_itself = !world.network().manual() && protocol.source().is_none();
+    has_work && runs_by_itself && !is_starting(world) && world.monitor().violated().is_none()
+}
+
+/// Returns the reason why progress is impossible. A broadcast needs its nodes even if no message is pending yet.
+fn proof(world: &World, diagnosis: Option<&Diagnosis>) -> Option<Diagnosis> {
+    let protocol = world.scenario().protocol;
+    let needs_all =
+        protocol.problem == Problem::Broadcast && protocol.liveness_condition == LivenessCondition::AllNodes;
+    let missing_node = if needs_all {
+        all_nodes::find(world)
+    } else {
+        world.needed_node().and_then(|node| unavailable_sequencer(world, node))
+    };
+    missing_node.or_else(|| diagnosis.filter(|diagnosis| diagnosis.stuck).cloned())
+}
+
+fn is_starting(world: &World) -> bool {
+    world.events() < u32::from(world.scenario().nodes)
+}
+
+fn has_decided(world: &World) -> bool {
+    world.scenario().protocol.problem == Problem::Consensus && world.max_delivered_index() > 0
+}
+
+/// Returns whether a client is waiting for a reply, or will send another command.
+fn has_clients(world: &World) -> bool {
+    world.clients().waiting_since().is_some() || world.clients().has_operations_left()
+}
+
+/// Returns for how long a client has waited since the last commit and the last fault, µs.
+fn standstill_us(world: &World) -> u64 {
+    let Some(asked_at) = world.clients().waiting_since() else { return 0 };
+    world.now().saturating_sub(asked_at.max(world.last_new_delivery_at()).max(world.faults_changed_at()))
+}
+
+/// Returns whether a client has waited for longer than an ordinary change of leader takes.
+fn is_overdue(world: &World) -> bool {
+    standstill_us(world) > failover_us(world)
+}
+
+fn has_long_standstill(world: &World) -> bool {
+    standstill_us(world) > long_wait::threshold_us(world)
+}
+
+/// Returns how long an ordinary change of leader may take, µs.
+fn failover_us(world: &World) -> u64 {
+    let timers_us = FAILOVER_TIMEOUTS * timeouts::longest_us(world) + long_wait::synchronous_latency_us(world);
+    (timers_us.min(MAX_UNEXPLAINED_TIMERS_US) + FAILOVER_STEPS * timely_step_us(world))
+        .min(long_wait::threshold_us(world))
+}
+
+/// Returns the longest time for a timely message and a disk write, µs.
+fn timely_step_us(world: &World) -> u64 {
+    world.network().max_timely_delay_us() + world.scenario().disk.max_us
 }

@@ -2,11 +2,11 @@
 //!
 //! A node is *available* if it is running, is not recovering, and reaches a quorum of such nodes.
 
-use crate::diagnosis::Diagnosis;
+use crate::diagnosis::{Cause, Diagnosis};
+use crate::simulation::World;
 use consensus_protocols::protocol::{NodeId, NodeSet};
 
-/// Why a run stalls. [`RootCause::OutdatedCandidates`] and the variants after it are reported only once a client has
-/// waited longer than a change of leader takes. Timeouts that are too short can be reported earlier.
+/// Why a run stalls or is slow.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RootCause {
@@ -25,14 +25,13 @@ pub enum RootCause {
     OutdatedCandidates { candidates: NodeSet, voters: NodeSet },
     /// These nodes are Byzantine, and the protocol does not promise progress with them.
     Byzantine(NodeSet),
-    /// A diagnosis that does not change while the stall lasts, such as a violated timing assumption, a held message or
-    /// a client that is cut off.
+    /// Any other cause, such as short timeouts, lost messages or a client that is cut off.
     Diagnosed(Diagnosis),
     /// The messages of these nodes are slowed down.
     Slowed(NodeSet),
-    /// Connectivity among the running nodes is asymmetric or not transitive, unlike in a clean partition.
+    /// Links are cut, although a quorum is still connected.
     PartialCuts,
-    /// The model is asynchronous, and no fault explains the stall.
+    /// The model is asynchronous, and messages are late.
     UnboundedDelays,
     /// No fault, delay or setting explains the stall.
     NoFault,
@@ -48,4 +47,34 @@ pub struct UnavailablePrimaries {
     pub primaries: NodeSet,
     /// The primary of the view after them. It is available.
     pub successor: NodeId,
+}
+
+impl RootCause {
+    /// Returns the category that reports use.
+    pub(super) fn kind(&self) -> Cause {
+        match self {
+            RootCause::Blocked(diagnosis) | RootCause::Diagnosed(diagnosis) => diagnosis.kind,
+            RootCause::Adversary | RootCause::Unstable | RootCause::UnboundedDelays | RootCause::Slowed(_) => {
+                Cause::LateMessages
+            }
+            RootCause::UnavailablePrimaries(_) => Cause::UnavailablePrimary,
+            RootCause::OldLeader { .. } => Cause::OldLeader,
+            RootCause::OutdatedCandidates { .. } => Cause::OutdatedLog,
+            RootCause::Byzantine(_) => Cause::Liars,
+            RootCause::PartialCuts => Cause::DisturbedElections,
+            RootCause::NoFault => Cause::NoProgress,
+        }
+    }
+
+    /// Returns the nodes that are involved.
+    pub(super) fn nodes(&self, world: &World) -> NodeSet {
+        match *self {
+            RootCause::Blocked(ref diagnosis) | RootCause::Diagnosed(ref diagnosis) => diagnosis.nodes,
+            RootCause::UnavailablePrimaries(ref skipped) => skipped.primaries,
+            RootCause::OldLeader { leader, followers, .. } => followers.union(NodeSet::of(leader)),
+            RootCause::OutdatedCandidates { candidates, .. } => candidates,
+            RootCause::Byzantine(nodes) | RootCause::Slowed(nodes) => nodes,
+            _ => world.running(),
+        }
+    }
 }

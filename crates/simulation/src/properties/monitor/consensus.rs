@@ -78,7 +78,10 @@ impl ConsensusMonitor {
         let proposed_at = self.earliest_request(conditions.must_deliver);
 
         if let Some(proposed_at) = proposed_at
-            && let Some(node) = undecided.intersection(conditions.must_deliver).iter().next()
+            && let Some(node) = undecided
+                .intersection(conditions.must_deliver)
+                .iter()
+                .min_by_key(|node| proposed_at.max(self.active_since[node.index()]))
         {
             let since = proposed_at.max(self.active_since[node.index()]);
             let pending = Pending { since, description: say!("{} has not decided", node) };

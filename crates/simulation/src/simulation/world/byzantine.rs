@@ -92,6 +92,11 @@ impl ByzantineNodes {
         self.nodes.contains(node)
     }
 
+    /// Keeps all nodes honest, unless they have already turned Byzantine.
+    pub fn cancel_if_pending(&mut self) {
+        self.config.nodes = self.nodes;
+    }
+
     /// Turns the configured nodes Byzantine if their time has come. Returns whether this call did so.
     #[inline]
     fn begin_if_due(&mut self, now: u64) -> bool {
@@ -155,7 +160,7 @@ impl World {
     }
 
     /// Explains why progress is currently not guaranteed, if Byzantine nodes are the reason.
-    pub(super) fn byzantine_liveness_caveat(&self) -> Option<String> {
+    pub(crate) fn byzantine_liveness_caveat(&self) -> Option<String> {
         if let Some(broken) = self.too_many_liars() {
             return Some(format!("progress is not promised with {}", broken.by));
         }

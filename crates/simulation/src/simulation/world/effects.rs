@@ -200,6 +200,7 @@ impl World {
             return;
         }
         self.check_delay(slot);
+        self.measure_arrival(slot);
         self.traffic[slot].live = false;
         if self.network.record_arrival(from, to, id) {
             self.break_assumption(Assumption::FifoLinks, "a message that overtook another");

@@ -74,6 +74,7 @@ impl World {
             disturbances: Default::default(),
             quiescence_check: Default::default(),
             judge: None,
+            measurements: None,
             scenario,
         };
 

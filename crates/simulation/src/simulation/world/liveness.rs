@@ -46,7 +46,7 @@ impl World {
         self.uncommitted_configurations().into_iter().all(|members| self.has_connected_quorum_of(members))
     }
 
-    fn has_connected_quorum_of(&self, members: NodeSet) -> bool {
+    pub(crate) fn has_connected_quorum_of(&self, members: NodeSet) -> bool {
         let correct = self.honest(self.running()).intersection(self.recovered()).intersection(members);
         self.largest_group(correct).len() >= self.quorum_of(members)
     }

@@ -39,7 +39,7 @@ impl World {
     }
 
     /// Returns the configurations that are in the log of a running node and not committed.
-    pub(super) fn uncommitted_configurations(&self) -> Vec<NodeSet> {
+    pub(crate) fn uncommitted_configurations(&self) -> Vec<NodeSet> {
         let mut configurations = Vec::new();
         // Only `propose` steps change the membership, and their clients wait until the change is committed.
         if self.clients.one_shot_waiting == 0 {

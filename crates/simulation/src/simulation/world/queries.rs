@@ -254,9 +254,8 @@ impl World {
         self.configuration.members
     }
 
-    /// Returns whether a step such as `drop` or `delay` still applies to messages that have not been sent yet.
-    pub(crate) fn has_message_rules(&self) -> bool {
-        !self.script.rules.is_empty()
+    pub(crate) fn checks_properties(&self) -> bool {
+        self.options.properties
     }
 
     /// Returns whether `node` is paused.

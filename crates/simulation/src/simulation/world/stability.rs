@@ -48,7 +48,7 @@ impl World {
         self.reschedule_arrivals(None);
     }
 
-    fn set_gst(&mut self, at: u64) {
+    pub(super) fn set_gst(&mut self, at: u64) {
         self.network.config.gst_us = at;
         if let Some((_, to)) = self.network.unstable.last_mut() {
             *to = at;
@@ -93,7 +93,7 @@ impl World {
 
     /// Returns whether timers in the asynchronous model run for the requested duration, instead of a randomly scaled
     /// one. They do while a `destabilize` step is in effect, so that only late messages cause timeouts.
-    pub(super) fn has_exact_timers(&self) -> bool {
+    pub(crate) fn has_exact_timers(&self) -> bool {
         // Nodes arm their first timers before the first step runs.
         let first = self.scenario.script.first();
         let at_start = self.script.next == 0

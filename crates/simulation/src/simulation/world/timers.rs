@@ -36,6 +36,7 @@ impl World {
             local: local_deadline,
             at: true_deadline,
             since: self.now,
+            range: (min, max),
             seq,
             cause,
             ..*timer_state
@@ -86,6 +87,7 @@ impl World {
 
     /// Fires a timer of a running node.
     pub(super) fn fire(&mut self, node: NodeId, timer: u8) {
+        self.measure_expiry(node, timer);
         let timer_state = &mut self.nodes[node].timers[usize::from(timer)];
         debug_assert!(timer_state.is_armed);
         timer_state.is_armed = false;

@@ -133,7 +133,7 @@ impl World {
 
     /// Returns the operations that must finish within each timeout. If a majority-based protocol declares none, each of
     /// its timeouts must cover a round trip.
-    fn deadlines(&self) -> Vec<Deadline> {
+    pub(crate) fn deadlines(&self) -> Vec<Deadline> {
         let protocol = self.scenario.protocol;
         if !protocol.model().deadlines.is_empty() || !protocol.liveness_condition.majority() {
             return protocol.model().deadlines.to_vec();

@@ -131,7 +131,14 @@ impl World {
     /// Executes an instruction, or returns why it is impossible.
     fn perform(&mut self, verb: &Verb) -> Result<(), VerbError> {
         self.check_network_allows(verb)?;
-        match self.resolve_roles(verb)? {
+        let verb = self.resolve_roles(verb)?;
+        if !self.network.manual() {
+            self.script.performed.push((self.now, verb.clone()));
+        }
+        if !matches!(verb, Verb::Propose { .. } | Verb::ProposeOnce { .. }) {
+            self.disturbances.changed_at = self.now;
+        }
+        match verb {
             Verb::Propose { ref value, .. } | Verb::ProposeOnce { ref value, .. }
                 if !self.scenario.protocol.takes(value) =>
             {

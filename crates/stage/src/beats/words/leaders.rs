@@ -12,6 +12,7 @@ use crate::protocols::narration::Succession;
 use consensus_engine::protocol::pseudocode::Operand;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::scenario::Model;
+use consensus_engine::simulation::TimingAssumption;
 
 impl Narrator<'_> {
     pub(super) fn timeout(&self, node: NodeId, silence: Silence) -> String {
@@ -21,7 +22,18 @@ impl Narrator<'_> {
                     Some(us) => format!("{node} has heard nothing from {leader} for {}", short_seconds(us)),
                     None => format!("When its timer runs out, {node} is still waiting to hear from {leader}"),
                 };
+                let keeps_bounds = || self.world.lapses(self.world.now()).is_empty() && !self.world.network().manual();
+                let has_short_timeouts = || {
+                    self.world
+                        .timing_breaches()
+                        .iter()
+                        .any(|breach| breach.assumption == TimingAssumption::LongTimeouts)
+                };
                 match (up, self.world.scenario().network.model) {
+                    (true, Model::Synchronous) if keeps_bounds() && has_short_timeouts() => {
+                        format!("{heard}. {leader} is alive, but the timeout is too short for the known bound Δ.")
+                    }
+                    (true, Model::Synchronous) if keeps_bounds() => format!("{heard}, although {leader} is alive."),
                     (true, _) => format!("{heard}. {leader} is alive, but {node} cannot know that."),
                     // With bounded delays, a long silence does distinguish a crash from a delay.
                     (false, Model::Synchronous) => format!("{heard}, and suspects that it has crashed."),

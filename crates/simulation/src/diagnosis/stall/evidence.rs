@@ -1,0 +1,130 @@
+//! Measures what is going on in a run: its round trips, the timeout in force, and the outcome of its elections.
+
+use super::leaders;
+use super::trial::{Trial, median};
+use crate::diagnosis::{newest_leader, timeouts};
+use crate::simulation::{Arrival, Expiry, Measurements, World};
+use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet, TimerPurpose};
+
+/// Elections are described once a run has committed nothing for this many timeouts.
+const MIN_OBSERVED_TIMEOUTS: u64 = 4;
+/// Requests count as rejected if at least this percentage of the replies are rejections.
+const MIN_REJECTED_PERCENT: usize = 90;
+
+/// What was measured while a run continued unchanged. Durations are in µs.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Evidence {
+    /// The typical time in which a node can get answers from a quorum.
+    pub round_trip_us: Option<u64>,
+    /// The range of the timeout after which nodes give up on a leader or an election, if they keep doing so.
+    pub timeout_us: Option<(u64, u64)>,
+    /// The median time from a command to its reply.
+    pub latency_us: Option<u64>,
+    /// The node that leads throughout.
+    pub steady_leader: Option<NodeId>,
+    pub are_requests_rejected: bool,
+    /// Whether several further leaders are elected.
+    pub has_leader_changes: bool,
+    /// Whether the copy ends with a leader that reaches a quorum and has nothing left to commit.
+    pub has_idle_leader: bool,
+}
+
+impl Evidence {
+    /// Evaluates `forecast`, the unchanged continuation of `world`.
+    pub fn of(world: &World, forecast: &mut Trial) -> Evidence {
+        let Measurements { arrivals, expiries } = forecast.world.take_measurements();
+        let elections = forecast.world.leaderships().len() - world.leaderships().len();
+        let last_leader = newest_leader(&forecast.world).map(|(_, leader)| leader);
+        let steady_leader = if elections > 0 { None } else { last_leader };
+        let replies = || arrivals.iter().filter(|arrival| arrival.is_reply);
+        let rejections = replies().filter(|reply| reply.is_rejection).count();
+        let are_timeouts_harmless = steady_leader.is_some() && forecast.keeps_committing();
+        Evidence {
+            round_trip_us: round_trip_us(world, &arrivals, steady_leader.map_or(world.running(), NodeSet::of)),
+            timeout_us: if are_timeouts_harmless { None } else { timeout_us(world, &expiries) },
+            latency_us: forecast.latency_us(),
+            steady_leader,
+            has_leader_changes: elections > 1,
+            has_idle_leader: elections <= 1 && last_leader.is_some_and(|leader| is_idle(&forecast.world, leader)),
+            are_requests_rejected: 100 * rejections > MIN_REJECTED_PERCENT * replies().count(),
+        }
+    }
+
+    /// Keeps the `earlier` figures that differ by less than a quarter, so that the text stays steady.
+    pub fn keep_similar(&mut self, earlier: &Evidence) {
+        for (new, old) in [(&mut self.round_trip_us, earlier.round_trip_us), (&mut self.latency_us, earlier.latency_us)]
+        {
+            if new.zip(old).is_some_and(|(new, old)| new.abs_diff(old) < old / 4) {
+                *new = old;
+            }
+        }
+    }
+}
+
+fn is_idle(world: &World, leader: NodeId) -> bool {
+    let has_committed_all = world.cluster().summary(leader).is_some_and(|summary| summary.committed == summary.last);
+    has_committed_all && leaders::available(world).contains(leader)
+}
+
+/// Returns the median over `nodes` of the round trip to the slowest member of their fastest quorum.
+fn round_trip_us(world: &World, arrivals: &[Arrival], nodes: NodeSet) -> Option<u64> {
+    let node_count = usize::from(world.scenario().nodes);
+    let link = |from: NodeId, to: NodeId| from.index() * node_count + to.index();
+    let mut delays = vec![Vec::new(); node_count * node_count];
+    for arrival in arrivals {
+        delays[link(arrival.from, arrival.to)].push(arrival.delay_us);
+    }
+    let medians: Vec<Option<u64>> = delays.into_iter().map(median).collect();
+    let to_quorum = |node: NodeId| {
+        let to_peer = |peer| Some(medians[link(node, peer)]? + medians[link(peer, node)]?);
+        let mut round_trips: Vec<u64> = world.members().iter().filter_map(to_peer).collect();
+        round_trips.sort_unstable();
+        // The node itself is one member of the quorum.
+        round_trips.get(world.quorum().checked_sub(2)?).copied()
+    };
+    median(nodes.iter().filter_map(to_quorum).collect())
+}
+
+/// Returns the range of the next timeout that ends a round or suspects a leader, for the median node.
+fn timeout_us(world: &World, expiries: &[Expiry]) -> Option<(u64, u64)> {
+    let timer =
+        expiries.iter().find(|expiry| matches!(expiry.purpose, TimerPurpose::Election | TimerPurpose::RoundEnd))?.timer;
+    let next_expiry = |node| {
+        let mut own = expiries.iter().filter(|expiry| expiry.node == node && expiry.timer == timer);
+        own.find(|expiry| expiry.purpose != TimerPurpose::QuorumCheck).map(|expiry| expiry.range_us)
+    };
+    let ranges: Vec<(u64, u64)> = world.running().iter().filter_map(next_expiry).collect();
+    let median_max = median(ranges.iter().map(|(_, max)| *max).collect())?;
+    ranges.into_iter().filter(|(_, max)| *max == median_max).min()
+}
+
+/// What the elections since the last commit or fault have achieved.
+#[derive(Clone, Copy)]
+pub(super) enum Elections {
+    /// No node has begun a higher epoch (term, ballot or view), and none leads.
+    NoNewEpoch,
+    /// Higher epochs have begun, but no node was elected.
+    NoWinner,
+    /// At least one node was elected, and has lost office again.
+    LeadersDeposed,
+}
+
+impl Elections {
+    /// Returns the outcome so far, or `None` if it is too early to tell or a leader is in office.
+    pub fn of(world: &World) -> Option<Elections> {
+        let since = world.last_new_delivery_at().max(world.faults_changed_at());
+        let elects =
+            matches!(world.scenario().protocol.model().leadership, LeaderModel::Elected | LeaderModel::Rotating);
+        if !elects || world.now() < since + MIN_OBSERVED_TIMEOUTS * timeouts::longest_us(world) {
+            return None;
+        }
+        let mut elected = world.leaderships().iter().rev().take_while(|leadership| leadership.from > since);
+        if elected.any(|leadership| leadership.to.is_some()) {
+            return Some(Elections::LeadersDeposed);
+        }
+        if newest_leader(world).is_some() {
+            return None;
+        }
+        Some(if world.epoch_began_at() > since { Elections::NoWinner } else { Elections::NoNewEpoch })
+    }
+}

@@ -1,0 +1,164 @@
+//! Describes what was measured in a run, and what the state of its nodes shows.
+
+use super::{range, rounded, sentence, sentences};
+use crate::diagnosis::stall::evidence::{Elections, Evidence};
+use crate::diagnosis::stall::faults::Fault;
+use crate::diagnosis::stall::finding::Finding;
+use crate::diagnosis::stall::root_cause::{RootCause, UnavailablePrimaries};
+use crate::diagnosis::stall::{Progress, leaders};
+use crate::diagnosis::{byzantine, has_or_have, names, timeouts};
+use crate::english::form;
+use crate::scenario::Model;
+use crate::simulation::{TimingAssumption, World};
+use consensus_protocols::protocol::known_settings::{BACKOFF_MAX_MS, CHECK_QUORUM};
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
+
+/// Returns up to two sentences: the round trip beside the timeout, and what becomes of the leaders.
+pub fn describe(world: &World, finding: &Finding, cause: &RootCause) -> String {
+    if obstacle(world, cause).is_some() {
+        return String::new();
+    }
+    let evidence = &finding.evidence;
+    let blamed = finding.blamed();
+    let has_retransmissions = world.network().in_order() && blamed.contains(&Fault::Loss);
+    let is_about_time = blamed.is_empty() || blamed.iter().any(Fault::is_delay) || has_retransmissions;
+    let mut timing = Vec::new();
+    if blamed == [Fault::SlowDisks] {
+        // The round trip does not include the writes.
+        let breach =
+            world.timing_breaches().into_iter().find(|breach| breach.assumption == TimingAssumption::FastDisks);
+        if evidence.timeout_us.is_some() {
+            timing.extend(breach.map(|breach| breach.why));
+        }
+    } else if is_about_time && !world.has_active_adversary() {
+        // An adversary delays only the messages that matter, so its typical round trip would say nothing.
+        timing.extend(evidence.round_trip_us.map(|us| format!("a round trip takes about {}", rounded(us))));
+        timing.extend(evidence.timeout_us.map(|range_us| timeout(world, range_us)));
+    }
+    let is_log = world.scenario().protocol.problem == Problem::Replication;
+    let leadership = if is_log { leadership(world, finding.progress, evidence) } else { None };
+    sentences([sentence(timing), leadership.unwrap_or_default()])
+}
+
+/// Names the setting from which a timeout comes, or says that it has grown.
+fn timeout(world: &World, (min_us, max_us): (u64, u64)) -> String {
+    let is_exact = world.network().config().model != Model::Asynchronous || world.has_exact_timers();
+    let caveat = if is_exact { "" } else { ", but timers fire early or late" };
+    let protocol = world.scenario().protocol;
+    let deadlines = world.deadlines();
+    let is_timeout = |name: &&str| deadlines.is_empty() || deadlines.iter().any(|deadline| deadline.setting == *name);
+    let durations = protocol
+        .settings
+        .iter()
+        .map(|setting| setting.name)
+        .filter(|name| name.ends_with("_ms") && *name != BACKOFF_MAX_MS);
+    for name in durations.filter(is_timeout) {
+        if let Some((min_ms, max_ms)) = world.setting_range_ms(name)
+            && max_ms * 1000 == max_us
+        {
+            return format!("{name} is {}{caveat}", range(min_ms * 1000, max_us));
+        }
+    }
+    let verb = if max_us > timeouts::longest_us(world) { "has grown to" } else { "is" };
+    format!("the timeout {verb} {}{caveat}", range(min_us, max_us))
+}
+
+fn leadership(world: &World, progress: Progress, evidence: &Evidence) -> Option<String> {
+    let protocol = world.scenario().protocol;
+    let leader = protocol.leader_word();
+    let epoch = protocol.epoch_word();
+    if progress == Progress::Stalled && evidence.has_idle_leader {
+        let mut isolated = world.running().difference(leaders::available(world)).iter();
+        if let Some(old) = isolated.find(|node| world.leadership(*node).is_some()) {
+            return Some(format!(
+                "{old} still leads without a quorum, and no command reaches a {leader} that has one."
+            ));
+        }
+    }
+    if let Some(node) = evidence.steady_leader.filter(|node| world.leadership(*node).is_some()) {
+        return Some(match progress {
+            Progress::Stalled => format!("{node} still acts as the {leader}, but commits nothing."),
+            _ => format!("{node} stays the {leader}."),
+        });
+    }
+    Some(match Elections::of(world)? {
+        Elections::NoNewEpoch => format!("No {leader} has been elected, and no new {epoch} has begun."),
+        Elections::NoWinner if evidence.are_requests_rejected => {
+            format!("No new {epoch} has produced a {leader}: nearly all answers are rejections.")
+        }
+        Elections::NoWinner => format!("No new {epoch} has produced a working {leader}."),
+        Elections::LeadersDeposed if progress == Progress::Stalled && evidence.has_leader_changes => {
+            format!("One {leader} after another loses office before it commits a command.")
+        }
+        Elections::LeadersDeposed => format!("A new {leader} has lost office before it could commit a command."),
+    })
+}
+
+/// Describes an obstacle that can be read off the state of the nodes.
+pub fn obstacle(world: &World, cause: &RootCause) -> Option<String> {
+    match *cause {
+        RootCause::UnavailablePrimaries(ref skipped) => Some(unavailable_primaries(world, skipped)),
+        RootCause::OldLeader { leader, followers, rejected } => Some(old_leader(world, leader, followers, rejected)),
+        RootCause::OutdatedCandidates { candidates, voters } => Some(format!(
+            "Only {} {} a quorum, but {} {} {} requests for votes.",
+            names(candidates),
+            form(candidates.len(), "reaches", "reach"),
+            names(voters),
+            form(voters.len(), "has a newer log, and rejects", "have newer logs, and reject"),
+            form(candidates.len(), "its", "their"),
+        )),
+        RootCause::Byzantine(_) => Some(byzantine::reason(world)),
+        RootCause::Diagnosed(ref diagnosis) if !diagnosis.why.is_empty() => Some(diagnosis.why.clone()),
+        _ => pending_configuration(world),
+    }
+}
+
+/// Describes an uncommitted change of members that leaves no quorum.
+fn pending_configuration(world: &World) -> Option<String> {
+    let members =
+        world.uncommitted_configurations().into_iter().find(|members| !world.has_connected_quorum_of(*members))?;
+    let effect = match world.members().difference(members).iter().next() {
+        Some(node) => format!("removal of {node} already applies, so its vote does not count"),
+        None => format!("change of members already applies, so a quorum of {} is needed", names(members)),
+    };
+    Some(format!("The uncommitted {effect}."))
+}
+
+fn unavailable_primaries(world: &World, skipped: &UnavailablePrimaries) -> String {
+    let UnavailablePrimaries { first_view, primaries, successor } = *skipped;
+    let successor_view = first_view + primaries.len() as u64;
+    let role = match primaries.len() {
+        1 => format!("the primary of view {first_view}"),
+        2 => format!("the primaries of views {first_view} and {}", successor_view - 1),
+        _ => format!("the primaries of views {first_view} to {}", successor_view - 1),
+    };
+    let state = if primaries.is_disjoint(world.up()) {
+        format!("{} crashed", has_or_have(primaries))
+    } else {
+        "cannot take part".to_owned()
+    };
+    format!(
+        "No primary reaches a quorum, and {}, {role}, {state}. {successor} is next, in view {successor_view}.",
+        names(primaries)
+    )
+}
+
+fn old_leader(world: &World, leader: NodeId, followers: NodeSet, rejected: NodeSet) -> String {
+    let protocol = world.scenario().protocol;
+    let count = followers.len();
+    let effect = if rejected.is_empty() {
+        format!("{} no reason to replace it", form(count, "it sees", "they see"))
+    } else {
+        format!("{} the pre-votes of {}", form(count, "it rejects", "they reject"), names(rejected))
+    };
+    let design = match world.flag(CHECK_QUORUM) {
+        Some(false) => format!("Without {CHECK_QUORUM}, it does not step down."),
+        _ => protocol.model().deaf_leader.unwrap_or_default().to_owned(),
+    };
+    let hear = form(count, "hears", "hear");
+    sentences([
+        format!("{} still {hear} the old {} {leader}, so {effect}.", names(followers), protocol.leader_word()),
+        format!("Cut links keep {leader} from a quorum."),
+        design,
+    ])
+}

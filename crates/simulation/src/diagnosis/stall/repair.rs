@@ -1,0 +1,71 @@
+//! A change that has made a copy of a run commit, in the form in which a user can apply it.
+
+use super::faults::{Fault, set_all};
+use super::trial::horizon_us;
+use crate::scenario::{Action, Scenario, Step, bounds};
+use crate::simulation::World;
+use consensus_protocols::protocol::SettingValue;
+use std::sync::Arc;
+
+/// The removal of one or more faults. If it has neither actions nor a replay, the user has to edit the scenario.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Repair {
+    pub(super) faults: Vec<Fault>,
+    /// The interventions that repair the present run. It is empty if they would not be enough.
+    pub actions: Vec<Action>,
+    pub replay: Option<Replay>,
+}
+
+/// A new run with the same faults at the same times, but with longer timeouts or without loss.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Replay {
+    /// The new run, which opens at the time of the experiment.
+    pub scenario: Arc<Scenario>,
+    /// The first of the timeouts that it raises.
+    pub timeout: Option<(&'static str, SettingValue)>,
+}
+
+impl Repair {
+    pub(super) fn new(world: &World, faults: Vec<Fault>) -> Repair {
+        let actions: Vec<Vec<Action>> = faults.iter().map(|fault| fault.actions(world)).collect();
+        let mut actions = if actions.iter().any(Vec::is_empty) { Vec::new() } else { actions.concat() };
+        actions.dedup();
+        Repair { faults, actions, replay: None }
+    }
+}
+
+impl Replay {
+    /// Returns the replay of `world` without `faults`, or `None` if none is needed or a scenario cannot express it.
+    pub(super) fn without(world: &World, faults: &[Fault]) -> Option<Replay> {
+        if faults.iter().all(|fault| !fault.actions(world).is_empty()) {
+            return None;
+        }
+        let now = world.now();
+        let mut scenario = Scenario::clone(world.scenario());
+        let mut timeout = None;
+        scenario.script = world.performed_steps().collect();
+        for fault in faults {
+            match (fault, fault.actions(world).pop()) {
+                (_, Some(Action::Step(verb))) => scenario.script.push(Step { at_us: Some(now), verb, optional: true }),
+                (Fault::Loss, _) => scenario.network.loss_ppm = 0,
+                (Fault::ShortTimeouts(settings), _) => {
+                    set_all(&mut scenario, settings);
+                    timeout = settings.first().copied();
+                }
+                _ => return None,
+            }
+        }
+        scenario.script.extend(world.remaining_steps());
+        // The author's texts describe the original run.
+        scenario.title.clear();
+        scenario.watch.clear();
+        // Scenario files hold these times in whole milliseconds.
+        scenario.opens_at_us = Some(now.next_multiple_of(1000));
+        let min_end_us = (now + horizon_us(world)).next_multiple_of(1000).min(bounds::AT_MS * 1000);
+        scenario.stop.at_us = Some(scenario.stop.at_us.unwrap_or(0).max(min_end_us));
+        scenario.stop.events = None;
+        Some(Replay { scenario: Arc::new(scenario.try_checked().ok()?), timeout })
+    }
+}

@@ -1,0 +1,181 @@
+//! Finds the smallest sets of faults whose removal makes a run commit, by trying them on copies.
+
+use super::faults::{Fault, Settings};
+use super::repair::{Repair, Replay};
+use super::trial::{Budget, Trial, horizon_us};
+use crate::diagnosis::unavailable_nodes;
+use crate::scenario::{Action, Verb};
+use crate::simulation::{Options, World};
+use std::sync::Arc;
+
+/// A repair must work with this many different random choices, since any change can end a stall by luck.
+const SEEDS: u64 = 3;
+
+/// With more faults than this, pairs are not tried.
+const MAX_FAULTS_FOR_PAIRS: usize = 5;
+/// A longer run is not replayed, because the page would take too long to open the replay.
+const MAX_REPLAYED_EVENTS: u32 = 200_000;
+
+/// What a repair has to achieve, beyond making commands commit.
+#[derive(Clone, Copy)]
+pub(super) enum Goal {
+    Commits,
+    /// The median latency is at most this many µs.
+    Latency(u64),
+    /// The first commit comes within this many µs.
+    Wait(u64),
+}
+
+pub(super) struct Search<'a> {
+    world: &'a World,
+    fork: World,
+    goal: Goal,
+    budget: Budget,
+}
+
+impl Search<'_> {
+    pub fn new(world: &World, goal: Goal, budget: Budget) -> Search<'_> {
+        Search { world, fork: world.fork(), goal, budget }
+    }
+
+    /// Returns the smallest repairs, followed by longer timeouts if they are enough by themselves. `likely` is tried first.
+    pub async fn repairs(&mut self, likely: &[Verb], longer_timeouts: Option<Settings>) -> Vec<Repair> {
+        let mut faults = Fault::active(self.world);
+        let is_likely =
+            |fault: &&Fault| matches!(&fault.actions(self.world)[..], [Action::Step(verb)] if likely.contains(verb));
+        let guess: Vec<Fault> = faults.iter().filter(is_likely).cloned().collect();
+        if !guess.is_empty() && self.works(&guess).await {
+            return vec![Repair::new(self.world, guess)];
+        }
+        // If other random choices are enough, every change would seem to help.
+        if self.works(&[]).await {
+            return Vec::new();
+        }
+
+        let mut sets = self.smallest_sets(&faults).await;
+        // Waiting longer lets a few commands through a lossy network, but is no cure for it.
+        let is_about_loss = sets.iter().any(|set| *set == [Fault::Loss]);
+        if let Some(timeouts) = longer_timeouts.map(Fault::ShortTimeouts)
+            && !is_about_loss
+        {
+            let alone = vec![timeouts.clone()];
+            if self.works(&alone).await {
+                sets.push(alone);
+            } else if sets.is_empty() && !faults.is_empty() {
+                faults.push(timeouts);
+                sets.extend(self.shrink(faults).await);
+            }
+        }
+
+        let mut repairs = Vec::new();
+        for set in sets {
+            repairs.push(self.complete(set).await);
+        }
+        repairs
+    }
+
+    /// Returns each fault whose removal is enough. If there is none, returns one combination.
+    async fn smallest_sets(&mut self, faults: &[Fault]) -> Vec<Vec<Fault>> {
+        // One trial can rule out the many crashes of a large cluster.
+        let crashes: Vec<Fault> = faults.iter().filter(|fault| matches!(fault, Fault::Crashed(_))).cloned().collect();
+        let may_restart_help = crashes.len() <= 2 || self.works(&crashes).await;
+        let mut sets = Vec::new();
+        for fault in faults.iter().filter(|fault| may_restart_help || !crashes.contains(fault)) {
+            let single = vec![fault.clone()];
+            if self.works(&single).await {
+                sets.push(single);
+            }
+        }
+        if !sets.is_empty() || faults.len() < 2 {
+            return sets;
+        }
+        if faults.len() <= MAX_FAULTS_FOR_PAIRS {
+            for (index, first) in faults.iter().enumerate() {
+                for second in &faults[index + 1..] {
+                    let pair = vec![first.clone(), second.clone()];
+                    if self.works(&pair).await {
+                        return vec![pair];
+                    }
+                }
+            }
+        }
+        Vec::from_iter(self.shrink(faults.to_vec()).await)
+    }
+
+    /// Returns a subset of `faults` that works and needs each of its members, if one is found within the budget.
+    async fn shrink(&mut self, mut faults: Vec<Fault>) -> Option<Vec<Fault>> {
+        if !self.works(&faults).await {
+            return None;
+        }
+        for index in (0..faults.len()).rev() {
+            let fault = faults.remove(index);
+            if !self.works(&faults).await {
+                faults.insert(index, fault);
+            }
+        }
+        (!self.budget.is_exhausted()).then_some(faults)
+    }
+
+    /// Turns a set of faults into a repair. Raises a single timeout if that is enough, and verifies the replay.
+    async fn complete(&mut self, faults: Vec<Fault>) -> Repair {
+        if let [others @ .., Fault::ShortTimeouts(settings)] = &faults[..]
+            && settings.len() > 1
+        {
+            for setting in settings.iter().rev() {
+                let smaller = [others, &[Fault::ShortTimeouts(vec![*setting])]].concat();
+                if self.works(&smaller).await
+                    && let Some(replay) = self.working_replay(&smaller).await
+                {
+                    return Repair { replay: Some(replay), ..Repair::new(self.world, smaller) };
+                }
+            }
+        }
+        Repair { replay: self.working_replay(&faults).await, ..Repair::new(self.world, faults) }
+    }
+
+    /// Returns a replay without `faults`, if they need one and it reaches the goal from the present time on.
+    async fn working_replay(&mut self, faults: &[Fault]) -> Option<Replay> {
+        let replay = Replay::without(self.world, faults)?;
+        let options = Options { trace: false, properties: false };
+        let mut world = World::try_new(replay.scenario.clone(), Arc::default(), options).ok()?;
+        while world.next_at().is_some_and(|at| at <= self.world.now()) && world.step() {
+            if world.events() > MAX_REPLAYED_EVENTS {
+                return None;
+            }
+            self.budget.spend().await;
+        }
+        (super::has_decided(&world) || self.reaches_goal(world.fork()).await).then_some(replay)
+    }
+
+    /// Returns whether the run reliably reaches the goal without `faults`.
+    async fn works(&mut self, faults: &[Fault]) -> bool {
+        let mut repaired = self.fork.clone();
+        if faults.iter().any(|fault| fault.remove(&mut repaired).is_err()) || unavailable_nodes(&repaired).is_some() {
+            return false;
+        }
+        for seed in 0..SEEDS {
+            let mut copy = repaired.clone();
+            // The first copy takes exactly the course that the repaired run will. Without a repair, that is known.
+            if seed > 0 || faults.is_empty() {
+                copy.reseed(seed);
+            }
+            if !self.reaches_goal(copy).await {
+                return false;
+            }
+        }
+        true
+    }
+
+    async fn reaches_goal(&mut self, copy: World) -> bool {
+        if self.budget.is_exhausted() {
+            return false;
+        }
+        let horizon_us = horizon_us(self.world).max(horizon_us(&copy));
+        let trial = Trial::run(copy, horizon_us, &mut self.budget).await;
+        match self.goal {
+            Goal::Commits => trial.keeps_committing(),
+            Goal::Latency(max_us) => trial.latency_us().is_some_and(|latency_us| latency_us <= max_us),
+            Goal::Wait(max_us) => trial.keeps_committing() && trial.wait_us() <= max_us,
+        }
+    }
+}
