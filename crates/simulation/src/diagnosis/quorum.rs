@@ -89,9 +89,12 @@ fn can_finish_all_to_all_rounds(world: &World, running: NodeSet, quorum: usize) 
         return !self_sufficient_subset(world, running, quorum).is_empty();
     }
 
-    // With a leader there are only two all-to-all rounds, and voters in the first need not hear a quorum.
-    let second_round_voters = receivers_of_quorum(world, running, running, quorum);
-    !receivers_of_quorum(world, running, second_round_voters, quorum).is_empty()
+    // With a leader there are only two all-to-all rounds, and voters in the first need not hear a quorum. Any node can
+    // pass on the start of a view, which includes the leader's first votes, so the leader need not be heard directly.
+    running.iter().any(|leader| {
+        let second_round_voters = receivers_of_quorum(world, running, running.without(leader), quorum - 1);
+        !receivers_of_quorum(world, running, second_round_voters, quorum).is_empty()
+    })
 }
 
 /// Explains why only `group_size` of the `running` nodes are connected.

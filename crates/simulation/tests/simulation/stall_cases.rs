@@ -32,8 +32,10 @@ fn each_explanation_has_the_true_cause_and_no_other() {
         ("multi-paxos-timeout", Stalled, &["election_timeout_ms and backoff_max_ms"], &[]),
         ("zab-new-epoch", Stalled, &["no new epoch has begun", "logs still agree"], &[]),
         ("multi-paxos-new-ballot", Stalled, &["loses office"], &["new ballot"]),
-        ("multi-paxos-retry", Stalled, &["has grown to 1 to 2 s"], &["150"]),
+        ("multi-paxos-retry", Stalled, &["has grown to between 1 and 2 s"], &["150"]),
         ("raft-votes", Stalled, &["about 2.8 s", "150 to 300 ms", "rejections"], &["Votes arrive"]),
+        ("pbft-one-way-cut", Slow, &["link from n3 to n2"], &["No quorum"]),
+        ("floodset-long-rounds", Slow, &["round lasts about 900 ms"], &["n1"]),
         ("vr-time-out-again", Recovering, &["n1, the primary of view 1, has crashed"], &["again"]),
     ];
     let mut wrong = Vec::new();

@@ -9,6 +9,7 @@ use super::Progress;
 use super::faults::Fault;
 use super::finding::Finding;
 use super::root_cause::RootCause;
+use super::trial::horizon_us;
 use crate::diagnosis::{Cause, Diagnosis};
 use crate::english::capitalized;
 use crate::scenario::Action;
@@ -59,12 +60,18 @@ impl Explanation {
             Some(obstacle) => sentences([faults::describe(world, &blamed), obstacle]),
             None if !blamed.is_empty() => faults::describe(world, &blamed),
             None if finding.progress == Progress::Recovering => String::new(),
+            None if finding.evidence.latency_us.is_some() => {
+                "No repair was found that makes it much faster.".to_owned()
+            }
             None if world.scenario().variant == "correct" => "The cause was not found.".to_owned(),
             None => "No repair was found. This variant skips one of the protocol’s rules.".to_owned(),
         };
+        // A long standstill matters more than the speed after it.
+        let stands_still = finding.is_long_wait() && finding.next_commit_at(world).is_some();
+        let shown = if stands_still { Progress::Recovering } else { finding.progress };
         let agreement = if finding.logs_agree { "The logs still agree." } else { "" };
         Explanation {
-            title: title(world, finding.progress, cause),
+            title: title(world, shown, cause),
             reason,
             waiting: sentences([observations::describe(world, finding, cause), agreement.to_owned()]),
             ending: sentences([outlook(world, finding), repairs(world, finding)]),
@@ -110,10 +117,13 @@ fn title(world: &World, progress: Progress, cause: &RootCause) -> String {
         (Progress::Stalled, RootCause::OutdatedCandidates { .. }) => format!("{subject} stalls: no candidate can win."),
         (Progress::Stalled, _) => format!("{subject} stalls."),
         (_, RootCause::Adversary) => format!("an adversary slows {subject} down."),
+        (Progress::Recovering, RootCause::Unstable) => format!("the network is unstable, and holds up {subject}."),
         (_, RootCause::Unstable) => format!("the network is unstable, and slows {subject} down."),
         (Progress::Slow, _) => format!("{subject} is slow, but not stalled."),
-        (Progress::Recovering, _) => format!("{subject} is held up for a while."),
-        (Progress::Unknown, _) => format!("{subject} is held up."),
+        (Progress::Recovering, _) if world.scenario().protocol.problem == Problem::Replication => {
+            format!("{subject} stands still for now.")
+        }
+        (Progress::Recovering | Progress::Unknown, _) => format!("{subject} is held up."),
     })
 }
 
@@ -121,7 +131,7 @@ fn title(world: &World, progress: Progress, cause: &RootCause) -> String {
 fn outlook(world: &World, finding: &Finding) -> String {
     // The experiments leave out a GST that is still to come.
     if let Some(gst) = world.stabilizes_at()
-        && world.scenario().stop.at_us.is_none_or(|end| gst <= end)
+        && gst <= world.now() + horizon_us(world)
         && finding.blamed().iter().any(|fault| matches!(fault, Fault::Lateness | Fault::Loss))
     {
         return format!("GST comes at {}.", time(gst));

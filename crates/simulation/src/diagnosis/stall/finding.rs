@@ -6,7 +6,9 @@ use super::repair::Repair;
 use super::root_cause::RootCause;
 use super::search::{Goal, Search};
 use super::trial::{Budget, FORECAST_HORIZONS, Trial, TrialEnd, horizon_us};
-use super::{Progress, failover_us, has_clients, is_overdue, leaders, standstill_us, timely_step_us};
+use super::{
+    MAX_UNEXPLAINED_US, Progress, failover_us, has_clients, is_overdue, leaders, standstill_us, timely_step_us,
+};
 use crate::diagnosis::{Cause, Diagnosis, long_wait, unavailable_nodes};
 use crate::properties::{Name, Status};
 use crate::simulation::World;
@@ -82,8 +84,9 @@ impl Finding {
             let timeouts = may_timeouts_help.then(|| longer_timeouts(&world, delay_us));
             finding.repairs = Search::new(&world, goal, budget).repairs(&[], timeouts).await;
         }
-        // A protocol that nothing speeds up is running at its normal pace.
-        if finding.progress == Progress::Slow && finding.repairs.is_empty() && forecast.keeps_committing() {
+        // A protocol that nothing speeds up is running at its normal pace, unless that is very slow.
+        let is_bearable = forecast.latency_us().is_some_and(|latency_us| latency_us <= MAX_UNEXPLAINED_US);
+        if finding.progress == Progress::Slow && finding.repairs.is_empty() && is_bearable {
             finding.progress = Progress::Recovering;
         }
         finding.logs_agree = finding.progress != Progress::Recovering && logs_agree(&world);
@@ -115,7 +118,7 @@ impl Finding {
             return Some(Goal::Commits);
         }
         if let Some(latency_us) = forecast.latency_us()
-            && latency_us > USUAL_COMMAND_STEPS * timely_step_us(world)
+            && latency_us > (USUAL_COMMAND_STEPS * timely_step_us(world)).min(MAX_UNEXPLAINED_US)
         {
             self.progress = Progress::Slow;
             return Some(Goal::Latency(latency_us / MIN_SPEEDUP));

@@ -36,8 +36,8 @@ use finding::Finding;
 const FAILOVER_TIMEOUTS: u64 = 2;
 /// The number of message delays, each with a disk write, that it may take in addition.
 const FAILOVER_STEPS: u64 = 10;
-/// A longer wait for timers is explained even if the settings make it ordinary, µs.
-const MAX_UNEXPLAINED_TIMERS_US: u64 = 3_000_000;
+/// A longer wait is explained even if the settings make it ordinary, µs.
+const MAX_UNEXPLAINED_US: u64 = 3_000_000;
 
 /// What becomes of a run if nothing changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -240,8 +240,7 @@ fn has_long_standstill(world: &World) -> bool {
 /// Returns how long an ordinary change of leader may take, µs.
 fn failover_us(world: &World) -> u64 {
     let timers_us = FAILOVER_TIMEOUTS * timeouts::longest_us(world) + long_wait::synchronous_latency_us(world);
-    (timers_us.min(MAX_UNEXPLAINED_TIMERS_US) + FAILOVER_STEPS * timely_step_us(world))
-        .min(long_wait::threshold_us(world))
+    (timers_us.min(MAX_UNEXPLAINED_US) + FAILOVER_STEPS * timely_step_us(world)).min(long_wait::threshold_us(world))
 }
 
 /// Returns the longest time for a timely message and a disk write, µs.

@@ -2,7 +2,7 @@
 
 use super::faults::Fault;
 use super::finding::Finding;
-use super::{Stall, is_overdue, is_testable};
+use super::{MAX_UNEXPLAINED_US, Stall, failover_us, is_overdue, is_testable};
 use crate::diagnosis::{Diagnosis, unavailable_nodes};
 use crate::scenario::{Intervention, bounds};
 use crate::simulation::World;
@@ -116,5 +116,6 @@ fn is_suspicious(world: &World) -> bool {
         || is_mostly_late
         || Fault::active(world).iter().any(|fault| *fault != Fault::Lateness)
         || is_overdue(world)
+        || failover_us(world) > MAX_UNEXPLAINED_US
         || !world.timing_breaches().is_empty()
 }

@@ -7,11 +7,11 @@ use crate::diagnosis::stall::finding::Finding;
 use crate::diagnosis::stall::root_cause::{RootCause, UnavailablePrimaries};
 use crate::diagnosis::stall::{Progress, leaders};
 use crate::diagnosis::{byzantine, has_or_have, names, timeouts};
-use crate::english::form;
+use crate::english::{self, form};
 use crate::scenario::Model;
 use crate::simulation::{TimingAssumption, World};
 use consensus_protocols::protocol::known_settings::{BACKOFF_MAX_MS, CHECK_QUORUM};
-use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
 
 /// Returns up to two sentences: the round trip beside the timeout, and what becomes of the leaders.
 pub fn describe(world: &World, finding: &Finding, cause: &RootCause) -> String {
@@ -43,16 +43,11 @@ pub fn describe(world: &World, finding: &Finding, cause: &RootCause) -> String {
 /// Names the setting from which a timeout comes, or says that it has grown.
 fn timeout(world: &World, (min_us, max_us): (u64, u64)) -> String {
     let is_exact = world.network().config().model != Model::Asynchronous || world.has_exact_timers();
-    let caveat = if is_exact { "" } else { ", but timers fire early or late" };
-    let protocol = world.scenario().protocol;
-    let deadlines = world.deadlines();
-    let is_timeout = |name: &&str| deadlines.is_empty() || deadlines.iter().any(|deadline| deadline.setting == *name);
-    let durations = protocol
-        .settings
-        .iter()
-        .map(|setting| setting.name)
-        .filter(|name| name.ends_with("_ms") && *name != BACKOFF_MAX_MS);
-    for name in durations.filter(is_timeout) {
+    let caveat = if is_exact { "" } else { " on timers that fire early or late" };
+    if world.scenario().protocol.timing == TimingModel::Synchronous {
+        return format!("a round lasts about {}{caveat}", rounded(max_us));
+    }
+    for name in world.deadlines().iter().map(|deadline| deadline.setting).filter(|name| *name != BACKOFF_MAX_MS) {
         if let Some((min_ms, max_ms)) = world.setting_range_ms(name)
             && max_ms * 1000 == max_us
         {
@@ -60,13 +55,18 @@ fn timeout(world: &World, (min_us, max_us): (u64, u64)) -> String {
         }
     }
     let verb = if max_us > timeouts::longest_us(world) { "has grown to" } else { "is" };
-    format!("the timeout {verb} {}{caveat}", range(min_us, max_us))
+    let between = if min_us < max_us { "between " } else { "" };
+    format!("the timeout {verb} {between}{}{caveat}", range(min_us, max_us).replace("to", "and"))
 }
 
 fn leadership(world: &World, progress: Progress, evidence: &Evidence) -> Option<String> {
     let protocol = world.scenario().protocol;
     let leader = protocol.leader_word();
     let epoch = protocol.epoch_word();
+    if protocol.timing == TimingModel::Synchronous {
+        let rounds = english::count(world.tolerated_faults()? + 1, "round", "rounds");
+        return Some(format!("The log grows only at the end of an epoch of {rounds}."));
+    }
     if progress == Progress::Stalled && evidence.has_idle_leader {
         let mut isolated = world.running().difference(leaders::available(world)).iter();
         if let Some(old) = isolated.find(|node| world.leadership(*node).is_some()) {
