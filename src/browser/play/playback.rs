@@ -10,6 +10,7 @@ use crate::browser::platform::{dom, panic_panel};
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_presentation::player::Player;
+use consensus_presentation::player::internal::{continue_examining_stall, is_examining_stall};
 use consensus_presentation::player::pace::SLOW;
 use consensus_presentation::setup;
 use consensus_presentation::stage::traffic::DETAILED as MAX_DETAILED_MESSAGES;
@@ -40,6 +41,8 @@ struct Inner {
     subscriber: Option<Callback<Rc<View>>>,
     /// Whether the last published view is out of date.
     stale: bool,
+    /// Whether the last view was published before the experiments on a stall had finished.
+    view_lacks_stall: bool,
     published_at: f64,
     /// Whether a frame has been requested from the browser.
     frame_requested: bool,
@@ -94,6 +97,7 @@ impl Playback {
             last_painter_id: 0,
             subscriber: None,
             stale: true,
+            view_lacks_stall: false,
             published_at: f64::MIN,
             frame_requested: false,
             frame_callback: None,
@@ -255,8 +259,11 @@ impl Playback {
         let view = if should_publish { Some(inner.view_to_publish(now)) } else { None };
 
         // The experiments on a stall and a text search in the event list also advance a little in each frame.
-        let searching = inner.player.continue_search();
-        if searching {
+        let searching = inner.player.continue_search() || inner.view_lacks_stall;
+        if !should_publish {
+            continue_examining_stall(&inner.player);
+        }
+        if searching && !is_examining_stall(&inner.player) {
             inner.stale = true;
         }
         let subscriber = inner.subscriber.clone();
@@ -287,7 +294,9 @@ impl Inner {
         self.stale = false;
         self.published_at = now;
         panic_panel::remember_cursor(self.player.session().world().events());
-        self.player.view()
+        let view = self.player.view();
+        self.view_lacks_stall = is_examining_stall(&self.player);
+        view
     }
 
     /// Paints every canvas. `publishes` says whether this frame also publishes a view.

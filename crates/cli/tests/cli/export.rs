@@ -12,6 +12,16 @@ fn it_prints_the_rows_of_a_link_as_svg() {
 }
 
 #[test]
+fn a_figure_calls_a_run_stalled_only_if_it_is() {
+    let figure = |name: &str| {
+        let path = repository(&format!("crates/simulation/tests/testdata/stalls/{name}.json"));
+        outcome(&["export", &path, "--figure", "best"]).1
+    };
+    assert!(!figure("zab-false-stall").contains("Stalled"));
+    assert!(figure("harmless-fault").contains("every quorum needs the slow n3"));
+}
+
+#[test]
 fn a_start_event_selects_the_space_time_diagram() {
     let svg = run_ok(&["export", "paxos-own-value", "--from-event", "3", "--to-event", "20", "--title", "Mine"]);
     assert!(svg.contains("(events 3 to 19)") && svg.contains("<title>Mine</title>"), "{svg}");

@@ -28,6 +28,7 @@ fn each_explanation_has_the_true_cause_and_no_other() {
         ("loss-called-lateness", Stalled, &["85 % of all messages are lost", "without loss"], &["late"]),
         ("loss-only", Slow, &["70 % of all messages are lost"], &["late", "12 to 36"]),
         ("zab-init-timeout", Stalled, &["the slow n0", "raising init_timeout_ms."], &["sync_timeout"]),
+        ("zab-sync-timeout", Stalled, &["sync_timeout_ms is 250 to 500 ms"], &["init_timeout"]),
         ("removed-voter", Stalled, &["n2 is down", "removal of n1"], &[]),
         ("multi-paxos-timeout", Stalled, &["election_timeout_ms and backoff_max_ms"], &[]),
         ("zab-new-epoch", Stalled, &["no new epoch has begun", "logs still agree"], &[]),
@@ -35,7 +36,7 @@ fn each_explanation_has_the_true_cause_and_no_other() {
         ("multi-paxos-retry", Stalled, &["has grown to between 1 and 2 s"], &["150"]),
         ("raft-votes", Stalled, &["about 2.8 s", "150 to 300 ms", "rejections"], &["Votes arrive"]),
         ("pbft-one-way-cut", Slow, &["link from n3 to n2"], &["No quorum"]),
-        ("floodset-long-rounds", Slow, &["round lasts about 900 ms"], &["n1"]),
+        ("floodset-long-rounds", Slow, &["round lasts 900 ms"], &["n1"]),
         ("vr-time-out-again", Recovering, &["n1, the primary of view 1, has crashed"], &["again"]),
     ];
     let mut wrong = Vec::new();

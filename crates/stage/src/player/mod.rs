@@ -32,6 +32,7 @@ pub mod internal {
     pub use super::announcer::{Announcement, Announcer};
     pub use super::narrator::BeatBookmark;
     pub use super::planning::Planning;
+    pub use super::stall::{continue_examining_stall, is_examining_stall};
 }
 
 use crate::beats;
@@ -232,7 +233,7 @@ impl Player {
     /// the experiments on a stall are unfinished. In both cases the caller should ask for another view.
     pub fn continue_search(&mut self) -> bool {
         let is_searching = self.options.details == Some(Details::Events) && self.cache.search.advance(&self.session);
-        is_searching || self.is_examining_stall()
+        is_searching || stall::is_examining_stall(self)
     }
 
     /// Searches the list of events.

@@ -8,8 +8,10 @@ use consensus_engine::diagnosis::{Diagnosis, diagnose};
 use consensus_engine::internal::stall::{self, Progress, StallWatch};
 use consensus_engine::simulation::World;
 
-/// The real time that the experiments may add to a view, ms.
-const EXPERIMENT_MS: f64 = 16.0;
+/// The real time that the experiments may add to a frame, ms.
+const EXPERIMENT_MS: f64 = 10.0;
+/// Their time in a frame in which nothing moves, ms.
+const PAUSED_EXPERIMENT_MS: f64 = 25.0;
 /// The maximum number of events to search for a stall.
 const MAX_SEARCHED_EVENTS: u32 = 2000;
 /// The number of events between two attempts to diagnose a stall.
@@ -30,25 +32,37 @@ impl Player {
         Some(Diagnosis { why: name_commands(&why, self.session.world()), ..diagnosis })
     }
 
+    fn experiment_for(&self, ms: f64) {
+        let deadline = (self.clock)() + ms;
+        stall::watch(&self.session).advance(self.session.world(), &|| (self.clock)() < deadline);
+    }
+
     /// Continues the experiments for the next view. Ends an automatic narration that would hide their result.
     pub(super) fn examine_stall(&mut self) {
         if self.perspective().is_some() {
             return;
         }
+        self.experiment_for(EXPERIMENT_MS);
         let world = self.session.world();
-        let clock = self.clock;
-        let deadline = clock() + EXPERIMENT_MS;
-        let mut watch = stall::watch(&self.session);
-        watch.advance(world, &|| clock() < deadline);
         if self.narrator.as_ref().is_some_and(Narrator::is_automatic)
-            && watch.stall(world, diagnose(world).as_ref()).is_some_and(|stall| stall.progress != Progress::Recovering)
+            && stall::watch(&self.session)
+                .stall(world, diagnose(world).as_ref())
+                .is_some_and(|stall| stall.progress != Progress::Recovering)
         {
             self.narrator = None;
         }
     }
+}
 
-    pub(super) fn is_examining_stall(&self) -> bool {
-        self.perspective().is_none() && stall::watch(&self.session).is_busy()
+/// Returns whether the experiments on a stall are unfinished.
+pub fn is_examining_stall(player: &Player) -> bool {
+    player.perspective().is_none() && stall::watch(&player.session).is_busy()
+}
+
+/// Continues those experiments for one frame, which is faster than asking for another view.
+pub fn continue_examining_stall(player: &Player) {
+    if is_examining_stall(player) {
+        player.experiment_for(if player.playing { EXPERIMENT_MS } else { PAUSED_EXPERIMENT_MS });
     }
 }
 

@@ -4,6 +4,7 @@ use super::leaders;
 use super::trial::{Trial, median};
 use crate::diagnosis::{newest_leader, timeouts};
 use crate::simulation::{Arrival, Expiry, Measurements, World};
+use consensus_protocols::protocol::known_settings::BACKOFF_MAX_MS;
 use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet, TimerPurpose};
 
 /// Elections are described once a run has committed nothing for this many timeouts.
@@ -95,7 +96,26 @@ fn timeout_us(world: &World, expiries: &[Expiry]) -> Option<(u64, u64)> {
     };
     let ranges: Vec<(u64, u64)> = world.running().iter().filter_map(next_expiry).collect();
     let median_max = median(ranges.iter().map(|(_, max)| *max).collect())?;
-    ranges.into_iter().filter(|(_, max)| *max == median_max).min()
+    if setting_of(world, median_max).is_none() {
+        return ranges.into_iter().filter(|(_, max)| *max == median_max).min();
+    }
+
+    // The timeout has not grown, but one timer can serve several settings. Take the one that expires most often.
+    let mut all: Vec<u64> =
+        expiries.iter().filter(|expiry| expiry.timer == timer).map(|expiry| expiry.range_us.1).collect();
+    all.sort_unstable();
+    let by_setting = all.chunk_by(u64::eq).filter(|equal| setting_of(world, equal[0]).is_some());
+    let max_us = by_setting.max_by_key(|equal| equal.len())?[0];
+    setting_of(world, max_us).map(|(_, min_us)| (min_us, max_us))
+}
+
+/// Returns the name and the lower end of the timeout setting whose upper end is `max_us`.
+pub(super) fn setting_of(world: &World, max_us: u64) -> Option<(&'static str, u64)> {
+    let names = world.deadlines().into_iter().map(|deadline| deadline.setting);
+    names.filter(|name| *name != BACKOFF_MAX_MS).find_map(|name| {
+        let (min_ms, max_ms) = world.setting_range_ms(name)?;
+        (max_ms * 1000 == max_us).then_some((name, min_ms * 1000))
+    })
 }
 
 /// What the elections since the last commit or fault have achieved.

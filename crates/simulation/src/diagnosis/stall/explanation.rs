@@ -14,7 +14,7 @@ use crate::diagnosis::{Cause, Diagnosis};
 use crate::english::capitalized;
 use crate::scenario::Action;
 use crate::simulation::World;
-use consensus_protocols::protocol::Problem;
+use consensus_protocols::protocol::{Problem, TimingModel};
 
 /// The description of a stall, in four parts. A part that does not apply is empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,11 +55,13 @@ impl Explanation {
     /// Explains the result of the experiments.
     pub(super) fn found(world: &World, finding: &Finding, cause: &RootCause) -> Explanation {
         let blamed = finding.blamed();
+        let is_paced_by_rounds =
+            finding.progress == Progress::Slow && world.scenario().protocol.timing == TimingModel::Synchronous;
         let reason = match observations::obstacle(world, cause) {
             Some(obstacle) if blamed.iter().all(|fault| *fault == Fault::Cuts) => obstacle,
             Some(obstacle) => sentences([faults::describe(world, &blamed), obstacle]),
             None if !blamed.is_empty() => faults::describe(world, &blamed),
-            None if finding.progress == Progress::Recovering => String::new(),
+            None if finding.progress == Progress::Recovering || is_paced_by_rounds => String::new(),
             None if finding.evidence.latency_us.is_some() => {
                 "No repair was found that makes it much faster.".to_owned()
             }
@@ -120,10 +122,8 @@ fn title(world: &World, progress: Progress, cause: &RootCause) -> String {
         (Progress::Recovering, RootCause::Unstable) => format!("the network is unstable, and holds up {subject}."),
         (_, RootCause::Unstable) => format!("the network is unstable, and slows {subject} down."),
         (Progress::Slow, _) => format!("{subject} is slow, but not stalled."),
-        (Progress::Recovering, _) if world.scenario().protocol.problem == Problem::Replication => {
-            format!("{subject} stands still for now.")
-        }
-        (Progress::Recovering | Progress::Unknown, _) => format!("{subject} is held up."),
+        (Progress::Recovering, _) => format!("{subject} is held up for now."),
+        (Progress::Unknown, _) => format!("{subject} is held up."),
     })
 }
 

@@ -69,7 +69,11 @@ impl Search<'_> {
 
         let mut repairs = Vec::new();
         for set in sets {
-            repairs.push(self.complete(set).await);
+            let repair = self.complete(set).await;
+            let is_unconfirmed = repair.faults[0].is_timeout() && repair.replay.is_none();
+            if !is_unconfirmed || repairs.is_empty() {
+                repairs.push(repair);
+            }
         }
         repairs
     }
@@ -153,7 +157,10 @@ impl Search<'_> {
         if faults.iter().any(|fault| fault.remove(&mut repaired).is_err()) || unavailable_nodes(&repaired).is_some() {
             return false;
         }
-        for seed in 0..SEEDS {
+        // Trials with long timeouts are expensive, and their replay is another trial.
+        let is_replayed = matches!(self.goal, Goal::Commits) && faults.iter().any(Fault::is_timeout);
+        let seeds = if is_replayed { 1 } else { SEEDS };
+        for seed in 0..seeds {
             let mut copy = repaired.clone();
             // The first copy takes exactly the course that the repaired run will. Without a repair, that is known.
             if seed > 0 || faults.is_empty() {

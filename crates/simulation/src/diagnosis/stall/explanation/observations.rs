@@ -1,7 +1,7 @@
 //! Describes what was measured in a run, and what the state of its nodes shows.
 
-use super::{range, rounded, sentence, sentences};
-use crate::diagnosis::stall::evidence::{Elections, Evidence};
+use super::{duration, range, rounded, sentence, sentences};
+use crate::diagnosis::stall::evidence::{Elections, Evidence, setting_of};
 use crate::diagnosis::stall::faults::Fault;
 use crate::diagnosis::stall::finding::Finding;
 use crate::diagnosis::stall::root_cause::{RootCause, UnavailablePrimaries};
@@ -10,7 +10,7 @@ use crate::diagnosis::{byzantine, has_or_have, names, timeouts};
 use crate::english::{self, form};
 use crate::scenario::Model;
 use crate::simulation::{TimingAssumption, World};
-use consensus_protocols::protocol::known_settings::{BACKOFF_MAX_MS, CHECK_QUORUM};
+use consensus_protocols::protocol::known_settings::CHECK_QUORUM;
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
 
 /// Returns up to two sentences: the round trip beside the timeout, and what becomes of the leaders.
@@ -45,14 +45,10 @@ fn timeout(world: &World, (min_us, max_us): (u64, u64)) -> String {
     let is_exact = world.network().config().model != Model::Asynchronous || world.has_exact_timers();
     let caveat = if is_exact { "" } else { " on timers that fire early or late" };
     if world.scenario().protocol.timing == TimingModel::Synchronous {
-        return format!("a round lasts about {}{caveat}", rounded(max_us));
+        return format!("a round lasts {}{caveat}", duration(max_us - max_us % 1000));
     }
-    for name in world.deadlines().iter().map(|deadline| deadline.setting).filter(|name| *name != BACKOFF_MAX_MS) {
-        if let Some((min_ms, max_ms)) = world.setting_range_ms(name)
-            && max_ms * 1000 == max_us
-        {
-            return format!("{name} is {}{caveat}", range(min_ms * 1000, max_us));
-        }
+    if let Some((name, _)) = setting_of(world, max_us) {
+        return format!("{name} is {}{caveat}", range(min_us, max_us));
     }
     let verb = if max_us > timeouts::longest_us(world) { "has grown to" } else { "is" };
     let between = if min_us < max_us { "between " } else { "" };
