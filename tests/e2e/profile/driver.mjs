@@ -21,7 +21,13 @@ export function installDriver() {
   const [realFrame, realNow] = [requestAnimationFrame.bind(window), performance.now.bind(performance)];
   performance.now = () => realNow() + skippedMs;
   const frame = () => callbacks.splice(0).forEach((callback) => callback(performance.now()));
-  window.requestAnimationFrame = (callback) => (callbacks.push(callback), realFrame(frame));
+  // Keep a single request, or each skipped frame would add one more to every real frame.
+  let request;
+  window.requestAnimationFrame = (callback) => {
+    callbacks.push(callback);
+    cancelAnimationFrame(request);
+    return (request = realFrame(frame));
+  };
 
   // After a slow render, Yew continues from a timer without delay. `scheduler.yield` would starve it, and stop all rendering.
   const dueTimers = new Map();
