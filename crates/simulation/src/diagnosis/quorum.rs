@@ -91,7 +91,8 @@ fn can_finish_all_to_all_rounds(world: &World, running: NodeSet, quorum: usize) 
 
     // With a leader there are only two all-to-all rounds, and voters in the first need not hear a quorum. Any node can
     // pass on the start of a view, which includes the leader's first votes, so the leader need not be heard directly.
-    running.iter().any(|leader| {
+    let possible_leaders = receivers_of_quorum(world, running, running, quorum);
+    possible_leaders.iter().any(|leader| {
         let second_round_voters = receivers_of_quorum(world, running, running.without(leader), quorum - 1);
         !receivers_of_quorum(world, running, second_round_voters, quorum).is_empty()
     })
