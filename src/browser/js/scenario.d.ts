@@ -100,6 +100,8 @@ export interface Scenario {
     first_liar?: Field<number>;
     /** All nodes use the same list of random bits. Decisions are usually faster, but a scheduler that knows the bits can prevent one. */
     global_coin?: Field<boolean>;
+    /** A node doubles its timeouts each time it gives up waiting for a leader, an election or a quorum, up to 64 times their first length. They shrink only when it restarts. */
+    growing_timeouts?: Field<boolean>;
     heartbeat_ms?: Field<number>;
     /** Time after which a leader returns to LOOKING if it has not completed Discovery and Synchronization. */
     init_timeout_ms?: Field<number>;

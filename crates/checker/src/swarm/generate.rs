@@ -12,6 +12,7 @@ mod script;
 use super::faults::MS;
 use super::{byzantine, membership, permanent_faults};
 use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::growing_timeouts;
 use consensus_protocols::protocol::known_settings::{CHECK_QUORUM, LEASE_READS};
 use consensus_protocols::protocol::liars::is_byzantine_setting;
 use consensus_protocols::protocol::{LivenessCondition, Problem, ProtocolInfo, SettingKind, SettingValue, TimingModel};
@@ -201,6 +202,10 @@ fn maybe_enable_leases(
 fn random_settings(protocol: &ProtocolInfo, random: &mut Random) -> Vec<(&'static str, SettingValue)> {
     let mut settings = Vec::new();
     for setting in protocol.settings.iter().filter(|setting| !is_byzantine_setting(setting.name)) {
+        // The varied scenarios cover this one. A draw here would change the scenario of every seed.
+        if *setting == growing_timeouts::SETTING {
+            continue;
+        }
         let overrides = random.below(4) == 0
             && protocol.problem == Problem::Replication
             && !matches!(setting.name, "no_op" | LEASE_READS);

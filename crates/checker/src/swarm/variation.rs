@@ -1,10 +1,11 @@
-//! Varies a randomly generated scenario: changes its disk latency or its timeouts, or keeps the cluster idle during the
-//! faults.
+//! Varies a randomly generated scenario: changes its disk latency or its timeouts, lets timeouts grow, or keeps the
+//! cluster idle during the faults.
 
 use super::faults::{self, MS};
 use super::generate::generate;
 use crate::checker::cluster::manual_run::timed;
 use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::growing_timeouts;
 use consensus_protocols::protocol::liars::is_byzantine_setting;
 use consensus_protocols::protocol::{NodeId, Problem, SettingKind, SettingValue, TimingModel};
 use consensus_simulation::scenario::{Disk, Model, Scenario, Step, Verb, bounds};
@@ -28,7 +29,16 @@ pub fn generate_varied(protocol: &'static AnyProtocol, variant: &'static str, se
             vary(&mut scenario, &mut random);
         }
     }
+    if protocol.settings.contains(&growing_timeouts::SETTING) && random.below(4) == 0 {
+        let_timeouts_grow(&mut scenario);
+    }
     scenario
+}
+
+/// Enables growing timeouts, and prolongs the run, since a failover can then take that many times as long.
+fn let_timeouts_grow(scenario: &mut Scenario) {
+    scenario.settings.push(growing_timeouts::ENABLED);
+    scenario.stop.at_us = scenario.stop.at_us.map(|at_us| at_us * growing_timeouts::MAX_FACTOR);
 }
 
 /// Draws a write latency of up to a second, with every order of magnitude equally likely.

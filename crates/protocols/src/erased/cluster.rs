@@ -155,6 +155,11 @@ pub trait Cluster {
     fn failure(&self, _value: &dyn Fn(Value) -> String) -> Option<ProgramFailure> {
         None
     }
+    /// Returns the largest factor by which the timeouts of a node have [grown](growing_timeouts).
+    #[doc(hidden)]
+    fn max_timeout_factor(&self) -> u64 {
+        1
+    }
     /// Replaces the settings of all nodes, and keeps their state. Experiments on a stall try longer timeouts this way.
     #[doc(hidden)]
     fn reconfigure(&mut self, _setup: &Setup<'_>) -> Result<(), SettingsError> {
@@ -186,6 +191,8 @@ pub struct Nodes<P: Inspect> {
     config: P::Config,
     pub members: Vec<Member<P>>,
     messages: Messages<P>,
+    /// The factor of each node, or nothing if timeouts do not [grow](growing_timeouts).
+    timeout_factors: Vec<u64>,
     /// Whether the [invariants](Inspect::check_invariants) must hold: the protocol is correct, and no disk was lost.
     pub(super) checks_invariants: bool,
 }
@@ -200,8 +207,13 @@ pub fn try_build<P: Inspect>(setup: &Setup<'_>) -> Result<Box<dyn Cluster>, Sett
         config,
         members,
         messages: Messages::<P>::new(),
+        timeout_factors: vec![1; nodes_with_growing_timeouts(setup)],
         checks_invariants: setup.variant == "correct",
     }))
+}
+
+fn nodes_with_growing_timeouts(setup: &Setup<'_>) -> usize {
+    if setup.given.contains(&growing_timeouts::ENABLED) { setup.nodes } else { 0 }
 }
 
 /// Always chooses 0. Used to start a temporary node whose only purpose is to inspect a disk.
@@ -243,10 +255,11 @@ impl<P: Inspect> Nodes<P> {
         out: &mut Vec<Effect>,
         applied: Option<&mut Vec<AppliedRule>>,
     ) {
-        let Nodes { config, members, messages, checks_invariants } = self;
+        let Nodes { config, members, messages, timeout_factors, checks_invariants } = self;
         let Member { state, disk, writes } = &mut members[node.index()];
         assert!(state.is_some() || writes.is_empty(), "a node that is down has no pending write");
         let mut ctx = Context::new(out, messages, writes, chooser, now);
+        ctx.timeout_factor = timeout_factors.get_mut(node.index());
         if let Some(applied) = applied {
             ctx = ctx.reporting_to(applied);
         }
@@ -298,6 +311,9 @@ impl<P: Inspect> Cluster for Nodes<P> {
         let member = &mut self.members[node.index()];
         member.state = None;
         member.writes.clear();
+        if let Some(factor) = self.timeout_factors.get_mut(node.index()) {
+            *factor = 1;
+        }
     }
 
     fn wipe(&mut self, node: NodeId) {
@@ -444,8 +460,13 @@ impl<P: Inspect> Cluster for Nodes<P> {
         self.state(node).is_some_and(P::recovering)
     }
 
+    fn max_timeout_factor(&self) -> u64 {
+        self.timeout_factors.iter().copied().max().unwrap_or(1)
+    }
+
     fn reconfigure(&mut self, setup: &Setup<'_>) -> Result<(), SettingsError> {
         self.config = P::configure(setup).map_err(|message| SettingsError::Configure { message })?;
+        self.timeout_factors.resize(nodes_with_growing_timeouts(setup), 1);
         Ok(())
     }
 

@@ -16,6 +16,8 @@ mod contents;
 mod datum;
 mod error;
 mod fields;
+#[doc(hidden)]
+pub mod growing_timeouts;
 mod info;
 mod inspect;
 #[doc(hidden)]
@@ -143,6 +145,8 @@ pub struct Context<'a, P: Protocol> {
     local_now: u64,
     /// Collects the reported rules, or `None` if reporting is off.
     applied: Option<&'a mut Vec<AppliedRule>>,
+    /// The factor of the node's [growing timeouts](growing_timeouts), or `None` if they are fixed.
+    pub(crate) timeout_factor: Option<&'a mut u64>,
 }
 
 impl<'a, P: Protocol> Context<'a, P> {
@@ -155,7 +159,7 @@ impl<'a, P: Protocol> Context<'a, P> {
         chooser: &'a mut dyn Chooser,
         local_now: u64,
     ) -> Self {
-        Context { effects, messages, writes, chooser, local_now, applied: None }
+        Context { effects, messages, writes, chooser, local_now, applied: None, timeout_factor: None }
     }
 
     /// Returns a context that adds the rules that the handler reports to `applied`.

@@ -158,6 +158,7 @@ fn capture_output<P: Protocol, T>(
     let (mut effects, mut messages, mut writes) = Default::default();
     let mut inner = Context::new(&mut effects, &mut messages, &mut writes, &mut *ctx.chooser, ctx.local_now);
     inner.applied = ctx.applied.as_deref_mut();
+    inner.timeout_factor = ctx.timeout_factor.as_deref_mut();
     let result = handler(&mut inner);
     (result, Output { effects, messages, writes })
 }

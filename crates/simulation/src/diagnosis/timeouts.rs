@@ -28,7 +28,7 @@ pub fn too_short(world: &World) -> Option<Diagnosis> {
     }
 
     let timeout = longest(world)?;
-    let timeout_us = timeout.high_ms * 1000;
+    let timeout_us = timeout.high_ms * 1000 * world.max_timeout_growth();
     let round_trip_us = 2 * median_delay_us(world)?;
     if timeout_us >= round_trip_us || idle_us(world) < MIN_ATTEMPTS * timeout_us {
         return None;

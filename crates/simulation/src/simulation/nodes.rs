@@ -38,6 +38,16 @@ pub(super) struct TimerState {
     pub cause: u32,
 }
 
+/// A node has begun to wait for a leader or a quorum with another timeout than before.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct TimeoutChange {
+    pub at: u64,
+    pub node: NodeId,
+    /// The shortest and the longest duration.
+    pub range_us: (u64, u64),
+}
+
 /// The simulator's state for one node.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Node {
@@ -45,6 +55,8 @@ pub(super) struct Node {
     pub paused: bool,
     pub clock: Clock,
     pub timers: [TimerState; MAX_TIMERS],
+    /// The range of its last [`TimeoutChange`].
+    pub timeout_us: (u64, u64),
     pub disk: Disk,
     /// The event queue entries that became due while the node was paused.
     pub inbox: Vec<Entry>,
@@ -74,6 +86,9 @@ impl Node {
 pub(super) struct Nodes {
     nodes: Vec<Node>,
     leaderships: PersistentVec<LeadershipInterval>,
+    /// The timer with which the protocol detects failures, once a node has armed it for that purpose.
+    pub election_timer: Option<u8>,
+    pub timeout_changes: PersistentVec<TimeoutChange>,
 }
 
 impl Nodes {
@@ -88,7 +103,12 @@ impl Nodes {
                 node.clock = Clock::new(random.below(MAX_CLOCK_OFFSET_US), ppm as i32);
             }
         }
-        Nodes { nodes, leaderships: PersistentVec::default() }
+        Nodes {
+            nodes,
+            leaderships: PersistentVec::default(),
+            election_timer: None,
+            timeout_changes: PersistentVec::default(),
+        }
     }
 
     pub fn len(&self) -> usize {

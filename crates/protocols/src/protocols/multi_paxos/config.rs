@@ -1,6 +1,7 @@
 //! The protocol's settings and metadata.
 
 use super::variant::{Broken, VARIANTS};
+use crate::protocol::growing_timeouts;
 use crate::protocol::known_settings::BACKOFF_MAX_MS;
 use crate::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE};
 use crate::protocol::{LivenessCondition, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions, majority};
@@ -69,6 +70,7 @@ const SETTINGS: &[Setting] = &[
     FIRST_LIAR,
     SECOND_FACE,
     LIE_FROM_MS,
+    growing_timeouts::SETTING,
 ];
 
 /// The protocol's metadata: its name, model, properties, variants and settings.

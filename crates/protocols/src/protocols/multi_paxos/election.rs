@@ -10,7 +10,9 @@ impl MultiPaxos {
     /// Restarts the election timer, unless the node has lost its disk and therefore may not lead.
     pub(super) fn reset_election_timer(&self, config: &Config, ctx: &mut Context<Self>) {
         if !self.disk_lost {
-            let (min, max) = config.election.wait(self.preemptions.into());
+            let (first_min, first_max) = config.election.first;
+            let grown = (first_min * ctx.timeout_factor(), first_max * ctx.timeout_factor());
+            let (min, max) = config.election.wait(self.preemptions.into()).max(grown);
             ctx.set_timer(MultiPaxosTimer::Election, min, max);
         }
     }
@@ -19,7 +21,10 @@ impl MultiPaxos {
     pub(super) fn on_election_timeout(&mut self, config: &Config, ctx: &mut Context<Self>) {
         let peers = self.peers();
         match &mut self.phase {
-            Phase::Following => self.begin_ballot(config, ctx),
+            Phase::Following => {
+                ctx.grow_timeouts();
+                self.begin_ballot(config, ctx);
+            }
             Phase::Preparing { ballot, promises, .. } => {
                 ctx.report(rule::REPEAT_PREPARE, (*promises, *ballot));
                 let prepare = MultiPaxosMessage::Prepare { ballot: *ballot, first: self.chosen + 1 };
@@ -33,6 +38,7 @@ impl MultiPaxos {
                     set_quorum_check_timer(config, ctx);
                 } else {
                     ctx.report(rule::QUORUM_SILENT, (heard, config.quorum));
+                    ctx.grow_timeouts();
                     self.become_follower(config, None, ctx);
                 }
             }
@@ -170,7 +176,7 @@ impl MultiPaxos {
 /// Schedules the leader's next quorum check, after the upper end of the initial election timeout.
 fn set_quorum_check_timer(config: &Config, ctx: &mut Context<MultiPaxos>) {
     let (_, max_timeout) = config.election.first;
-    ctx.set_timer(MultiPaxosTimer::Election, max_timeout, max_timeout);
+    ctx.set_timeout(MultiPaxosTimer::Election, max_timeout, max_timeout);
 }
 
 /// Merges `entry` into `reports`, which holds the highest-numbered proposal of each slot, sorted by slot.

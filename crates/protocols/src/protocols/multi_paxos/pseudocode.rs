@@ -10,7 +10,8 @@
 //! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
-    source: "Lamport, Paxos Made Simple, 2001; van Renesse and Altinbuken, Paxos Made Moderately Complex (PMMC), 2015";
+    source: "Lamport, Paxos Made Simple, 2001; van Renesse and Altinbuken, Paxos Made Moderately Complex (PMMC), 2015",
+    uses: [crate::protocol::growing_timeouts::rule::PSEUDOCODE];
 
     [Assumption] {
         "Nodes":

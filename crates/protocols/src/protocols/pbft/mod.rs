@@ -28,6 +28,7 @@ mod view_change;
 pub use message::{Message, Phase, Report};
 
 use super::dissemination::Clients;
+use crate::protocol::growing_timeouts;
 use crate::protocol::liars::{self, FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE};
 use crate::protocol::{
     self, Command, Context, Fact, LivenessCondition, NodeId, NodeSet, Problem, Protocol, ProtocolInfo, Pseudocode,
@@ -154,6 +155,7 @@ const INFO: &ProtocolInfo = &ProtocolInfo {
         FIRST_LIAR,
         SECOND_FACE,
         LIE_FROM_MS,
+        growing_timeouts::SETTING,
     ],
     restarts: true,
     // Eight primaries in a row may be down, each for the longest timeout.
@@ -313,6 +315,7 @@ impl Protocol for Pbft {
             Timer::View => {
                 self.awaited = None;
                 ctx.report(rule::TIME_OUT, self.disk.view);
+                ctx.grow_timeouts();
                 self.start_view_change(self.disk.view + 1, ctx);
             }
             Timer::Retry => self.request_retransmission(ctx),

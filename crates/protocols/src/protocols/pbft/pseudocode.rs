@@ -10,7 +10,8 @@
 //! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
-    source: "Castro and Liskov, Practical Byzantine Fault Tolerance, 1999";
+    source: "Castro and Liskov, Practical Byzantine Fault Tolerance, 1999",
+    uses: [crate::protocol::growing_timeouts::rule::PSEUDOCODE];
 
     [Assumption] {
         "Replicas":

@@ -187,8 +187,8 @@ impl Pbft {
         if awaited.is_none() {
             return ctx.cancel_timer(Timer::View);
         }
-        let doublings = self.failed_views.saturating_sub(1);
+        let factor = ctx.timeout_factor().max(1 << self.failed_views.saturating_sub(1));
         let (min_us, max_us) = config.view_timeout;
-        ctx.set_timer(Timer::View, min_us << doublings, max_us << doublings);
+        ctx.set_timer(Timer::View, min_us * factor, max_us * factor);
     }
 }

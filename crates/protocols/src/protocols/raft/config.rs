@@ -1,6 +1,7 @@
 //! Raft's settings and metadata.
 
 use super::variant::{Broken, VARIANTS};
+use crate::protocol::growing_timeouts;
 use crate::protocol::known_settings::{CHECK_QUORUM, CLOCK_DRIFT_PPM, INITIAL_MEMBERS, LEASE_READS, PRE_VOTE};
 use crate::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE};
 use crate::protocol::{
@@ -75,6 +76,7 @@ const SETTINGS: &[Setting] = &[
     FIRST_LIAR,
     SECOND_FACE,
     LIE_FROM_MS,
+    growing_timeouts::SETTING,
 ];
 
 pub const INFO: &ProtocolInfo = &ProtocolInfo {

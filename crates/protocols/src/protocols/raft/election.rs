@@ -28,6 +28,7 @@ impl Raft {
             arm_quorum_check_timer(config, ctx);
         } else {
             ctx.report(rule::QUORUM_SILENT, (heard, self.majority()));
+            ctx.grow_timeouts();
             self.become_follower(config, None, ctx);
         }
     }
@@ -38,8 +39,10 @@ impl Raft {
         self.bound_by_lease = false;
         if !self.may_campaign(config) {
             ctx.report(rule::NOT_A_MEMBER, self.members);
-            self.arm_election_timer(config, ctx);
-        } else if config.pre_vote {
+            return self.arm_election_timer(config, ctx);
+        }
+        ctx.grow_timeouts();
+        if config.pre_vote {
             self.start_pre_vote(config, ctx);
         } else {
             if config.broken == Some(Broken::NoPreVote) {
@@ -301,5 +304,5 @@ impl Raft {
 /// Schedules the leader's next quorum check, after the longest election timeout.
 fn arm_quorum_check_timer(config: &Config, ctx: &mut Context<Raft>) {
     let (_, max_timeout) = config.election;
-    ctx.set_timer(RaftTimer::Election, max_timeout, max_timeout);
+    ctx.set_timeout(RaftTimer::Election, max_timeout, max_timeout);
 }

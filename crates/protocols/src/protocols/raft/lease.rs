@@ -129,6 +129,6 @@ impl Raft {
     }
 
     pub(super) fn arm_election_timer(&self, config: &Config, ctx: &mut Context<Self>) {
-        ctx.set_timer(RaftTimer::Election, config.election.0, config.election.1);
+        ctx.set_timeout(RaftTimer::Election, config.election.0, config.election.1);
     }
 }

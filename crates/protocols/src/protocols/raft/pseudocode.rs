@@ -11,7 +11,8 @@
 
 crate::pseudocode! {
     source: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (extended version), 2014; \
-             Ongaro's thesis, Consensus: Bridging Theory and Practice, 2014";
+             Ongaro's thesis, Consensus: Bridging Theory and Practice, 2014",
+    uses: [crate::protocol::growing_timeouts::rule::PSEUDOCODE];
 
     [Assumption] {
         "Nodes": "may crash and restart, but are not Byzantine. A majority is more than half of members. “All” means all other members.";

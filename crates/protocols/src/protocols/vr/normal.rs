@@ -109,8 +109,9 @@ impl Vr {
         if has_overdue_request {
             self.stalled_intervals += 1;
             let stalled_us = self.stalled_intervals * config.commit;
-            if stalled_us > config.longest_view_change() {
+            if stalled_us > config.longest_view_change() * ctx.timeout_factor() {
                 ctx.report(rule::PRIMARY_STALLED, (self.commit + 1, stalled_us / 1000));
+                ctx.grow_timeouts();
                 return self.start_view_change(config, self.view + 1, ctx);
             }
         }

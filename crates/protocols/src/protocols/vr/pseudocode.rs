@@ -10,7 +10,8 @@
 //! [`pseudocode!`](crate::pseudocode) for the syntax.
 
 crate::pseudocode! {
-    source: "Liskov and Cowling, Viewstamped Replication Revisited, 2012; with 2f + 1 replicas, a majority is f + 1";
+    source: "Liskov and Cowling, Viewstamped Replication Revisited, 2012; with 2f + 1 replicas, a majority is f + 1",
+    uses: [crate::protocol::growing_timeouts::rule::PSEUDOCODE];
 
     [Assumption] {
         "Replicas":

@@ -22,7 +22,7 @@ impl Vr {
     pub(super) fn reset_view_change_timer(&self, config: &Config, ctx: &mut Context<Self>) {
         let (min, max) = config.view_change;
         let attempts = self.view.saturating_sub(self.last_normal_view);
-        let factor = u64::from(attempts.clamp(1, MAX_TIMEOUT_FACTOR));
+        let factor = u64::from(attempts.clamp(1, MAX_TIMEOUT_FACTOR)).max(ctx.timeout_factor());
         ctx.set_timer(VrTimer::ViewChange, min * factor, max * factor);
     }
 
@@ -38,7 +38,10 @@ impl Vr {
             }
             Status::Normal if self.is_primary() => ctx.report(rule::OLD_TIMER, ()),
             Status::Recovering(_) => ctx.report(rule::STILL_RECOVERING, ()),
-            _ => self.start_view_change(config, self.view + 1, ctx),
+            _ => {
+                ctx.grow_timeouts();
+                self.start_view_change(config, self.view + 1, ctx);
+            }
         }
     }
 

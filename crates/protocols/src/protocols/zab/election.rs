@@ -79,7 +79,7 @@ impl Zab {
         let State::Looking(election) = &mut self.state else { return };
         election.finalizing = false;
         let vote = election.vote;
-        ctx.set_timer(ZabTimer::Election, config.election.0, config.election.1);
+        ctx.set_timeout(ZabTimer::Election, config.election.0, config.election.1);
         ctx.send_each(NodeSet::all(config.nodes.into()).without(self.me), &self.notification(Mode::Looking, vote));
         self.count_votes(config, FinalizeWait::NotElapsed, ctx);
     }
@@ -123,6 +123,7 @@ impl Zab {
             election.repeats += 1;
             if election.repeats > MAX_VOTE_REPEATS {
                 ctx.report(rule::GIVE_UP_VOTE, election.vote.leader);
+                ctx.grow_timeouts();
                 return self.start_election(config, ctx);
             }
         }
@@ -200,7 +201,7 @@ impl Zab {
         self.state = State::Following(Following::new(leader, self.last_session));
         ctx.cancel_timer(ZabTimer::Election);
         ctx.set_timer(ZabTimer::Tick, config.tick, config.tick);
-        ctx.set_timer(ZabTimer::Timeout, config.sync_timeout.0, config.sync_timeout.1);
+        ctx.set_timeout(ZabTimer::Timeout, config.sync_timeout.0, config.sync_timeout.1);
         ctx.report(rule::SEND_CEPOCH, (leader, self.accepted_epoch));
         self.send_to_leader(Body::Cepoch { epoch: self.accepted_epoch }, ctx);
     }
@@ -212,7 +213,7 @@ impl Zab {
         leadership.cepoch.insert(self.me);
         self.state = State::Leading(leadership);
         ctx.set_timer(ZabTimer::Tick, config.tick, config.tick);
-        ctx.set_timer(ZabTimer::Timeout, config.init_timeout, config.init_timeout);
+        ctx.set_timeout(ZabTimer::Timeout, config.init_timeout, config.init_timeout);
         self.propose_epoch(config, ctx);
     }
 }

@@ -200,7 +200,7 @@ impl Zab {
                 return self.start_election(config, ctx);
             }
         }
-        ctx.set_timer(ZabTimer::Timeout, config.sync_timeout.0, config.sync_timeout.1);
+        ctx.set_timeout(ZabTimer::Timeout, config.sync_timeout.0, config.sync_timeout.1);
         match body {
             Body::NewEpoch { epoch } => self.on_new_epoch(config, epoch, ctx),
             Body::NewLeader { epoch, sync, after, txns } => {
@@ -282,7 +282,7 @@ impl Zab {
                 let heard = std::mem::take(&mut leadership.heard);
                 if heard.len() >= config.quorum() {
                     ctx.report(rule::QUORUM_ANSWERS, (heard, config.quorum()));
-                    ctx.set_timer(ZabTimer::Timeout, config.sync_timeout.1, config.sync_timeout.1);
+                    ctx.set_timeout(ZabTimer::Timeout, config.sync_timeout.1, config.sync_timeout.1);
                     return;
                 }
                 ctx.report(rule::QUORUM_SILENT, (heard, config.quorum()));
@@ -296,6 +296,7 @@ impl Zab {
             State::Following(_) => ctx.report(rule::LEADER_SILENT, ()),
             State::Looking(_) => {}
         }
+        ctx.grow_timeouts();
         self.start_election(config, ctx);
     }
 }

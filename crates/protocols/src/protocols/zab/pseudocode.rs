@@ -11,7 +11,8 @@
 
 crate::pseudocode! {
     source: "Junqueira, Reed and Serafini, Zab: High-performance broadcast for primary-backup systems, 2011; f.p is the \
-             last epoch that a node has promised, and f.a the last one whose history it has accepted";
+             last epoch that a node has promised, and f.a the last one whose history it has accepted",
+    uses: [crate::protocol::growing_timeouts::rule::PSEUDOCODE];
 
     [Assumption] {
         "Nodes":

@@ -173,7 +173,7 @@ impl Zab {
         self.send_to_followers(synced, Body::CommitLeader { zxid: self.history.last_zxid() }, ctx);
         self.deliver_up_to(self.history.last(), ctx);
         ctx.observe(Fact::Leads { epoch: epoch.into() });
-        ctx.set_timer(ZabTimer::Timeout, config.sync_timeout.1, config.sync_timeout.1);
+        ctx.set_timeout(ZabTimer::Timeout, config.sync_timeout.1, config.sync_timeout.1);
     }
 
     /// Delivers the follower's history up to `zxid`, in order, and enters Broadcast (step f.2.2).

@@ -111,7 +111,7 @@ impl World {
         // A program states its own deadline.
         let backlog_steps =
             if self.is_program { 0 } else { STEPS_PER_COMMAND * u64::from(self.clients.max_outstanding) };
-        let timeouts_us = base_ms * 1000 * self.timeout_factor();
+        let timeouts_us = base_ms * 1000 * self.timeout_factor() * self.cluster.max_timeout_factor();
         let steps_us = steps.max(backlog_steps) * self.longest_step();
         Some(timeouts_us + steps_us)
     }

@@ -6,11 +6,11 @@
 
 use super::World;
 use crate::scenario::Model;
-use crate::simulation::nodes::TimerState;
+use crate::simulation::nodes::{TimeoutChange, TimerState};
 use crate::simulation::queue::{Due, Entry};
 use crate::simulation::trace::EventKind;
 use consensus_protocols::erased::cluster::Input;
-use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocol::{NodeId, TimerPurpose};
 
 /// How many times the asynchronous model can double a timeout.
 const MAX_TIMEOUT_DOUBLINGS: u32 = 4;
@@ -18,6 +18,7 @@ const MAX_TIMEOUT_DOUBLINGS: u32 = 4;
 impl World {
     /// Arms a timer for a random duration within `min..=max`. `cause` is the event that arms it.
     pub(super) fn set_timer(&mut self, node: NodeId, timer: u8, min: u64, max: u64, cause: u32) {
+        self.record_timeout(node, timer, (min, max));
         let duration = self.timer_random.within(min, max);
         let (local_deadline, true_deadline) = if self.network.config().model == Model::Asynchronous {
             // This model has no local clocks.
@@ -42,6 +43,27 @@ impl World {
             ..*timer_state
         };
         self.enqueue_timer(node, timer);
+    }
+
+    /// Adds to the [`World::timeout_changes`] if `timer` detects failures.
+    #[inline]
+    fn record_timeout(&mut self, node: NodeId, timer: u8, range_us: (u64, u64)) {
+        if !self.options.trace || self.nodes[node].timeout_us == range_us {
+            return;
+        }
+        if self.nodes.election_timer.is_none() && self.cluster.timer_purpose(node, timer) == TimerPurpose::Election {
+            self.nodes.election_timer = Some(timer);
+        }
+        if self.nodes.election_timer == Some(timer) {
+            self.nodes[node].timeout_us = range_us;
+            self.nodes.timeout_changes.push(TimeoutChange { at: self.now, node, range_us });
+        }
+    }
+
+    /// Returns how the nodes' timeouts have changed, oldest first. It is empty if the run records no trace.
+    #[doc(hidden)]
+    pub fn timeout_changes(&self) -> impl DoubleEndedIterator<Item = &TimeoutChange> {
+        self.nodes.timeout_changes.iter()
     }
 
     /// Scales `duration` by a random factor from 1/8 to 16, because timeouts carry no information in the asynchronous

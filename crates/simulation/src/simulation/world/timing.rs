@@ -5,6 +5,7 @@
 use super::World;
 use crate::properties::{Name, Property, Status};
 use crate::scenario::Model;
+use consensus_protocols::protocol::growing_timeouts;
 use consensus_protocols::protocol::known_settings::BACKOFF_MAX_MS;
 use consensus_protocols::protocol::{Deadline, SettingKind, SettingValue};
 
@@ -164,7 +165,8 @@ impl World {
         };
 
         let needed_ms = budget.needed_us / 1000;
-        let mut why = format!("{setting} {}, but {operation} can take {needed_ms} ms", budget.describe_timeout());
+        let when = if self.max_timeout_growth() > 1 { " when fully grown" } else { "" };
+        let mut why = format!("{setting} {}{when}, but {operation} can take {needed_ms} ms", budget.describe_timeout());
         if budget.disks_matter() {
             why += &format!(" with writes of {} ms", self.scenario.disk.max_us.div_ceil(1000));
         }
@@ -177,6 +179,7 @@ impl World {
     /// Computes the time that `deadline` allows and needs. Returns `None` if the protocol lacks one of its settings.
     fn time_budget(&self, deadline: &Deadline) -> Option<TimeBudget> {
         let (min_timeout_ms, max_timeout_ms) = self.setting_range_ms(deadline.setting)?;
+        let growth = self.max_timeout_growth();
         let config = self.network.config();
         let disk_us = deadline.writes * self.scenario.disk.max_us;
         let mut delays_us = deadline.messages * config.delta_us + disk_us;
@@ -189,13 +192,18 @@ impl World {
         let drift_us = delays_us * 2 * u64::from(config.drift_ppm) / 1_000_000;
         let needed_us = delays_us + drift_us;
         Some(TimeBudget {
-            min_timeout_ms,
-            max_timeout_ms,
+            min_timeout_ms: min_timeout_ms * growth,
+            max_timeout_ms: max_timeout_ms * growth,
             is_spread: deadline.is_spread,
             disk_us,
             delays_us,
             needed_us,
         })
+    }
+
+    /// Returns the factor by which the timeouts of this run can grow.
+    pub(crate) fn max_timeout_growth(&self) -> u64 {
+        if self.scenario.settings.contains(&growing_timeouts::ENABLED) { growing_timeouts::MAX_FACTOR } else { 1 }
     }
 
     /// Returns whether the run uses a protocol variant that deliberately breaks a liveness property.
