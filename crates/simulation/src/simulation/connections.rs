@@ -19,9 +19,11 @@ impl Network {
     pub(super) fn draw_tcp_arrival(&mut self, now: u64, from: NodeId, to: NodeId) -> Option<u64> {
         let mut sent_at = now;
         let mut earliest_arrival = u64::MAX;
+        let mut first_success = None;
         while sent_at < earliest_arrival && sent_at < now + TIMEOUT_US {
             let lossy = self.lossy(sent_at);
             if !lossy || !self.random.chance(self.config.loss_ppm) {
+                first_success.get_or_insert(sent_at);
                 earliest_arrival = earliest_arrival.min(self.draw_arrival(sent_at));
             }
             if !lossy {
@@ -32,10 +34,8 @@ impl Network {
             let gst_us = if sent_at < self.config.gst_us { self.config.gst_us } else { u64::MAX };
             sent_at = (sent_at + self.retransmit_timeout()).min(gst_us);
         }
-        if earliest_arrival == u64::MAX {
-            return None;
-        }
-        let arrival = self.draw_late(now).unwrap_or(earliest_arrival);
+
+        let arrival = self.draw_late(first_success?).unwrap_or(earliest_arrival);
         Some(arrival + self.slowness(from, to))
     }
 

@@ -26,6 +26,7 @@ mod stall_cases;
 mod stall_experiments;
 mod stalls;
 mod stop;
+mod timeouts;
 mod trace;
 mod travel;
 mod verbs;

@@ -42,6 +42,9 @@ impl Timing {
         if taken_over {
             return Timing::Unenforced;
         }
+        if model == Model::Synchronous {
+            return Timing::Kept;
+        }
         let cause = world.lapse_cause(shown);
         if world.is_unstable() {
             return Timing::BeforeGst { cause, withdrawn: None };

@@ -183,7 +183,10 @@ impl World {
     /// again.
     fn deadline(&self, flight: &InFlight) -> u64 {
         let timely_since = self.lapses.last_end().unwrap_or(0);
-        flight.sent_at.max(self.network.config.gst_us).max(timely_since) + self.network.config.delta_us
+        let config = &self.network.config;
+        // A `destabilize` step postpones GST, but the synchronous model has none.
+        let gst_us = if config.model == Model::Synchronous { 0 } else { config.gst_us };
+        flight.sent_at.max(gst_us).max(timely_since) + config.delta_us
     }
 
     /// Returns whether a message is between two nodes that are up. The models promise nothing about other messages.
