@@ -21,6 +21,8 @@ pub struct Layout {
     pub clocks: Option<ClockKind>,
     /// The content of the side panel.
     pub details: Option<Details>,
+    /// Whether the side panel shows the network's dials instead of `details`.
+    pub network: bool,
     /// The dialog to open on arrival. The parameter is then removed from the URL.
     pub dialog: Option<Dialog>,
 }
@@ -39,12 +41,14 @@ pub enum Pane {
     Compare(Kind),
     /// The cost of one command in each protocol.
     Costs,
+    /// The progress of each replicated log at several delays.
+    Delays,
 }
 
 impl Pane {
     /// Returns whether the pane compares several runs instead of showing the visitor's run.
     pub fn compares(self) -> bool {
-        matches!(self, Pane::Compare(_) | Pane::Costs)
+        matches!(self, Pane::Compare(_) | Pane::Costs | Pane::Delays)
     }
 }
 
@@ -77,6 +81,12 @@ const CLOCKS: [(ClockKind, &str); 2] = [(ClockKind::Lamport, "lamport"), (ClockK
 const COMPARISON_KINDS: [Kind; 3] = [Kind::Protocols, Kind::Networks, Kind::Rule];
 
 impl Layout {
+    /// Replaces the side panel, or closes it for `None`.
+    pub fn set_details(&mut self, details: Option<Details>) {
+        self.details = details;
+        self.network = false;
+    }
+
     /// Applies one `name=value` parameter, and returns whether it is a layout parameter. Unknown values are not errors.
     pub(super) fn apply_parameter(&mut self, parameter: &str) -> bool {
         match parameter.split_once('=') {
@@ -85,6 +95,7 @@ impl Layout {
             Some(("screen", "clients")) => self.pane = Pane::Clients,
             Some(("screen", _)) => {}
             Some(("compare", "costs")) => self.pane = Pane::Costs,
+            Some(("compare", "delays")) => self.pane = Pane::Delays,
             Some(("compare", id)) => {
                 if let Some(kind) = COMPARISON_KINDS.into_iter().find(|kind| kind.id() == id) {
                     self.pane = Pane::Compare(kind);
@@ -93,6 +104,7 @@ impl Layout {
             Some(("fault", id)) => self.fault = FaultChoice::find(id),
             Some(("explain", event)) => self.explained = event.parse().ok(),
             Some(("clocks", name)) => self.clocks = value_named(&CLOCKS, name),
+            Some(("details", "network")) => self.network = true,
             Some(("details", name)) => self.details = parse_details(name),
             Some(("dialog", name)) => self.dialog = value_named(&DIALOGS, name),
             _ => return false,
@@ -108,6 +120,7 @@ impl Layout {
             Pane::Clients => Some("screen=clients".to_owned()),
             Pane::Compare(kind) => Some(format!("compare={}", kind.id())),
             Pane::Costs => Some("compare=costs".to_owned()),
+            Pane::Delays => Some("compare=delays".to_owned()),
         };
         let parts = [
             self.perspective.map(|node| format!("as={node}")),
@@ -116,6 +129,7 @@ impl Layout {
             self.explained.map(|event| format!("explain={event}")),
             self.clocks.and_then(|clocks| name_of(&CLOCKS, clocks)).map(|name| format!("clocks={name}")),
             self.details.map(|details| format!("details={}", details_name(details))),
+            self.network.then(|| "details=network".to_owned()),
             self.dialog.and_then(|dialog| name_of(&DIALOGS, dialog)).map(|name| format!("dialog={name}")),
         ];
         parts.into_iter().flatten()

@@ -74,6 +74,8 @@ fn sample_layouts() -> Vec<Layout> {
     let details = details.into_iter().chain([None, Some(node)].map(Details::Algorithm));
     let mut layouts = vec![base, Layout { dialog: Some(Dialog::Check), pane: Pane::Clients, ..base }];
     layouts.push(Layout { pane: Pane::Costs, ..base });
+    layouts.push(Layout { pane: Pane::Delays, ..base });
+    layouts.push(Layout { network: true, ..base });
     layouts.push(Layout {
         perspective: Some(node),
         pane: Pane::Compare(Kind::Rule),

@@ -29,6 +29,6 @@ test("after one crash, each queue of Lamport's total order has an empty seat for
 test("the FloodSet log goes on with one node, and the randomised log under the adversary", async (t) => {
   await says((await play(t, "floodset-log-last-survivor")).locator(".lead"), /n4 goes on alone/);
   const page = await play(t, "ben-or-log-adversary");
-  await says(page.locator(".lead"), /Commands still commit/);
+  await says(page.locator(".lead"), /commands still commit/);
   assertQuiet(page);
 });

@@ -76,6 +76,11 @@ pub mod internal {
         pub use consensus_stage::controls::*;
     }
 
+    pub mod dials {
+        pub use consensus_stage::dials::*;
+        pub use consensus_stage::player::internal::{dials, end_drag, turn_dial};
+    }
+
     pub mod arrival {
         pub use consensus_stage::details::arrival::*;
     }

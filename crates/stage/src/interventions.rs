@@ -4,6 +4,7 @@ use crate::details;
 use crate::english::{lower, nodes};
 use consensus_engine::diagnosis::Diagnosis;
 use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::protocol::{SettingValue, growing_timeouts};
 use consensus_engine::scenario::{Action, Pattern, Verb};
 
 /// The button that ends all partitions.
@@ -22,7 +23,10 @@ pub fn restart(crashed: NodeSet) -> String {
 /// Returns one label for all steps of a stall's remedy, or an empty string if the diagnosis has no remedy.
 pub fn change(diagnosis: &Diagnosis) -> String {
     let actions = remedy_actions(diagnosis);
-    if actions.is_empty() && diagnosis.restart_with.is_some() { LONGER_TIMEOUTS.to_owned() } else { repair(&actions) }
+    match diagnosis.restart_with {
+        Some(setting) if actions.is_empty() => replay(&[setting]).to_owned(),
+        _ => repair(&actions),
+    }
 }
 
 /// Returns the interventions of a stall's remedy.
@@ -60,8 +64,15 @@ pub(crate) fn repair(actions: &[Action]) -> String {
 const RELEASE: &str = "Release it";
 
 /// The label for a new run whose timeouts outlast its delays.
-pub(crate) const LONGER_TIMEOUTS: &str = "Replay with longer timeouts";
-pub(crate) const WITHOUT_LOSS: &str = "Replay without loss";
+
+/// Returns the label for the replay of a stalled run, given the settings that it changes.
+pub(crate) fn replay(settings: &[(&str, SettingValue)]) -> &'static str {
+    match settings {
+        [] => "Replay without loss",
+        [growing_timeouts::ENABLED] => "Let timeouts grow",
+        _ => "Replay with longer timeouts",
+    }
+}
 
 /// Returns the label for one step of a scenario's script.
 pub fn verb(verb: &Verb) -> String {

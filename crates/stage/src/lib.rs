@@ -29,6 +29,8 @@ pub mod command;
 pub mod compare;
 pub mod controls;
 pub mod details;
+#[doc(hidden)]
+pub mod dials;
 pub mod english;
 pub mod events;
 pub mod geometry;

@@ -19,14 +19,14 @@ use consensus_presentation::setup;
 use consensus_presentation::view::ViewOptions;
 use std::collections::BTreeSet;
 
-fn player_of(scenario: &Scenario) -> Player {
+pub fn player_of(scenario: &Scenario) -> Player {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
     let mut player = Player::new(Session::new(scenario.clone()).unwrap(), options, || 0.0);
     player.start(scenario).unwrap();
     player
 }
 
-fn opening() -> Player {
+pub fn opening() -> Player {
     let mut player = player_of(&setup::opening());
     player.run_to(setup::OPENING_US);
     player

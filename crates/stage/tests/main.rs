@@ -19,6 +19,7 @@ mod beats;
 mod claims;
 mod command;
 mod controls;
+mod dials;
 mod entries;
 mod layout;
 mod networks;

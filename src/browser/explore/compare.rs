@@ -5,7 +5,6 @@
 //! *stall* is an interval without commits. A run *misses* a fault that targets the leader if it has no leader at that
 //! time.
 
-use super::cost_chart::CostChart;
 use crate::browser::navigation::state::ScreenState;
 use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
@@ -22,6 +21,7 @@ use consensus_presentation::compare::{
     Bar, Comparing, Comparison, Fault, FaultChoice, FaultChoiceError, Kind, Mark, words,
 };
 use consensus_presentation::internal::command;
+use consensus_presentation::internal::dials;
 use yew::prelude::*;
 
 /// The time budget for simulation per frame.
@@ -72,11 +72,11 @@ pub fn screen(cx: &AppContext, run: &Run, kind: Kind, fault: Option<FaultChoice>
     }
 }
 
-/// Renders the screen with the cost of a command.
-pub fn costs(cx: &AppContext, run: &Run) -> Html {
+/// Renders a `chart` of all protocols, which does not depend on the faults of the run.
+pub fn chart(cx: &AppContext, run: &Run, pane: Pane, chart: Html) -> Html {
     html! {
         <section class="compare">
-            { comparison_tabs(cx, run, Pane::Costs, None) }<CostChart />{ back_button(cx) }
+            { comparison_tabs(cx, run, pane, None) }{ chart }{ back_button(cx) }
         </section>
     }
 }
@@ -84,7 +84,7 @@ pub fn costs(cx: &AppContext, run: &Run) -> Html {
 /// Renders a tab for each kind of comparison. `fault` is the currently selected fault.
 fn comparison_tabs(cx: &AppContext, run: &Run, selected: Pane, fault: Option<FaultChoice>) -> Html {
     let runs = Kind::of(run.session().scenario()).into_iter().map(|kind| (words::kind(kind), Pane::Compare(kind)));
-    let tabs = runs.chain([(command::words::CHART, Pane::Costs)]);
+    let tabs = runs.chain([(command::words::CHART, Pane::Costs), (dials::chart_words::SWEEP_TAB, Pane::Delays)]);
     let tabs = tabs.map(|(name, pane)| tab(name, pane == selected, cx.on_with((pane, fault), switch)));
     html! { <p class="tabs"><span class="soft">{ words::KINDS }</span>{ for tabs }</p> }
 }

@@ -3,7 +3,8 @@
 pub mod check;
 pub mod clients;
 pub mod compare;
-mod cost_chart;
+pub mod cost_chart;
+pub mod delay_chart;
 mod history_check;
 pub mod map;
 pub mod message_log;

@@ -19,6 +19,7 @@ use crate::browser::navigation::state::{Activity, LessonProgress, ScreenState};
 use crate::browser::platform::address;
 use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::storage::use_storage;
+use crate::browser::play::controls::network;
 use crate::browser::play::headline::{delivery_buttons, tools};
 use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::glossary::Explained;
@@ -26,6 +27,7 @@ use crate::browser::widgets::link::Link;
 use crate::route::{Destination, Page};
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::lesson::{Exercise, Practice, Task};
+use consensus_engine::scenario::Verb;
 use consensus_presentation::learning::course::pages;
 use consensus_presentation::learning::words::{self, internal as path_words};
 use consensus_presentation::practice::Kind;
@@ -132,6 +134,8 @@ fn controls(
             <div class="try">
                 if shows_solution || notes.dead_end.is_some() {
                     { help::restart_button(cx, &activity, Emphasis::Primary) }
+                } else if has_open_tasks && needs_delay_dial(progress) {
+                    { network::panel_button(cx, state.layout.network, "button") }
                 } else if has_open_tasks {
                     { delivery_buttons(cx, run, by_hand) }
                     { tools(cx, run, state.tool, None) }
@@ -323,4 +327,14 @@ fn challenge_card(
             </button>
         </li>
     }
+}
+
+/// Returns whether the solution of the step does nothing but change the network's delays.
+fn needs_delay_dial(progress: &LessonProgress) -> bool {
+    let Some(Exercise::Tasks { solution, .. }) = progress.lesson.steps.get(progress.step).map(|step| &step.exercise)
+    else {
+        return false;
+    };
+    let delays_all = |verb: &Verb| matches!(verb, Verb::Destabilize(_));
+    !solution.is_empty() && solution.iter().all(|step| delays_all(&step.verb))
 }

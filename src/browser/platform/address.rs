@@ -155,6 +155,11 @@ pub fn embedded() -> bool {
     parameter("view").as_deref() == Some("embed")
 }
 
+/// Returns whether an embedded run has the three menus and the Network panel.
+pub fn has_controls() -> bool {
+    parameter("controls").is_some_and(|value| !matches!(value.as_str(), "0" | "false"))
+}
+
 /// Returns the persistent query parameters whose name and value satisfy `predicate`.
 pub fn context(predicate: impl Fn(&str, &str) -> bool) -> Context {
     CONTEXT.with(|context| context.filtered(predicate))
@@ -171,6 +176,7 @@ pub fn shareable_url(route: &Route) -> String {
     let shared_parameters = context(|name, value| match name {
         "view" => value != "embed",
         "student" => is_homework,
+        "controls" => false,
         _ => true,
     });
     public_page() + &format_route(route, &shared_parameters)

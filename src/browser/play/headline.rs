@@ -2,9 +2,10 @@
 //! actions and for the *tools*, which inject a fault into the node that the user clicks next.
 
 use super::actions::byzantine::set_twin_audience;
+use super::actions::changes::replay;
 use super::actions::layout::{select_tool, set_details};
 use super::actions::run::{follow_suggestion, perform};
-use super::actions::screens::link_of;
+use super::actions::screens::{link_of, resume_playback};
 use super::controls::{self, byzantine};
 use super::run::{Run, use_run};
 use crate::browser::navigation::actions::open_overlay;
@@ -18,6 +19,7 @@ use crate::browser::widgets::symbols::value;
 use consensus_engine::scenario::{Action as RunAction, Verb};
 use consensus_presentation::details::Details;
 use consensus_presentation::headline::{Fact, Headline as Model, Suggestion, Try};
+use consensus_presentation::internal::changes::{StallReplay, open_stall_replay, stall_replays};
 use consensus_presentation::internal::controls::{Controls, words::make_honest};
 use consensus_presentation::labels::act as words;
 use consensus_presentation::{english, learning, network};
@@ -33,9 +35,12 @@ struct SuggestionSlot {
     class: &'static str,
 }
 
-/// The headline shows a primary and a secondary suggestion at most.
-const SUGGESTION_SLOTS: [SuggestionSlot; 2] =
-    [SuggestionSlot { id: "suggestion", class: "button" }, SuggestionSlot { id: "second", class: "button second" }];
+/// The headline shows a primary and a secondary suggestion. The third slot is for a stall's second replay.
+const SUGGESTION_SLOTS: [SuggestionSlot; 3] = [
+    SuggestionSlot { id: "suggestion", class: "button" },
+    SuggestionSlot { id: "second", class: "button second" },
+    SuggestionSlot { id: "third", class: "button second" },
+];
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct HeadlineProps {
@@ -87,11 +92,7 @@ pub fn Headline(
     let cx = use_app_context();
     let run = use_run();
     let controls = &Controls::of(run.world(), &run.view.headline);
-    let suggestions = controls
-        .suggestions
-        .iter()
-        .zip(SUGGESTION_SLOTS)
-        .map(|(suggestion, slot)| suggestion_button(&cx, suggestion, slot));
+    let suggestions = suggestion_buttons(&cx, &run, controls);
     let (bold_lead, plain_lead) = &headline.lead;
     let has_violation = headline.broken.is_some();
     let selected_tool = TOOLS.iter().find(|(listed, _)| Some(*listed) == *tool);
@@ -153,6 +154,34 @@ pub fn Headline(
             </div>
         </section>
     }
+}
+
+/// Renders the suggestions. The replays that end a stall take the place of all but the first repair.
+fn suggestion_buttons(cx: &AppContext, run: &Run, controls: &Controls) -> Vec<Html> {
+    let replays = stall_replays(run);
+    let mut suggestions: Vec<&Suggestion> = controls.suggestions.iter().collect();
+    if !replays.is_empty() {
+        suggestions.retain(|suggestion| matches!(suggestion.what, Try::Act(_)));
+        suggestions.truncate(1);
+    }
+    let mut slots = SUGGESTION_SLOTS.into_iter();
+    let mut buttons: Vec<Html> = suggestions
+        .into_iter()
+        .zip(&mut slots)
+        .map(|(suggestion, slot)| suggestion_button(cx, suggestion, slot))
+        .collect();
+    buttons.extend(replays.into_iter().zip(slots).map(|(offer, slot)| replay_button(cx, offer, slot)));
+    buttons
+}
+
+fn replay_button(cx: &AppContext, offer: StallReplay, SuggestionSlot { id, class }: SuggestionSlot) -> Html {
+    let cx = cx.clone();
+    let label = offer.label;
+    let onclick = ignore_double_click(move || {
+        replay(&cx, |player| open_stall_replay(player, &offer));
+        resume_playback(&cx);
+    });
+    html! { <button type="button" class={classes!(class, "replays")} {id} key={label} {onclick}>{ label }</button> }
 }
 
 fn suggestion_button(cx: &AppContext, suggestion: &Suggestion, SuggestionSlot { id, class }: SuggestionSlot) -> Html {

@@ -22,7 +22,7 @@ use crate::browser::platform::storage::use_storage;
 use crate::browser::platform::{address, dom, panic_panel};
 use crate::browser::play::actions::planning::cancel_planning;
 use crate::browser::play::controls::{branches, byzantine, network_links, partition, playback_bar, settings};
-use crate::browser::play::panels::details;
+use crate::browser::play::panels::{details, network};
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::{Run, use_run};
 use crate::browser::play::state::{DeferredAction, LookaheadStatus, PlayState};
@@ -70,7 +70,7 @@ async fn load_first_parts() {
     if courses::is_custom() {
         Part::Lessons.load().await;
     }
-    if !address::embedded() && stored_authoring_state().is_some() {
+    if address::has_controls() || (!address::embedded() && stored_authoring_state().is_some()) {
         Part::Rest.load().await;
     }
 }
@@ -157,6 +157,8 @@ fn Page(properties: &AppProps) -> Html {
                 </main>
                 if let Some(opened) = layout.details {
                     <details::Details {opened} {lookahead} />
+                } else if layout.network {
+                    <network::NetworkPanel {embed} can_replay={state.activity().is_none()} />
                 }
                 // Hide the playback controls while a lesson waits for an answer.
                 if shows_single_run && !state.activity().is_some_and(Activity::awaits_answer) {
@@ -184,7 +186,8 @@ fn page_classes(state: &ScreenState, embed: bool) -> Classes {
         shows_workbench(state).then_some("benched"),
         state.lecture_mode.then_some("lecture"),
         asks_for_moment.then_some("searched"),
-        state.layout.details.map(|_| "with-details"),
+        (state.layout.details.is_some() || state.layout.network).then_some("with-details"),
+        state.layout.network.then_some("with-network"),
     )
 }
 

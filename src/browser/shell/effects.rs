@@ -40,15 +40,17 @@ pub(super) fn use_address(cx: &AppContext, run: &Run, state: &ScreenState) {
     };
     let answer = state.lesson().map(|progress| (progress.answer.clone(), progress.feedback.is_some()));
     let progress = state.activity().map(|activity| (state.visit, activity.helped(), answer));
-    use_effect_with((paused_at, clock.changes, state.layout, progress), {
+    let revised_scenario = run.is_revised().then(|| run.scenario.clone());
+    use_effect_with((paused_at, clock.changes, state.layout, progress, revised_scenario), {
         let cx = cx.clone();
-        move |&(paused_at, changes, layout, ref progress)| {
+        move |&(paused_at, changes, layout, ref progress, ref revised_scenario)| {
             let layout_changed = layout != address::read().layout;
             // On the first render, the URL already describes the run.
             let is_first_render = !has_rendered.replace(true);
             // Playback alone does not update the URL. A pause, an intervention (counted by `changes`), a new layout, or
             // progress in a lesson or challenge does.
-            let needs_saving = paused_at.is_some() || changes > 0 || layout_changed || progress.is_some();
+            let is_changed = changes > 0 || revised_scenario.is_some();
+            let needs_saving = paused_at.is_some() || is_changed || layout_changed || progress.is_some();
             let timer = if needs_saving && !is_first_render { save_debounced(cx, &changed_at) } else { None };
             move || drop(timer)
         }

@@ -202,8 +202,8 @@ pub fn use_focus(run: &Run, page: &NodeRef, state: &ScreenState, notes: &Notes) 
             }
         }
     });
-    use_effect_with(state.layout.details, move |details| {
-        if details.is_some() && !is_focus_in(PANEL) {
+    use_effect_with((state.layout.details, state.layout.network), move |&(details, network)| {
+        if (details.is_some() || network) && !is_focus_in(PANEL) {
             focus_first_of(&tracker, &[PANEL_BODY]);
         }
     });

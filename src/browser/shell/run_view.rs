@@ -4,12 +4,15 @@
 //! run. An *activity* is a lesson or a challenge, and the *workbench* is the editor for JavaScript protocols.
 
 use crate::browser::embed::item::{has_left_item, return_to_item};
+use crate::browser::explore::cost_chart::CostChart;
+use crate::browser::explore::delay_chart::DelayChart;
 use crate::browser::explore::{clients, compare};
 use crate::browser::learn::actions::deck::{next_beat, previous_beat};
 use crate::browser::learn::actions::lessons::{answer_with_command, give_answer};
 use crate::browser::learn::state::LearnState;
 use crate::browser::learn::{challenge, deck, help, lesson};
 use crate::browser::navigation::state::{Activity, LessonProgress, Screen, ScreenState, Tool, WorkbenchStatus};
+use crate::browser::platform::address;
 use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::play::controls::{command, run_sentence};
 use crate::browser::play::run::{Run, RunHandlers, RunOptions, use_run};
@@ -58,7 +61,8 @@ pub fn RunScreen(RunScreenProps { embed, notes }: &RunScreenProps) -> Html {
     let main = match pane {
         _ if shows_lesson_summary => html! {},
         Pane::Compare(kind) => return compare::screen(cx, run, kind, state.layout.fault),
-        Pane::Costs => return compare::costs(cx, run),
+        Pane::Costs => return compare::chart(cx, run, pane, html! { <CostChart /> }),
+        Pane::Delays => return compare::chart(cx, run, pane, html! { <DelayChart /> }),
         Pane::Diagram => html! {
             <spacetime::SpacetimeDiagram explained={state.layout.explained} clocks={state.layout.clocks}
                 cluster={view.cluster.clone()} logs={view.logs.clone()} {problem}
@@ -79,12 +83,15 @@ pub fn RunScreen(RunScreenProps { embed, notes }: &RunScreenProps) -> Html {
         html! { <PlaygroundHeader {embed} /> }
     };
 
-    let shows_run_settings = state.has_run() && !embed && run.options.has_run_line;
+    let shows_run_settings = state.has_run() && run.options.has_run_line;
     html! {
         <>
-            if shows_run_settings {
+            if shows_run_settings && (!embed || address::has_controls()) {
                 <run_sentence::RunSentence overlay={state.overlay.clone()}
-                    shows_global_state={state.layout.perspective.is_none()} />
+                    shows_global_state={state.layout.perspective.is_none()}
+                    network_panel={embed.then_some(state.layout.network)} />
+            } else if shows_run_settings && !in_workbench {
+                { run_sentence::caption(&run.scenario) }
             }
             { header }
             if in_workbench {

@@ -7,6 +7,7 @@ use crate::browser::navigation::sections::words as page_words;
 use crate::browser::navigation::state::{Activity, Screen, ScreenState};
 use crate::browser::platform::address;
 use crate::browser::platform::context::use_app_context;
+use crate::browser::platform::dom;
 use crate::browser::play::actions::screens::link_of;
 use crate::browser::play::figure;
 use crate::browser::play::playback::Playback;
@@ -14,6 +15,7 @@ use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::copy_field::{answer_field, embed_snippets, link_field};
 use crate::browser::widgets::dialog::Dialog;
 use crate::route::{Destination, Page, Route};
+use consensus_presentation::internal::dials::words::EMBED_CONTROLS;
 use consensus_presentation::labels::dialog as words;
 use consensus_presentation::learning::words as learning_words;
 use yew::prelude::*;
@@ -95,9 +97,11 @@ fn links_and_snippets(state: &ScreenState, run: &Run, note: &'static str, route:
             }
             if is_exercise {
                 <p>{ words::EXERCISE_NOTE }</p>
-                { embed_snippets(&exercise_link(route.destination)) }
-            } else if is_position || (route.run.is_some() && !is_challenge) {
-                { embed_snippets(&route.fragment()) }
+                { embed_snippets(&exercise_link(route.destination), false) }
+            } else if is_position {
+                { embed_snippets(&route.fragment(), false) }
+            } else if route.run.is_some() && !is_challenge {
+                <RunSnippets route={route.clone()} />
             }
         </>
     }
@@ -123,5 +127,27 @@ pub fn hand_in(state: &ScreenState, run: &Run, learn: &LearnState) -> Html {
                 Err(error) => html! { <p class="refused" role="alert">{ error.to_string() }</p> },
             } }
         </Dialog>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct RunSnippetsProps {
+    route: Route,
+}
+
+/// Renders the snippets that embed a run, with the choice of whether readers can change its setup.
+#[component]
+fn RunSnippets(RunSnippetsProps { route }: &RunSnippetsProps) -> Html {
+    let has_controls = use_state(|| route.layout.network);
+    let setter = has_controls.setter();
+    html! {
+        <>
+            { embed_snippets(&route.fragment(), *has_controls) }
+            <label class="check">
+                <input type="checkbox" id="embed-controls" checked={*has_controls}
+                    onchange={move |event| setter.set(dom::checked(&event))} />
+                { EMBED_CONTROLS }
+            </label>
+        </>
     }
 }

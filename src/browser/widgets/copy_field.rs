@@ -11,15 +11,17 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// Renders snippets that embed `link` as a `<consensus-playground>` and as an iframe. `link` starts with `?` or `#`.
-pub fn embed_snippets(link: &str) -> Html {
+pub fn embed_snippets(link: &str, has_controls: bool) -> Html {
+    let (attribute, parameter) = if has_controls { (" controls", "&controls=1") } else { ("", "") };
     let page = address::public_page();
     let (folder, file) = page.rsplit_once('/').unwrap_or_default();
-    let element = format!(r#"<consensus-playground link="{}"></consensus-playground>"#, link.replace('&', "&amp;"));
+    let element =
+        format!(r#"<consensus-playground link="{}"{attribute}></consensus-playground>"#, link.replace('&', "&amp;"));
     // The embedding page cannot load an absolute `file:` URL, but it can load a copy in its own folder.
     let is_local = page.starts_with("file:");
     let source = if is_local { file } else { &page };
     let frame = format!(
-        r#"<iframe src="{source}?view=embed{}" width="100%" height="640" title="Consensus playground"></iframe>"#,
+        r#"<iframe src="{source}?view=embed{parameter}{}" width="100%" height="640" title="Consensus playground"></iframe>"#,
         link.replacen('?', "&", 1)
     );
     // The custom element needs `embed.js`, which only the full site has.

@@ -8,7 +8,7 @@ const SOURCES = ["link", "src", "json", "scenario", "lesson", "challenge", "prac
 /** The attributes that become parameters of the frame's address. */
 const PARAMETERS = ["lesson", "step", "challenge", "practice", "seed"];
 /** All attributes whose change opens the element again. */
-export const ATTRIBUTES = [...SOURCES, "step", "seed", "at", "stops", "page", "sandbox"];
+export const ATTRIBUTES = [...SOURCES, "step", "seed", "at", "stops", "page", "sandbox", "controls"];
 
 /** The address of this script. A module has no `currentScript`. */
 const SCRIPT =
@@ -46,6 +46,7 @@ export async function read(element) {
     if (own !== null) address.searchParams.set(parameter, own.trim());
   }
   address.searchParams.set("view", "embed");
+  if (element.hasAttribute("controls")) address.searchParams.set("controls", "1");
 
   const inAddress = namesExercise(address);
   /** @type {Source} */

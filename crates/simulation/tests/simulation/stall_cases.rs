@@ -27,7 +27,12 @@ fn each_explanation_has_the_true_cause_and_no_other() {
         ("slow-blame", Slow, &["the slow n0"], &["n2", "n3", "n4"]),
         ("loss-called-lateness", Stalled, &["85 % of all messages are lost", "without loss"], &["late"]),
         ("loss-only", Slow, &["70 % of all messages are lost"], &["late", "12 to 36"]),
-        ("zab-init-timeout", Stalled, &["the slow n0", "raising init_timeout_ms."], &["sync_timeout"]),
+        (
+            "zab-init-timeout",
+            Stalled,
+            &["the slow n0", "raising init_timeout_ms or letting timeouts grow."],
+            &["sync_timeout"],
+        ),
         ("zab-sync-timeout", Stalled, &["sync_timeout_ms is 250 to 500 ms"], &["init_timeout"]),
         ("removed-voter", Stalled, &["n2 is down", "removal of n1"], &[]),
         ("multi-paxos-timeout", Stalled, &["election_timeout_ms and backoff_max_ms"], &[]),

@@ -100,6 +100,8 @@ pub enum Note {
     Removed { node: NodeId, entries: Vec<Entry>, fates: Vec<(Entry, EntryFate)> },
     /// The node has delivered this message just before, in the same event.
     DeliveredAfter(Command),
+    /// A node has doubled its timeouts, to `factor` times their setting.
+    TimeoutsGrew { node: NodeId, factor: u64 },
 }
 
 /// What a handler has counted, and what it commits as a result.

@@ -75,10 +75,7 @@ fn suggest_repairs(world: &World, stall: &Stall) -> Vec<Suggestion> {
         let crash = Faults::of(world).last_crash();
         suggestions.extend(crash.map(|crash| Suggestion::new(words::BEFORE_CRASH, Try::Seek(crash))));
     }
-    // There is room for two buttons, and the page has no other control for a replay.
-    if let [_, others @ ..] = &mut suggestions[..] {
-        others.sort_by_key(|suggestion| matches!(suggestion.what, Try::Act(_)));
-    }
+
     suggestions
 }
 

@@ -9,9 +9,6 @@ use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
 use consensus_engine::scenario::{Action, Verb};
 use consensus_engine::simulation::World;
 
-/// The argument of [`Try::RestartWith`] for a replay without lost messages.
-pub(crate) const NO_LOSS: (&str, SettingValue) = ("network.loss", SettingValue::Integer(0));
-
 /// A button's label, and the action that a click performs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Suggestion {
@@ -26,8 +23,7 @@ pub enum Try {
     Act(Vec<Action>),
     /// Goes to an event, and executes these interventions there.
     ActAt(u32, Vec<Action>),
-    /// Replays the run with this longer timeout, and raises the other timeouts as needed. The name `network.loss` stands
-    /// for a replay without lost messages.
+    /// Starts the run again with this setting.
     RestartWith((&'static str, SettingValue)),
     /// Goes to an event.
     Seek(u32),
@@ -104,15 +100,13 @@ impl Suggestion {
         Some(Suggestion::new(interventions::change(diagnosis), what))
     }
 
-    /// Returns the button for a tested repair, unless the user would have to edit the scenario.
+    /// Returns the button for a tested repair, if a [`Try`] can express it.
     pub(crate) fn repair(repair: &Repair) -> Option<Suggestion> {
         if !repair.actions.is_empty() {
             return Some(Suggestion::new(interventions::repair(&repair.actions), Try::Act(repair.actions.clone())));
         }
-        Some(match repair.replay.as_ref()?.timeout {
-            Some(timeout) => Suggestion::new(interventions::LONGER_TIMEOUTS, Try::RestartWith(timeout)),
-            None => Suggestion::new(interventions::WITHOUT_LOSS, Try::RestartWith(NO_LOSS)),
-        })
+        let setting = repair.only_setting()?;
+        Some(Suggestion::new(interventions::replay(&[setting]), Try::RestartWith(setting)))
     }
 
     /// Returns whether it makes the network unstable or adds an adversary.

@@ -37,7 +37,7 @@ pub fn notes() -> [String; 4] {
             .to_owned(),
         format!(
             "Stalled: after {} s, a running node still lacks a command, a decision or a message; against the adversary, \
-             single decisions and broadcasts get {} s. A log gets {} s, unless the adversary holds up its leaders. \
+             single decisions and broadcasts get {} s. A log gets {} s, unless an experiment finds it stalled. \
              A shaded stretch is unstable and ends at GST, or belongs to the adversary. A cross marks the crash.",
             LIMIT_US / 1_000_000,
             ADVERSARY_LIMIT_US / 1_000_000,

@@ -161,9 +161,11 @@ pub fn least_pace(world: &World) -> f64 {
     if world.network().manual() {
         return 0.0;
     }
-    let has_late_delays = world.network().lateness().is_some();
-    if has_late_delays && world.is_unstable() {
-        return ALL_LATE_SPEEDUP;
+    let lateness = world.network().lateness();
+    if let Some(lateness) = lateness
+        && world.is_unstable()
+    {
+        return (lateness.max_us as f64 / world.network().max_timely_delay_us() as f64).min(ALL_LATE_SPEEDUP);
     }
     let is_adversary_active = world.has_active_adversary();
     if is_adversary_active {
@@ -175,7 +177,7 @@ pub fn least_pace(world: &World) -> f64 {
     if is_recovering(world) {
         return RECOVERY_SPEEDUP;
     }
-    if !has_late_delays {
+    if lateness.is_none() {
         return 0.0;
     }
     if all_relevant_messages_are_late(world) { ALL_LATE_SPEEDUP } else { SOME_LATE_SPEEDUP }

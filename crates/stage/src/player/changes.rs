@@ -4,25 +4,38 @@
 
 use super::{Player, StartError};
 use crate::controls::words;
-use crate::headline::suggestion::NO_LOSS;
+use crate::dials::Baseline;
+use crate::interventions;
 use crate::setup::restart::{self, FaultSchedule};
 use crate::setup::{self, OPENING_US};
 use consensus_engine::internal::stall;
 use consensus_engine::protocol::{SettingValue, SettingsError};
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario};
 use consensus_engine::session::Session;
+use std::rc::Rc;
+use std::sync::Arc;
 
 /// The undo history. A shared link does not store it, so the interventions of a linked run are undone one by one.
 #[derive(Clone, Default)]
 pub(super) struct ChangeLog {
     /// The runs that [`Player::try_revise`] has replaced, the oldest first.
     revisions: Vec<Revision>,
-    /// The groups of interventions that one click has made.
-    groups: Vec<Vec<Intervention>>,
+    /// The groups of interventions that one click or one drag has made.
+    groups: Vec<Group>,
+    /// The description of the dial that the visitor is dragging, if it has made the last change.
+    pub dragged: Option<&'static str>,
     /// The faults of an earlier run, which the visitor has left by choosing another protocol, size or network.
     earlier_faults: Option<FaultSchedule>,
     /// The current scenario with those faults, if they are possible in it.
     replay: Option<Scenario>,
+}
+
+/// Interventions that are undone together.
+#[derive(Clone)]
+struct Group {
+    interventions: Vec<Intervention>,
+    /// The name of the change, unless the interventions describe it well enough.
+    description: Option<&'static str>,
 }
 
 /// A replacement of the run, with what is needed to undo it.
@@ -32,6 +45,8 @@ struct Revision {
     /// The interventions with which the new run began.
     inherited: Vec<Intervention>,
     description: &'static str,
+    /// The result of the replaced run, if the new one is its replay.
+    baseline: Option<Rc<Baseline>>,
 }
 
 /// The change that [`Player::undo`] takes back.
@@ -64,9 +79,39 @@ impl Player {
         let mut changes = self.changes.clone();
         let replaced = self.session.recording();
         open(self)?;
-        changes.revisions.push(Revision { replaced, inherited: self.session.interventions().to_vec(), description });
+        let inherited = self.session.interventions().to_vec();
+        changes.revisions.push(Revision { replaced, inherited, description, baseline: None });
+        changes.dragged = None;
         self.changes = changes;
         Ok(())
+    }
+
+    /// Opens a replay of the run as a revision. During a drag, it takes the place of the previous replay.
+    pub(super) fn open_replay(&mut self, description: &'static str, scenario: &Scenario) -> Result<(), StartError> {
+        let is_same_drag = self.changes.dragged == Some(description);
+        let baseline = (!is_same_drag).then(|| Rc::new(Baseline::of(&self.session, self.shown())));
+        self.revise_by(description, |player| player.try_start(scenario))?;
+        if is_same_drag {
+            self.changes.revisions.pop();
+        } else if let Some(revision) = self.changes.revisions.last_mut() {
+            revision.baseline = baseline;
+        }
+        Ok(())
+    }
+
+    /// Makes the last intervention a change with this description. During a drag, it joins the previous ones.
+    pub(super) fn group_last_intervention(&mut self, description: &'static str, is_same_drag: bool) {
+        let Some((last, earlier)) = self.session.interventions().split_last() else { return };
+        match self.changes.groups.last_mut() {
+            Some(group) if is_same_drag && earlier.ends_with(&group.interventions) => {
+                group.interventions.push(last.clone())
+            }
+            _ => self.changes.groups.push(Group { interventions: vec![last.clone()], description: Some(description) }),
+        }
+    }
+
+    fn last_group(&self) -> Option<&Group> {
+        self.changes.groups.iter().rfind(|group| self.session.interventions().ends_with(&group.interventions))
     }
 
     /// Returns whether the run is a [revised](Player::try_revise) one.
@@ -76,6 +121,7 @@ impl Player {
 
     /// Undoes the interventions of the last click, or the last revision if no intervention has followed it.
     pub fn undo(&mut self) {
+        self.changes.dragged = None;
         match self.last_change() {
             Some(LastChange::Revision(revision)) => {
                 let replaced = revision.replaced.clone();
@@ -87,7 +133,7 @@ impl Player {
             }
             Some(LastChange::Interventions(group)) => {
                 let undone = group.to_vec();
-                self.changes.groups.retain(|group| *group != undone);
+                self.changes.groups.retain(|group| group.interventions != undone);
                 for _ in &undone {
                     self.navigate(Session::undo);
                 }
@@ -105,13 +151,13 @@ impl Player {
         {
             return Some(LastChange::Revision(revision));
         }
-        let group = self.changes.groups.iter().rfind(|group| interventions.ends_with(group));
-        let first = interventions.len().checked_sub(group.map_or(1, Vec::len))?;
+
+        let first = interventions.len().checked_sub(self.last_group().map_or(1, |group| group.interventions.len()))?;
         Some(LastChange::Interventions(&interventions[first..]))
     }
 
     /// Returns the scenario as it was before the first revision.
-    fn original_scenario(&self) -> &Scenario {
+    pub(super) fn original_scenario(&self) -> &Scenario {
         self.changes.revisions.first().map_or(self.session.scenario(), |revision| &revision.replaced.scenario)
     }
 
@@ -151,7 +197,7 @@ pub fn act_together(player: &mut Player, actions: &[Action]) -> Outcome {
     }
     let group = &player.session.world().interventions()[before..];
     if group.len() > 1 {
-        player.changes.groups.push(group.to_vec());
+        player.changes.groups.push(Group { interventions: group.to_vec(), description: None });
     }
     outcome
 }
@@ -160,9 +206,10 @@ pub fn act_together(player: &mut Player, actions: &[Action]) -> Outcome {
 pub fn undo_label(player: &Player) -> Option<String> {
     let description = match player.last_change()? {
         LastChange::Revision(revision) => revision.description.to_owned(),
-        LastChange::Interventions(group) => {
-            words::change(&group.iter().map(|intervention| intervention.action.clone()).collect::<Vec<_>>())
-        }
+        LastChange::Interventions(group) => match player.last_group().and_then(|group| group.description) {
+            Some(description) => description.to_owned(),
+            None => words::change(&group.iter().map(|intervention| intervention.action.clone()).collect::<Vec<_>>()),
+        },
     };
     Some(words::undo(&description))
 }
@@ -195,19 +242,40 @@ pub fn start_changed(player: &mut Player, change: impl FnOnce(&Scenario) -> Scen
     Ok(())
 }
 
-/// Follows [`Try::RestartWith`](crate::headline::Try::RestartWith): opens the replay that has ended the present stall.
-pub fn replay_with(player: &mut Player, change: (&'static str, SettingValue)) -> Result<(), StartError> {
-    let session = &player.session;
-    let stall = stall::watch(session).stall(session.world(), session.diagnosis().as_ref());
-    let mut replays = stall.into_iter().flat_map(|stall| stall.repairs).filter_map(|repair| repair.replay);
-    let removes_loss = change == NO_LOSS;
-    let scenario = match replays.find(|replay| replay.timeout.is_none() == removes_loss) {
-        Some(replay) => Scenario::clone(&replay.scenario),
-        // The stall has ended since the button was drawn.
-        None if removes_loss => return Ok(()),
-        None => restart::with_longer_timeouts(session.scenario(), change),
-    };
-    player.revise_by(words::REPLAYED_FAULTS, |player| player.try_start(&scenario))
+/// Returns the result of the run before its last replay.
+pub fn baseline(player: &Player) -> Option<Rc<Baseline>> {
+    player.changes.revisions.last()?.baseline.clone()
+}
+
+/// A replay that has ended the present stall in an experiment.
+#[derive(Clone, Debug)]
+pub struct StallReplay {
+    pub label: &'static str,
+    pub scenario: Arc<Scenario>,
+}
+
+/// Returns the replays to offer below the headline. Unlike its suggestions, they can change several settings at once.
+pub fn stall_replays(player: &Player) -> Vec<StallReplay> {
+    let world = player.session.world();
+    if player.perspective().is_some() || player.narrator.is_some() || world.monitor().violated().is_some() {
+        return Vec::new();
+    }
+    let watch = stall::watch(&player.session);
+    let replays = watch.known_repairs(world).iter().filter_map(|repair| repair.replay.as_ref());
+    replays
+        .map(|replay| StallReplay { label: interventions::replay(&replay.settings), scenario: replay.scenario.clone() })
+        .collect()
+}
+
+/// Opens one of the [`stall_replays`].
+pub fn open_stall_replay(player: &mut Player, replay: &StallReplay) -> Result<(), StartError> {
+    player.open_replay(words::REPLAYED_FAULTS, &replay.scenario)
+}
+
+/// Follows [`Try::RestartWith`](crate::headline::Try::RestartWith).
+pub fn restart_with(player: &mut Player, setting: (&'static str, SettingValue)) -> Result<(), StartError> {
+    let scenario = restart::with_longer_timeouts(player.session.scenario(), setting);
+    player.open_replay(words::REPLAYED_FAULTS, &scenario)
 }
 
 /// Returns whether the faults of the previous run can be replayed. The offer ends with the visitor's next change.

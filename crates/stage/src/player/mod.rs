@@ -11,6 +11,7 @@ mod announcer;
 #[doc(hidden)]
 pub mod changes;
 mod command;
+mod dials;
 mod error;
 mod jump;
 mod narrator;
@@ -30,6 +31,7 @@ pub use error::StartError;
 #[doc(hidden)]
 pub mod internal {
     pub use super::announcer::{Announcement, Announcer};
+    pub use super::dials::{dials, end_drag, turn_dial};
     pub use super::narrator::BeatBookmark;
     pub use super::planning::Planning;
     pub use super::stall::{continue_examining_stall, is_examining_stall};
@@ -392,6 +394,7 @@ impl Player {
         }
         self.run_until = None;
         let is_command = matches!(action, Action::Step(Verb::Propose { .. }));
+        self.changes.dragged = None;
         self.session.act(action);
         self.reevaluate_conditions();
         let had_effect = self.session.world().events() > before;

@@ -5,6 +5,7 @@ use crate::moment;
 use crate::network;
 use crate::state::{flights, run};
 use consensus_engine::session::Session;
+use consensus_engine::simulation::World;
 
 /// The highest speed, in virtual seconds per second, at which idle periods are shortened.
 pub const SLOW: f64 = 0.1;
@@ -90,11 +91,25 @@ impl Pace {
             LEADERLESS_FACTOR
         };
         let target = if speed > SLOW { target } else { target.max(self.min_factor) };
+        let target = if speed > SLOW || has_leader || !run::is_log(world) {
+            target
+        } else {
+            target * long_timeout_factor(world)
+        };
         // Approach the target exponentially, on a logarithmic scale.
         let decay = (-elapsed_ms / EASE_MS).exp();
         self.factor = (target.ln() + (self.factor.ln() - target.ln()) * decay).exp();
         self.factor
     }
+}
+
+/// Returns the further speedup of an election whose timeouts are longer than any protocol's default.
+fn long_timeout_factor(world: &World) -> f64 {
+    const LONGEST_DEFAULT_US: f64 = 700_000.0;
+    const MAX_FACTOR: f64 = 5.0;
+    // One node alone can have a long timeout, such as a Zab leader that starts its epoch.
+    let recent = world.timeout_changes().rev().take(2).map(|change| change.range_us.1);
+    (recent.min().unwrap_or(0) as f64 / LONGEST_DEFAULT_US).clamp(1.0, MAX_FACTOR)
 }
 
 #[cfg(test)]

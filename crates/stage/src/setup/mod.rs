@@ -105,12 +105,12 @@ pub fn set(scenario: &mut Scenario, name: &'static str, value: SettingValue) {
 }
 
 /// Returns the value that the scenario itself gives a setting.
-fn explicit_value(scenario: &Scenario, name: &str) -> Option<SettingValue> {
+pub(crate) fn explicit_value(scenario: &Scenario, name: &str) -> Option<SettingValue> {
     scenario.settings.iter().find(|(key, _)| *key == name).map(|(_, value)| *value)
 }
 
 /// Returns the explicit value of a setting, or else the protocol's default.
-fn effective_value(scenario: &Scenario, name: &str) -> Option<SettingValue> {
+pub(crate) fn effective_value(scenario: &Scenario, name: &str) -> Option<SettingValue> {
     let declared = scenario.protocol.settings.iter().find(|setting| setting.name == name);
     explicit_value(scenario, name).or(declared.map(Setting::default_value))
 }

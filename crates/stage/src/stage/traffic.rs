@@ -377,7 +377,7 @@ impl Traffic {
         }
     }
 
-    /// Adds the messages that were recently sent over a cut link, but only one for each sending event.
+    /// Adds the messages that were recently lost or sent over a cut link, but only one for each sending event.
     fn add_blocked(&mut self, scene: &Scene<'_>) {
         let mut previous_event = None;
         for (id, message, age) in recently_blocked(scene) {
@@ -435,14 +435,15 @@ fn with_vote(world: &World, message: &Flight<'_>, frame: FrameState<'_>, sign: S
     Vote { kind, from, to, contents: &message.contents, fields: &fields }.label(world, sign)
 }
 
-/// Returns the messages that were recently sent over a cut link, the newest first. Each comes with its ID, and with its
-/// age as a fraction of the time for which it stays visible.
+/// Returns the messages that were recently lost or sent over a cut link, the newest first. Each comes with its ID, and
+/// with its age as a fraction of the time for which it stays visible.
 pub(super) fn recently_blocked<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (u32, &'a MessageRecord, f64)> + use<'a> {
     let world = scene.session.world();
     let trace = world.trace();
     let shown = scene.shown;
     let visible_us = (BLOCKED_VISIBLE_MS * 1000.0 * scene.speed).max(1.0);
-    let searched = if world.network().is_fully_connected() { 0 } else { BLOCKED_SEARCH_LIMIT };
+    let is_reliable = world.network().is_fully_connected() && world.network().config().loss_ppm == 0;
+    let searched = if is_reliable { 0 } else { BLOCKED_SEARCH_LIMIT };
     let with_age = move |id: usize| {
         let message = &trace.messages[id];
         let sent = trace.events.get(message.sent as usize).map_or(0, |event| event.at);
@@ -450,8 +451,12 @@ pub(super) fn recently_blocked<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (u
     };
     let recent = (0..trace.messages.len()).rev().take(searched).map(with_age).take_while(|(.., age)| *age <= 1.0);
     recent.filter(|(_, message, _)| {
-        matches!(message.status, MessageStatus::LostAtOnce | MessageStatus::InFlight)
-            && world.network().blocked(message.from, message.to)
+        let is_blocked = world.network().blocked(message.from, message.to);
+        match message.status {
+            MessageStatus::LostAtOnce => is_blocked || world.network().config().loss_ppm > 0,
+            MessageStatus::InFlight => is_blocked,
+            _ => false,
+        }
     })
 }
 

@@ -386,6 +386,7 @@ pub fn writes(name: &str) -> String {
 
 /// Marks a group of messages that a cut link has blocked.
 pub(crate) const BLOCKED: &str = "blocked";
+pub(crate) const LOST_AT_RANDOM: &str = "lost";
 
 /// Marks a group of messages that are no longer in flight.
 pub(crate) const EARLIER_WAVE: &str = "earlier";

@@ -153,7 +153,7 @@ impl ProgressChart {
 
 impl StoryCache {
     /// Updates the cache, and returns the points up to the newest event of the current branch.
-    fn steps(&mut self, session: &Session) -> &[(u64, u64)] {
+    pub(crate) fn steps(&mut self, session: &Session) -> &[(u64, u64)] {
         let head = session.head();
         let milestones = &head.trace().milestones;
         if self.branch != session.branch() || self.milestones_read > milestones.len() {

@@ -91,6 +91,13 @@ fn play_features() -> Vec<Feature> {
         ),
         Feature::searchable(
             Play,
+            "Network panel",
+            Route { layout: Layout { network: true, ..Layout::default() }, ..Route::default() },
+            "Change the delay, the timeout and the loss of messages.",
+            "dials sliders",
+        ),
+        Feature::searchable(
+            Play,
             "Network models",
             dialog_route(Dialog::Networks),
             "Choose a synchronous, partially synchronous or asynchronous network.",
@@ -258,6 +265,13 @@ fn explore_features() -> Vec<Feature> {
             pane_route(Pane::Costs),
             "Message delays, messages and disk writes in each protocol.",
             "costs cheapest cheap expensive fastest latency complexity",
+        ),
+        Feature::searchable(
+            Explore,
+            "How slow is too slow?",
+            pane_route(Pane::Delays),
+            "The commands that each replicated log commits at longer and longer delays.",
+            "throughput",
         ),
         Feature::tab(
             Explore,

@@ -1,7 +1,7 @@
 //! Actions that undo the user's changes to a run, or restart it with or without the injected faults.
 
 use super::planning::{defer, plan_run};
-use super::screens::start_with;
+use super::screens::{resume_playback, start_with};
 use crate::browser::navigation::actions::{notify, report_error, show_error};
 use crate::browser::navigation::state::ScreenState;
 use crate::browser::platform::context::AppContext;
@@ -9,14 +9,35 @@ use crate::browser::play::playback::Playback;
 use crate::browser::play::state::PlayState;
 use consensus_engine::scenario::Scenario;
 use consensus_presentation::internal::changes;
+use consensus_presentation::internal::dials::{self, Turn};
 use consensus_presentation::labels;
-use consensus_presentation::player::Player;
+use consensus_presentation::player::{Player, StartError};
 use std::rc::Rc;
 
 /// Undoes the last change to the run.
 pub fn undo_change(cx: &AppContext) {
     Playback::of(cx).change(Player::undo);
     // Some changes, such as making a node Byzantine, replace the scenario, so undoing them does too.
+    show_revision(cx);
+}
+
+/// Replaces the run by the replay that `open` starts, and stays on the screen.
+pub fn replay(cx: &AppContext, open: impl FnOnce(&mut Player) -> Result<(), StartError>) {
+    match Playback::of(cx).change(open) {
+        Ok(()) => show_revision(cx),
+        Err(error) => show_error(cx, error),
+    }
+}
+
+/// Turns a dial of the Network panel. A new delay shows only as time passes, so it resumes playback.
+pub fn turn_dial(cx: &AppContext, turn: Turn) {
+    replay(cx, |player| dials::turn_dial(player, turn));
+    if matches!(turn, Turn::Delay(_)) {
+        resume_playback(cx);
+    }
+}
+
+fn show_revision(cx: &AppContext) {
     let scenario = Rc::new(Playback::of(cx).scenario());
     cx.update(|play: &mut PlayState| play.scenario = scenario);
     cx.update(|state: &mut ScreenState| {

@@ -25,8 +25,9 @@ pub fn apply_layout(cx: &AppContext, requested: Layout) {
         Playback::of(cx).read(|session, _| (session.world().events(), session.world().trace().messages.len()));
     let node_exists = |node: &NodeId| node.0 < cx.get::<PlayState>().scenario.nodes;
     let mut layout = Layout { perspective: requested.perspective.filter(node_exists), ..Layout::default() };
-    // An embedded page takes only the perspective from its URL.
+    // An embedded page takes only the perspective and the Network panel from its URL.
     if address::embedded() {
+        layout.network = requested.network && address::has_controls();
         return cx.update(|state: &mut ScreenState| state.layout = layout);
     }
 
@@ -45,6 +46,7 @@ pub fn apply_layout(cx: &AppContext, requested: Layout) {
         layout.clocks = requested.clocks;
     }
     if matches!(layout.pane, Pane::Stage | Pane::Diagram) {
+        layout.network = requested.network && requested.details.is_none();
         layout.details = requested.details.filter(|details| match details {
             Details::Node(node) => node_exists(node),
             Details::Message(id) => (*id as usize) < message_count,
@@ -84,13 +86,19 @@ pub fn open_share(cx: &AppContext) {
 /// Opens the details panel beside the stage, or closes it for `None`.
 pub fn set_details(cx: &AppContext, details: Option<Details>) {
     cx.update(|state: &mut ScreenState| {
-        state.layout.details = details;
+        state.layout.set_details(details);
         state.overlay = None;
         // Closing keeps the tool selected: the user may be uncovering the node to use it on.
         if details.is_some() {
             state.tool = None;
         }
     });
+}
+
+/// Opens or closes the Network panel.
+pub fn show_network(cx: &AppContext, is_open: bool) {
+    set_details(cx, None);
+    cx.update(|state: &mut ScreenState| state.layout.network = is_open);
 }
 
 /// Switches to another view of the run without adding a history entry.
@@ -106,7 +114,7 @@ pub fn set_pane(cx: &AppContext, pane: Pane) {
         }
         // The details panel describes nodes, which only these two panes show.
         if !matches!(pane, Pane::Stage | Pane::Diagram) {
-            state.layout.details = None;
+            state.layout.set_details(None);
         }
     });
 }
@@ -115,7 +123,7 @@ pub fn set_pane(cx: &AppContext, pane: Pane) {
 pub fn see_as(cx: &AppContext, node: Option<NodeId>) {
     cx.update(|state: &mut ScreenState| {
         state.layout.perspective = node;
-        state.layout.details = None;
+        state.layout.set_details(None);
     });
 }
 
@@ -130,7 +138,7 @@ pub fn explain_event(cx: &AppContext, event: u32) {
     show_pane(cx, Pane::Diagram);
     cx.update(|state: &mut ScreenState| {
         state.layout.explained = Some(event);
-        state.layout.details = None;
+        state.layout.set_details(None);
     });
 }
 

@@ -1,6 +1,6 @@
 //! Actions that start a run and intervene in it. The *cursor* is the event that is shown.
 
-use super::changes::start_changed;
+use super::changes::{replay, start_changed};
 use super::layout::{explain_event, see_as, select_tool};
 use super::planning::change_when_planned;
 use super::screens::{resume_playback, show_run, start_or_report};
@@ -18,7 +18,7 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{self, Scenario, Scheduler, Verb, library};
 use consensus_presentation::headline::{self, Try};
-use consensus_presentation::internal::changes::{Outcome, act_together, replay_with};
+use consensus_presentation::internal::changes::{Outcome, act_together, restart_with};
 use consensus_presentation::internal::{arrival, command};
 use consensus_presentation::network::cuts;
 use consensus_presentation::player::Player;
@@ -87,7 +87,7 @@ pub fn follow_suggestion(cx: &AppContext, suggestion: &Try) {
             }
             intervene_together(cx, steps);
         }
-        Try::RestartWith(setting) => report_error(cx, Playback::of(cx).change(|player| replay_with(player, *setting))),
+        Try::RestartWith(setting) => replay(cx, |player| restart_with(player, *setting)),
         Try::Seek(event) => Playback::of(cx).seek(*event),
         Try::Scenarios => navigate(cx, Page::Scenarios(Filter::default())),
         Try::Lesson(id) => navigate(cx, Destination::Lesson((*id).to_owned(), 0)),

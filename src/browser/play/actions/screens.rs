@@ -192,8 +192,10 @@ pub fn start_with(
     start: impl FnOnce(&mut Player) -> Result<(), StartError>,
 ) -> Result<(), ActionError> {
     visit_with(cx, || {
+        let shows_network = cx.get::<ScreenState>().layout.network;
         Playback::of(cx).change(start)?;
         show_run(cx);
+        cx.update(|state: &mut ScreenState| state.layout.network = shows_network);
         Ok(())
     })?;
     resume_playback(cx);

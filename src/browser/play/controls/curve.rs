@@ -4,6 +4,7 @@
 use crate::browser::platform::dom;
 use crate::browser::play::playback::use_playback;
 use consensus_presentation::geometry::px;
+use consensus_presentation::internal::dials::Baseline;
 use consensus_presentation::timeline::curve::{Mark, MarkKind, ProgressChart};
 use consensus_presentation::timeline::words;
 use std::ops::Range;
@@ -28,6 +29,8 @@ pub struct CurveProps {
     pub story: Rc<ProgressChart>,
     /// The number of events so far.
     pub events: u32,
+    /// The run before the last replay, which is drawn as a faint curve up to the given time.
+    pub baseline: Option<(Rc<Baseline>, u64)>,
 }
 
 /// The state of playback when the pointer went down on the slider.
@@ -39,7 +42,7 @@ struct BeforeDrag {
 
 /// Renders the plot, and the range input that seeks in it.
 #[component]
-pub fn Curve(CurveProps { story, events }: &CurveProps) -> Html {
+pub fn Curve(CurveProps { story, events, baseline }: &CurveProps) -> Html {
     let playback = use_playback();
     let container = use_node_ref();
     let (width, _) = dom::use_size(&container);
@@ -48,7 +51,10 @@ pub fn Curve(CurveProps { story, events }: &CurveProps) -> Html {
         container.cast::<Element>().map_or(0.0, |container| CHAR_WIDTH_EM * dom::font_size(&container))
     });
     let width = width.max(MIN_WIDTH);
-    let plot = Plot { data: story, width, char_width };
+    let earlier = baseline
+        .as_ref()
+        .map_or(&[][..], |(baseline, until)| &baseline.steps[..baseline.steps.partition_point(|(at, _)| at <= until)]);
+    let plot = Plot { data: story, earlier, width, char_width };
 
     let stalled_since = story.still_since;
     let count_label = match stalled_since {
@@ -90,7 +96,10 @@ pub fn Curve(CurveProps { story, events }: &CurveProps) -> Html {
                     <path class="gst" d={format!("M{:.1} {cursor_top}V{}", plot.x(gst), AXIS_Y + 6.0)} />
                 }
                 <path class="ground" d={format!("M0 {AXIS_Y}H{width:.1}")} />
-                <path class="rise" d={plot.curve_path()} />
+                if let Some((_, until)) = baseline {
+                    <path class="earlier-rise" d={plot.curve_path(earlier, *until)} />
+                }
+                <path class="rise" d={plot.curve_path(&story.steps, story.head)} />
                 if let Some(since) = stalled_since {
                     <path class="flat" d={format!("M{:.1} {:.1}H{cursor:.1}", plot.x(since), plot.y(story.count))} />
                 }
@@ -110,6 +119,8 @@ pub fn Curve(CurveProps { story, events }: &CurveProps) -> Html {
 /// Maps times and command counts to coordinates.
 struct Plot<'a> {
     data: &'a ProgressChart,
+    /// The steps of the faint curve.
+    earlier: &'a [(u64, u64)],
     width: f64,
     char_width: f64,
 }
@@ -129,7 +140,8 @@ impl Plot<'_> {
     }
 
     fn y(&self, count: u64) -> f64 {
-        let max_count = self.data.steps.last().map_or(0, |(_, count)| *count).max(1) as f64;
+        let last_steps = self.earlier.last().into_iter().chain(self.data.steps.last());
+        let max_count = last_steps.map(|(_, count)| *count).fold(1, u64::max) as f64;
         let step_height = MAX_STEP_HEIGHT.min((AXIS_Y - CURVE_TOP) / max_count);
         AXIS_Y - count as f64 * step_height
     }
@@ -139,12 +151,11 @@ impl Plot<'_> {
     }
 
     /// Returns the SVG path of the step curve.
-    fn curve_path(&self) -> String {
+    fn curve_path(&self, steps: &[(u64, u64)], simulated_until: u64) -> String {
         let mut path = format!("M0 {AXIS_Y}");
-        for (at, count) in &self.data.steps {
+        for (at, count) in steps {
             path += &format!("H{:.1}V{:.1}", self.x(*at), self.y(*count));
         }
-        let simulated_until = self.data.head;
         path += &format!("H{:.1}", self.x(simulated_until));
         path
     }

@@ -4,19 +4,19 @@
 use crate::browser::navigation::actions::close_overlay;
 use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
+use crate::browser::play::actions::layout::show_network;
 use crate::browser::play::actions::run::perform;
 use crate::browser::play::actions::screens::resume_playback;
 use consensus_engine::scenario::{Model, Verb};
 use consensus_engine::simulation::LapseCause;
 use consensus_presentation::geometry::px;
-use consensus_presentation::network::{Bound, NetworkStatus, NodeClock, RECENT, words};
+use consensus_presentation::internal::dials;
+use consensus_presentation::network::{NetworkStatus, NodeClock, words};
 use consensus_presentation::setup::delays::{Delays, ON_TIME_FROM_US, RUN_US};
 use consensus_presentation::{interventions, setup};
 use std::f64::consts::TAU;
 use yew::prelude::*;
 
-/// The width and height of the chart of recent delays, in pixels.
-const DELAY_CHART_SIZE: (f64, f64) = (144.0, 26.0);
 /// The distance between the centres of adjacent clock faces, in pixels.
 const CLOCK_SPACING: f64 = 19.0;
 const CLOCK_HAND_LENGTH: f64 = 5.5;
@@ -35,15 +35,20 @@ pub fn status(status: &NetworkStatus, lapse: Option<LapseCause>, indicators: Ind
     html! {
         <div class="network-status" id="network-status">
             if indicators.delays {
-                <span title={words::delays(status)}>
-                    <b>{ lapse.map_or_else(|| words::bound(status.bound), words::lapse_label) }</b>
-                    { delay_chart(status) }
-                </span>
+                <b>{ lapse.map_or_else(|| words::bound(status.bound), words::lapse_label) }</b>
             }
             if indicators.clocks {
                 <span class="node-clocks">{ words::clocks(status) }{ clock_faces(&status.clocks) }</span>
             }
         </div>
+    }
+}
+
+/// Renders the button that opens and closes the Network panel.
+pub fn panel_button(cx: &AppContext, is_open: bool, class: &'static str) -> Html {
+    html! {
+        <button type="button" {class} id="dials" title={dials::words::HINT} aria-expanded={is_open.to_string()}
+            onclick={cx.on_with(!is_open, show_network)}>{ dials::words::TITLE }</button>
     }
 }
 
@@ -95,36 +100,6 @@ fn height_fraction(delay_us: u64, typical_us: u64) -> f64 {
 
 /// The typical delay for scaling a chart if the model has no delay bound, in microseconds.
 const TYPICAL_DELAY_US: u64 = 36_000;
-
-/// Draws the recent delays as one bar per message, with a line at Δ.
-fn delay_chart(status: &NetworkStatus) -> Html {
-    let (width, height) = DELAY_CHART_SIZE;
-    let limit = match status.bound {
-        Bound::Holds(us) | Bound::Suspended(us) => Some(us),
-        Bound::None | Bound::Adversary => None,
-    };
-    let y = |us| height * (1.0 - height_fraction(us, limit.unwrap_or(TYPICAL_DELAY_US)));
-
-    let mut on_time_bars = String::new();
-    let mut late_bars = String::new();
-    for (index, delay) in status.delays.iter().enumerate() {
-        let centre_x = (index as f64 + 0.5) * width / RECENT as f64;
-        let bars = if delay.late { &mut late_bars } else { &mut on_time_bars };
-        *bars += &format!("M{centre_x:.1} {height}V{:.1}", y(delay.us));
-    }
-
-    let suspended = matches!(status.bound, Bound::Suspended(_)).then_some("suspended");
-    html! {
-        <svg class="gauge" width={px(width)} height={px(height)} viewBox={format!("0 0 {width} {height}")}
-            preserveAspectRatio="none" role="img" aria-label={words::delays(status)}>
-            <path class="on-time" d={on_time_bars} />
-            <path class="too-late" d={late_bars} />
-            if let Some(limit) = limit {
-                <path class={classes!("limit", suspended)} d={format!("M0 {:.1}H{width}", y(limit))} />
-            }
-        </svg>
-    }
-}
 
 /// Draws up to `MAX_CLOCKS` clock faces. Each hand makes one revolution per second.
 fn clock_faces(clocks: &[NodeClock]) -> Html {

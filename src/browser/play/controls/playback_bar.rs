@@ -1,17 +1,18 @@
 //! The playback bar at the bottom of the page: play and pause, Back and Next, the timeline slider, the speed menu and
 //! the buttons that open the detail panels.
 
-use super::{changes, curve};
+use super::{changes, curve, network};
 use crate::browser::navigation::actions::open_overlay;
 use crate::browser::navigation::state::{Overlay, ScreenState};
-use crate::browser::platform::context::use_app_context;
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
 use crate::browser::play::actions::layout::{set_details, show_pane};
 use crate::browser::play::beats;
 use crate::browser::play::playback::Playback;
-use crate::browser::play::run::use_run;
+use crate::browser::play::run::{Run, use_run};
 use crate::route::Pane;
 use consensus_presentation::details::Details;
+use consensus_presentation::internal::changes::baseline;
 use consensus_presentation::player::{Player, SPEEDS};
 use consensus_presentation::timeline::words;
 use std::mem::discriminant;
@@ -36,13 +37,6 @@ pub fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html {
     let run = &use_run();
     let embed = *embed;
     let clock = &run.view.clock;
-    let (label, icon) = if clock.playing {
-        (words::PAUSE, PAUSE_ICON)
-    } else if clock.over && !clock.by_hand {
-        (words::AGAIN, REPLAY_ICON)
-    } else {
-        (words::PLAY, PLAY_ICON)
-    };
     let onchange =
         cx.handler(|cx, event| Playback::of(cx).change(|player| player.set_speed(dom::selected_index(&event))));
     let speed = |(index, speed): (usize, &f64)| {
@@ -58,20 +52,19 @@ pub fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html {
     };
     let shows_diagram = state.layout.pane == Pane::Diagram;
     let toggle_diagram = cx.on_with(if shows_diagram { Pane::Stage } else { Pane::Diagram }, show_pane);
+    let baseline = baseline(run).map(|baseline| {
+        let until = baseline.comparable_until(run.world(), run.shown());
+        (baseline, until)
+    });
     let algorithm_label = consensus_presentation::algorithm::words::OPEN;
     html! {
         <footer class="clock" aria-label={words::LABEL}>
             <div class={classes!("transport", (!run.options.labels_steps).then_some("bare"))}>
                 { beats::back(cx) }
-                <button type="button" class="play" id="play" aria-label={label} title={label}
-                    onclick={cx.on(|cx| Playback::of(cx).change(Player::toggle))}>
-                    <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
-                        <path d={icon} fill="currentColor" />
-                    </svg>
-                </button>
+                { play_button(cx, run, "play") }
                 { beats::next(cx) }
             </div>
-            <curve::Curve story={run.view.story.clone()} events={clock.event} />
+            <curve::Curve story={run.view.story.clone()} events={clock.event} {baseline} />
             <div class="pace">
                 <select id="speed" aria-label={words::SPEED} {onchange}>
                     { for SPEEDS.iter().enumerate().map(speed) }
@@ -83,6 +76,9 @@ pub fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html {
                     { changes::undo_without_run_line(cx, run, "link") }
                     // A protocol written in JavaScript has no pseudocode; the editor shows its source.
                     if !consensus_presentation::workbench::is_javascript(run.scenario.protocol) {
+                        if run.options.has_run_line && state.layout.perspective.is_none() {
+                            { network::panel_button(cx, state.layout.network, "tool") }
+                        }
                         { panel_button("algorithm", algorithm_label, Details::Algorithm(None)) }
                     }
                     <button type="button" class="link" id="history" aria-pressed={shows_diagram.to_string()}
@@ -98,5 +94,25 @@ pub fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html {
                 </nav>
             }
         </footer>
+    }
+}
+
+/// Renders the button that plays or pauses the run.
+pub fn play_button(cx: &AppContext, run: &Run, id: &'static str) -> Html {
+    let clock = &run.view.clock;
+    let (label, icon) = if clock.playing {
+        (words::PAUSE, PAUSE_ICON)
+    } else if clock.over && !clock.by_hand {
+        (words::AGAIN, REPLAY_ICON)
+    } else {
+        (words::PLAY, PLAY_ICON)
+    };
+    html! {
+        <button type="button" class="play" {id} aria-label={label} title={label}
+            onclick={cx.on(|cx| Playback::of(cx).change(Player::toggle))}>
+            <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
+                <path d={icon} fill="currentColor" />
+            </svg>
+        </button>
     }
 }

@@ -9,9 +9,11 @@ use crate::browser::navigation::state::Overlay;
 use crate::browser::platform::context::use_app_context;
 use crate::browser::play::run::use_run;
 use crate::browser::widgets::glossary::Explained;
+use consensus_engine::scenario::Scenario;
 use consensus_presentation::internal::{is_about_clocks, is_about_delays};
 use consensus_presentation::network::{NetworkStatus, Outlook, Timing, words as network_words};
 use consensus_presentation::setup::words;
+use consensus_presentation::workbench::is_javascript;
 use panels::{Panel, model_panel, protocol_panel, size_panel};
 use yew::prelude::*;
 
@@ -21,11 +23,29 @@ pub struct RunSentenceProps {
 
     /// Whether the page shows the global state, rather than what a single node knows.
     pub shows_global_state: bool,
+    /// Whether the Network panel is open, if its button belongs in this line.
+    pub network_panel: Option<bool>,
+}
+
+/// Renders the sentence without its menus, for an embedded run.
+pub fn caption(scenario: &Scenario) -> Html {
+    let [article, adjective, ending] = network_words::name(scenario.network.model, Timing::Kept);
+    html! {
+        <p class="run-caption">
+            <span translate="no">{ protocol_title(scenario) }</span>
+            { words::OVER }{ article }{ adjective }{ words::NETWORK }{ ending }
+        </p>
+    }
+}
+
+fn protocol_title(scenario: &Scenario) -> String {
+    let name = scenario.protocol.title;
+    if scenario.variant == "correct" { name.to_owned() } else { words::without_rule(name) }
 }
 
 /// Renders the sentence and, below it, the panel that is open.
 #[component]
-pub fn RunSentence(RunSentenceProps { overlay, shows_global_state }: &RunSentenceProps) -> Html {
+pub fn RunSentence(RunSentenceProps { overlay, shows_global_state, network_panel }: &RunSentenceProps) -> Html {
     let cx = use_app_context();
     let run = use_run();
     let scenario = &run.scenario;
@@ -41,8 +61,7 @@ pub fn RunSentence(RunSentenceProps { overlay, shows_global_state }: &RunSentenc
             </button>
         }
     };
-    let title = scenario.protocol.title;
-    let title = if scenario.variant == "correct" { title.to_owned() } else { words::without_rule(title) };
+    let title = protocol_title(scenario);
 
     // Whether the network model's delay bound holds: always so far (`Kept`), not now, again, or never again (`Ended`).
     let timing = Timing::of(run.world(), run.shown());
@@ -78,6 +97,9 @@ pub fn RunSentence(RunSentenceProps { overlay, shows_global_state }: &RunSentenc
                         { network::status(status, lapse, indicators) }
                     }
                     { changes::buttons(&cx, &run) }
+                    if let Some(is_open) = *network_panel && *shows_global_state && !is_javascript(scenario.protocol) {
+                        { network::panel_button(&cx, is_open, "tool") }
+                    }
                 </div>
             </div>
             if let Some((warning, note)) = network_words::note(scenario.protocol, timing, remaining_guarantees) {

@@ -44,8 +44,7 @@ pub fn Details(DetailsProps { opened, lookahead }: &DetailsProps) -> Html {
         let (log, playback) = (log.clone(), Playback::of(&cx));
         move |_| scroll_to_present(&log, previous_row.replace(log.present), playback.playing())
     });
-    let panel = use_node_ref();
-    use_scroll_stage_into_view(&panel, *opened);
+
     use_close_when_empty(*opened, lookahead, view);
     let onscroll = {
         let playback = Playback::of(&cx);
@@ -87,6 +86,28 @@ pub fn Details(DetailsProps { opened, lookahead }: &DetailsProps) -> Html {
         ),
     };
     let search = (*opened == Opened::Events).then(|| events::search(&Playback::of(&cx), log));
+    html! { <SidePanel {title} opened={*opened} {search} {onscroll}>{ body }</SidePanel> }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct SidePanelProps {
+    pub title: String,
+    /// The details that the panel shows. A change scrolls the stage into view again.
+    #[prop_or_default]
+    pub opened: Option<Opened>,
+    #[prop_or_default]
+    pub search: Option<Html>,
+    #[prop_or_default]
+    pub onscroll: Callback<Event>,
+    pub children: Html,
+}
+
+/// Renders a panel beside the stage, which is a sheet below it in a narrow window.
+#[component]
+pub(super) fn SidePanel(SidePanelProps { title, opened, search, onscroll, children }: &SidePanelProps) -> Html {
+    let cx = use_app_context();
+    let panel = use_node_ref();
+    use_scroll_stage_into_view(&panel, *opened);
     let onkeydown = cx.handler(|cx, event: KeyboardEvent| {
         if event.key() == "Escape" {
             set_details(cx, None);
@@ -99,9 +120,9 @@ pub fn Details(DetailsProps { opened, lookahead }: &DetailsProps) -> Html {
                 <button type="button" class="icon" id="close-details" aria-label={dialog::CLOSE}
                     onclick={cx.on(|cx| set_details(cx, None))}>{ "×" }</button>
             </div>
-            { for search }
+            { search.clone() }
             <div class="body" id="details-body" tabindex="0" role="region" aria-labelledby="details-title" {onscroll}>
-                { body }
+                { children.clone() }
             </div>
         </aside>
     }
@@ -110,7 +131,7 @@ pub fn Details(DetailsProps { opened, lookahead }: &DetailsProps) -> Html {
 /// Keeps the nodes visible in a narrow window, where the panel is a bottom sheet. Scrolls them above the sheet when it
 /// opens, and restores the scroll position when it closes.
 #[hook]
-fn use_scroll_stage_into_view(panel: &NodeRef, opened: Opened) {
+fn use_scroll_stage_into_view(panel: &NodeRef, opened: Option<Opened>) {
     let panel = panel.clone();
     let scroll_before = use_mut_ref(|| None::<f64>);
     use_effect_with((), {
@@ -126,7 +147,7 @@ fn use_scroll_stage_into_view(panel: &NodeRef, opened: Opened) {
         let scroll = move || {
             let (Some(panel), Some(rows)) = (panel.cast::<Element>(), dom::find::<Element>(".board")) else { return };
             let (sheet, rows) = (panel.get_bounding_client_rect(), rows.get_bounding_client_rect());
-            let is_bottom_sheet = sheet.left() < rows.right();
+            let is_bottom_sheet = sheet.left() < rows.right() && sheet.bottom() > rows.top();
             if is_bottom_sheet {
                 scroll_before.borrow_mut().get_or_insert(window().scroll_y().unwrap_or_default());
                 let overlap = (rows.bottom() + SHEET_GAP - sheet.top()).max(0.0);

@@ -5,4 +5,5 @@ pub mod details;
 mod events;
 mod inspector;
 pub mod messages;
+pub mod network;
 mod properties;

@@ -150,7 +150,7 @@ fn outlook(world: &World, finding: &Finding) -> String {
             )
         }
         (Progress::Slow, _, Some(latency_us)) => {
-            format!("Commands still commit, in about {} each.", rounded(latency_us))
+            format!("If nothing changes, commands still commit, in about {} each.", rounded(latency_us))
         }
         (Progress::Slow, _, None) => "Commands commit only now and then.".to_owned(),
         _ => String::new(),
@@ -164,15 +164,16 @@ fn repairs(world: &World, finding: &Finding) -> String {
         Progress::Recovering => "shorten the wait",
         _ => "speed the log up",
     };
-    let (repairs, timeouts) = match &finding.repairs[..] {
-        [] => return String::new(),
-        [repairs @ .., last] if !repairs.is_empty() && last.faults[0].is_timeout() => (repairs, Some(last)),
-        repairs => (repairs, None),
-    };
+    if finding.repairs.is_empty() {
+        return String::new();
+    }
+    let first_timeout = finding.repairs.partition_point(|repair| !repair.faults[0].is_timeout());
+    let (repairs, timeouts) = finding.repairs.split_at(first_timeout.max(1));
     // Several repairs always remove one fault each.
     let conjunction = if repairs.len() > 1 { "or" } else { "and" };
     let removed: Vec<Fault> = repairs.iter().flat_map(|repair| repair.faults.clone()).collect();
-    let alternative = timeouts.map(|repair| format!("So would {}.", faults::removal(world, &repair.faults, "and")));
+    let timeouts: Vec<Fault> = timeouts.iter().flat_map(|repair| repair.faults.clone()).collect();
+    let alternative = (!timeouts.is_empty()).then(|| format!("So would {}.", faults::removal(world, &timeouts, "or")));
     sentences([
         capitalized(&format!("{} would {effect}.", faults::removal(world, &removed, conjunction))),
         alternative.unwrap_or_default(),

@@ -31,7 +31,7 @@ pub(super) enum Fault {
     SlowDisks,
     Paused(NodeId),
     Crashed(NodeId),
-    /// Holds the longer timeouts to try.
+    /// Holds the settings to try: longer timeouts, or growing ones.
     ShortTimeouts(Settings),
 }
 

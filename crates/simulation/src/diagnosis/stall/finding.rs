@@ -207,7 +207,9 @@ impl Finding {
     /// Returns the faults that make a difference. Timeouts count only if no repair works without them.
     pub fn blamed(&self) -> Vec<Fault> {
         let mut faults: Vec<Fault> = self.repairs.iter().flat_map(|repair| repair.faults.clone()).collect();
-        if self.repairs.len() > 1 {
+        if faults.iter().all(Fault::is_timeout) {
+            faults.truncate(1);
+        } else if self.repairs.len() > 1 {
             faults.retain(|fault| !fault.is_timeout());
         }
         faults

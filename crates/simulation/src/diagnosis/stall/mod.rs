@@ -148,7 +148,7 @@ fn with_remedy(mut diagnosis: Diagnosis, repairs: &[Repair]) -> Diagnosis {
             _ => {}
         }
     }
-    diagnosis.restart_with = repairs.iter().find_map(|repair| repair.replay.as_ref()?.timeout);
+    diagnosis.restart_with = repairs.iter().find_map(Repair::only_setting);
     diagnosis
 }
 

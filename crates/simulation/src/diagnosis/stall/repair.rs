@@ -17,14 +17,14 @@ pub struct Repair {
     pub replay: Option<Replay>,
 }
 
-/// A new run with the same faults at the same times, but with longer timeouts or without loss.
+/// A new run with the same faults at the same times, but with longer or growing timeouts, or without loss.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Replay {
     /// The new run, which opens at the time of the experiment.
     pub scenario: Arc<Scenario>,
-    /// The first of the timeouts that it raises.
-    pub timeout: Option<(&'static str, SettingValue)>,
+    /// The settings that it changes.
+    pub settings: Vec<(&'static str, SettingValue)>,
 }
 
 impl Repair {
@@ -33,6 +33,14 @@ impl Repair {
         let mut actions = if actions.iter().any(Vec::is_empty) { Vec::new() } else { actions.concat() };
         actions.dedup();
         Repair { faults, actions, replay: None }
+    }
+
+    /// Returns the setting that a replay changes, if that is the whole repair.
+    pub fn only_setting(&self) -> Option<(&'static str, SettingValue)> {
+        match (&self.faults[..], &self.replay.as_ref()?.settings[..]) {
+            ([_], [setting]) => Some(*setting),
+            _ => None,
+        }
     }
 }
 
@@ -44,7 +52,7 @@ impl Replay {
         }
         let now = world.now();
         let mut scenario = Scenario::clone(world.scenario());
-        let mut timeout = None;
+        let mut changed = Vec::new();
         scenario.script = world.performed_steps().collect();
         for fault in faults {
             match (fault, fault.actions(world).pop()) {
@@ -52,7 +60,7 @@ impl Replay {
                 (Fault::Loss, _) => scenario.network.loss_ppm = 0,
                 (Fault::ShortTimeouts(settings), _) => {
                     set_all(&mut scenario, settings);
-                    timeout = settings.first().copied();
+                    changed.clone_from(settings);
                 }
                 _ => return None,
             }
@@ -66,6 +74,6 @@ impl Replay {
         let min_end_us = (now + horizon_us(world)).next_multiple_of(1000).min(bounds::AT_MS * 1000);
         scenario.stop.at_us = Some(scenario.stop.at_us.unwrap_or(0).max(min_end_us));
         scenario.stop.events = None;
-        Some(Replay { scenario: Arc::new(scenario.try_checked().ok()?), timeout })
+        Some(Replay { scenario: Arc::new(scenario.try_checked().ok()?), settings: changed })
     }
 }

@@ -6,6 +6,7 @@ use super::trial::{Budget, Trial, horizon_us};
 use crate::diagnosis::unavailable_nodes;
 use crate::scenario::{Action, Verb};
 use crate::simulation::{Options, World};
+use consensus_protocols::protocol::growing_timeouts;
 use std::sync::Arc;
 
 /// A repair must work with this many different random choices, since any change can end a stall by luck.
@@ -38,7 +39,8 @@ impl Search<'_> {
         Search { world, fork: world.fork(), goal, budget }
     }
 
-    /// Returns the smallest repairs, followed by longer timeouts if they are enough by themselves. `likely` is tried first.
+    /// Returns the smallest repairs, followed by longer and growing timeouts if they are enough by themselves.
+    /// `likely` is tried first.
     pub async fn repairs(&mut self, likely: &[Verb], longer_timeouts: Option<Settings>) -> Vec<Repair> {
         let mut faults = Fault::active(self.world);
         let is_likely =
@@ -61,6 +63,7 @@ impl Search<'_> {
             let alone = vec![timeouts.clone()];
             if self.works(&alone).await {
                 sets.push(alone);
+                sets.extend(self.growing_timeouts().await);
             } else if sets.is_empty() && !faults.is_empty() {
                 faults.push(timeouts);
                 sets.extend(self.shrink(faults).await);
@@ -76,6 +79,13 @@ impl Search<'_> {
             }
         }
         repairs
+    }
+
+    /// Returns the change to growing timeouts, if the protocol has them and they are enough.
+    async fn growing_timeouts(&mut self) -> Option<Vec<Fault>> {
+        let are_fixed = self.world.flag(growing_timeouts::SETTING.name) == Some(false);
+        let change = vec![Fault::ShortTimeouts(vec![growing_timeouts::ENABLED])];
+        (are_fixed && self.works(&change).await).then_some(change)
     }
 
     /// Returns each fault whose removal is enough. If there is none, returns one combination.

@@ -2,7 +2,7 @@
 
 use super::faults::Fault;
 use super::finding::Finding;
-use super::{MAX_UNEXPLAINED_US, Stall, failover_us, is_overdue, is_testable};
+use super::{MAX_UNEXPLAINED_US, Repair, Stall, failover_us, is_overdue, is_testable};
 use crate::diagnosis::{Diagnosis, unavailable_nodes};
 use crate::scenario::{Intervention, bounds};
 use crate::simulation::World;
@@ -97,6 +97,14 @@ impl StallWatch {
     /// Returns whether [`StallWatch::advance`] has run out of time, and has to be called again.
     pub fn is_busy(&self) -> bool {
         self.job.is_some()
+    }
+
+    /// Returns the repairs that the last experiments have found for `world`, without starting new ones.
+    pub fn known_repairs(&self, world: &World) -> &[Repair] {
+        match &self.known {
+            Some((origin, finding)) if origin.leads_to(world) && finding.is_notable(world) => &finding.repairs,
+            _ => &[],
+        }
     }
 
     /// Works like [`Stall::of`]. While the watch is busy, returns only what is known so far.

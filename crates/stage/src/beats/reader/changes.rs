@@ -48,6 +48,7 @@ impl Reader {
         // Look for an executed pseudocode rule that explains the step-down, such as "no quorum has answered".
         let reason = reasons::first(self.world(), handler_call, RuleUsage::StepDown);
         let mut item = self.change_item(handler_call, BeatClaim::StepsDown { node, reason });
+        item.notes.extend(super::notes::timeout_growth(handler_call));
 
         let epoch_has_risen = handler_call.before.as_deref().is_some_and(|before| before.summary.epoch < new_epoch);
         if self.world().byzantine_nodes().contains(node) {

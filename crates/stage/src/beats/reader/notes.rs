@@ -7,6 +7,7 @@ use crate::beats::claim::Reason;
 use crate::beats::item::{Note, Thread, ThreadKind};
 use crate::beats::phrases;
 use consensus_engine::internal::trace::TraceEvent;
+use consensus_engine::protocol::growing_timeouts;
 use consensus_engine::protocol::pseudocode::Operand;
 use consensus_engine::protocol::{NodeId, Problem, Purpose};
 use consensus_engine::simulation::EventKind;
@@ -30,6 +31,14 @@ pub struct Arrivals {
 /// Returns the log indices just before `index`. A log starts at index 1.
 fn preceding_indices(index: u64) -> Range<u64> {
     index.saturating_sub(MAX_PRECEDING_ENTRIES).max(1)..index
+}
+
+/// Returns the note that a handler has doubled its node's timeouts, if it has.
+pub(super) fn timeout_growth(handler_call: &TraceEvent) -> Option<Note> {
+    let applied =
+        handler_call.rules.iter().find(|applied| applied.rule.name == growing_timeouts::rule::DOUBLE_TIMEOUTS.name)?;
+    let [Operand::Number(factor)] = applied.operands[..] else { return None };
+    Some(Note::TimeoutsGrew { node: handler_call.event.node, factor })
 }
 
 impl Reader {

@@ -218,7 +218,8 @@ impl Reader {
             let silence =
                 if first.face == Some(Twin::Second) { Silence::SecondFace } else { self.timeout_cause(handler_call) };
             let claim = BeatClaim::TimedOut { node, event: handler_call.number, silence };
-            self.items.push(Item { thread: Some(thread), starts_thread, ..Item::new(event, node, claim) });
+            let notes = Vec::from_iter(super::notes::timeout_growth(handler_call));
+            self.items.push(Item { thread: Some(thread), starts_thread, notes, ..Item::new(event, node, claim) });
         }
         let to: NodeSet = messages.iter().map(|message| message.to).collect();
         let reason = reasons::first(self.world(), handler_call, RuleUsage::Remark);

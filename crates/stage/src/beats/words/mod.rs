@@ -155,7 +155,9 @@ impl Narrator<'_> {
             }
             BeatClaim::Lost => self.lost_messages(),
             BeatClaim::Lies { nodes, audiences } => byzantine::introduction(*nodes, *audiences),
-            BeatClaim::TimedOut { node, silence, .. } => (format!("{node} times out"), self.timeout(*node, *silence)),
+            BeatClaim::TimedOut { node, silence, .. } => {
+                (format!("{node} times out"), self.timeout(*node, *silence) + &self.timeout_growth(*node))
+            }
             BeatClaim::Sent { kind, from, to, epoch, joins, reason } => {
                 let (name, sentence) = self.sent(*kind, *from, *to, *epoch, *joins);
                 let sentence = if self.quorum().is_empty() { sentence } else { self.with_quorum() + &sentence };
@@ -180,7 +182,10 @@ impl Narrator<'_> {
             BeatClaim::Leads { node, epoch, elected, ended, reason } => {
                 self.new_leader(*node, *epoch, *elected, *ended, reason)
             }
-            BeatClaim::StepsDown { node, reason } => self.step_down(*node, reason),
+            BeatClaim::StepsDown { node, reason } => {
+                let (name, sentence) = self.step_down(*node, reason);
+                (name, sentence + &self.timeout_growth(*node))
+            }
             BeatClaim::Committed { node, commands, .. } => self.commit(*node, commands),
             BeatClaim::Delivered { nodes, command, before, reason } => self.delivery(*nodes, *command, *before, reason),
             BeatClaim::Applied { nodes, reason } => self.executed_rule(*nodes, reason).unwrap_or_default(),

@@ -29,6 +29,18 @@ pub(super) fn sample_receiver(world: &World, claim: &BeatClaim, all: &[BeatMessa
 }
 
 impl Narrator<'_> {
+    /// Returns a further sentence if the timeouts of `subject` have grown.
+    pub(super) fn timeout_growth(&self, subject: NodeId) -> String {
+        let sentence = |note: &Note| match *note {
+            Note::TimeoutsGrew { node, factor: 2 } if node == subject => Some(" It doubles its timeouts.".to_owned()),
+            Note::TimeoutsGrew { node, factor } if node == subject => {
+                Some(format!(" It doubles its timeouts again, to {factor} times their first length."))
+            }
+            _ => None,
+        };
+        self.notes.iter().find_map(sentence).unwrap_or_default()
+    }
+
     /// Returns the title and the text for nodes that call for an election that another node has already called. `joins`
     /// is the verb phrase for those that react to a message; the others have timed out on their own.
     pub(super) fn joined_election(&self, placeholders: &Placeholders<'_>, joins: &str) -> (String, String) {

@@ -74,7 +74,7 @@ enum Source<'a> {
     InFlight(Flight<'a>),
     /// A message of the current beat (a narrated step of the run).
     Beat(&'a BeatMessage),
-    /// A message that a cut link has blocked.
+    /// A message that a cut link has blocked, or that the network has lost.
     Blocked,
 }
 
@@ -123,7 +123,10 @@ impl Message<'_> {
 
     /// Returns the most important fields as text, such as "term 1".
     fn key_fields(&self, world: &World, kind: &MessageKind) -> Vec<String> {
-        let Some(contents) = self.contents() else { return vec![words::BLOCKED.to_owned()] };
+        let Some(contents) = self.contents() else {
+            let is_cut = world.network().blocked(self.from, self.to);
+            return vec![if is_cut { words::BLOCKED } else { words::LOST_AT_RANDOM }.to_owned()];
+        };
         let mut fields = payload::key_fields(world, kind, self.from, contents, &self.fields(world));
         // Followers learn of commits through heartbeats, and nothing else in the picture shows that.
         let is_heartbeat = contents.purpose == Purpose::Alive && !kind.reply;

@@ -7,6 +7,7 @@ use crate::diagnosis::{is_or_are, names};
 use crate::english;
 use crate::scenario::bounds;
 use crate::simulation::{MessageRule, TimingAssumption, World};
+use consensus_protocols::protocol::growing_timeouts;
 use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// Returns a sentence that names all of `faults`.
@@ -45,6 +46,9 @@ pub fn removal(world: &World, faults: &[Fault], conjunction: &str) -> String {
             Fault::SlowDisks => "using faster disks".to_owned(),
             Fault::Paused(_) => format!("resuming {nodes}"),
             Fault::Crashed(_) => format!("restarting {nodes}"),
+            Fault::ShortTimeouts(settings) if *settings == [growing_timeouts::ENABLED] => {
+                "letting timeouts grow".to_owned()
+            }
             Fault::ShortTimeouts(settings) if settings.len() > 2 => "raising all timeouts".to_owned(),
             Fault::ShortTimeouts(settings) => {
                 format!("raising {}", english::and(settings.iter().map(|(name, _)| name)))

@@ -1,0 +1,42 @@
+// Measures how soon a dial takes effect after a virtual minute, and how long the delay chart takes: `node tests/e2e/dial-times.mjs`.
+import { quantile } from "./frames.mjs";
+import { open, openFile, setUp } from "./lib.mjs";
+
+/** Runs in the page. Moves a slider by one stop, and returns the time until the changed run is drawn. */
+async function turn(slider) {
+  const hash = () => document.querySelector(".page").dataset.hash;
+  const before = hash();
+  const started = performance.now();
+  slider.stepUp();
+  slider.dispatchEvent(new Event("input", { bubbles: true }));
+  do await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  while (hash() === before && performance.now() < started + 5000);
+  return Math.round(performance.now() - started);
+}
+
+/** Runs in the page. Opens the chart, and waits until it is complete. */
+async function sweep() {
+  const tasks = [0];
+  new PerformanceObserver((list) => tasks.push(...list.getEntries().map(({ duration }) => duration))).observe({ type: "longtask" });
+  const started = performance.now();
+  document.querySelector("#how-slow").click();
+  while (!document.querySelector(".delay-chart[aria-busy=false]")) await new Promise(requestAnimationFrame);
+  return `${Math.round(performance.now() - started)} ms, longest task ${Math.max(...tasks) || "under 50"} ms`;
+}
+
+const stage = await setUp();
+const page = await open(stage, { reducedMotion: "reduce" });
+const times = { loss: [], timeout: [], delay: [] };
+for (const protocol of ["raft", "multi-paxos", "zab", "vr", "pbft"]) {
+  const network = { model: "partially-synchronous", min_ms: 12, delta_ms: 36, links: "in-order" };
+  const clients = { count: 3, operations: 2000, think_ms: 500, timeout_ms: 300, asks_all: true };
+  await openFile(page, JSON.stringify({ version: 1, protocol, nodes: 5, network, clients, opens_at_ms: 60_000, stop: { at_ms: 600_000 } }));
+  await page.waitForTimeout(1000);
+  if (protocol === "raft") await page.locator("#dials").click();
+  for (const [name, list] of Object.entries(times)) {
+    for (let stop = 0; stop < 3; stop += 1) list.push(await page.locator(`#dial-${name}`).evaluate(turn));
+  }
+}
+for (const [name, list] of Object.entries(times)) console.log(`${name}: median ${quantile(list, 0.5)} ms (${list})`);
+console.log(`chart: ${await page.evaluate(sweep)}`);
+await stage.tearDown();
