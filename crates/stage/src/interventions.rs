@@ -63,8 +63,6 @@ pub(crate) fn repair(actions: &[Action]) -> String {
 /// The label for releasing a held message.
 const RELEASE: &str = "Release it";
 
-/// The label for a new run whose timeouts outlast its delays.
-
 /// Returns the label for the replay of a stalled run, given the settings that it changes.
 pub(crate) fn replay(settings: &[(&str, SettingValue)]) -> &'static str {
     match settings {
