@@ -87,7 +87,10 @@ fn leases_stay_safe_while_timeouts_grow() {
         session.advance(8 * SECOND);
         // The isolated leader keeps its long timeouts, while the restarted followers return to short ones.
         let leader = session.world().leaderships().last().unwrap().node;
-        assert!(session.world().cluster().lease_until(leader).is_some());
+        let world = session.world();
+        let (local_now, _) = world.clock(leader, world.now()).unwrap();
+        let lease_us = world.cluster().lease_until(leader).unwrap() - local_now;
+        assert!(world.cluster().max_timeout_factor() > 1 && lease_us < 150_000, "a lease of {lease_us} µs");
         session.perform(Verb::Partition { groups: vec![[leader].into_iter().collect()] });
         for node in NodeId::all(5).filter(|node| *node != leader) {
             session.perform(Verb::Crash { node });
