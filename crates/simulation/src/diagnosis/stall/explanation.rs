@@ -71,7 +71,7 @@ impl Explanation {
         // A long standstill matters more than the speed after it.
         let stands_still = finding.is_long_wait() && finding.next_commit_at(world).is_some();
         let shown = if stands_still { Progress::Recovering } else { finding.progress };
-        let agreement = if finding.logs_agree { "The logs still agree." } else { "" };
+        let agreement = if finding.logs_agree { "Committed logs still agree." } else { "" };
         Explanation {
             title: title(world, shown, cause),
             reason,

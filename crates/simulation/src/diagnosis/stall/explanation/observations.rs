@@ -80,7 +80,7 @@ fn leadership(world: &World, progress: Progress, evidence: &Evidence) -> Option<
         });
     }
     Some(match Elections::of(world)? {
-        Elections::NoNewEpoch => format!("No {leader} has been elected, and no new {epoch} has begun."),
+        Elections::NoNewEpoch => format!("No {leader} has taken office, and no new {epoch} has begun."),
         Elections::NoWinner if evidence.are_requests_rejected => {
             format!("No new {epoch} has produced a {leader}: nearly all answers are rejections.")
         }
