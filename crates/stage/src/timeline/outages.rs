@@ -28,10 +28,10 @@ pub struct Outage {
 }
 
 impl Outage {
-    /// Returns its label, in full and as a bare duration.
-    pub fn labels(self) -> [String; 2] {
+    /// Returns its labels, the longest first. The last is a bare duration.
+    pub fn labels(self) -> [String; 3] {
         let duration = short_seconds(self.to - self.from);
-        [format!("no commit for {duration}"), duration]
+        [format!("no commit for {duration}"), format!("{duration} outage"), duration]
     }
 }
 

@@ -219,6 +219,33 @@ struct LabelRow<'a> {
 }
 
 impl LabelRow<'_> {
+    /// Draws the label of an outage. That of the newest has a word if one fits, because a bare duration below the scale
+    /// looks like a moment. It says which outage it means if it extends below another one.
+    fn add_outage(&mut self, outage: Outage, outages: &[Outage]) -> Option<Html> {
+        let plot = self.plot;
+        let middle = u64::midpoint(outage.from, outage.to);
+        let is_below_another = |text: &str| {
+            let left = plot.centred(middle, text);
+            let mut others = outages.iter().filter(|other| **other != outage);
+            others.any(|other| plot.x(other.from) < left + plot.text_width(text) && left < plot.x(other.to))
+        };
+        let [full, short, bare] = outage.labels();
+        let mut texts = Vec::new();
+        if outages.first() == Some(&outage) {
+            texts.push(if is_below_another(&full) { format!("last outage: {bare}") } else { full });
+            texts.push(short);
+        } else if !is_below_another(&short) {
+            texts.push(short);
+        }
+        texts.push(bare);
+        let label =
+            texts.iter().find_map(|text| self.try_add(plot.centred(middle, text), text, Some("outage-label")))?;
+        // Two durations in a row would read as one label.
+        let span = self.occupied.last_mut()?;
+        *span = span.start - plot.char_width..span.end + plot.char_width;
+        Some(label)
+    }
+
     /// Draws a label, unless it would overflow or overlap one that was added earlier.
     fn try_add(&mut self, left: f64, text: &str, class: Option<&'static str>) -> Option<Html> {
         let right = left + self.plot.text_width(text);
@@ -237,19 +264,15 @@ impl LabelRow<'_> {
 /// first, then the intervals of network trouble, and then the events.
 fn markers_and_labels(plot: &Plot<'_>, outages: &[Outage]) -> Html {
     const MARKER_HALF_WIDTH: f64 = 5.0;
+    const ELECTION_SPACING: f64 = 13.0;
     let ProgressChart { marks, stretches: intervals, now, gst, .. } = plot.data;
     let has_one_row = plot.char_width > LARGE_CHAR_WIDTH;
     let mut labels = LabelRow { plot, baseline: if has_one_row { SCALE_Y } else { LABELS_Y }, occupied: Vec::new() };
     let mut elements = Vec::new();
-    for (index, outage) in outages.iter().enumerate() {
+    for outage in outages {
         let [left, right] = [outage.from, outage.to].map(|time| plot.x(time));
-        let d = format!("M{left:.1} {}v4H{right:.1}v-4", AXIS_Y + 1.0);
-        elements.push(html! { <path class="outage" {d} /> });
-        // Only the newest outage says what its duration measures.
-        let middle = u64::midpoint(outage.from, outage.to);
-        let mut texts = outage.labels().into_iter().skip(index.min(1));
-        elements
-            .extend(texts.find_map(|text| labels.try_add(plot.centred(middle, &text), &text, Some("outage-label"))));
+        elements.push(html! { <path class="outage" d={format!("M{left:.1} {AXIS_Y}v9H{right:.1}v-9")} /> });
+        elements.extend(labels.add_outage(*outage, outages));
     }
 
     let mut scale_row = LabelRow { plot, baseline: SCALE_Y, occupied: Vec::new() };
@@ -280,12 +303,28 @@ fn markers_and_labels(plot: &Plot<'_>, outages: &[Outage]) -> Html {
 
     // The most recent events have priority. A label shifts left if it would overflow.
     let (past, future) = marks.split_at(marks.partition_point(|mark| mark.at <= *now));
+    let mut previous_election = f64::INFINITY;
+    let mut has_unnamed_leader = false;
     for mark in past.iter().rev().chain(future) {
+        let x = plot.x(mark.at);
+        let is_election = mark.kind == MarkKind::Elected;
+        if is_election {
+            // Elections in quick succession share a marker, or they would merge into a bar.
+            if (x - previous_election).abs() < ELECTION_SPACING {
+                continue;
+            }
+            previous_election = x;
+        }
+        elements.push(marker(mark, x));
+        // If only an earlier leader were named, it would seem to be the present one.
+        if is_election && has_unnamed_leader {
+            continue;
+        }
         let text = words::mark(mark.kind, mark.node);
-        elements.push(marker(mark, plot.x(mark.at)));
         let max_left = (plot.width - plot.text_width(&text)).floor().max(0.0);
-        let left = (plot.x(mark.at) - MARKER_HALF_WIDTH).min(max_left);
-        elements.extend(labels.try_add(left, &text, None));
+        let label = labels.try_add((x - MARKER_HALF_WIDTH).min(max_left), &text, None);
+        has_unnamed_leader |= is_election && label.is_none();
+        elements.extend(label);
     }
     html! { <>{ for elements }</> }
 }
