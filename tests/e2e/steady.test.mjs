@@ -46,7 +46,7 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
     const page = await visit(t, { viewport });
     await addFault(page, "Partition n2 and n3 from the others");
     await goTo(page, (await moment(page)).event + 500);
-    await page.locator(".outage-label").first().waitFor();
+    assert.match(await page.locator(".outage-label").first().textContent(), /^no commit for \d|s outage$/);
     for (const [text, side] of [["red", 1], ["blue", 0]]) {
       await page.locator(".command input").pressSequentially(text);
       const send = button(page, /^Send to/).nth(side);
@@ -64,4 +64,35 @@ test("Enter on a section's link moves the focus to its heading", async (t) => {
   const page = await visit(t);
   await anchor(page, "Learn").press("Enter");
   await until(page, () => document.activeElement.matches("main h1"));
+});
+
+test("a spare node is marked, its panel adds it, and a beat narrates the change", async (t) => {
+  const page = await visit(t);
+  await page.locator("#nodes").click();
+  await page.locator(".numbers .card", { hasText: /^7/ }).click();
+  await page.locator("#nodes").click();
+  await page.locator("#settings").click();
+  const members = page.getByLabel("Initial members");
+  assert.equal(await members.inputValue(), "7");
+  await members.fill("5");
+  await members.press("Enter");
+  await until(page, () => document.querySelectorAll(".rows .spare").length === 2);
+  await goTo(page, 400);
+  await page.locator("#node-5").click();
+  await button(page, "Add it to the cluster").click();
+  const leads = [];
+  for (let beat = 0; beat < 8; beat++) {
+    await page.locator("#next-beat").click();
+    await drawn(page);
+    leads.push(await page.locator(".lead").textContent());
+  }
+  assert.match(leads.join("\n"), /n5 is now a member/);
+  assert.equal(await page.locator(".rows .spare").count(), 1);
+});
+
+test("a node with the keyboard's focus says that the arrow keys reach the others", async (t) => {
+  const page = await visit(t, { address: "?lesson=two-leaders" });
+  assert.equal(await page.locator("#arrow-keys").isVisible(), false);
+  await page.locator("#node-0").press("ArrowDown");
+  await page.locator("#arrow-keys").waitFor();
 });

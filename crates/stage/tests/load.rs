@@ -8,7 +8,7 @@ use consensus_presentation::player::Player;
 use consensus_presentation::protocols::work::OpenWork;
 use consensus_presentation::setup;
 use consensus_presentation::stage::layout::{Content, Layout, NoteKind, Room, layout};
-use consensus_presentation::stage::log_labels::LogLabels;
+use consensus_presentation::stage::log_labels::{LogLabels, TagForm};
 use consensus_presentation::stage::logs::EntryStyle;
 use consensus_presentation::stage::signs::Glyph;
 use consensus_presentation::stage::traffic::{FrameState, Traffic};
@@ -61,7 +61,7 @@ fn bad_runs(id: &str) -> [Player; 4] {
 }
 
 #[test]
-fn in_a_bad_network_all_rows_fit_and_no_moving_token_covers_another() {
+fn in_a_bad_network_all_rows_fit_and_no_moving_token_covers_text_or_another() {
     let mut groups = 0;
     for protocol in registry::ALL.iter().filter(|protocol| protocol.problem == Problem::Replication) {
         for mut player in bad_runs(protocol.id) {
@@ -71,8 +71,13 @@ fn in_a_bad_network_all_rows_fit_and_no_moving_token_covers_another() {
                 let case = format!("{} at {} µs in {room:?}", protocol.id, player.shown());
                 assert!(board.height <= room.1, "{case}: {} px", board.height);
                 assert_eq!(board.workload.len(), 3, "{case}");
+                assert!(board.sizes.compact || board.legend.height < 30.0, "{case}: a second line moves the rows");
                 let tokens = Vec::from_iter(flow.marks.iter().filter(|mark| mark.sign.glyph != Glyph::Plain));
+                let cards = board.rows.iter().flat_map(|row| &row.inbox.cards).map(|card| card.area);
+                let waits = board.workload.iter().filter_map(|client| client.words.as_ref()).map(|(area, _)| *area);
+                let texts = Vec::from_iter(cards.chain(waits));
                 for (index, token) in tokens.iter().enumerate() {
+                    assert!(texts.iter().all(|text| !text.meets(token.area)), "{case}: {token:?}");
                     assert!(tokens[..index].iter().all(|other| !other.area.meets(token.area)), "{case}: {token:?}");
                 }
                 groups += tokens.iter().filter(|token| token.count > 1).count();
@@ -101,7 +106,7 @@ fn the_counter_of_a_zxid_starts_again_in_each_epoch() {
     let logs = player.view().logs.clone();
     let labels = LogLabels::of(player.session().world(), &logs);
     let mut cells = logs.lists[leader(&player).index()].cells.iter().flatten();
-    assert_eq!(labels.tags(cells.find(|cell| cell.epoch == 2).unwrap())[0], "⟨2,1⟩");
+    assert_eq!(labels.tag(cells.find(|cell| cell.epoch == 2).unwrap(), TagForm::Full), "⟨2,1⟩");
 }
 
 #[test]
@@ -168,4 +173,51 @@ fn the_headline_says_that_a_command_was_removed() {
     }
     titles.dedup();
     assert!(titles.iter().any(|title| title == "Your command is no longer in any log."), "{titles:?}");
+}
+
+#[test]
+fn collapsed_logs_keep_committed_columns_and_the_first_entry_of_the_newest_term() {
+    let mut player = player_of(&setup::with_model(&setup::opening(), Model::Asynchronous));
+    play(&mut player, 3000);
+    perform(&mut player, Verb::StartAdversary);
+    for _ in 0..80 {
+        play(&mut player, 100);
+        let logs = player.view().logs.clone();
+        assert!(3 * logs.lines[0].after >= logs.columns.len(), "{:?} {:?}", logs.columns, logs.lines);
+        let newest = logs.holders.iter().find(|holders| holders.leader == leader(&player));
+        assert!(newest.is_none_or(|holders| logs.columns.contains(&holders.position)), "{newest:?} {:?}", logs.columns);
+    }
+}
+
+#[test]
+fn a_command_that_waits_in_the_minority_stays_visible_while_the_majority_goes_on() {
+    for id in ["raft", "multi-paxos", "zab", "vr"] {
+        let mut player = player(id);
+        let node = leader(&player);
+        perform(&mut player, Verb::Partition { groups: vec![NodeSet::of(node)] });
+        perform(&mut player, Verb::Propose { node, value: "red".to_owned() });
+        play(&mut player, 10_000);
+        let logs = player.view().logs.clone();
+        assert!(logs.confirmed > 25, "{id}");
+        assert!(logs.lists[node.index()].cells.iter().flatten().any(|cell| &*cell.text == "red"), "{id}");
+    }
+}
+
+#[test]
+fn a_batch_is_drawn_on_its_way_to_every_other_node() {
+    let mut player = player("ben-or-log");
+    let mut receivers = NodeSet::default();
+    for _ in 0..2000 {
+        play(&mut player, 1);
+        let traffic = Traffic::of(&player.scene(), FrameState::new(None, 0.0, true));
+        // While n0 is the only sender, all of its messages are drawn anyway.
+        if traffic.moving.iter().any(|message| message.from != NodeId(0)) {
+            let batches = traffic
+                .moving
+                .iter()
+                .filter(|message| message.from == NodeId(0) && message.sign.glyph == Glyph::Command);
+            receivers = receivers.union(batches.map(|message| message.to).collect());
+        }
+    }
+    assert_eq!(receivers.len(), 4);
 }

@@ -92,6 +92,9 @@ pub struct StageProps {
     /// The labels of the logs' columns and entries. `None` beside the space–time diagram.
     #[prop_or_default]
     pub labels: Option<Rc<LogLabels>>,
+    /// The last index of each log, or nothing in the view of a single node.
+    #[prop_or_default]
+    pub last_indexes: Vec<u64>,
     /// Whether details are folded away before the page has to scroll.
     #[prop_or_default]
     pub fits_window: bool,
@@ -223,7 +226,8 @@ pub fn Stage(props: &StageProps) -> Html {
                 <Rows board={board.clone()} cluster={cluster.clone()} logs={logs.clone()} twins={twins.clone()}
                     evidence={props.evidence.clone()} inboxes={inboxes.clone()} {pictures} {highlights} tool={*tool}
                     {terms} {playing} animates={playing && !report.is_fast}
-                    asks_for_command={props.asks_for_command} on_open={opened.setter()} />
+                    asks_for_command={props.asks_for_command} on_open={opened.setter()}
+                    last_indexes={props.last_indexes.clone()} />
                 { notes::render(&board) }
                 <p class="key-hint" id="arrow-keys">{ words::ARROW_KEYS }</p>
                 { commands::render(&board, commands) }

@@ -29,7 +29,7 @@ use consensus_presentation::learning::course::Wanted;
 use consensus_presentation::player::Player;
 use consensus_presentation::protocols::faces::TwinStates;
 use consensus_presentation::protocols::work::OpenWork;
-use consensus_presentation::stage::log_labels::LogLabels;
+use consensus_presentation::stage::log_labels::{LogLabels, last_indexes};
 use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::use_store_value;
@@ -203,8 +203,10 @@ fn stage_pane(run: &Run, learn: &LearnState, state: &ScreenState, fits_window: b
     // With `Tool::Pick`, a click on a node answers the lesson's question.
     let tool = if wanted_answer == Some(Wanted::Node) { Some(Tool::Pick) } else { state.tool };
     let shows_violation = problem == Problem::Replication || (shows_workbench(state) && problem == Problem::Consensus);
+    let is_global = state.layout.perspective.is_none();
+    let last_indexes = if is_global { last_indexes(run.world(), &view.logs) } else { Vec::new() };
     html! {
-        <stage::Stage {work} {twins} {problem} {tool} {fits_window}
+        <stage::Stage {work} {twins} {problem} {tool} {fits_window} {last_indexes}
             labels={Rc::new(LogLabels::of(run.world(), &view.logs))}
             evidence={stage::evidence(run, &task_texts(state))} held_back={stage::held_back_notes(run)}
             commands={run.commands()}

@@ -37,6 +37,7 @@ pub(crate) const VIEW: ProtocolView = ProtocolView {
     identifiers: &[],
     work: |_, _| None,
     all_to_all: &[],
+    batch_message: None,
     votes: &[],
     narration: Narration::NEUTRAL,
     claims: |_| Vec::new(),

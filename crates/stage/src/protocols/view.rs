@@ -54,6 +54,8 @@ pub struct ProtocolView {
     /// The message kinds that every node sends to all others in a round. The page animates them for one receiver at a
     /// time, so `work` must give each node a tally of them.
     pub all_to_all: &'static [&'static str],
+    /// The one among those in which a command first leaves its node. It is drawn to all receivers unless it is empty.
+    pub(crate) batch_message: Option<&'static str>,
     /// The replies that grant or reject a vote. Their names do not say which, so labels add the answer.
     pub votes: &'static [&'static str],
     /// The templates for narrating a run step by step.

@@ -7,6 +7,17 @@ use crate::state::node_log::NodeLog;
 use consensus_engine::simulation::World;
 use std::collections::BTreeMap;
 
+/// The length of an entry's tag. No form is a bare number, which would look like an index.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TagForm {
+    /// "term 2" or "⟨2,7⟩".
+    Full,
+    /// "t2" or "2,7".
+    Short,
+    /// "t2" or "e2".
+    EpochOnly,
+}
+
 /// The terms in which a protocol identifies its entries.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogLabels {
@@ -40,31 +51,30 @@ impl LogLabels {
         (cell.position + 1).checked_sub(*self.epoch_starts.as_ref()?.get(&cell.epoch)?)
     }
 
-    /// Returns the tag on an entry in full, abbreviated, and as its epoch alone: "⟨2,7⟩", "2,7" and "e2", or "term 2"
-    /// and twice "t2". It is never a bare number, which would look like an index.
-    pub fn tags(&self, cell: &Cell) -> [String; 3] {
-        self.format(cell.epoch, self.zxid_counter(cell))
+    pub fn tag(&self, cell: &Cell, form: TagForm) -> String {
+        self.format(cell.epoch, self.zxid_counter(cell), form)
     }
 
-    /// Returns tags that are as wide as any in the logs. They do not depend on the visible entries, because their width
+    /// Returns a tag that is as wide as any in the logs. It does not depend on the visible entries, because its width
     /// decides how many entries are visible.
-    pub(crate) fn widest_tags(&self) -> [String; 3] {
-        self.format(self.highest_epoch, self.has_zxids().then_some(self.last_index))
+    pub(crate) fn widest_tag(&self, form: TagForm) -> String {
+        self.format(self.highest_epoch, self.has_zxids().then_some(self.last_index), form)
     }
 
-    fn format(&self, epoch: u64, zxid_counter: Option<u64>) -> [String; 3] {
+    fn format(&self, epoch: u64, zxid_counter: Option<u64>, form: TagForm) -> String {
         // "b12" would look like the command B12.
         let prefix_length = if self.epoch_word == "ballot" { 3 } else { 1 };
-        let short_epoch = format!("{:.prefix_length$}{epoch}", self.epoch_word);
-        match zxid_counter {
-            Some(counter) => [format!("⟨{epoch},{counter}⟩"), format!("{epoch},{counter}"), short_epoch],
-            None => [words::epoch(self.epoch_word, epoch), short_epoch.clone(), short_epoch],
+        match (form, zxid_counter) {
+            (TagForm::Full, Some(counter)) => format!("⟨{epoch},{counter}⟩"),
+            (TagForm::Short, Some(counter)) => format!("{epoch},{counter}"),
+            (TagForm::Full, None) => words::epoch(self.epoch_word, epoch),
+            _ => format!("{:.prefix_length$}{epoch}", self.epoch_word),
         }
     }
 
     /// Identifies an entry for screen readers, as in "slot 11, ballot 12".
     pub fn describe(&self, cell: &Cell) -> String {
-        let [tag, ..] = self.tags(cell);
+        let tag = self.tag(cell, TagForm::Full);
         format!("{} {}, {tag}", self.index_word, cell.position)
     }
 
@@ -72,6 +82,11 @@ impl LogLabels {
     pub(crate) fn hint(&self) -> String {
         format!("tag on an entry: its {}", if self.has_zxids() { "zxid or epoch" } else { self.epoch_word })
     }
+}
+
+/// Returns the last index of each node's log. An ellipsis for omitted entries must not follow it.
+pub fn last_indexes(world: &World, logs: &Logs) -> Vec<u64> {
+    logs.lists.iter().map(|list| NodeLog::of(world, list.node).map_or(0, |log| log.last)).collect()
 }
 
 fn epoch_starts(world: &World, logs: &Logs) -> BTreeMap<u64, u64> {

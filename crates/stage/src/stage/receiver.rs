@@ -12,7 +12,7 @@ use crate::beats::{Beat, BeatMessage, Fate};
 use crate::protocols::{self, narration::MessageRole};
 use crate::state::flights::Flight;
 use crate::state::run;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::protocol::{Contents, NodeId, NodeSet};
 use consensus_engine::simulation::World;
 
 /// The maximum size of an all-to-all round that is drawn in full. A round among three nodes has six messages.
@@ -27,6 +27,12 @@ const SEARCHED_ROUNDS: usize = 3;
 /// Returns whether every node sends messages of this kind to all others.
 pub(super) fn is_all_to_all(world: &World, kind: u8) -> bool {
     protocols::view(world.scenario().protocol).all_to_all.contains(&run::message_kind(world, kind).name)
+}
+
+/// Returns whether a message carries commands away from the node that received them, so that it is always drawn.
+pub(super) fn is_new_batch(world: &World, kind: u8, contents: &Contents) -> bool {
+    let batch_message = protocols::view(world.scenario().protocol).batch_message;
+    batch_message == Some(run::message_kind(world, kind).name) && !contents.commands.is_empty()
 }
 
 /// Returns the receiver whose messages a beat draws, or `None` if it draws all messages. Prefers the node that the user

@@ -5,7 +5,7 @@
 //! that step move. A message has *news* if it tells its receiver something new, unlike a plain heartbeat.
 
 use super::inboxes::{Inboxes, Waiting};
-use super::receiver::{self, ReceiverFilter, is_all_to_all};
+use super::receiver::{self, ReceiverFilter, is_all_to_all, is_new_batch};
 use super::scene::{CLIENT_MS, Scene};
 use super::signs::{Glyph, Sign};
 use super::votes::Vote;
@@ -260,7 +260,11 @@ impl Traffic {
         self.inboxes.tally = support.map(|support| (support.node, support.from.len(), support.need));
         let mut messages: Vec<_> = beat.messages.iter().filter(|message| message.from != message.to).collect();
         if let Some(receiver) = receiver::of_beat(world, beat, frame.receiver) {
-            messages.retain(|message| message.to == receiver || !is_all_to_all(world, message.kind));
+            messages.retain(|message| {
+                message.to == receiver
+                    || !is_all_to_all(world, message.kind)
+                    || is_new_batch(world, message.kind, &message.contents)
+            });
         }
         for message in &messages {
             let BeatMessage { id, from, to, kind, ref contents, .. } = **message;
@@ -302,8 +306,11 @@ impl Traffic {
         }
         self.receiver_filter = receiver::in_playback(scene, moving, frame.receiver, self.still);
         let Some(ReceiverFilter { receiver, kinds }) = &self.receiver_filter else { return };
-        moving.retain(|(Flight { flight, .. }, _)| {
-            flight.to == *receiver || scene.message == Some(flight.id) || !kinds.contains(&flight.kind)
+        moving.retain(|(Flight { flight, contents, .. }, _)| {
+            flight.to == *receiver
+                || scene.message == Some(flight.id)
+                || !kinds.contains(&flight.kind)
+                || is_new_batch(scene.session.world(), flight.kind, contents)
         });
         if frame.receiver.is_some() {
             self.highlighted.insert(*receiver);

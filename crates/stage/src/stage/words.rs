@@ -31,6 +31,7 @@ pub const FURTHER_LEFT: &str = "further left";
 /// Explains the small messages in a large cluster.
 pub const DOTS: &str = "The moving dots are messages.";
 pub const NO_MESSAGE_PASSES: &str = "no message passes";
+pub(crate) const EXCEPT_FOR_CLIENTS: &str = ", but clients reach both sides";
 pub const ENOUGH: &str = "a quorum";
 pub const ENOUGH_TO_ELECT: &str = "a quorum, without a leader";
 pub const NEVER_ENOUGH: &str = "no quorum";

@@ -3,7 +3,7 @@
 //! node. A *beat* is a narrated step.
 
 use crate::layout::moments::Moment;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::protocol::{Contents, NodeId, NodeSet};
 use consensus_engine::simulation::InFlight;
 use consensus_presentation::beats::{BeatMessage, Fate};
 use consensus_presentation::geometry::{Point, Rect};
@@ -209,9 +209,10 @@ fn beat_is_drawn(moment: &Moment<'_>) -> Checked {
     let round = messages.clone().filter(|message| is_all_to_all(moment, message.kind));
     let is_busy = round.clone().count() > 8 && round.clone().map(|message| message.from).collect::<NodeSet>().len() > 1;
     let sent = |receiver: Option<NodeId>| {
-        let shown = messages
-            .clone()
-            .filter(|message| receiver.is_none_or(|node| node == message.to || !is_all_to_all(moment, message.kind)));
+        let shown = messages.clone().filter(|message| {
+            is_batch(moment, message.kind, &message.contents)
+                || receiver.is_none_or(|node| node == message.to || !is_all_to_all(moment, message.kind))
+        });
         let is_stopped = |message: &BeatMessage| match message.fate {
             Fate::InFlight => moment.world.network().blocked(message.from, message.to),
             fate => fate == Fate::Lost,
@@ -276,7 +277,10 @@ fn rounds_are_uncluttered(moment: &Moment<'_>) -> Checked {
         return Ok(());
     }
     let is_drawn = |id| flow.marks.iter().any(|mark| mark.id == Some(id) && !mark.selected);
-    let flights = world.in_flight().map(|(_, flight)| flight);
+    let flights = world
+        .in_flight()
+        .filter(|(slot, flight)| !is_batch(moment, flight.kind, &world.message_contents(*slot)))
+        .map(|(_, flight)| flight);
     let round: Vec<_> = flights.filter(|flight| is_all_to_all(moment, flight.kind) && is_drawn(flight.id)).collect();
     let (senders, receivers): (NodeSet, NodeSet) =
         (round.iter().map(|flight| flight.from).collect(), round.iter().map(|flight| flight.to).collect());
@@ -427,4 +431,9 @@ fn legend(moment: &Moment<'_>) -> Checked {
         ensure(explained == there, || format!("{glyph:?}: explained {explained}, shown {there}"))?;
     }
     Ok(())
+}
+
+/// Returns whether a message is a batch of commands, which is drawn to every receiver.
+fn is_batch(moment: &Moment<'_>, kind: u8, contents: &Contents) -> bool {
+    moment.world.scenario().protocol.message_kinds()[usize::from(kind)].name == "Batch" && !contents.commands.is_empty()
 }

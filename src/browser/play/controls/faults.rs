@@ -3,7 +3,7 @@
 use super::{byzantine, partition};
 use crate::browser::navigation::actions::{close_overlay, open_overlay};
 use crate::browser::navigation::state::Overlay;
-use crate::browser::platform::context::use_app_context;
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::play::actions::changes::turn_dial;
 use crate::browser::play::actions::run::{SLOW_US, intervene_together};
 use crate::browser::play::actions::screens::resume_playback;
@@ -40,13 +40,11 @@ pub fn Faults() -> Html {
             </label>
         }
     };
-    let action = |(label, verbs): (String, Vec<Verb>)| {
-        let onclick = cx.on_with(verbs, |cx, verbs| {
+    let action = |action| {
+        action_button(cx, action, |cx| {
             close_overlay(cx);
-            intervene_together(cx, &Vec::from_iter(verbs.into_iter().map(Intervention::Step)));
             resume_playback(cx);
-        });
-        html! { <li key={label.clone()}><button type="button" {onclick}>{ label }</button></li> }
+        })
     };
     let lose_messages = cx.on(|cx| {
         turn_dial(cx, Turn::Loss(LOSS_PERCENT));
@@ -80,6 +78,16 @@ pub fn Faults() -> Html {
             </ul>
         </Dialog>
     }
+}
+
+/// Renders a list item whose button performs the steps, and then calls `afterwards`.
+pub fn action_button(cx: &AppContext, (label, verbs): (String, Vec<Verb>), afterwards: fn(&AppContext)) -> Html {
+    let onclick = cx.on_with((verbs, afterwards), |cx, (verbs, afterwards)| {
+        intervene_together(cx, &Vec::from_iter(verbs.into_iter().map(Intervention::Step)));
+        afterwards(cx);
+    });
+    // The key keeps Yew from reusing a focused button for a different action.
+    html! { <li key={label.clone()}><button type="button" {onclick}>{ label }</button></li> }
 }
 
 /// Returns the faults of the network. A partition puts `node` into the minority, and a faulty link begins there.

@@ -7,6 +7,7 @@ use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
 use crate::browser::play::actions::screens::start_scenario;
 use crate::browser::widgets::dialog::Dialog;
+use consensus_engine::protocol::known_settings::INITIAL_MEMBERS;
 use consensus_engine::protocol::{Problem, Setting, SettingKind, SettingValue};
 use consensus_engine::scenario::preset::Preset;
 use consensus_engine::scenario::{Links, Model, Scenario, Scheduler, StateMachine, bounds, default_clients};
@@ -250,6 +251,8 @@ impl Form<'_> {
         let format = |min, max| NumberFormat::whole(min, max).with_unit(unit);
         let field = match (setting.kind, settings::value(self.draft, name)) {
             (SettingKind::Integer { min, max, .. }, Some(SettingValue::Integer(value))) => {
+                // The default is the size of the largest cluster, which means all nodes.
+                let value = if name == INITIAL_MEMBERS && value == max { self.draft.nodes.into() } else { value };
                 self.number(&label, format(min, max), value, move |next, value| {
                     setup::set(next, name, SettingValue::Integer(value))
                 })

@@ -6,7 +6,6 @@ use crate::browser::navigation::state::Overlay;
 use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
 use crate::browser::play::actions::layout::{see_as, set_details};
-use crate::browser::play::actions::run::intervene_together;
 use crate::browser::play::controls::{byzantine, command, faults};
 use crate::browser::play::run::Run;
 use crate::browser::play::stage::logs;
@@ -29,16 +28,13 @@ pub fn inspector(
     log: &List,
     detail: Option<&NodeDetail>,
 ) -> Html {
-    let action_button = |(label, verbs): (String, Vec<Verb>)| {
-        let onclick = cx.on_with(verbs, |cx, verbs| {
-            intervene_together(cx, &verbs.into_iter().map(Intervention::Step).collect::<Vec<_>>());
+    let action_button = |action| {
+        faults::action_button(cx, action, |cx| {
             // On a phone, the panel would hide the action's effect.
             if dom::media_matches("(max-width: 640px)") {
                 set_details(cx, None);
             }
-        });
-        // The key keeps Yew from reusing a focused button for a different action.
-        html! { <li key={label.clone()}><button type="button" {onclick}>{ label }</button></li> }
+        })
     };
     let id = node.id;
     let mut actions = faults::node_actions(run, node, cluster);

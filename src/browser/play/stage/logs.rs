@@ -10,7 +10,7 @@ use crate::browser::play::run::RunHandlers;
 use crate::browser::widgets::symbols::colour_class;
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::internal::EntryKey;
-use consensus_presentation::stage::log_labels::LogLabels;
+use consensus_presentation::stage::log_labels::{LogLabels, TagForm};
 use consensus_presentation::stage::logs::{Cell as CellModel, EntryStyle, Holders, List as Model};
 use consensus_presentation::stage::words;
 use std::rc::Rc;
@@ -25,22 +25,14 @@ const MAX_PINNED_COLUMNS: usize = 2;
 #[derive(Clone, PartialEq)]
 pub struct Terms {
     pub labels: Rc<LogLabels>,
-    pub are_short: bool,
-    pub are_beside_names: bool,
+    pub form: TagForm,
 }
 
 impl Terms {
     /// Returns the tag of a cell, or `None` if its epoch is unknown.
     fn tag(&self, cell: &CellModel) -> Option<Tag> {
-        let [full, short, epoch] = self.labels.tags(cell);
-        let text = if self.are_beside_names {
-            epoch
-        } else if self.are_short {
-            short
-        } else {
-            full
-        };
-        (cell.epoch > 0).then(|| Tag { text, description: self.labels.describe(cell) })
+        (cell.epoch > 0)
+            .then(|| Tag { text: self.labels.tag(cell, self.form), description: self.labels.describe(cell) })
     }
 }
 
@@ -56,6 +48,9 @@ pub struct ListProps {
     pub list: Rc<Model>,
     /// The log index of each column.
     pub columns: Rc<[u64]>,
+    /// The last index of the whole log, if it is known.
+    #[prop_or_default]
+    pub end: Option<u64>,
     /// `None` hides the entries' epochs.
     pub terms: Option<Terms>,
     /// The legend, which explains each style of cell.
@@ -77,7 +72,7 @@ pub struct ListProps {
 /// Renders the visible part of one node's log.
 #[component]
 pub fn List(properties: &ListProps) -> Html {
-    let ListProps { list, columns, terms, entry_key, committed_columns, holders, animates, asked, is_second_twin } =
+    let ListProps { list, columns, end, terms, entry_key, committed_columns, holders, animates, asked, is_second_twin } =
         properties;
     let label = if *is_second_twin { words::second_list(list.node) } else { words::list(list.node) };
     // Animate only new entries.
@@ -85,6 +80,10 @@ pub fn List(properties: &ListProps) -> Html {
     let last_index = list.cells.iter().flatten().map(|cell| cell.position).max().unwrap_or(0);
     let previous_last = last_rendered_index.replace(Some(last_index));
 
+    let ended_class = |column: usize| {
+        let has_ended = column > 0 && end.is_some_and(|end| end <= columns[column - 1]);
+        has_ended.then_some("ended")
+    };
     let cell = |(column, cell): (usize, &Option<CellModel>)| match cell {
         Some(cell) => {
             let is_new = *animates && previous_last.is_some_and(|previous_last| cell.position > previous_last);
@@ -100,19 +99,22 @@ pub fn List(properties: &ListProps) -> Html {
         }
         None => {
             html! {
-                <li class={classes!("none", follows_gap(columns, column).then_some("skips"))}
+                <li class={classes!("none", follows_gap(columns, column).then_some("skips"), ended_class(column))}
                     key={format!("none-{column}")} aria-hidden="true">
                 </li>
             }
         }
     };
     let visible_columns = visible_column_count(list, columns);
+    let continues = end.zip(columns.last()).is_some_and(|(end, last_column)| end > *last_column);
     html! {
-        <ol class={classes!("list", list.earlier.then_some("more"))} aria-label={label}>
+        <ol class={classes!("list", list.earlier.then_some("more"), continues.then_some("continues"))}
+            aria-label={label}>
             <>{ for list.cells[..visible_columns].iter().enumerate().map(cell) }</>
             // `before` is set only for a lagging log.
             if let Some(count) = list.before {
-                <li class={classes!("behind", follows_gap(columns, visible_columns).then_some("after-gap"))}>
+                <li class={classes!("behind", follows_gap(columns, visible_columns).then_some("after-gap"),
+                    ended_class(visible_columns))}>
                     <span>{ words::behind(count) }</span>
                 </li>
             }

@@ -32,6 +32,8 @@ pub struct RowsProps {
     pub tool: Option<Tool>,
     /// The labels of the entries, if each shows its term.
     pub terms: Option<Rc<LogLabels>>,
+    /// The last index of each log, or nothing in the view of a single node.
+    pub last_indexes: Vec<u64>,
     /// Whether playback is running.
     pub playing: bool,
     /// Whether new entries are animated.
@@ -62,11 +64,7 @@ pub fn Rows(props: &RowsProps) -> Html {
     let tab_stop = use_state_eq(|| NodeId(0));
     // The protocol's word for an epoch, such as "term". Protocol-specific content labels its own epochs.
     let epoch_word = if pictures.is_none() { cluster.epoch_word } else { "" };
-    let terms = props.terms.clone().map(|labels| Terms {
-        labels,
-        are_short: board.sizes.has_short_terms,
-        are_beside_names: board.sizes.term_beside,
-    });
+    let terms = props.terms.clone().map(|labels| Terms { labels, form: board.sizes.tag_form() });
     let columns: Rc<[u64]> = logs.columns.as_slice().into();
     let entry_key = EntryKey::of(cluster);
     // Each of `logs.lines` is a commit line, drawn `after` that many columns.
@@ -91,7 +89,7 @@ pub fn Rows(props: &RowsProps) -> Html {
                     { pictures[id.index()].clone() }
                 } else {
                     <List list={logs.lists[id.index()].clone()} columns={columns.clone()} terms={terms.clone()}
-                        {entry_key}
+                        {entry_key} end={props.last_indexes.get(id.index()).copied()}
                         {committed_columns} animates={props.animates}
                         holders={logs.holders.iter().find(|holders| holders.leader == id).copied()}
                         asked={*asks_for_command && node.status != Status::Crashed} />

@@ -28,6 +28,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ],
     work: batches::of,
     all_to_all: &["Batch", "Echo", "Union", "Votes", "Proposals", "Decided"],
+    batch_message: Some("Batch"),
     claims: |world| {
         // Progress does not depend on any timing assumption.
         let is_live = true;

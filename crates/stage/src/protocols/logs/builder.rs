@@ -15,11 +15,13 @@ use crate::state::waiting::is_committed;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Quorum};
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::World;
-use indexmap::IndexSet;
+use indexmap::{IndexMap, IndexSet};
 use std::rc::Rc;
 
 /// The maximum number of entries that are searched for a node's last committed command.
 const MAX_SEARCHED_ENTRIES: usize = 100;
+/// The maximum number of waiting commands that keep a column on a side without a quorum.
+const MAX_STRANDED: usize = 3;
 
 pub struct LogsBuilder<'a> {
     world: &'a World,
@@ -75,12 +77,11 @@ impl<'a> LogsBuilder<'a> {
     pub fn build(&self, capacity: u64, only: Option<u64>, focus: Option<u64>) -> Logs {
         let window = self.window(capacity, focus);
         let mut first_recent = window.first;
-        let last = self.last_index();
         let indexes = match only {
             Some(index) => vec![index],
-            None if self.may_collapse && collapse::is_needed(&self.cluster_logs, window.first..=last) => {
-                let wanted: Vec<u64> = focus.into_iter().chain(self.important_indexes()).collect();
-                let indexes = collapse::indexes(&self.cluster_logs, last, capacity, &wanted);
+            None if self.may_collapse && self.hides_too_much(&window) => {
+                let indexes =
+                    collapse::indexes(&self.cluster_logs, self.last_index(), capacity, &self.by_priority(focus));
                 first_recent = indexes[0];
                 indexes
             }
@@ -122,6 +123,63 @@ impl<'a> LogsBuilder<'a> {
             keep_visible.push(committed + 1);
         }
         keep_visible
+    }
+
+    /// Returns the indexes of the commands that wait on the sides without a quorum, the newest command first. If all
+    /// commands of a side are committed elsewhere, it contributes the first of those stale duplicates.
+    fn stranded_indexes(&self) -> Vec<u64> {
+        if !self.cluster.divided() {
+            return Vec::new();
+        }
+        let mut indexes = Vec::new();
+        for (side, committed) in self.cluster.sides.iter().zip(&self.committed_by_side).filter(|(side, _)| !side.enough)
+        {
+            let mut first_indexes = IndexMap::new();
+            for log in self.cluster_logs.among(side.nodes) {
+                for index in (committed + 1..=log.last).take(MAX_SEARCHED_ENTRIES) {
+                    if let Some(command) = log.command(index).filter(|command| !command.is_noop()) {
+                        first_indexes.entry(command).or_insert(index);
+                    }
+                }
+            }
+            let waiting = first_indexes.iter().rev().filter(|(command, _)| !self.is_applied(**command));
+            let mut shown: Vec<u64> = waiting.take(MAX_STRANDED).map(|(_, index)| *index).collect();
+            if shown.is_empty() {
+                shown.extend(first_indexes.values().next());
+            }
+            indexes.extend(shown);
+        }
+        indexes
+    }
+
+    fn hides_too_much(&self, window: &Window) -> bool {
+        collapse::is_needed(&self.cluster_logs, window.first..=self.last_index())
+            || self.stranded_indexes().iter().any(|index| !window.shows(*index))
+    }
+
+    /// Returns the indexes that collapsed logs should show, the most important first.
+    fn by_priority(&self, focus: Option<u64>) -> Vec<u64> {
+        let logs = &self.cluster_logs;
+        let mut important = self.important_indexes();
+        important.retain(|index| !collapse::is_redundant(logs, *index));
+        let stranded = self.stranded_indexes();
+
+        let mut indexes = Vec::from_iter(focus);
+        indexes.extend(important.iter().filter(|index| **index <= logs.committed).max());
+        indexes.extend(Some(self.last_index()).filter(|last| !collapse::is_redundant(logs, *last)));
+        indexes.extend(stranded.first());
+        indexes.extend(collapse::newest_proposals(logs).map(|[first, _]| first));
+        indexes.extend(important);
+        indexes.extend(stranded);
+        indexes
+    }
+
+    /// Returns whether a command has been applied, as far as the viewer knows.
+    fn is_applied(&self, command: Command) -> bool {
+        match self.cluster.perspective {
+            None => is_committed(self.world, command),
+            Some(_) => self.cluster_logs.logs.iter().any(|log| log.world.application(log.id).knows(command)),
+        }
     }
 
     /// Chooses the visible tail of the logs, and the older indexes to pin.
@@ -175,11 +233,7 @@ impl<'a> LogsBuilder<'a> {
         let commands = logs.flat_map(|log| (committed + 1..=log.last).filter_map(|index| log.command(index)));
         // A retried command counts once.
         let waiting: IndexSet<Command> = commands.filter(|command| !command.is_noop()).collect();
-        let is_applied = |command: &&Command| match self.cluster.perspective {
-            None => is_committed(self.world, **command),
-            Some(_) => self.cluster_logs.logs.iter().any(|log| log.world.application(log.id).knows(**command)),
-        };
-        let confirmed_elsewhere = waiting.iter().filter(is_applied).count();
+        let confirmed_elsewhere = waiting.iter().filter(|command| self.is_applied(**command)).count();
         Line {
             after: columns.indexes.partition_point(|index| *index <= committed),
             known_elsewhere: self.cluster.divided() && known < committed && committed == self.cluster_logs.committed,

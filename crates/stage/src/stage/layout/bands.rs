@@ -228,8 +228,10 @@ impl<'a> Bands<'a> {
         let heights = self.part_heights(side);
         if side > 0 {
             self.walls.push(Rect::new(0.0, top, self.room.width, heights.wall));
-            let x = self.room.width - text::bold(self.room.font).width(words::NO_MESSAGE_PASSES);
-            self.try_add(x, top, bold_line(words::NO_MESSAGE_PASSES), NoteKind::Wall);
+            let explained = (words::NO_MESSAGE_PASSES.to_owned(), words::EXCEPT_FOR_CLIENTS.to_owned());
+            let has_space = sizes.list() + self.width(&explained) <= self.room.width;
+            let label = if sizes.clients > 0.0 && has_space { explained } else { bold_line(words::NO_MESSAGE_PASSES) };
+            self.try_add(self.room.width - self.width(&label), top, label, NoteKind::Wall);
         }
         self.notes.extend(self.side_note(side, top + heights.wall));
         let label_y = top + heights.wall + heights.side_note;

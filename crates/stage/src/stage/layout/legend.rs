@@ -139,8 +139,10 @@ impl Legend {
         // The caption and the hints must not make the legend taller than the symbols alone do. Hints are sorted last.
         // Keep as many of them as possible, and add the caption if it still fits.
         let symbol_count = entries.iter().take_while(|entry| entry.sample != Sample::Hint).count();
-        let minimal = Legend::wrap(&entries[..symbol_count], room, reserved_lines);
-        for count in (symbol_count..=entries.len()).rev() {
+        // Where a further line would move the rows, the last symbols are omitted too.
+        let min_count = if content.fits_window && !room.is_compact() { 0 } else { symbol_count };
+        let minimal = Legend::wrap(&entries[..min_count], room, reserved_lines);
+        for count in (min_count..=entries.len()).rev() {
             let kept = &entries[..count];
             let with_caption: Vec<Entry> = caption.iter().chain(kept).cloned().collect();
             for candidate in [with_caption.as_slice(), kept] {

@@ -10,6 +10,7 @@
 
 use super::content::{Content, Folding};
 use crate::protocols::picture::Picture;
+use crate::stage::log_labels::TagForm;
 use crate::text;
 
 /// The default size of the page's small font, px. The lengths below apply to this size, and scale with the font.
@@ -200,7 +201,7 @@ pub struct Sizes {
     /// Whether a cell's term is beside its name. It is above the name if the cell has a line to spare.
     pub term_beside: bool,
     /// Whether a cell's term is abbreviated, as in "t2".
-    pub has_short_terms: bool,
+    pub(super) has_short_terms: bool,
     /// The width that the workload's clients take at the left edge of the gutter.
     pub(super) clients: f64,
 }
@@ -313,9 +314,8 @@ pub(super) fn clients_width(gutter: f64, room: Room) -> f64 {
 /// Returns the widths of the widest term on a cell with its padding, in each form of its tag.
 fn term_widths(content: &Content<'_>, room: Room) -> [f64; 3] {
     match content.labels {
-        Some(labels) if content.shows_terms() => {
-            labels.widest_tags().map(|tag| text::regular(room.font).width(&tag) + TERM_PADDING)
-        }
+        Some(labels) if content.shows_terms() => [TagForm::Full, TagForm::Short, TagForm::EpochOnly]
+            .map(|form| text::regular(room.font).width(&labels.widest_tag(form)) + TERM_PADDING),
         _ => [0.0; 3],
     }
 }
@@ -415,6 +415,18 @@ impl Sizes {
         }
         sizes.fit_columns(content, room, full_size, full_name_font);
         sizes
+    }
+
+    /// Returns the form of tag that fits on a cell.
+    #[doc(hidden)]
+    pub fn tag_form(&self) -> TagForm {
+        if self.term_beside {
+            TagForm::EpochOnly
+        } else if self.has_short_terms {
+            TagForm::Short
+        } else {
+            TagForm::Full
+        }
     }
 
     /// Returns the left edge of the logs.

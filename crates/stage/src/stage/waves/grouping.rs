@@ -9,6 +9,7 @@ use crate::beats::BeatMessage;
 use crate::colour::Names;
 use crate::protocols::narration::MessageRole;
 use crate::protocols::{self, payload};
+use crate::stage::receiver::is_new_batch;
 use crate::stage::scene::Scene;
 use crate::stage::signs::{Glyph, Sign};
 use crate::stage::traffic::{FrameState, Traffic, recently_blocked};
@@ -242,9 +243,14 @@ fn build_wave(scene: &Scene<'_>, traffic: &Traffic, key: Key, members: &[Message
     field_lists.sort();
     field_lists.dedup();
     let filter = traffic.receiver_filter.as_ref().filter(|filter| filter.kinds.contains(&key.kind));
+    let has_new_batch =
+        members.iter().filter_map(Message::contents).any(|contents| is_new_batch(world, key.kind, contents));
     // The filter only applies to moving messages. Inboxes show the waiting messages of every node.
-    let drawn_receiver =
-        if representative.priority == Priority::Waiting { None } else { filter.map(|filter| filter.receiver) };
+    let drawn_receiver = if representative.priority == Priority::Waiting || has_new_batch {
+        None
+    } else {
+        filter.map(|filter| filter.receiver)
+    };
     Wave {
         kind,
         senders: members.iter().map(|message| message.from).collect(),

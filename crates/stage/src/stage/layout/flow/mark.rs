@@ -66,6 +66,8 @@ pub struct Mark {
     pub message: Option<u32>,
     /// The number of messages that the icon stands for, because they travel together.
     pub count: usize,
+    /// Its location on its path. The icon may lie off-centre, to avoid an obstacle or the edge of the gutter.
+    pub(super) anchor: Point,
 }
 
 /// Returns the size of a command's icon. It scales with the nodes, within limits set by the gutter and the font.
@@ -108,6 +110,7 @@ impl Mark {
             selected: false,
             message: None,
             count: 1,
+            anchor: Point { x: 0.0, y: 0.0 },
         }
     }
 
@@ -131,15 +134,22 @@ impl Mark {
         Rect::new(self.area.x - 0.6 * width, self.area.y - 0.6 * height, width, height)
     }
 
-    /// Turns the icon into a plain arrowhead at the same location.
-    pub(super) fn shrink(&mut self) {
-        self.area =
-            Rect::around(self.area.middle(), ARROWHEAD_SIZE.min(self.area.width), ARROWHEAD_SIZE.min(self.area.height));
+    /// Moves the icon to a point of its path.
+    pub(super) fn place(&mut self, gutter: &Gutter, anchor: Point) {
+        self.anchor = anchor;
+        self.area = self.area_around(gutter, anchor);
+    }
+
+    /// Turns the icon into a plain arrowhead on its path.
+    pub(super) fn shrink(&mut self, gutter: &Gutter) {
+        self.area.width = ARROWHEAD_SIZE.min(self.area.width);
+        self.area.height = ARROWHEAD_SIZE.min(self.area.height);
+        self.place(gutter, self.anchor);
         self.sign.glyph = Glyph::Plain;
     }
 
     /// Returns the mark's area around a point, shifted if necessary to stay inside the gutter.
-    pub(super) fn area_around(&self, gutter: &Gutter, centre: Point) -> Rect {
+    fn area_around(&self, gutter: &Gutter, centre: Point) -> Rect {
         let area = Rect::around(centre, self.area.width, self.area.height);
         let x = area.x.min(gutter.area.right() - area.width).max(gutter.area.x);
         Rect { x, y: area.y.min(gutter.area.bottom() - area.height).max(gutter.area.y), ..area }

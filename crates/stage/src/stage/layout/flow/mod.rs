@@ -5,7 +5,8 @@
 //! narrated step of a run, during which only that step's messages move.
 //!
 //! During playback, an icon shows how far its message has travelled (the message's `part`), and icons that meet
-//! merge. In a *still* picture, which is paused or shows a beat, icons slide along their paths or shrink to avoid each other.
+//! merge. In a *still* picture, which is paused or shows a beat, icons slide along their paths or shrink to avoid
+//! each other.
 
 mod labels;
 mod mark;
@@ -131,7 +132,7 @@ impl Flow {
             let mut mark = Mark::new(gutter, &request.sign);
             // The icon stays clear of both ends.
             let inset = (mark.area.width / 2.0 / (node.x - client.x).max(1.0)).min(0.5);
-            mark.area = mark.area_around(gutter, from.towards(to, inset + (1.0 - 2.0 * inset) * request.part));
+            mark.place(gutter, from.towards(to, inset + (1.0 - 2.0 * inset) * request.part));
             let length = from.distance(to).max(1.0);
             mark.direction = Point { x: (to.x - from.x) / length, y: (to.y - from.y) / length };
             if has_client && let Some(colour) = request.sign.colour {
@@ -206,7 +207,7 @@ impl Flow {
                 fraction = first + (fraction - first) * message.part;
             }
 
-            mark.area = mark.area_at(gutter, arc, fraction);
+            mark.place(gutter, arc.at(fraction));
             mark.selected = is_selected(message) || Some(message.id) == traffic.pointed;
             mark.faint = !mark.selected && (message.idle || has_selected);
             mark.id = message.is_selectable.then_some(message.id);
