@@ -96,6 +96,13 @@ fn has_returned(earlier: &[Sample], sample: &Sample) -> bool {
     sample.root_cause.is_some() && before_cause.any(has_cause)
 }
 
+/// Returns whether one stall has too many successive texts. Each new value of a growing timeout may add one.
+fn changes_too_often(texts: &[String]) -> bool {
+    let grown: BTreeSet<&str> =
+        texts.iter().filter_map(|text| text.split_once("has grown to")?.1.split(". ").next()).collect();
+    texts.len() > 1 + MAX_UPDATES + grown.len()
+}
+
 /// Describes the first sample in which the explanation changes without reason, or reports progress during a long stall.
 fn unsteadiness(samples: &[Sample]) -> Option<String> {
     samples.windows(2).enumerate().find_map(|(index, pair)| {
@@ -106,14 +113,14 @@ fn unsteadiness(samples: &[Sample]) -> Option<String> {
         let same_stall = samples[..=index + 1].iter().filter(|other| {
             other.root_cause.is_some() && (other.fault_at, other.progress_at) == (after.fault_at, after.progress_at)
         });
-        let mut texts: Vec<&String> = same_stall.map(|other| &other.text).collect();
+        let mut texts: Vec<String> = same_stall.map(|other| other.text.clone()).collect();
         texts.dedup();
         let is_settled = before.waited >= SETTLED_US && after.waited >= SETTLED_US;
         let fault = if is_settled && after.has_progress_title {
             "the title of a long stall reports progress"
         } else if before.root_cause.is_some() && before.root_cause == after.root_cause && before.gist != after.gist {
             "the text changes although the cause stays"
-        } else if texts.len() > 1 + MAX_UPDATES {
+        } else if changes_too_often(&texts) {
             "the observations keep changing"
         } else if has_returned(&samples[..=index], after) {
             "a cause returns without any progress or fault in between"
@@ -167,10 +174,7 @@ fn texts_during(session: &mut Session, us: u64) -> Vec<String> {
 fn assert_steady(session: &mut Session, us: u64, title: &str) {
     session.advance(session.world().now() + 100_000);
     let texts = texts_during(session, us);
-    // Each new value of a growing timeout may change the text once more.
-    let grown: BTreeSet<&str> =
-        texts.iter().filter_map(|text| text.split_once("has grown to")?.1.split(". ").next()).collect();
-    let is_steady = texts.len() <= 1 + MAX_UPDATES + grown.len() && texts.iter().all(|text| text.starts_with(title));
+    let is_steady = !changes_too_often(&texts) && texts.iter().all(|text| text.starts_with(title));
     assert!(is_steady, "{}: {texts:#?}", session.scenario().protocol.id);
 }
 

@@ -31,6 +31,8 @@ pub(super) struct Finding {
     pub evidence: Evidence,
     /// Whether the properties confirm that all nodes have delivered their commands in one order.
     pub logs_agree: bool,
+    /// The faults that an earlier finding has blamed, if they still explain the stall.
+    earlier_blame: Option<Vec<Fault>>,
     /// The time of the next commit, and whether the wait for it is [long](LONG_WAIT_FACTOR).
     next_commit: Option<(u64, bool)>,
     /// The number of commits before the experiments.
@@ -49,6 +51,7 @@ impl Finding {
             repairs: Vec::new(),
             evidence: Evidence::default(),
             logs_agree: false,
+            earlier_blame: None,
             next_commit: None,
             commits: world.new_deliveries(),
             // Timeouts can grow, so look again each time that the faults have become twice as old.
@@ -70,7 +73,7 @@ impl Finding {
         }
         let goal = finding.classify(&world, &forecast);
 
-        if let Some(earlier) = earlier.filter(|earlier| earlier.is_same_recovery(&finding)) {
+        if let Some(earlier) = earlier.as_ref().filter(|earlier| earlier.is_same_recovery(&finding)) {
             // Towards the end of a wait, no repair could shorten it much. Its cause is still the same.
             finding.repairs.clone_from(&earlier.repairs);
             finding.next_commit = earlier.next_commit;
@@ -89,6 +92,8 @@ impl Finding {
         if finding.progress == Progress::Slow && finding.repairs.is_empty() && is_bearable {
             finding.progress = Progress::Recovering;
         }
+        finding.earlier_blame =
+            earlier.filter(|earlier| earlier.has_same_cause(&finding)).map(|earlier| earlier.blamed());
         finding.logs_agree = finding.progress != Progress::Recovering && logs_agree(&world);
         finding
     }
@@ -129,6 +134,13 @@ impl Finding {
         }
         let needs_repair = forecast.wait_us() > failover_us(world) && leaders::unavailable_primaries(world).is_none();
         needs_repair.then(|| Goal::Wait(forecast.wait_us() / MIN_SPEEDUP))
+    }
+
+    /// Returns whether both findings have the same first repair, and differ at most in its alternatives. One that barely
+    /// works succeeds at some moments and not at others, which must not change the stated reason.
+    fn has_same_cause(&self, later: &Finding) -> bool {
+        let first_repairs = self.repairs.first().zip(later.repairs.first());
+        self.progress == later.progress && first_repairs.is_some_and(|(one, other)| one.faults == other.faults)
     }
 
     fn is_same_recovery(&self, later: &Finding) -> bool {
@@ -206,6 +218,9 @@ impl Finding {
 
     /// Returns the faults that make a difference. Timeouts count only if no repair works without them.
     pub fn blamed(&self) -> Vec<Fault> {
+        if let Some(faults) = &self.earlier_blame {
+            return faults.clone();
+        }
         let mut faults: Vec<Fault> = self.repairs.iter().flat_map(|repair| repair.faults.clone()).collect();
         if faults.iter().all(Fault::is_timeout) {
             faults.truncate(1);
