@@ -102,7 +102,12 @@ fn is_true(change: &Change, before: &World, after: &World) -> bool {
         }
         Change::Open { nodes: holders, entries, .. } => entries.iter().all(|(position, name)| {
             let has = |node| logged(after, node, *position).is_some_and(|stored| stored == **name);
-            *position > after.max_delivered_index() && after.up().iter().all(|node| has(node) == holders.contains(node))
+            // In these protocols, the same command at the same index is another entry if its epoch differs.
+            let has_epochs = ["raft", "zab", "vr"].contains(&after.scenario().protocol.id);
+            let epoch = |node| after.cluster().log_entry(node, *position).map(|entry| entry.epoch);
+            let is_same = |node| !has_epochs || holders.iter().any(|holder| epoch(holder) == epoch(node));
+            *position > after.max_delivered_index()
+                && after.up().iter().all(|node| (has(node) && is_same(node)) == holders.contains(node))
         }),
         Change::Lack { nodes: lacking, values } => values.iter().all(|name| {
             lacking.iter().all(|node| !has_delivered(after, node, name))
