@@ -125,6 +125,32 @@ test("the first part sends a command and lists the protocols, and the next one p
   assert.equal(page.blocked, 0, STALE);
 });
 
+test("the controls of the opening run need only the part that loads next, and the notice names a click that waits", async (t) => {
+  const page = await without(t, partsAfter("runs"), "", { reducedMotion: "reduce" });
+  const results = [
+    ["#next-beat", ".trail"],
+    ["#node-2", "#see-as"],
+    ["#algorithm", ".algorithm .code"],
+    ["#dials", ".network-panel"],
+    ["#close-details", ".page:not(.with-details)"],
+    ["#network-step", ".undo"],
+    [".undo", "#network-step"],
+    ["#add-fault", ".faulty-node"],
+    ["dialog button:text('from the others') >> nth=-1", ".wall"],
+    ["#network", ".cards.three"],
+    [".three > :last-child", "#network:text('asynchronous')"],
+  ];
+  await event(page);
+  for (const [control, result] of results) {
+    await page.locator(control).click();
+    await page.locator(result).waitFor();
+    assert.equal(page.blocked, 0, `${control}: ${STALE}`);
+  }
+  await anchor(page, "Teach").click();
+  await page.locator("#play").click();
+  await page.getByText("Still loading “Teach”").waitFor();
+});
+
 test("an embed plays without the later parts, and loads the tools only for an item that needs them", async (t) => {
   const page = await without(t, partsAfter("runs"), "run.html");
   const frame = await frameOf(elements(page));

@@ -140,7 +140,8 @@ fn Page(properties: &AppProps) -> Html {
     let lookahead = play.lookahead.as_ref().and_then(LookaheadStatus::found);
     html! {
         <ContextProvider<Run> context={run.clone()}>
-            <div {class} ref={page} data-hash={view.hash.clone()} data-event={view.clock.event.to_string()}>
+            <div {class} ref={page} data-hash={view.hash.clone()} data-event={view.clock.event.to_string()}
+                data-protocol={run.scenario.protocol.id}>
                 if !embed {
                     <header::Header />
                     <authoring_bar::AuthoringBar />

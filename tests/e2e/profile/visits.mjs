@@ -86,11 +86,32 @@ async function useOpeningControls() {
   const rounds = [
     "#next-beat #next-beat #next-beat #next-beat #previous-beat #node-2 #node-0 #close-details #network #nodes #nodes",
     "#suggestion.intervenes #node-2 #node-1 #close-details .undo #network-step",
-    "#whole-text #network #network #next-beat #suggestion.intervenes #start-again #add-fault",
+    "#whole-text #network #network #next-beat #suggestion.intervenes #start-again",
+    "#algorithm #next-beat",
+    "#properties #suggestion.intervenes",
+    "#events #more dialog>.head>.icon #close-details #history",
+    "#history #start-again #network .three>:first-child",
+    "#network .three>:last-child #network-step",
+    "#network .three>:nth-child(2) #nodes .numbers>:last-child",
+    "#nodes .numbers>:nth-child(5) #dials",
   ];
   for (const round of rounds) {
     for (const selector of round.split(" ")) await driver.click(selector).then(() => driver.wait(1000));
-    await driver.play(30_000);
+    await driver.play(round.includes("#network-step") ? 30_000 : 6000);
+  }
+  await driver.fill(".network-panel [type=range]", (dial) => dial.max / 2);
+  await driver.play(6000);
+}
+
+/** Runs in the page: each choice of Add a fault. */
+async function addEachFault() {
+  await driver.settle();
+  for (let index = 0; ; index++) {
+    for (const selector of ["dialog .icon", "#start-again", "#add-fault"]) await driver.click(selector);
+    const choice = driver.all("dialog :is(.action-list button, label:last-child input)")[index];
+    if (!choice) return;
+    await driver.click(choice);
+    await driver.play(8000);
   }
 }
 
@@ -216,6 +237,7 @@ const BY_PART = {
   ],
   runs: [
     ...[{}, PHONE].map((device) => ({ title: "the controls of the opening run", ...device, act: (page) => page.evaluate(useOpeningControls) })),
+    { title: "each fault", act: (page) => page.evaluate(addEachFault) },
     { title: "each protocol", act: chooseEachProtocol },
     { title: "scenarios", act: tour(scenarioAddresses(SCENARIOS), 10_000) },
     { title: "broken variants and outages", act: tour(scenarioAddresses(RARE_SCENARIOS), 2000) },

@@ -12,8 +12,9 @@ const CLICKS = /** @type {const} */ ([
   [PART.embeds, ".embed"],
 ]);
 /** The other controls of the opening run. For its protocol, their code is in the part that loads next. */
-const OPENING_CONTROLS = ".page:not(.embed) :is(.beat-step, .changes, .node, #close-details, #network, #nodes, #network-step, #repair, #add-fault, #whole-text)";
-const isOpeningProtocol = () => document.querySelector(".steady #protocol")?.textContent === "Raft";
+const OPENING_CONTROLS = `.page[data-protocol=raft]:not(.embed):has(.steady) :is(
+  .beat-step, .changes, .node, .closer, #close-details, #network, #nodes, .panel :is(.numbers, .three), #network-step, #repair, #add-fault,
+  #whole-text, dialog .head, .faulty-node, .faulty-node ~ .action-list)`;
 /** A click elsewhere does nothing, or only closes a popover. */
 const CLICKABLE = "#app [data-event] :is(a, button, input, label, summary, canvas, [role=button], .stage)";
 
@@ -38,7 +39,7 @@ function requiredPart(event) {
   const isEmbed = document.querySelector(".embed") !== null;
   const anyScreen = isEmbed ? PART.embeds : PART.rest;
   if (event.type === "popstate" || !(target instanceof Element)) return anyScreen;
-  if (isClickOnControl(event) && target.closest(OPENING_CONTROLS) && isOpeningProtocol()) return PART.runs;
+  if (isClickOnControl(event) && target.closest(OPENING_CONTROLS)) return PART.runs;
   if (isClickOnControl(event)) return CLICKS.find(([, selector]) => target.closest(selector))?.[0] ?? PART.rest;
   const key = target.closest("form.command, select") ? "" : plainKey(event);
   if (key === "?" || (key === "/" && !isEmbed)) return PART.rest;
