@@ -252,6 +252,8 @@ const BY_PART = {
   ],
   lessons: [
     { title: "lessons", address: `?lesson=${LESSONS[0]}`, act: tour([...STEPS, ...LESSONS.map((id) => `?lesson=${id}`)], 0, answer) },
+    // On a fresh page, the adversary of a lesson plans so slowly that its progress is shown.
+    ...LESSONS.map((id) => ({ title: `a link to the lesson ${id}`, address: `?lesson=${id}`, act: settle })),
     { title: "a lesson in a plain frame", address: "?view=embed&lesson=rounds", ...PHONE, act: comeBack },
     { title: "slides", address: SLIDES[0], act: tour(SLIDES, 1000) },
     { title: "embedded lessons", address: "/notes.html", act: embed([...every(7, STEPS).map((address) => ({ address })), { file: READING }], [], answer) },
