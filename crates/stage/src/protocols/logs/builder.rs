@@ -1,8 +1,9 @@
 //! Builds the [`Logs`] table: one row per node, one column per visible log index, and a commit line for each side of a
 //! partitioned network.
 
-use super::columns::Window;
-use super::{Cell, EntryStyle, Holders, Line, List, Logs, collapse};
+mod selection;
+
+use super::{Cell, EntryStyle, Holders, Line, List, Logs};
 use crate::colour::Names;
 use crate::perspective::Perspective;
 use crate::protocols;
@@ -15,13 +16,12 @@ use crate::state::waiting::is_committed;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Quorum};
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::World;
-use indexmap::{IndexMap, IndexSet};
+use indexmap::IndexSet;
+use selection::Columns;
 use std::rc::Rc;
 
 /// The maximum number of entries that are searched for a node's last committed command.
 const MAX_SEARCHED_ENTRIES: usize = 100;
-/// The maximum number of waiting commands that keep a column on a side without a quorum.
-const MAX_STRANDED: usize = 3;
 
 pub struct LogsBuilder<'a> {
     world: &'a World,
@@ -37,17 +37,6 @@ pub struct LogsBuilder<'a> {
     is_safe: bool,
     /// Whether retries and no-ops may be left out.
     may_collapse: bool,
-}
-
-/// The indexes that are shown.
-struct Columns {
-    indexes: Vec<u64>,
-    /// The first index of the logs' visible tail. Columns before it are *pinned*: kept visible although they are older.
-    first_recent: u64,
-    /// Whether the caller has asked for a single index.
-    is_single: bool,
-    /// For each column, whether two nodes have delivered different commands there.
-    disputed: Vec<bool>,
 }
 
 impl<'a> LogsBuilder<'a> {
@@ -75,103 +64,17 @@ impl<'a> LogsBuilder<'a> {
 
     /// Builds a table of about `capacity` columns that includes the index `focus`, or one with just the index `only`.
     pub fn build(&self, capacity: u64, only: Option<u64>, focus: Option<u64>) -> Logs {
-        let window = self.window(capacity, focus);
-        let mut first_recent = window.first;
-        let indexes = match only {
-            Some(index) => vec![index],
-            None if self.may_collapse && self.hides_too_much(&window) => {
-                let indexes =
-                    collapse::indexes(&self.cluster_logs, self.last_index(), capacity, &self.by_priority(focus));
-                first_recent = indexes[0];
-                indexes
-            }
-            None => self.indexes(window),
-        };
-        let disputed = indexes.iter().map(|index| self.cluster_logs.is_disputed(*index)).collect();
-        let columns = Columns { indexes, first_recent, is_single: only.is_some(), disputed };
+        let columns = self.select_columns(capacity, only, focus);
         let sides = self.cluster.sides.iter().zip(&self.committed_by_side);
         let applied_counts = self.cluster_logs.logs.iter().map(|log| log.world.application(log.id).applied);
         Logs {
             lists: self.cluster.nodes.iter().map(|node| Rc::new(self.row(node.id, &columns))).collect(),
             lines: sides.map(|(side, committed)| self.commit_line(side, *committed, &columns)).collect(),
             holders: self.cluster_logs.logs.iter().filter_map(|log| self.holders(log, &columns)).collect(),
-            earlier: first_recent > 1,
+            earlier: columns.first_recent > 1,
             confirmed: applied_counts.max().unwrap_or(0),
             columns: columns.indexes,
         }
-    }
-
-    /// Returns the last index of the longest log.
-    fn last_index(&self) -> u64 {
-        let second_twins = self.byzantine.iter().filter_map(|node| self.world.cluster().second_summary(node));
-        let last_indexes = self.cluster_logs.logs.iter().map(|log| log.last);
-        last_indexes.chain(second_twins.map(|(twin, _)| twin.last)).max().unwrap_or(0)
-    }
-
-    /// Returns each side's last committed command and, in an undivided cluster, the entry after the commit line.
-    fn important_indexes(&self) -> Vec<u64> {
-        let last = self.last_index();
-        let last_command = |(side, committed): (&Side, &u64)| {
-            self.cluster_logs.among(side.nodes).filter_map(|log| self.last_committed_command(log, *committed)).max()
-        };
-        let sides = self.cluster.sides.iter().zip(&self.committed_by_side);
-        let mut keep_visible: Vec<u64> = sides.filter_map(last_command).collect();
-        // Progress depends on the entry after the commit line.
-        if let [committed] = self.committed_by_side[..]
-            && committed < last
-        {
-            keep_visible.push(committed + 1);
-        }
-        keep_visible
-    }
-
-    /// Returns the indexes of the commands that wait on the sides without a quorum, the newest command first. If all
-    /// commands of a side are committed elsewhere, it contributes the first of those stale duplicates.
-    fn stranded_indexes(&self) -> Vec<u64> {
-        if !self.cluster.divided() {
-            return Vec::new();
-        }
-        let mut indexes = Vec::new();
-        for (side, committed) in self.cluster.sides.iter().zip(&self.committed_by_side).filter(|(side, _)| !side.enough)
-        {
-            let mut first_indexes = IndexMap::new();
-            for log in self.cluster_logs.among(side.nodes) {
-                for index in (committed + 1..=log.last).take(MAX_SEARCHED_ENTRIES) {
-                    if let Some(command) = log.command(index).filter(|command| !command.is_noop()) {
-                        first_indexes.entry(command).or_insert(index);
-                    }
-                }
-            }
-            let waiting = first_indexes.iter().rev().filter(|(command, _)| !self.is_applied(**command));
-            let mut shown: Vec<u64> = waiting.take(MAX_STRANDED).map(|(_, index)| *index).collect();
-            if shown.is_empty() {
-                shown.extend(first_indexes.values().next());
-            }
-            indexes.extend(shown);
-        }
-        indexes
-    }
-
-    fn hides_too_much(&self, window: &Window) -> bool {
-        collapse::is_needed(&self.cluster_logs, window.first..=self.last_index())
-            || self.stranded_indexes().iter().any(|index| !window.shows(*index))
-    }
-
-    /// Returns the indexes that collapsed logs should show, the most important first.
-    fn by_priority(&self, focus: Option<u64>) -> Vec<u64> {
-        let logs = &self.cluster_logs;
-        let mut important = self.important_indexes();
-        important.retain(|index| !collapse::is_redundant(logs, *index));
-        let stranded = self.stranded_indexes();
-
-        let mut indexes = Vec::from_iter(focus);
-        indexes.extend(important.iter().filter(|index| **index <= logs.committed).max());
-        indexes.extend(Some(self.last_index()).filter(|last| !collapse::is_redundant(logs, *last)));
-        indexes.extend(stranded.first());
-        indexes.extend(collapse::newest_proposals(logs).map(|[first, _]| first));
-        indexes.extend(important);
-        indexes.extend(stranded);
-        indexes
     }
 
     /// Returns whether a command has been applied, as far as the viewer knows.
@@ -180,37 +83,6 @@ impl<'a> LogsBuilder<'a> {
             None => is_committed(self.world, command),
             Some(_) => self.cluster_logs.logs.iter().any(|log| log.world.application(log.id).knows(command)),
         }
-    }
-
-    /// Chooses the visible tail of the logs, and the older indexes to pin.
-    fn window(&self, capacity: u64, focus: Option<u64>) -> Window {
-        let last = self.last_index();
-        let mut keep_visible = self.important_indexes();
-        let window = Window::of(last, capacity, &keep_visible);
-        match focus {
-            Some(focus) if !window.shows(focus) => {
-                // Only two indexes can be pinned, so drop all but one to make room for the focus.
-                keep_visible.truncate(1);
-                keep_visible.push(focus);
-                Window::of(last, capacity, &keep_visible)
-            }
-            _ => window,
-        }
-    }
-
-    fn indexes(&self, Window { first, pinned }: Window) -> Vec<u64> {
-        let has_client_command = |index: u64| {
-            let twin_entries =
-                self.byzantine.iter().filter_map(|node| self.world.cluster().second_log_entry(node, index));
-            let entries = self.cluster_logs.logs.iter().filter_map(|log| log.entry(index));
-            entries.chain(twin_entries).any(|entry| !entry.command.is_noop())
-        };
-        // Hide the no-ops before the first client command. The exception is a user-written protocol under manual
-        // delivery, as in the replay of a failure, where the no-ops may be the cause.
-        let shows_noops = self.world.scenario().protocol.source().is_some() && self.world.network().manual();
-        let hides_leading_noops = first == 1 && !shows_noops;
-        let recent = (first..=self.last_index()).skip_while(|index| hides_leading_noops && !has_client_command(*index));
-        pinned.into_iter().chain(recent).collect()
     }
 
     /// Returns the index of the last committed client command in `log`, at or before `until`.
