@@ -33,6 +33,11 @@ impl Outage {
         let duration = short_seconds(self.to - self.from);
         [format!("no commit for {duration}"), format!("{duration} outage"), duration]
     }
+
+    /// Returns a label that distinguishes the newest outage from earlier ones.
+    pub fn last_label(self) -> String {
+        format!("last outage: {}", short_seconds(self.to - self.from))
+    }
 }
 
 /// Returns the outages up to `end`, the newest first. `steps` has the time of each commit, and the count by then.

@@ -28,13 +28,21 @@ pub fn render(board: &Board, commands: &CommandView) -> Html {
     html! {
         <>
             <>{ for board.states.iter().filter_map(render_state) }</>
-            <>{ for board.workload.iter().chain(&board.client).map(render_client) }</>
+            <>for client in board.workload.iter().chain(&board.client) {
+                <Client client={client.clone()} />
+            }</>
         </>
     }
 }
 
+#[derive(PartialEq, Properties)]
+struct ClientProps {
+    client: ClientBox,
+}
+
 /// Renders a client's name, its command, and the state of that command.
-fn render_client(client: &ClientBox) -> Html {
+#[component]
+fn Client(ClientProps { client }: &ClientProps) -> Html {
     let class =
         classes!("client-words", client.is_stacked.then_some("stacked"), client.is_held_up.then_some("held-up"));
     html! {

@@ -23,7 +23,9 @@ pub fn render(board: &Board) -> Html {
             <>for line in &board.commit_lines {
                 <Placed class={classes!("line", line.stands_still.then_some("still"))} area={line.area} />
             }</>
-            <>{ for board.notes.iter().map(note) }</>
+            <>for note in &board.notes {
+                <Remark note={note.clone()} />
+            }</>
             if let Some(area) = board.unequal {
                 <Placed class="unequal" {area}><span aria-hidden="true">{ "≠" }</span></Placed>
             }
@@ -31,7 +33,13 @@ pub fn render(board: &Board) -> Html {
     }
 }
 
-fn note(note: &Note) -> Html {
+#[derive(PartialEq, Properties)]
+struct RemarkProps {
+    note: Note,
+}
+
+#[component]
+fn Remark(RemarkProps { note }: &RemarkProps) -> Html {
     let class = match note.kind {
         NoteKind::Side(_) => "side",
         NoteKind::Wall => "on-wall",

@@ -1,0 +1,194 @@
+//! The timeline's time axis, with its scale, outages, event markers and labels. Lengths are in pixels.
+
+use super::AXIS_Y;
+use consensus_presentation::geometry::px;
+use consensus_presentation::timeline::curve::{Disruption, Mark, MarkKind};
+use consensus_presentation::timeline::outages::Outage;
+use consensus_presentation::timeline::words;
+use std::ops::Range;
+use yew::prelude::*;
+
+/// The baselines of the two rows below the axis: the scale, and the labels.
+const SCALE_Y: f64 = 51.5;
+const LABELS_Y: f64 = 65.0;
+/// The width of a character from which only one row fits below the axis.
+const LARGE_CHAR_WIDTH: f64 = 9.0;
+/// The minimum distance between two ticks of the scale, in characters.
+const TICK_SPACING: f64 = 5.5;
+const MIN_LABEL_GAP: f64 = 3.0;
+
+/// Maps times to x coordinates.
+#[derive(Clone, Copy, PartialEq)]
+pub struct Axis {
+    /// The time at the right end, in µs.
+    pub span: u64,
+    pub width: f64,
+    pub char_width: f64,
+}
+
+impl Axis {
+    pub fn x(self, time_us: u64) -> f64 {
+        time_us as f64 / self.span as f64 * self.width
+    }
+
+    pub fn text_width(self, text: &str) -> f64 {
+        self.char_width * text.len() as f64
+    }
+
+    /// Returns the left edge of a label that is centred on a time, as far as it then stays within the plot.
+    fn centred(self, time_us: u64, label: &str) -> f64 {
+        let label_width = self.text_width(label);
+        (self.x(time_us) - label_width / 2.0).min(self.width - label_width).floor().max(0.0)
+    }
+
+    /// Returns the times of the scale's ticks, in steps of 1, 2 or 5 times a power of ten.
+    fn ticks(self) -> impl Iterator<Item = u64> {
+        let mut steps = (4..15).flat_map(|power| [1, 2, 5].map(|factor| factor * 10_u64.pow(power)));
+        let step = steps.find(|step| self.x(*step) >= (TICK_SPACING * self.char_width).max(self.width / 10.0));
+        let step = step.unwrap_or(self.span);
+        (0..=self.span / step).map(move |index| index * step)
+    }
+}
+
+/// A row of labels below the time axis.
+struct LabelRow {
+    axis: Axis,
+    baseline: f64,
+    occupied: Vec<Range<f64>>,
+}
+
+impl LabelRow {
+    /// Draws the label of an outage. That of the newest has a word if one fits, because a bare duration below the scale
+    /// looks like a moment. It says which outage it means if it extends below another one.
+    fn add_outage(&mut self, outage: Outage, outages: &[Outage]) -> Option<Html> {
+        let axis = self.axis;
+        let middle = u64::midpoint(outage.from, outage.to);
+        let is_below_another = |text: &str| {
+            let left = axis.centred(middle, text);
+            let mut others = outages.iter().filter(|other| **other != outage);
+            others.any(|other| axis.x(other.from) < left + axis.text_width(text) && left < axis.x(other.to))
+        };
+        let [full, short, bare] = outage.labels();
+        let mut texts = Vec::new();
+        if outages.first() == Some(&outage) {
+            texts.push(if is_below_another(&full) { outage.last_label() } else { full });
+            texts.push(short);
+        } else if !is_below_another(&short) {
+            texts.push(short);
+        }
+        texts.push(bare);
+        let label =
+            texts.iter().find_map(|text| self.try_add(axis.centred(middle, text), text, Some("outage-label")))?;
+        // Two durations in a row would read as one label.
+        let span = self.occupied.last_mut()?;
+        *span = span.start - axis.char_width..span.end + axis.char_width;
+        Some(label)
+    }
+
+    /// Draws a label, unless it would overflow or overlap one that was added earlier.
+    fn try_add(&mut self, left: f64, text: &str, class: Option<&'static str>) -> Option<Html> {
+        let right = left + self.axis.text_width(text);
+        let is_free =
+            self.occupied.iter().all(|other| right + MIN_LABEL_GAP <= other.start || other.end + MIN_LABEL_GAP <= left);
+        let fits = right <= self.axis.width && is_free;
+        if !fits {
+            return None;
+        }
+        self.occupied.push(left..right);
+        Some(html! { <text class={classes!("below", class)} x={px(left)} y={px(self.baseline)}>{ text }</text> })
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct AnnotationsProps {
+    pub axis: Axis,
+    /// The newest first.
+    pub outages: Vec<Outage>,
+    pub intervals: Vec<Disruption>,
+    pub gst: Option<u64>,
+    pub marks: Vec<Mark>,
+    /// The number of marks up to the current time. The time itself would cause a render in every frame.
+    pub past_count: usize,
+}
+
+/// Draws the scale, the outages and the event markers, with as many labels as fit. The outages and the GST are labelled
+/// first, then the intervals of network trouble, and then the events.
+#[component]
+pub fn Annotations(AnnotationsProps { axis, outages, intervals, gst, marks, past_count }: &AnnotationsProps) -> Html {
+    const MARKER_HALF_WIDTH: f64 = 5.0;
+    const ELECTION_SPACING: f64 = 13.0;
+    let axis = *axis;
+    let has_one_row = axis.char_width > LARGE_CHAR_WIDTH;
+    let mut labels = LabelRow { axis, baseline: if has_one_row { SCALE_Y } else { LABELS_Y }, occupied: Vec::new() };
+    let mut elements = Vec::new();
+    for outage in outages {
+        let [left, right] = [outage.from, outage.to].map(|time| axis.x(time));
+        elements.push(html! { <path class="outage" d={format!("M{left:.1} {AXIS_Y}v9H{right:.1}v-9")} /> });
+        elements.extend(labels.add_outage(*outage, outages));
+    }
+
+    let mut scale_row = LabelRow { axis, baseline: SCALE_Y, occupied: Vec::new() };
+    let scale = if has_one_row { &mut labels } else { &mut scale_row };
+    if let Some(gst) = *gst {
+        // The label is in capitals, so reserve an extra character for it.
+        let text = format!("{} ", words::GST);
+        elements.extend(scale.try_add(axis.centred(gst, &text), &text, Some("strong")));
+    }
+    for (index, time) in axis.ticks().enumerate() {
+        let seconds = format!("{}.{:02}", time / 1_000_000, time / 10_000 % 100);
+        let unit = if index == 0 { "" } else { " s" };
+        let text = format!("{}{unit}", seconds.trim_end_matches('0').trim_end_matches('.'));
+        elements.push(html! { <path class="tick" d={format!("M{:.1} {AXIS_Y}v6", axis.x(time))} /> });
+        elements.extend(scale.try_add(axis.centred(time, &text), &text, Some("scale")));
+    }
+
+    for interval in intervals.iter().rev() {
+        // If an interval starts with a network cut, show only the label of the cut, which is more specific.
+        if marks.iter().any(|mark| mark.at == interval.from && mark.kind == MarkKind::Cut) {
+            continue;
+        }
+        let text = words::stretch(interval.kind);
+        let max_left = (axis.width - axis.text_width(text)).floor();
+        let left = axis.x(interval.from).min(max_left).max(0.0);
+        elements.extend(labels.try_add(left, text, Some("network")));
+    }
+
+    // The most recent events have priority. A label shifts left if it would overflow.
+    let (past, future) = marks.split_at(*past_count);
+    let mut previous_election = f64::INFINITY;
+    let mut has_unnamed_leader = false;
+    for mark in past.iter().rev().chain(future) {
+        let x = axis.x(mark.at);
+        let is_election = mark.kind == MarkKind::Elected;
+        if is_election {
+            // Elections in quick succession share a marker, or they would merge into a bar.
+            if (x - previous_election).abs() < ELECTION_SPACING {
+                continue;
+            }
+            previous_election = x;
+        }
+        elements.push(marker(mark, x));
+        // If only an earlier leader were named, it would seem to be the present one.
+        if is_election && has_unnamed_leader {
+            continue;
+        }
+        let text = words::mark(mark.kind, mark.node);
+        let max_left = (axis.width - axis.text_width(&text)).floor().max(0.0);
+        let label = labels.try_add((x - MARKER_HALF_WIDTH).min(max_left), &text, None);
+        has_unnamed_leader |= is_election && label.is_none();
+        elements.extend(label);
+    }
+    html! { <>{ for elements }</> }
+}
+
+/// Draws a hexagon for an election, a cross for a crash, a tick for a repair or cut, and two bars for a violation.
+fn marker(mark: &Mark, x: f64) -> Html {
+    let (class, d) = match mark.kind {
+        MarkKind::Elected => ("elected", format!("M{x:.1} {}l6 3.5v7l-6 3.5-6-3.5v-7z", AXIS_Y - 7.0)),
+        MarkKind::Crashed => ("fault", format!("M{:.1} {}l10 10m0-10l-10 10", x - 5.0, AXIS_Y - 5.0)),
+        MarkKind::Restarted | MarkKind::Healed => ("fault mended", format!("M{x:.1} {}v10", AXIS_Y - 5.0)),
+        MarkKind::Cut => ("fault", format!("M{x:.1} {}v14", AXIS_Y - 7.0)),
+        MarkKind::Violated => ("fault", format!("M{:.1} {}h12m-12 6h12", x - 6.0, AXIS_Y - 3.0)),
+    };
+    html! { <path {class} {d} /> }
+}
