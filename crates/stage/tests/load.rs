@@ -158,6 +158,28 @@ fn an_outage_keeps_its_duration_and_a_calm_run_has_none() {
 }
 
 #[test]
+fn a_leader_crash_is_an_outage_even_if_the_clients_are_idle() {
+    for id in ["raft", "multi-paxos", "zab", "vr", "pbft"] {
+        for delay_ms in (1000..3500).step_by(70) {
+            let mut player = player(id);
+            play(&mut player, delay_ms);
+            let node = leader(&player);
+            perform(&mut player, Verb::Crash { node });
+            let crashed_at = player.shown();
+            play(&mut player, 3000);
+            player.view();
+            let mut elections = player.session().world().leaderships().iter().map(|leadership| leadership.from);
+            let elected_at = elections.find(|at| *at > crashed_at).unwrap();
+            let outages = player.outages();
+            // Votes that are in flight can still commit a command.
+            let is_marked = outages.iter().any(|outage| outage.from < crashed_at + 150_000 && outage.to >= elected_at);
+            assert!(is_marked, "{id}, no leader from {crashed_at} to {elected_at}: {outages:?}");
+            assert!(outages.windows(2).all(|pair| pair[1].to <= pair[0].from), "{id}: {outages:?}");
+        }
+    }
+}
+
+#[test]
 fn the_headline_says_that_a_command_was_removed() {
     let mut player = opening();
     let node = leader(&player);

@@ -1,11 +1,13 @@
-//! Finds the *outages* of a replicated log: the long intervals in which a client waits and no new command is committed.
-//! All times are in µs. This module is internal to the page.
+//! Finds the *outages* of a replicated log: the long intervals in which no new command is committed, while a client
+//! waits or the leader is missing. All times are in µs. This module is internal to the page.
 
 use crate::english::short_seconds;
 use crate::state::run;
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::World;
 
+/// The shortest interval without a leader that is an outage although no client waits.
+const MIN_VACANCY_US: u64 = 100_000;
 /// The shortest outage around a change of leader, and the shortest one otherwise.
 const MIN_FAILOVER_US: u64 = 150_000;
 const MIN_OUTAGE_US: u64 = 500_000;
@@ -21,9 +23,9 @@ const MAX_SEARCHED_OPERATIONS: usize = 64;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Outage {
-    /// The last commit before it or, if the clients were idle for long, the first request after that commit.
+    /// The last commit before it or, if the clients were idle for long, the next request or the loss of the leader.
     pub from: u64,
-    /// The next commit, or the latest simulated time.
+    /// The next commit or, if the clients are idle, the next election. At most the latest simulated time.
     pub to: u64,
 }
 
@@ -49,11 +51,44 @@ pub(crate) fn find(world: &World, steps: &[(u64, u64)], end: u64) -> Vec<Outage>
     let new_commands = steps.chunk_by(|(_, one), (_, other)| one == other).map(|equal| equal[0]);
     let commits = new_commands.rev().filter(|(_, count)| *count > 0).map(|(at, _)| at);
     let mut next = end;
-    let outages = commits.chain([0]).filter_map(|commit| between(world, commit, std::mem::replace(&mut next, commit)));
+    let outages = commits.chain([0]).flat_map(|commit| between(world, commit, std::mem::replace(&mut next, commit)));
     outages.take(MAX_OUTAGES).collect()
 }
 
-fn between(world: &World, commit: u64, to: u64) -> Option<Outage> {
+/// Returns the outages between two commits, the newest first.
+fn between(world: &World, commit: u64, to: u64) -> Vec<Outage> {
+    let mut outages = Vec::from_iter(long_wait(world, commit, to));
+    if commit == 0 {
+        return outages;
+    }
+    // Go back through the leaders, and add the interval between each one and its successor.
+    let leaderships = world.leaderships();
+    let elected = leaderships.partition_point(|leadership| leadership.from <= to);
+    let mut next_election = to;
+    for index in (0..elected).rev().take(MAX_OUTAGES) {
+        let leader = &leaderships[index];
+        let ended = leader.to.unwrap_or(to);
+        // The previous leader can stay in office for longer, such as when late votes elected this one.
+        if index > 0 && leaderships[index - 1].to.unwrap_or(to).min(to) > ended {
+            continue;
+        }
+        let from = ended.max(commit);
+        if next_election >= from + MIN_VACANCY_US {
+            match outages.last_mut() {
+                Some(later) if later.from <= next_election => later.from = later.from.min(from),
+                _ => outages.push(Outage { from, to: next_election }),
+            }
+        }
+        if leader.from <= commit {
+            break;
+        }
+        next_election = leader.from;
+    }
+    outages
+}
+
+/// Returns the outage that ends at `to`, if a client has waited long enough by then.
+fn long_wait(world: &World, commit: u64, to: u64) -> Option<Outage> {
     let min_us = if commit == 0 {
         START_UP_US
     } else if world.scenario().protocol.is_leaderless_log() {
