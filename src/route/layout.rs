@@ -23,6 +23,8 @@ pub struct Layout {
     pub details: Option<Details>,
     /// Whether the side panel shows the network's dials instead of `details`.
     pub network: bool,
+    /// Whether the Details switch is on, so that the stage shows everything.
+    pub is_detailed: bool,
     /// The dialog to open on arrival. The parameter is then removed from the URL.
     pub dialog: Option<Dialog>,
 }
@@ -106,6 +108,7 @@ impl Layout {
             Some(("clocks", name)) => self.clocks = value_named(&CLOCKS, name),
             Some(("details", "network")) => self.network = true,
             Some(("details", name)) => self.details = parse_details(name),
+            Some(("show", value)) => self.is_detailed = value == "details",
             Some(("dialog", name)) => self.dialog = value_named(&DIALOGS, name),
             _ => return false,
         }
@@ -130,6 +133,7 @@ impl Layout {
             self.clocks.and_then(|clocks| name_of(&CLOCKS, clocks)).map(|name| format!("clocks={name}")),
             self.details.map(|details| format!("details={}", details_name(details))),
             self.network.then(|| "details=network".to_owned()),
+            self.is_detailed.then(|| "show=details".to_owned()),
             self.dialog.and_then(|dialog| name_of(&DIALOGS, dialog)).map(|name| format!("dialog={name}")),
         ];
         parts.into_iter().flatten()

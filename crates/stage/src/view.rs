@@ -8,7 +8,7 @@ use crate::details::node::{NodeDetail, WorldBefore};
 use crate::details::properties::Properties;
 use crate::headline::Headline;
 use crate::perspective::{KnownWorlds, Perspective};
-use crate::protocols::logs::Logs;
+use crate::protocols::logs::{Logs, LogsBuilder};
 use crate::protocols::past::Past;
 use crate::protocols::picture::Picture;
 use crate::state::cluster::Cluster;
@@ -81,28 +81,20 @@ pub struct View {
     pub held_after: usize,
 }
 
-/// What a view draws the user's attention to.
-#[derive(Clone, Copy)]
-pub(crate) struct Emphasis {
-    /// Whether the headline may show the scenario's hint on what to watch.
-    pub show_hint: bool,
-    /// A log index that must be visible, because the narration mentions it.
-    pub log_index: Option<u64>,
-}
-
 impl View {
     /// Computes the view of `session` at its cursor, the current playback position.
     pub fn of(session: &mut Session, status: PlaybackStatus, options: ViewOptions, cache: &mut ViewCache) -> View {
-        View::with_emphasis(session, status, options, cache, Emphasis { show_hint: true, log_index: None })
+        let may_show_hint = true;
+        View::with_hint(session, status, options, cache, may_show_hint)
     }
 
-    /// Works like [`View::of`], but lets the caller choose the emphasis.
-    pub(crate) fn with_emphasis(
+    /// Works like [`View::of`], but lets the caller withhold the scenario's hint on what to watch.
+    pub(crate) fn with_hint(
         session: &mut Session,
         status: PlaybackStatus,
         options: ViewOptions,
         cache: &mut ViewCache,
-        emphasis: Emphasis,
+        may_show_hint: bool,
     ) -> View {
         let has_ended = session.next_at().is_none();
         let session = &*session;
@@ -116,19 +108,18 @@ impl View {
         let diagnosis = if can_diagnose { session.diagnosis() } else { None };
         let diagnosis = diagnosis.as_ref();
         let violation = if is_global { BrokenGuarantee::of(world) } else { None };
-        let highlighted_violation = violation_to_highlight(violation.as_ref(), emphasis);
-        let highlighted_index = highlighted_violation.as_ref().and_then(conflict_index);
 
         let perspective = Perspective::of(session, options.perspective, &mut cache.known);
         let cluster = Cluster::of(&perspective, displayed_time);
-        let logs = Logs::with_focus(&perspective, &cluster, options.columns, highlighted_index, emphasis.log_index);
+        let builder = LogsBuilder::new(&perspective, &cluster);
+        let logs = builder.build(builder.fitted_columns(options.columns, &[]));
         let picture = Picture::of(&perspective, &cluster, &cache.past, options.columns);
 
         let mut headline =
             Headline::of(session, &perspective, &cluster, &logs, &picture, diagnosis, violation.as_ref());
         if is_global {
             // A titled scenario supplies the headline, with its author's hint around the moment that it demonstrates.
-            let show_hint = emphasis.show_hint && moment::lasts(session, displayed_time);
+            let show_hint = may_show_hint && moment::lasts(session, displayed_time);
             moment::introduce_with(&mut headline, session, show_hint);
         }
 
@@ -139,7 +130,7 @@ impl View {
 
         let mut view = View {
             headline: Rc::new(headline),
-            broken: highlighted_violation.map(Rc::new),
+            broken: violation.map(Rc::new),
             cluster: Rc::new(cluster),
             logs: Rc::new(logs),
             picture: Rc::new(picture),
@@ -176,19 +167,4 @@ impl View {
             _ => {}
         }
     }
-}
-
-/// Returns the violation as the logs should show it. Highlighting a disagreement hides all other log indexes, so the
-/// disagreement is left out if another index must be visible.
-fn violation_to_highlight(violation: Option<&BrokenGuarantee>, emphasis: Emphasis) -> Option<BrokenGuarantee> {
-    let mut violation = violation?.clone();
-    if emphasis.log_index.is_some() && emphasis.log_index != conflict_index(&violation) {
-        violation.disagreement = None;
-    }
-    Some(violation)
-}
-
-/// Returns the log index at which two nodes have committed different commands, if the violation has such an index.
-fn conflict_index(violation: &BrokenGuarantee) -> Option<u64> {
-    violation.disagreement.as_ref().map(|disagreement| disagreement.place)
 }

@@ -3,49 +3,70 @@
 use crate::controls::{opening, player_of};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Model, Verb};
+use consensus_engine::scenario::{Action, Model, Scenario, Verb};
+use consensus_presentation::internal::dials::Failover;
 use consensus_presentation::player::Player;
 use consensus_presentation::protocols::work::OpenWork;
 use consensus_presentation::setup;
+use consensus_presentation::stage::detail::Detail;
+use consensus_presentation::stage::evidence::Evidence;
 use consensus_presentation::stage::layout::{Content, Layout, NoteKind, Room, layout};
 use consensus_presentation::stage::log_labels::{LogLabels, TagForm};
-use consensus_presentation::stage::logs::EntryStyle;
 use consensus_presentation::stage::signs::Glyph;
 use consensus_presentation::stage::traffic::{FrameState, Traffic};
 
 /// The space for the rows in windows of 1366 × 680 and 390 × 700.
 const ROOMS: [(f64, f64); 2] = [(1286.0, 295.0), (378.0, 285.0)];
 
-fn player(id: &str) -> Player {
+pub fn player(id: &str) -> Player {
     player_of(&setup::first_run(&setup::opening(), registry::find(id).unwrap()))
 }
 
-fn play(player: &mut Player, ms: u64) {
+pub fn play(player: &mut Player, ms: u64) {
     player.run_to(player.shown() + ms * 1000);
 }
 
-fn perform(player: &mut Player, verb: Verb) {
+pub fn perform(player: &mut Player, verb: Verb) {
     assert!(player.act(Action::Step(verb)));
 }
 
-fn leader(player: &Player) -> NodeId {
+pub fn leader(player: &Player) -> NodeId {
     player.session().world().leaderships().last().unwrap().node
 }
 
 /// Lays out a frame of playback as the page does.
-fn frame(player: &mut Player, (width, height): (f64, f64)) -> Layout {
-    let view = player.view();
-    let commands = player.commands();
-    let traffic = Traffic::of(&player.scene(), FrameState::new(None, 0.0, true));
-    let world = player.session().world();
-    let labels = LogLabels::of(world, &view.logs);
-    let work = OpenWork::of(world, None);
-    let mut content = Content::new(&view.cluster, &view.logs, &view.picture, Problem::Replication, traffic.inboxes());
-    content.commands = Some(&commands);
-    content.labels = Some(&labels);
-    content.work = work.as_ref();
-    content.fits_window = true;
-    layout(&content, &traffic, Room::new(width, height, 13.5))
+pub fn frame(player: &mut Player, room: (f64, f64)) -> Layout {
+    frame_with(player, room, None)
+}
+
+/// Works like [`frame`], but `detail` replaces the level that the player chooses.
+pub fn frame_with(player: &mut Player, (width, height): (f64, f64), detail: Option<Detail>) -> Layout {
+    // The layout tells the view how many columns it has room for.
+    let mut earlier_name = 0.0;
+    loop {
+        let view = player.view();
+        let (commands, overview) = (player.commands(), player.overview());
+        let traffic = Traffic::of(&player.scene(), FrameState::new(None, 0.0, true));
+        let world = player.session().world();
+        let labels = LogLabels::of(world, &view.logs);
+        let work = OpenWork::of(world, None);
+        let evidence = Evidence::of(world, &view.cluster, player.shown());
+        let problem = world.scenario().protocol.problem;
+        let mut content = Content::new(&view.cluster, &view.logs, &view.picture, problem, traffic.inboxes());
+        content.commands = Some(&commands);
+        content.labels = Some(&labels);
+        content.work = work.as_ref();
+        content.evidence = Some(&evidence);
+        content.overview = Some(&overview);
+        content.detail = detail.unwrap_or_else(|| player.detail(&view, ""));
+        content.fits_window = !content.detail.shows_everything();
+        content.earlier_name = earlier_name;
+        let layout = layout(&content, &traffic, Room::new(width, height, 13.5));
+        if !player.set_options(|options| options.columns = layout.board.sizes.columns) {
+            return layout;
+        }
+        earlier_name = content.name_width();
+    }
 }
 
 /// Returns an asynchronous, an unstable, a lossy and a partitioned run.
@@ -70,8 +91,8 @@ fn in_a_bad_network_all_rows_fit_and_no_moving_token_covers_text_or_another() {
                 let Layout { board, flow, .. } = frame(&mut player, room);
                 let case = format!("{} at {} µs in {room:?}", protocol.id, player.shown());
                 assert!(board.height <= room.1, "{case}: {} px", board.height);
-                assert_eq!(board.workload.len(), 3, "{case}");
-                assert!(board.sizes.compact || board.legend.height < 30.0, "{case}: a second line moves the rows");
+                assert_eq!(board.workload.len(), if board.sizes.compact { 0 } else { 3 }, "{case}");
+                assert!(board.legend.height < 30.0, "{case}: a second line moves the rows");
                 let tokens = Vec::from_iter(flow.marks.iter().filter(|mark| mark.sign.glyph != Glyph::Plain));
                 let cards = board.rows.iter().flat_map(|row| &row.inbox.cards).map(|card| card.area);
                 let waits = board.workload.iter().filter_map(|client| client.words.as_ref()).map(|(area, _)| *area);
@@ -91,7 +112,7 @@ fn in_a_bad_network_all_rows_fit_and_no_moving_token_covers_text_or_another() {
 fn columns_are_numbered_in_the_terms_of_the_protocol() {
     for (id, word) in [("raft", "index"), ("multi-paxos", "slot"), ("vr", "op-number")] {
         let mut player = player(id);
-        let notes = frame(&mut player, ROOMS[0]).board.notes;
+        let notes = frame_with(&mut player, ROOMS[0], Some(Detail::ALL)).board.notes;
         let has = |text: &str| notes.iter().any(|note| note.kind == NoteKind::Index && note.lines[0].1 == text);
         assert!(has(word) && player.view().logs.columns.iter().all(|index| has(&index.to_string())), "{id}");
     }
@@ -124,37 +145,57 @@ fn a_command_leaves_its_client_and_the_reply_returns_there() {
 }
 
 #[test]
-fn under_an_adversary_the_committed_log_stays_and_the_clients_say_how_long_they_wait() {
+fn under_an_adversary_the_clients_say_how_long_they_wait() {
     let mut player = player_of(&setup::with_model(&setup::opening(), Model::Asynchronous));
     perform(&mut player, Verb::StartAdversary);
     play(&mut player, 12_000);
-    let logs = player.view().logs.clone();
-    let cells = logs.lists.iter().map(|list| list.cells[..logs.lines[0].after].iter().flatten());
-    let committed = cells.map(|cells| cells.filter(|cell| cell.look >= EntryStyle::Unheard && !cell.again).count());
-    assert!(committed.max() >= Some(5), "{:?}", logs.columns);
     for client in frame(&mut player, ROOMS[0]).board.workload {
+        let (_, [command, state]) = client.words.unwrap();
+        assert!(command.is_empty() && state.starts_with('1') && state.ends_with(" s"), "{command} {state}");
+    }
+    for client in frame_with(&mut player, ROOMS[0], Some(Detail::ALL)).board.workload {
         let (_, [command, state]) = client.words.unwrap();
         assert!(command.starts_with(&client.name) && state.starts_with("waits 1"), "{command} {state}");
     }
 }
 
 #[test]
-fn an_outage_keeps_its_duration_and_a_calm_run_has_none() {
+fn an_outage_keeps_its_start_and_lasts_as_long_as_the_failover() {
     for id in ["raft", "multi-paxos", "zab", "vr", "pbft"] {
-        let mut player = player(id);
-        play(&mut player, 5000);
-        player.view();
-        assert_eq!(player.outages(), [], "{id}");
-        let (node, crashed_at) = (leader(&player), player.shown());
-        perform(&mut player, Verb::Crash { node });
-        play(&mut player, 5000);
-        let steps = player.view().story.steps.clone();
-        let outage = *player.snapshot().outages().last().unwrap_or_else(|| panic!("{id}: {steps:?}"));
-        assert!(outage.from < crashed_at + 100_000 && outage.to > crashed_at + 150_000, "{id}: {outage:?}");
-        let counts = [outage.from, outage.to - 20_000, outage.to]
-            .map(|time| steps.iter().rfind(|(at, _)| *at <= time).unwrap().1);
-        assert!(counts[0] == counts[1] && counts[1] < counts[2], "{id}: {counts:?}");
+        for delay_ms in (3000..3600).step_by(150) {
+            let mut player = player(id);
+            play(&mut player, delay_ms);
+            player.view();
+            assert_eq!(player.outages(), [], "{id}");
+            let node = leader(&player);
+            perform(&mut player, Verb::Crash { node });
+            let crashed_at = player.session().world().now();
+            let mut starts = Vec::new();
+            for _ in 0..100 {
+                play(&mut player, 30);
+                player.view();
+                starts.extend(player.outages().last().map(|outage| outage.from));
+            }
+            starts.dedup();
+            let outage = *player.snapshot().outages().last().unwrap();
+            assert!(starts == [outage.from] && outage.from >= crashed_at, "{id}: {starts:?} after {crashed_at}");
+            let steps = player.view().story.steps.clone();
+            assert!(steps.iter().all(|(at, _)| !(outage.from + 20_000..outage.to - 20_000).contains(at)), "{id}");
+            assert_eq!(Failover::of(player.session().world()), Some(Failover::Took(outage.to - outage.from)), "{id}");
+        }
     }
+}
+
+#[test]
+fn a_client_that_has_given_up_causes_no_outage() {
+    let json = r#"{"version": 1, "protocol": "raft", "nodes": 3, "network": {"model": "partially-synchronous"},
+        "stop": {"at_ms": 12000}, "script": [{"at_ms": 0, "do": "crash", "node": 1},
+        {"at_ms": 2000, "do": "propose", "node": 1, "value": "a", "retry": false},
+        {"at_ms": 3000, "do": "propose", "node": "leader", "value": "b"}]}"#;
+    let mut player = player_of(&Scenario::from_json(json).unwrap());
+    player.run_to(12_000_000);
+    assert_eq!(player.view().story.count, 1);
+    assert_eq!(player.outages(), []);
 }
 
 #[test]
@@ -195,20 +236,6 @@ fn the_headline_says_that_a_command_was_removed() {
     }
     titles.dedup();
     assert!(titles.iter().any(|title| title == "Your command is no longer in any log."), "{titles:?}");
-}
-
-#[test]
-fn collapsed_logs_keep_committed_columns_and_the_first_entry_of_the_newest_term() {
-    let mut player = player_of(&setup::with_model(&setup::opening(), Model::Asynchronous));
-    play(&mut player, 3000);
-    perform(&mut player, Verb::StartAdversary);
-    for _ in 0..80 {
-        play(&mut player, 100);
-        let logs = player.view().logs.clone();
-        assert!(3 * logs.lines[0].after >= logs.columns.len(), "{:?} {:?}", logs.columns, logs.lines);
-        let newest = logs.holders.iter().find(|holders| holders.leader == leader(&player));
-        assert!(newest.is_none_or(|holders| logs.columns.contains(&holders.position)), "{newest:?} {:?}", logs.columns);
-    }
 }
 
 #[test]

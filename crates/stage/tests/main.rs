@@ -24,7 +24,7 @@ mod entries;
 mod layout;
 mod load;
 mod networks;
+mod picture;
 mod planning;
-
 mod reasons;
 mod waves;

@@ -9,7 +9,6 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Random, World};
-use consensus_presentation::geometry::Rect;
 use consensus_presentation::internal::waves::{Wave, WaveLabels, WaveLine, WaveLines};
 use consensus_presentation::player::{Player, SPEEDS};
 use consensus_presentation::protocols::picture::Picture;
@@ -287,24 +286,6 @@ fn a_round_is_drawn_when_its_first_node_is_cut_off() {
             lines.flat_map(|line| line.fields).filter(|field| field.contains("drawn")).collect();
         assert_eq!(Vec::from_iter(remarks), ["only those to n1 are drawn"], "{protocol}");
     }
-}
-
-#[test]
-fn the_cards_of_late_messages_leave_room_for_moving_ones_on_a_phone() {
-    let mut screen = Screen::of("raft");
-    screen.player.act(Action::Step(setup::network_step(screen.world()).unwrap()));
-    let (mut tokens, mut covered) = (0, 0);
-    for _ in 0..200 {
-        screen.frame();
-        let Layout { board, flow, .. } = screen.layout(PHONE.0);
-        let inboxes: Vec<Rect> = board.rows.iter().filter_map(|row| row.inbox.area()).collect();
-        for token in flow.marks.iter().filter(|token| token.message.is_some() && !inboxes.is_empty()) {
-            let centre = Rect::around(token.area.middle(), 4.0, 4.0);
-            tokens += 1;
-            covered += usize::from(inboxes.iter().any(|inbox| inbox.meets(centre)));
-        }
-    }
-    assert!(tokens > 100 && covered * 20 < tokens, "{covered} of {tokens} tokens are covered");
 }
 
 #[test]

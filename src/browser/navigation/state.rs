@@ -8,6 +8,7 @@ pub use consensus_presentation::learning::course::{Activity, LessonProgress};
 use crate::browser::library::drafts::Key;
 use crate::browser::platform::context::store;
 use crate::route::{Destination, Layout, Page, Route};
+use consensus_engine::learning::lesson::Exercise;
 use consensus_engine::learning::{Challenge, Lesson};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Recording;
@@ -262,6 +263,21 @@ impl ScreenState {
         }
     }
 
+    /// Returns the text of the open lesson step or challenge, whose facts the stage must show.
+    pub fn task_text(&self) -> String {
+        match self.activity() {
+            Some(Activity::Lesson(progress)) => {
+                let Some(step) = progress.lesson.steps.get(progress.step) else { return String::new() };
+                match &step.exercise {
+                    Exercise::Question(question) => format!("{} {}", step.text, question.ask),
+                    _ => step.text.clone(),
+                }
+            }
+            Some(Activity::Challenge(attempt)) => attempt.challenge.mission.clone(),
+            None => String::new(),
+        }
+    }
+
     /// Returns whether the screen has a run.
     pub fn has_run(&self) -> bool {
         match &self.screen {
@@ -279,6 +295,9 @@ impl ScreenState {
         // Entering a slide deck turns lecture mode on, and leaving it turns lecture mode off.
         let is_deck = |screen: &Screen| matches!(screen.destination(), Destination::Deck(..));
         let lecture_mode = if is_deck(&screen) == is_deck(&self.screen) { self.lecture_mode } else { is_deck(&screen) };
-        *self = ScreenState { visit: self.visit + 1, item: self.item.take(), ..ScreenState::new(screen, lecture_mode) };
+        // The Details switch is the visitor's choice for all runs.
+        let layout = Layout { is_detailed: self.layout.is_detailed, ..Layout::default() };
+        let item = self.item.take();
+        *self = ScreenState { visit: self.visit + 1, item, layout, ..ScreenState::new(screen, lecture_mode) };
     }
 }

@@ -43,7 +43,7 @@ pub enum Part {
 impl Part {
     /// Returns the last part needed to open `route`.
     pub fn for_route(route: &Route) -> Part {
-        let has_extra_panels = Layout { perspective: None, ..route.layout } != Layout::default();
+        let has_extra_panels = Layout { perspective: None, is_detailed: false, ..route.layout } != Layout::default();
         let for_screen = if has_extra_panels {
             Part::Rest
         } else if route.layout.perspective.is_some() {

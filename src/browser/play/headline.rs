@@ -12,16 +12,18 @@ use crate::browser::navigation::actions::open_overlay;
 use crate::browser::navigation::state::{Notice, Overlay, Tool};
 use crate::browser::platform::address;
 use crate::browser::platform::context::{AppContext, use_app_context};
-use crate::browser::platform::dom::{self, ignore_double_click};
+use crate::browser::platform::dom::ignore_double_click;
 use crate::browser::widgets::glossary::Explained;
 use crate::browser::widgets::notice::notice_line;
 use crate::browser::widgets::symbols::value;
+use crate::route::Layout;
 use consensus_engine::scenario::{Action as RunAction, Verb};
 use consensus_presentation::details::Details;
+use consensus_presentation::headline::brief::Brief;
 use consensus_presentation::headline::{Fact, Headline as Model, Suggestion, Try};
 use consensus_presentation::internal::changes::{StallReplay, open_stall_replay, stall_replays};
 use consensus_presentation::internal::controls::Controls;
-use consensus_presentation::internal::controls::words::{ADD_FAULT, WHOLE_TEXT, make_honest};
+use consensus_presentation::internal::controls::words::{ADD_FAULT, READ_LESS, READ_MORE, make_honest};
 use consensus_presentation::labels::act as words;
 use consensus_presentation::{english, learning, network};
 use std::rc::Rc;
@@ -55,6 +57,10 @@ pub struct HeadlineProps {
 
     /// Whether delivery is manual and messages are waiting.
     pub by_hand: bool,
+    /// Whether the explanation is shown in full, without a button that opens its rest.
+    pub shows_whole_text: bool,
+    /// Whether the Details switch is on.
+    pub is_detailed: bool,
     /// The field for the visitor's command.
     pub field: Html,
 }
@@ -85,20 +91,20 @@ pub fn delivery_buttons(cx: &AppContext, run: &Run, by_hand: bool) -> Html {
 
 /// Renders the title, the explanation, the command input and the buttons.
 #[component]
-pub fn Headline(HeadlineProps { headline, children, notice, embed, by_hand, field }: &HeadlineProps) -> Html {
+pub fn Headline(props: &HeadlineProps) -> Html {
+    let HeadlineProps { headline, children, notice, embed, by_hand, shows_whole_text, is_detailed, field } = props;
     let cx = use_app_context();
     let run = use_run();
     let controls = &Controls::of(run.world(), &run.view.headline);
     let suggestions = suggestion_buttons(&cx, &run, controls);
-    let (bold_lead, plain_lead) = &headline.lead;
     let has_violation = headline.broken.is_some();
-    let lead = use_node_ref();
-    let fold_button = use_fold_button(&lead, &headline.lead);
     let byzantine_tool = byzantine_tool(&cx, &run);
     // An embed links to its run in the full page. The link is not updated during playback.
     let paused_hash = (!run.view.clock.playing).then(|| run.view.hash.clone());
-    let full_page_link =
-        use_memo((*embed, paused_hash), |_| embed.then(|| link_of(&run, run.perspective()).unwrap_or_default()));
+    let full_page_link = use_memo((*embed, paused_hash, *is_detailed), |_| {
+        let layout = Layout { perspective: run.perspective(), is_detailed: *is_detailed, ..Layout::default() };
+        embed.then(|| link_of(&run, layout).unwrap_or_default())
+    });
     let [title_lang, lead_lang] = run.options.languages.clone();
 
     // A violation hides the faults, but the user can still reconfigure an existing Byzantine node.
@@ -106,13 +112,7 @@ pub fn Headline(HeadlineProps { headline, children, notice, embed, by_hand, fiel
     html! {
         <section class="headline" aria-label={words::LABEL}>
             <h1 lang={title_lang}><Explained text={headline.title.clone()} /></h1>
-            <p class="lead" lang={lead_lang} ref={lead}>
-                if !bold_lead.is_empty() {
-                    <b><Explained text={bold_lead.clone()} before={headline.title.clone()} /></b>{ " " }
-                }
-                <Explained text={plain_lead.clone()} before={format!("{} {bold_lead}", headline.title)} />
-            </p>
-            { fold_button }
+            <Lead headline={headline.clone()} lang={lead_lang} shows_whole_text={*shows_whole_text} />
             if !headline.facts.is_empty() {
                 <ul class="large-facts">{ for headline.facts.iter().map(fact) }</ul>
             }
@@ -148,27 +148,36 @@ pub fn Headline(HeadlineProps { headline, children, notice, embed, by_hand, fiel
     }
 }
 
-/// Returns the button that unfolds `paragraph`, if the window is too low for its `text`.
-#[hook]
-fn use_fold_button(paragraph: &NodeRef, text: &(String, String)) -> Html {
-    /// Glyphs may reach this far below their line, px.
-    const OVERHANG: i32 = 4;
-    let is_unfolded = use_state(|| false);
-    let overflows = use_state_eq(|| false);
-    let size = dom::use_size(paragraph);
-    use_effect_with((paragraph.clone(), size, text.clone()), {
-        let overflows = overflows.setter();
-        move |(paragraph, ..)| {
-            let element = paragraph.cast::<web_sys::Element>();
-            overflows.set(element.is_some_and(|element| element.scroll_height() > element.client_height() + OVERHANG));
-        }
-    });
-    let expanded = *is_unfolded;
+#[derive(PartialEq, Properties)]
+struct LeadProps {
+    headline: Rc<Model>,
+    lang: Option<String>,
+    shows_whole_text: bool,
+}
+
+/// Renders the first sentences below the title, and a button that opens the rest. Screen readers always get all of them.
+#[component]
+fn Lead(LeadProps { headline, lang, shows_whole_text }: &LeadProps) -> Html {
+    let is_open = use_state(|| false);
+    let Brief { bold, plain, rest } = Brief::of(headline);
+    let is_whole = *is_open || *shows_whole_text;
+    let visible = if is_whole { headline.lead.1.as_str() } else { plain };
+    let expanded = *is_open;
     html! {
-        if *overflows || expanded {
-            <button type="button" class="tool menu" id="whole-text" aria-label={WHOLE_TEXT} title={WHOLE_TEXT}
-                aria-expanded={expanded.to_string()} onclick={move |_| is_unfolded.set(!expanded)} />
-        }
+        <p class="lead" lang={lang.clone()}>
+            if !bold.is_empty() {
+                <b><Explained text={bold.to_owned()} before={headline.title.clone()} /></b>{ " " }
+            }
+            <Explained text={visible.to_owned()} before={format!("{} {bold}", headline.title)} />
+            if !is_whole && !rest.is_empty() {
+                <span class="hidden">{ " " }{ rest }</span>
+            }
+            if !shows_whole_text && !rest.is_empty() {
+                { " " }
+                <button type="button" class="link" id="whole-text" aria-expanded={expanded.to_string()}
+                    onclick={move |_| is_open.set(!expanded)}>{ if expanded { READ_LESS } else { READ_MORE } }</button>
+            }
+        </p>
     }
 }
 

@@ -4,6 +4,7 @@ pub mod actions;
 pub mod beats;
 mod canvas;
 pub mod controls;
+pub mod description;
 pub mod figure;
 pub mod headline;
 pub mod lookahead;

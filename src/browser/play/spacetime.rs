@@ -97,7 +97,8 @@ pub fn SpacetimeDiagram(props: &SpacetimeDiagramProps) -> Html {
                 { for clock_reading }
             </section>
             <Stage cluster={cluster.clone()} logs={logs.clone()} picture={Rc::new(Picture::Lists)} problem={*problem}
-                tool={None} details={None} violation={None} {twins} {past} />
+                overview={run.overview()} detail={run.detail(&run.view, "")} tool={None} details={None}
+                violation={None} {twins} {past} />
             <Printed request={figure} />
         </>
     }

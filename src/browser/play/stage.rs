@@ -5,7 +5,6 @@
 mod ballots;
 mod columns;
 mod commands;
-pub mod evidence;
 mod inbox;
 mod known_values;
 mod legend;
@@ -18,11 +17,11 @@ mod pointer;
 mod positioning;
 mod row;
 mod rows;
+mod stripes;
 mod votes;
 mod waves;
 mod work;
 
-pub use evidence::evidence;
 pub use picture::held_back_notes;
 
 use super::canvas::{Report, Shared};
@@ -34,9 +33,11 @@ use consensus_engine::protocol::{NodeId, Problem};
 use consensus_presentation::details::Details;
 use consensus_presentation::internal::command::CommandView;
 use consensus_presentation::protocols::faces::TwinStates;
+use consensus_presentation::protocols::logs::overview::Overview;
 use consensus_presentation::protocols::picture::Picture;
 use consensus_presentation::protocols::work::OpenWork;
 use consensus_presentation::stage::cluster::Cluster;
+use consensus_presentation::stage::detail::{Detail, Topic};
 use consensus_presentation::stage::evidence::Evidence;
 use consensus_presentation::stage::inboxes::Inboxes;
 use consensus_presentation::stage::layout::{Board, Content, Room, Sizes};
@@ -44,6 +45,7 @@ use consensus_presentation::stage::log_labels::LogLabels;
 use consensus_presentation::stage::logs::Logs;
 use consensus_presentation::stage::violation::BrokenGuarantee;
 use consensus_presentation::stage::words;
+use logs::{Table, Tags};
 use picture::{headings, node_row};
 use pointer::PointerHandlers;
 use rows::{Highlights, Rows};
@@ -54,6 +56,9 @@ use yew::prelude::*;
 pub struct StageProps {
     pub cluster: Rc<Cluster>,
     pub logs: Rc<Logs>,
+    /// The entries that have no column in `logs`.
+    pub overview: Rc<Overview>,
+    pub detail: Detail,
     /// What to draw beside the nodes: their logs, or a protocol's own visualisation, such as the ballots of Paxos.
     pub picture: Rc<Picture>,
     pub problem: Problem,
@@ -92,9 +97,6 @@ pub struct StageProps {
     /// The labels of the logs' columns and entries. `None` beside the space–time diagram.
     #[prop_or_default]
     pub labels: Option<Rc<LogLabels>>,
-    /// The last index of each log, or nothing in the view of a single node.
-    #[prop_or_default]
-    pub last_indexes: Vec<u64>,
     /// Whether details are folded away before the page has to scroll.
     #[prop_or_default]
     pub fits_window: bool,
@@ -114,31 +116,44 @@ impl StageProps {
         content.bets = &self.predicted_nodes;
         content.work = self.work.as_ref();
         content.faces = self.twins.as_ref();
-        content.numbered = matches!(self.details, Some(Details::Algorithm(_) | Details::Node(_)));
+        content.overview = Some(&self.overview);
+        content.detail = self.detail;
         content.unrolled = self.past.is_some();
         content.commands = Some(&*self.commands);
         content.evidence = self.evidence.as_deref();
         content
     }
 
+    /// Returns whether the rows show logs, or the deliveries of a broadcast, which look the same.
     fn shows_logs(&self) -> bool {
-        *self.picture == Picture::Lists
+        matches!(*self.picture, Picture::Lists | Picture::Orders(_))
+    }
+
+    fn table(&self, content: &Content<'_>, board: &Board, animates: bool) -> Rc<Table> {
+        // Without a leader, each batch has an epoch of its own.
+        let has_changes = !board.sizes.many && !self.cluster.has_no_roles();
+        let has_line = has_changes && board.sizes.has_line_for_term(board.gutter.font);
+        Rc::new(Table {
+            spans: board.spans.clone(),
+            overview: self.overview.clone(),
+            detail: self.detail,
+            problem: self.problem,
+            labels: if self.cluster.epoch_word.is_empty() { None } else { self.labels.clone() },
+            tags: if content.shows_terms() { Tags::All(board.sizes.tag_form()) } else { Tags::AtChanges { has_line } },
+            animates,
+        })
     }
 
     fn highlights(&self) -> Highlights {
-        let violation = if self.shows_logs() { self.violation.as_ref() } else { None };
-        let disagreement = violation.and_then(|violation| violation.disagreement.as_ref());
-        let sides = disagreement.into_iter().flat_map(|disagreement| &disagreement.sides);
         Highlights {
             inspected: if let Some(Details::Node(node)) = self.details { Some(node) } else { None },
             predicted_nodes: self.predicted_nodes.clone(),
             correct: self.correct_nodes.clone(),
-            disagreeing: sides.map(|(node, _)| *node).collect(),
         }
     }
 
     /// Returns the CSS classes for the stage's current layout and mode.
-    fn classes(&self, sizes: &Sizes, report: &Report, highlights: &Highlights) -> Classes {
+    fn classes(&self, sizes: &Sizes, report: &Report) -> Classes {
         let has_role_above_log = sizes.head > 0.0;
         let has_work_below_row = sizes.below > 0.0;
         classes!(
@@ -151,7 +166,6 @@ impl StageProps {
             report.is_fast.then_some("fast"),
             has_work_below_row.then_some("work-below"),
             self.tool.is_some().then_some("choosing"),
-            (!highlights.disagreeing.is_empty()).then_some("disagreement"),
             self.past.is_some().then_some("unrolled"),
         )
     }
@@ -180,8 +194,6 @@ pub fn Stage(props: &StageProps) -> Html {
 
     let measured = positioning::use_available_space(&rows);
     let content = props.content(inboxes, *opened);
-    let terms = if content.shows_terms() { props.labels.clone() } else { None };
-    let open_work = content.open_work();
     let space = measured.unwrap_or(Room::new(DEFAULT_WIDTH, DEFAULT_HEIGHT, DEFAULT_FONT_SIZE));
     let board = use_board(content, space, playing);
     positioning::use_sizes(&stage, &board);
@@ -198,25 +210,19 @@ pub fn Stage(props: &StageProps) -> Html {
     let has_result = props.solved || !props.correct_nodes.is_empty();
     use_reveal_result(board.sizes.compact && has_result);
 
-    let pictures: Option<Vec<Html>> = if props.shows_logs() {
-        None
-    } else {
-        Some(
-            NodeId::all(cluster.nodes.len())
-                .map(|node| node_row(picture, node, props.held_back.get(node.index()).cloned().flatten()))
-                .collect(),
-        )
-    };
+    let pictures = (!props.shows_logs())
+        .then(|| NodeId::all(cluster.nodes.len()).map(|node| node_row(picture, node)).collect::<Vec<Html>>());
+    let shows_everything = props.detail.shows_everything();
     let pointer = PointerHandlers { cx, shared, rows: rows.clone() };
-    let highlights = props.highlights();
-    let class = props.classes(&board.sizes, &report, &highlights);
-    let guarantee = violation.as_ref().map(|violation| notes::broken_guarantee(violation, twins.as_ref()));
+    let class = props.classes(&board.sizes, &report);
+    let table = props.table(&content, &board, playing && !report.is_fast);
+    let work_key = props.work.as_ref().map(|work| format!("{} {}", work.stage_key, words::ONE_RECEIVER));
     html! {
         <section {class} aria-label={words::LABEL} ref={stage} onclick={pointer.on_click(tool.is_some())}
             onpointermove={pointer.on_move()} onpointerleave={pointer.on_leave()}>
             { diagram.clone() }
             if diagram.is_none() {
-                <waves::Waves labels={report.waves.clone()} />
+                <waves::Waves labels={report.waves.clone()} has_two_lines={shows_everything} />
             }
             { headings(picture) }
             <div class="board" ref={rows}>
@@ -224,34 +230,28 @@ pub fn Stage(props: &StageProps) -> Html {
                     <canvas ref={canvas} aria-hidden="true"></canvas>
                 }
                 <Rows board={board.clone()} cluster={cluster.clone()} logs={logs.clone()} twins={twins.clone()}
-                    evidence={props.evidence.clone()} inboxes={inboxes.clone()} {pictures} {highlights} tool={*tool}
-                    {terms} {playing} animates={playing && !report.is_fast}
-                    asks_for_command={props.asks_for_command} on_open={opened.setter()}
-                    last_indexes={props.last_indexes.clone()} />
-                { notes::render(&board) }
+                    evidence={props.evidence.clone()} inboxes={inboxes.clone()} {pictures} {table} tool={*tool}
+                    highlights={props.highlights()} held_back={props.held_back.clone()} {playing}
+                    counts_replicas={props.detail.shows(Topic::Votes)}
+                    asks_for_command={props.asks_for_command} on_open={opened.setter()} />
+                { notes::render(&board, cluster, props.problem) }
                 <p class="key-hint" id="arrow-keys">{ words::ARROW_KEYS }</p>
                 { commands::render(&board, commands) }
                 // An `if` block always counts as one child. If the number of children changed, Yew would recreate the
                 // canvas.
-                if let Some(open) = open_work {
+                if let Some(open) = &props.work {
                     { work::render(&board, open) }
-                }
-                // The violated guarantee goes beside the rows if the layout has space there, and otherwise below them.
-                if let Some(area) = board.aside {
-                    <positioning::Placed class="aside" {area}>{ guarantee.clone() }</positioning::Placed>
                 }
             </div>
             // Screen readers get these facts from each node's accessible name.
             <p class="footnotes" aria-hidden="true">{ board.footnotes.join(" ") }</p>
             { picture::notes(picture) }
-            if let Some(open) = open_work && !board.work.is_empty() {
-                <p class="work-key">{ open.stage_key }{ " " }{ words::ONE_RECEIVER }</p>
+            if let Some(key) = work_key {
+                <p class="work-key">{ key }</p>
             }
-            if board.aside.is_none() {
-                { guarantee }
-            }
+            { for violation.iter().map(|violation| notes::broken_guarantee(violation, twins.as_ref())) }
             if diagram.is_none() {
-                <legend::LegendView legend={board.legend.clone()} />
+                <legend::LegendView legend={board.legend.clone()} is_detailed={shows_everything} />
             }
         </section>
     }

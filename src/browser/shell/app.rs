@@ -26,7 +26,7 @@ use crate::browser::play::panels::{details, network};
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::{Run, use_run};
 use crate::browser::play::state::{DeferredAction, LookaheadStatus, PlayState};
-use crate::browser::play::{figure, lookahead, planning};
+use crate::browser::play::{description, figure, lookahead, planning};
 use crate::browser::teach::state::stored_authoring_state;
 use crate::browser::teach::{authoring_bar, steps};
 use crate::browser::widgets::glossary;
@@ -136,6 +136,12 @@ fn Page(properties: &AppProps) -> Html {
     lookahead::use_lookahead(&cx, shows_single_run && play.lookahead.is_some(), (view.clock.event, view.hash.clone()));
     use_view_options(&cx, &state);
 
+    use_effect_with((page.clone(), run.scenario.nodes), |(page, nodes)| {
+        if let Some(page) = page.cast() {
+            dom::set_style(&page, "--nodes", &nodes.to_string());
+        }
+    });
+
     let class = page_classes(&state, embed);
     let lookahead = play.lookahead.as_ref().and_then(LookaheadStatus::found);
     html! {
@@ -171,6 +177,7 @@ fn Page(properties: &AppProps) -> Html {
                     </aside>
                 }
                 { announcements }
+                <description::DescriptionPopup />
                 <glossary::OpenEntry />
                 <OpenDialog />
             </div>
@@ -184,6 +191,8 @@ fn page_classes(state: &ScreenState, embed: bool) -> Classes {
     classes!(
         "page",
         embed.then_some("embed"),
+        (embed && run_view::fits_window(state)).then_some("one-screen"),
+        state.layout.is_detailed.then_some("detailed"),
         shows_workbench(state).then_some("benched"),
         state.lecture_mode.then_some("lecture"),
         asks_for_moment.then_some("searched"),

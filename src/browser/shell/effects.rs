@@ -145,4 +145,8 @@ pub(super) fn use_view_options(cx: &AppContext, state: &ScreenState) {
             });
         }
     });
+    use_effect_with(state.task_text(), {
+        let playback = Playback::of(cx);
+        move |text| playback.change(|player| player.set_task_text(text.clone()))
+    });
 }

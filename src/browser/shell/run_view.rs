@@ -21,7 +21,7 @@ use crate::browser::play::{beats, headline, lookahead, printed, spacetime, stage
 use crate::browser::widgets::notice::notice_line;
 use crate::browser::workbench::screen;
 use crate::route::Pane;
-use consensus_engine::learning::lesson::{Answer, Exercise};
+use consensus_engine::learning::lesson::Answer;
 use consensus_engine::protocol::Problem;
 use consensus_presentation::deck::internal::{may_still_ask, words::BROKEN_VARIANT};
 use consensus_presentation::labels;
@@ -29,7 +29,9 @@ use consensus_presentation::learning::course::Wanted;
 use consensus_presentation::player::Player;
 use consensus_presentation::protocols::faces::TwinStates;
 use consensus_presentation::protocols::work::OpenWork;
-use consensus_presentation::stage::log_labels::{LogLabels, last_indexes};
+use consensus_presentation::stage::detail::Detail;
+use consensus_presentation::stage::evidence::Evidence;
+use consensus_presentation::stage::log_labels::LogLabels;
 use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::use_store_value;
@@ -57,7 +59,7 @@ pub fn RunScreen(RunScreenProps { embed, notes }: &RunScreenProps) -> Html {
     let commands = run.commands();
 
     let is_playground = matches!(state.screen, Screen::Run) && !embed;
-    let fits_window = is_playground && pane == Pane::Stage && !state.lecture_mode;
+    let fits_window = fits_window(state);
     let shows_lesson_summary = activity.is_some_and(Activity::shows_summary);
 
     let main = match pane {
@@ -120,6 +122,11 @@ pub fn RunScreen(RunScreenProps { embed, notes }: &RunScreenProps) -> Html {
     }
 }
 
+/// Returns whether the screen must fit into its window. Lessons, slides and the other panes may scroll.
+pub(super) fn fits_window(state: &ScreenState) -> bool {
+    matches!(state.screen, Screen::Run) && state.layout.pane == Pane::Stage && !state.lecture_mode
+}
+
 pub(super) fn shows_workbench(state: &ScreenState) -> bool {
     state.bench != WorkbenchStatus::Closed && state.layout.pane == Pane::Stage
 }
@@ -178,8 +185,8 @@ pub fn PlaygroundHeader(PlaygroundHeaderProps { embed }: &PlaygroundHeaderProps)
         <>
             { beats::trail(run) }
             <headline::Headline headline={deck::headline(run, state)} notice={state.notice.clone()}
-                 {embed}
-                {by_hand} {field}>
+                shows_whole_text={state.layout.is_detailed || state.lecture_mode} {embed} {by_hand} {field}
+                is_detailed={state.layout.is_detailed}>
                 if has_left_item(state, run) {
                     <button type="button" class="link" id="back-to-item" onclick={cx.on(return_to_item)}>
                         { labels::host::BACK_TO_ITEM }
@@ -187,7 +194,7 @@ pub fn PlaygroundHeader(PlaygroundHeaderProps { embed }: &PlaygroundHeaderProps)
                 }
             </headline::Headline>
             { lookahead::line(&play.lookahead) }
-            { broken_rule(run) }
+            { broken_rule(run, embed && !state.layout.is_detailed && !state.lecture_mode) }
         </>
     }
 }
@@ -203,12 +210,13 @@ fn stage_pane(run: &Run, learn: &LearnState, state: &ScreenState, fits_window: b
     // With `Tool::Pick`, a click on a node answers the lesson's question.
     let tool = if wanted_answer == Some(Wanted::Node) { Some(Tool::Pick) } else { state.tool };
     let shows_violation = problem == Problem::Replication || (shows_workbench(state) && problem == Problem::Consensus);
-    let is_global = state.layout.perspective.is_none();
-    let last_indexes = if is_global { last_indexes(run.world(), &view.logs) } else { Vec::new() };
+    let is_detailed = state.layout.is_detailed;
+    let detail = if is_detailed { Detail::ALL } else { run.detail(view, &state.task_text()) };
     html! {
-        <stage::Stage {work} {twins} {problem} {tool} {fits_window} {last_indexes}
-            labels={Rc::new(LogLabels::of(run.world(), &view.logs))}
-            evidence={stage::evidence(run, &task_texts(state))} held_back={stage::held_back_notes(run)}
+        <stage::Stage {work} {twins} {problem} {tool} {detail} fits_window={fits_window && !is_detailed}
+            labels={Rc::new(LogLabels::of(run.world(), &view.logs))} overview={run.overview()}
+            evidence={Rc::new(Evidence::of(run.world(), &view.cluster, run.shown()))}
+            held_back={stage::held_back_notes(run)}
             commands={run.commands()}
             cluster={view.cluster.clone()} logs={view.logs.clone()} picture={view.picture.clone()}
             details={state.layout.details}
@@ -221,13 +229,21 @@ fn stage_pane(run: &Run, learn: &LearnState, state: &ScreenState, fits_window: b
 }
 
 /// Renders the rule that a deliberately broken protocol variant omits, and its source. The rule often gives away the
-/// answer to a slide's question, so a narrated slide hides it until its end or until a guarantee is violated.
-fn broken_rule(run: &Run) -> Html {
+/// answer to a slide's question, so a narrated slide hides it until its end or until a guarantee is violated. An
+/// embed has no space for the rule, so there it `is_folded`.
+fn broken_rule(run: &Run, is_folded: bool) -> Html {
     let scenario = &run.scenario;
     let Some(variant) = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant) else {
         return html! {};
     };
     let is_withheld = run.view.headline.broken.is_none() && may_still_ask(run);
+    if is_folded && !is_withheld {
+        return html! {
+            <details class="left-out" id="variant">
+                <summary>{ labels::RULE_LEFT_OUT }</summary>{ variant.rule }{ " " }<cite>{ variant.source }</cite>
+            </details>
+        };
+    }
     html! {
         <p class="left-out" id="variant" aria-label={labels::RULE_LEFT_OUT}>
             if is_withheld {
@@ -236,21 +252,6 @@ fn broken_rule(run: &Run) -> Html {
                 <b>{ labels::LEFT_OUT }</b>{ variant.rule }{ " " }<cite>{ variant.source }</cite>
             }
         </p>
-    }
-}
-
-/// Returns the texts of the open lesson step or challenge, whose facts the stage must show.
-fn task_texts(state: &ScreenState) -> Vec<&str> {
-    match state.activity() {
-        Some(Activity::Lesson(progress)) => {
-            let Some(step) = progress.lesson.steps.get(progress.step) else { return Vec::new() };
-            match &step.exercise {
-                Exercise::Question(question) => vec![&step.text, &question.ask],
-                _ => vec![&step.text],
-            }
-        }
-        Some(Activity::Challenge(attempt)) => vec![&attempt.challenge.mission],
-        None => Vec::new(),
     }
 }
 

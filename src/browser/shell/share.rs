@@ -61,7 +61,7 @@ pub fn Share(&ShareProps { playing }: &ShareProps) -> Html {
 
     // If a link cannot refer to the open lesson, share only its run.
     let shared_route = if state.lesson().is_some() && !is_exercise {
-        link_of(&run, state.layout.perspective).map(|link| Route::of_link(&link))
+        link_of(&run, state.layout).map(|link| Route::of_link(&link))
     } else {
         route_of(&state, &learn, &run)
     };
@@ -89,7 +89,7 @@ fn links_and_snippets(state: &ScreenState, run: &Run, note: &'static str, route:
     html! {
         <>
             { link_field(note, &route) }
-            if let Ok(link) = link_of(run, state.layout.perspective) && offers_run_alone {
+            if let Ok(link) = link_of(run, state.layout) && offers_run_alone {
                 { link_field(page_words::RUN_ALONE, &Route::of_link(&link)) }
             }
             if is_exercise && is_challenge {

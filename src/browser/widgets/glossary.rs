@@ -171,12 +171,13 @@ fn toggled(term: Element, open_term: Option<Element>) -> Option<Element> {
     (open_term.as_ref() != Some(&term)).then_some(term)
 }
 
-fn closest(event: &Event, selector: &str) -> Option<Element> {
+/// Returns the nearest element around the target of `event` that matches `selector`.
+pub fn closest(event: &Event, selector: &str) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
 }
 
 /// Positions the pop-up below its term, or above it if there is no space below.
-fn position_popup(popup: &Element, term: &Element) {
+pub fn position_popup(popup: &Element, term: &Element) {
     if !term.is_connected() {
         return;
     }

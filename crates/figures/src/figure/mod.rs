@@ -68,6 +68,7 @@ mod spacetime;
 #[doc(hidden)]
 pub mod storyboard;
 mod storyboard_choice;
+mod stripes;
 #[doc(hidden)]
 pub mod svg;
 #[doc(hidden)]

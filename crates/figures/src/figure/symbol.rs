@@ -3,6 +3,7 @@
 //! Symbols differ in shape or line style, so that they can be distinguished without colour.
 
 use super::pixels::{self, At};
+use super::stripes::Stripes;
 use crate::drawing::{Drawing, Ink, Segment, Stroke, Style};
 use consensus_stage::colour::Label;
 use consensus_stage::protocols::logs::EntryStyle;
@@ -117,6 +118,8 @@ pub fn draw_glyph(drawing: &mut Drawing, glyph: Glyph, (x, y): At) {
 pub enum Symbol {
     Empty,
     Cell(Cell),
+    /// The entries of a log that have no column of their own.
+    Stripes(Stripes),
     Words(String),
     /// Text wrapped onto two small lines, to save width.
     Lines([String; 2]),
@@ -143,6 +146,7 @@ impl Symbol {
         match self {
             Symbol::Empty => 0,
             Symbol::Cell(cell) => (BOLD.width(&cell.text) + cell.corner_width() + CELL_PADDING).max(2 * HALF_CELL),
+            Symbol::Stripes(stripes) => stripes.width(),
             Symbol::Words(text) => BODY.width(text),
             Symbol::Lines([first, second]) => SMALL.width(first).max(SMALL.width(second)),
             Symbol::Yes(text) => TICK_WIDTH + BODY.width(text),
@@ -161,6 +165,7 @@ impl Symbol {
         match self {
             Symbol::Empty => {}
             Symbol::Cell(cell) => cell.draw(drawing, (x, y), width, half_height),
+            Symbol::Stripes(stripes) => stripes.draw(drawing, (x + (width - stripes.width()) / 2, y), half_height),
             Symbol::Words(text) => pixels::text(drawing, (x, y), text, BODY, Ink::Soft),
             Symbol::Lines([first, second]) => {
                 pixels::text(drawing, (x, y - 7), first, SMALL, Ink::Soft);

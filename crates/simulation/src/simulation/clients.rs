@@ -107,6 +107,12 @@ impl Clients {
         &self.history
     }
 
+    /// Returns whether a client sends its operation again if no answer comes, rather than giving up.
+    #[doc(hidden)]
+    pub fn retries(&self, client: ClientId) -> bool {
+        self.client(client.0).is_some_and(|client| client.retries)
+    }
+
     /// Returns whether all operations of the workload were invoked and answered.
     pub fn all_answered(&self) -> bool {
         let operations = self.operations();

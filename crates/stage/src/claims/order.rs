@@ -77,7 +77,7 @@ impl OrderClaim {
                 count(rounds, "round", "rounds")
             ),
             OrderClaim::Voting => {
-                "No node leads. All vote on each other’s batches of commands, and coins settle split votes.".to_owned()
+                "No node leads. In each epoch, all share their batches of commands, vote on each batch, and commit those that win. Coins settle split votes.".to_owned()
             }
             OrderClaim::GoesOn { held_up: true, .. } => {
                 "It cannot predict the coins, so it can only slow the log down.".to_owned()
@@ -89,7 +89,7 @@ impl OrderClaim {
             OrderClaim::StopsWithout(absent) => format!("Without {}, delivery stalls.", nodes(absent)),
             OrderClaim::Unheard { from, to } => format!("{to} cannot hear {from}, so its deliveries stall."),
             OrderClaim::UnequalSets => {
-                "Rounds end by the clock, so one node appended a command that had not reached another node in time.".to_owned()
+                "FloodSet assumes timely messages: one node appended a command that had not reached another in time.".to_owned()
             }
             OrderClaim::Skipped(messages) => {
                 format!("{} delivered, but the nodes’ sequences differ.", upper(&count(messages, "message", "messages")))

@@ -1,6 +1,7 @@
 //! Labels and messages about a command that the user sends: the input field, the command's progress and cost, and the
 //! chart that compares this cost across protocols.
 
+use super::CommandView;
 use super::client::Client;
 use super::cost::Cost;
 use super::progress::CommandProgress;
@@ -71,6 +72,39 @@ pub(crate) fn brief_exchange(client: &Client, is_narrow: bool) -> [String; 2] {
         None => format!("waits {time}"),
     };
     [client.name.clone(), state]
+}
+
+/// Works like [`brief_exchange`], but keeps only one of its two parts. A wait appears only if `shows_wait` is set.
+pub(crate) fn status_word(client: &Client, shows_wait: bool) -> [String; 2] {
+    let is_narrow = true;
+    let [command, state] = brief_exchange(client, is_narrow);
+    let shows_state = client.reply.is_some() || (shows_wait && !state.is_empty());
+    if shows_state { [String::new(), state] } else { [command, String::new()] }
+}
+
+/// Describes each client that the view knows, as in "Client A: A4 was answered."
+#[doc(hidden)]
+pub fn describe_clients(view: &CommandView) -> Vec<(ClientId, String)> {
+    let describe = |name: &str, client: Option<&Client>| {
+        let Some(client) = client else { return format!("{name} has sent nothing yet.") };
+        let (command, node) = (&client.name, client.node);
+        match &client.reply {
+            Some(reply) if reply == "OK" => format!("{name}: {command} was answered."),
+            Some(reply) => format!("{name}: {command} was answered with “{reply}”."),
+            None if client.is_held_up() => {
+                let [_, wait] = status_word(client, true);
+                format!("{name}: {command} has had no answer for {wait}, and was last sent to {node}.")
+            }
+            None => format!("{name}: {command} was sent to {node}, and has no answer yet."),
+        }
+    };
+    let workload = (0..).map(ClientId).zip(&view.workload);
+    let regular =
+        workload.map(|(id, client)| (id, describe(&format!("Client {}", workload_client(id)), client.as_ref())));
+    let followed = view.client.iter().map(|client| {
+        (client.command.client, describe(if client.is_visitor { "You" } else { "The client" }, Some(client)))
+    });
+    regular.chain(followed).collect()
 }
 
 /// Returns the labels of the client that the visitor follows: the request and the reply.

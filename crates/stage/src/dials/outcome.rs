@@ -2,7 +2,7 @@
 
 use crate::setup::steps_with_times;
 use crate::timeline::curve::StoryCache;
-
+use crate::timeline::outages;
 use consensus_engine::scenario::{Action, LEADER, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, LeadershipInterval, Milestone, MilestoneKind, World};
@@ -73,9 +73,9 @@ pub(super) fn recent_latency(world: &World) -> Option<u64> {
 /// What followed the last crash of a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Failover {
-    /// A new leader committed an entry this long after the crash.
+    /// The outage that followed the crash lasted this long.
     Took(u64),
-    /// No new leader has committed anything since the crash at this time.
+    /// The outage that began at this time has not ended.
     PendingSince(u64),
     /// The script wanted to crash the leader at this time, but there was none.
     Skipped(u64),
@@ -92,8 +92,15 @@ impl Failover {
         }
         let crashed_at = crashed_at?;
         let successor = world.leaderships().iter().find(|leadership| leadership.to.is_none_or(|to| to > crashed_at));
-        let commit_at = successor.and_then(|successor| first_commit(world, successor.from.max(crashed_at)));
-        Some(commit_at.map_or(Failover::PendingSince(crashed_at), |at| Failover::Took(at - crashed_at)))
+        let elected_at = successor.map_or(world.now(), |successor| successor.from.max(crashed_at));
+        let next_commit = first_commit(world, elected_at);
+        let until = next_commit.unwrap_or(world.now());
+        // The timeline does not mark a very short failover.
+        let outages = outages::between(world, last_commit(world, elected_at), until);
+        let outage = outages.into_iter().rfind(|outage| outage.to >= elected_at);
+        let (from, to) = outage.map_or((crashed_at, until), |outage| (outage.from.max(crashed_at), outage.to));
+        let has_ended = next_commit.is_some() || to < until;
+        Some(if has_ended { Failover::Took(to - from) } else { Failover::PendingSince(from) })
     }
 }
 
@@ -108,9 +115,23 @@ fn crash_time(world: &World, leadership: &LeadershipInterval) -> Option<u64> {
     (has_crashed && !world.leaderships().iter().any(is_successor)).then_some(ended_at)
 }
 
+/// Returns the time of the first commit at or after `from`.
 pub(super) fn first_commit(world: &World, from: u64) -> Option<u64> {
+    (milestones_before(world, from)..world.trace().milestones.len()).find_map(|index| commit_time(world, index))
+}
+
+/// Returns the time of the last commit before `time`, or 0 if there is none.
+fn last_commit(world: &World, time: u64) -> u64 {
+    (0..milestones_before(world, time)).rev().find_map(|index| commit_time(world, index)).unwrap_or(0)
+}
+
+fn milestones_before(world: &World, time: u64) -> usize {
     let trace = world.trace();
-    let time_of = |milestone: &Milestone| trace.events[milestone.event as usize].at;
-    let mut later = trace.milestones.from(trace.milestones.partition_point(|milestone| time_of(milestone) < from));
-    later.find(|milestone| matches!(milestone.kind, MilestoneKind::Delivered { .. })).map(time_of)
+    trace.milestones.partition_point(|milestone| trace.events[milestone.event as usize].at < time)
+}
+
+/// Returns the time of the milestone with this index, if it is a commit.
+fn commit_time(world: &World, index: usize) -> Option<u64> {
+    let Milestone { kind, event, .. } = world.trace().milestones[index];
+    matches!(kind, MilestoneKind::Delivered { .. }).then(|| world.trace().events[event as usize].at)
 }

@@ -90,7 +90,7 @@ pub fn failover(failover: Failover, now_us: u64, baseline: Option<&Baseline>) ->
         _ => String::new(),
     };
     match failover {
-        Failover::Took(us) => format!("The failover took {}, from crash to commit{before}.", duration(us)),
+        Failover::Took(us) => format!("The failover took {}{before}.", duration(us)),
         Failover::PendingSince(at) => {
             format!("The failover has taken {} so far{before}.", duration(now_us.saturating_sub(at)))
         }

@@ -5,6 +5,8 @@
 //! form that tests can verify, and [`Headline::of`] renders them as text. The submodules handle each kind of run.
 
 mod ben_or;
+#[doc(hidden)]
+pub mod brief;
 mod broadcast;
 mod byzantine;
 mod decision;
@@ -172,8 +174,8 @@ fn violated(situation: Situation<'_>, guarantee: &BrokenGuarantee) -> Summary {
             let client_was_answered = fork.told && run::is_log(world);
             Summary::titled(Verdict::Disagree { position: fork.place, sides: fork.sides.clone() })
                 .with_emphasis(Some(Verdict::Violated(guarantee.name)))
+                .with_emphasis(leaderless::divergence_reason(world))
                 .with_body(client_was_answered.then(|| Verdict::Answered(first_command.clone())))
-                .with_body(leaderless::divergence_reason(world))
         }
         None => Summary::titled(Verdict::Violated(guarantee.name))
             .with_body([Verdict::Because(name_commands(&guarantee.why, world))]),

@@ -10,7 +10,7 @@ use crate::setup::setting_words::with_labels;
 use crate::state::names::name_commands;
 use crate::state::{origin, run, violation};
 use consensus_engine::diagnosis::{Cause, Diagnosis};
-use consensus_engine::internal::stall::{Progress, RootCause, Stall};
+use consensus_engine::internal::stall::{Progress, Repair, RootCause, Stall};
 use consensus_engine::scenario::Verb;
 use consensus_engine::simulation::World;
 
@@ -28,12 +28,22 @@ pub(super) fn summary(situation: Situation<'_>, stall: Stall) -> Summary {
     let mention_byzantine = !world.byzantine_nodes().is_empty()
         && stall.repairs.is_empty()
         && !matches!(stall.cause, RootCause::Byzantine(_));
+    let ending =
+        if has_button_for_each(&stall.repairs) { &stall.explanation.outlook } else { &stall.explanation.ending };
     let summary = summary
         .with_body(mention_byzantine.then(|| LiarClaim::Lie(world.byzantine_nodes())))
-        .with_body(quote(world, &stall.explanation.ending))
+        .with_body(quote(world, ending))
         .with_suggestions(suggest_repairs(world, &stall))
         .with_suggestions(suggest_randomised_log(world, &stall));
     Summary { stall: Some(stall), ..summary }
+}
+
+/// Returns whether the buttons offer all repairs, so that the text need not name them. There are buttons for two
+/// actions, or for one action and two replays.
+fn has_button_for_each(repairs: &[Repair]) -> bool {
+    let actions = repairs.iter().filter(|repair| !repair.actions.is_empty()).count();
+    let replays = repairs.iter().filter(|repair| repair.actions.is_empty() && repair.replay.is_some()).count();
+    actions + replays == repairs.len() && matches!((actions, replays), (0..=2, 0) | (0..=1, 0..=2))
 }
 
 /// Wraps a sentence from the engine's diagnosis in a claim, unless it is empty.

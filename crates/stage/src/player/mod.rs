@@ -17,6 +17,7 @@ mod jump;
 mod narrator;
 mod navigate;
 pub mod pace;
+mod picture;
 mod planning;
 pub mod scene;
 mod stall;
@@ -41,9 +42,10 @@ use crate::beats;
 use crate::command::{CommandView, CommandViewBuilder};
 use crate::details::Details;
 use crate::moment;
+use crate::protocols::logs::overview::Overview;
 use crate::state::run;
 use crate::timeline::outages::{self, Outage};
-use crate::view::{Emphasis, View, ViewCache, ViewOptions};
+use crate::view::{View, ViewCache, ViewOptions};
 use ahead::Ahead;
 pub use algorithm::LineFound;
 use changes::ChangeLog;
@@ -98,6 +100,10 @@ pub struct Player {
     commands: Rc<CommandView>,
     /// The outages on the timeline of the last view.
     outages: Vec<Outage>,
+    /// The entries that have no column in the last view.
+    overview: Rc<Overview>,
+    /// The text of the lesson step or the challenge.
+    task_text: String,
     run_until: Option<RunUntil>,
     /// What a lesson or a challenge waits for.
     watch: Watch,
@@ -159,6 +165,8 @@ impl Player {
             command_builder: CommandViewBuilder::default(),
             commands: Rc::default(),
             outages: Vec::new(),
+            overview: Rc::default(),
+            task_text: String::new(),
             run_until: None,
             watch: Watch::default(),
             task: Task::default(),
@@ -179,6 +187,7 @@ impl Player {
             shown: self.shown,
             commands: self.commands.clone(),
             outages: self.outages.clone(),
+            overview: self.overview.clone(),
             watch: self.watch.clone(),
             task: self.task.clone(),
             slide: self.slide.clone(),
@@ -217,9 +226,7 @@ impl Player {
         let status = PlaybackStatus { shown: self.shown(), playing, speed, quiet, run_until };
         let show_hint = self.narrated_beats().is_empty()
             && (!self.slide.presented || self.session.world().events() <= self.beginning());
-        let log_index = self.narrated_beats().last().and_then(|beat| beat.position);
-        let emphasis = Emphasis { show_hint, log_index };
-        let mut view = View::with_emphasis(&mut self.session, status, self.options, &mut self.cache, emphasis);
+        let mut view = View::with_hint(&mut self.session, status, self.options, &mut self.cache, show_hint);
 
         self.show_commands(&mut view);
         self.outages = outages::find(self.session.head(), self.cache.story.steps(&self.session), view.story.head);
@@ -228,11 +235,8 @@ impl Player {
         }
         if let Some(beat) = self.narrated_beats().last() {
             beats::headline::show_beat(Rc::make_mut(&mut view.headline), beat, self.session.scenario());
-            // Show only one quorum count at a time: the beat's replaces the log's.
-            if beat.support.is_some() {
-                Rc::make_mut(&mut view.logs).holders.clear();
-            }
         }
+        self.fit_logs_to_text(&mut view);
         View { held: self.watch.held().to_vec(), held_after: self.session.world().interventions().len(), ..view }
     }
 

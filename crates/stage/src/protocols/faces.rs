@@ -7,7 +7,7 @@ use super::logs::{Cell, List, Logs};
 use crate::colour::Names;
 use crate::perspective::Perspective;
 use crate::state::cluster::{Cluster, Node, Status};
-use crate::state::entry_status::{ClusterLogs, EntryStatus};
+use crate::state::entry_status::ClusterLogs;
 use consensus_engine::protocol::{NodeId, NodeSet, NodeSummary};
 use consensus_engine::simulation::World;
 use indexmap::IndexSet;
@@ -83,10 +83,7 @@ fn second_twin_log(world: &World, id: NodeId, twin: &NodeSummary, logs: &Logs) -
     let entry = |index| world.cluster().second_log_entry(id, index);
     let all_logs = ClusterLogs::of(&Perspective::everything(world), super::identity(world.scenario().protocol));
     let cell = |&index: &u64| {
-        let entry = entry(index)?;
-        // A Byzantine node's commit index counts only up to the last index that an honest node has delivered.
-        let is_known = index <= twin.committed.min(world.max_delivered_index());
-        let status = if is_known { EntryStatus::Known } else { all_logs.status(index, entry) };
+        let (entry, status) = all_logs.second_twin_entry(id, twin, index)?;
         Some(Cell::new(index, entry, status, &names))
     };
     let cells: Vec<Option<Cell>> = logs.columns.iter().map(cell).collect();

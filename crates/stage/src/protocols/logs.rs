@@ -1,22 +1,30 @@
 //! The table that shows a replicated log: one row per node ([`List`]), one column per log index, and a commit line
 //! ([`Line`]) after the last committed entry. In a partitioned network, each side has its own commit line.
+//!
+//! A long log has columns only for its newest entries and a few older ones. The module `overview` describes the rest.
 
 mod builder;
-mod collapse;
 mod columns;
+#[doc(hidden)]
+pub mod overview;
 
 use crate::colour::Names;
 use crate::perspective::Perspective;
 use crate::state::cluster::Cluster;
 use crate::state::entry_status::EntryStatus;
-use builder::LogsBuilder;
 use consensus_engine::protocol::{LogEntry, NodeId};
+use overview::Overview;
 use std::rc::Rc;
 
 pub use super::style::EntryStyle;
+pub(crate) use builder::LogsBuilder;
+pub(crate) use columns::STRIPES_PER_COLUMN;
 
 /// The former name of [`EntryStyle`].
 pub use EntryStyle as Look;
+
+/// The minimum capacity of [`Logs::of`].
+const MIN_COLUMNS: u64 = 4;
 
 /// One entry in the log of a node.
 #[derive(Clone, Debug, PartialEq)]
@@ -70,7 +78,7 @@ pub struct List {
 pub struct Line {
     /// The number of columns before the line.
     pub after: usize,
-    /// Whether the committed log ends at this line, and only other sides know that.
+    /// Always false, because a side's line shows what that side knows.
     pub known_elsewhere: bool,
     /// The number of commands after the line that are not committed anywhere.
     pub waiting: usize,
@@ -94,8 +102,8 @@ pub struct Holders {
 /// The logs of all nodes.
 #[derive(Clone, Debug, PartialEq, Default)]
 pub struct Logs {
-    /// The log index of each column, in ascending order. There can be gaps, because a side's last committed entry keeps
-    /// its column when the table scrolls.
+    /// The log index of each column, in ascending order. There can be gaps, because the first conflict and the entry
+    /// at each side's commit line keep their columns as the log grows.
     pub columns: Vec<u64>,
     /// The row of each node, indexed by id.
     pub lists: Vec<Rc<List>>,
@@ -112,18 +120,16 @@ pub struct Logs {
 impl Logs {
     /// Builds the table from the most recent entries that fit into `capacity` columns, or from just the index `only`.
     pub fn of(perspective: &Perspective<'_>, cluster: &Cluster, capacity: u64, only: Option<u64>) -> Logs {
-        LogsBuilder::new(perspective, cluster).build(capacity, only, None)
+        let builder = LogsBuilder::new(perspective, cluster);
+        // One column stays free for the next entry.
+        let columns = || builder.columns(capacity.max(MIN_COLUMNS) - 1, &builder.last_committed_indexes());
+        builder.build(only.map_or_else(columns, |index| vec![index]))
     }
 
-    /// Works like [`Logs::of`], but keeps the index `focus` visible, and collapses a pile of retries and no-ops.
-    pub(crate) fn with_focus(
-        perspective: &Perspective<'_>,
-        cluster: &Cluster,
-        capacity: u64,
-        only: Option<u64>,
-        focus: Option<u64>,
-    ) -> Logs {
-        LogsBuilder::new(perspective, cluster).collapsing().build(capacity, only, focus)
+    /// Describes the entries outside `columns`. `capacity` is the number of columns that tiles and stripes share.
+    #[doc(hidden)]
+    pub fn overview(perspective: &Perspective<'_>, cluster: &Cluster, columns: &[u64], capacity: u64) -> Overview {
+        LogsBuilder::new(perspective, cluster).overview(columns, capacity)
     }
 
     /// Returns whether indexes are left out between a column and the one before it.
@@ -211,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn every_side_keeps_its_last_committed_command_in_sight() {
+    fn every_side_keeps_its_last_committed_entry_in_sight() {
         let mut session = Session::new(setup::opening()).unwrap();
         session.advance(2_000_000);
         let leader = session.world().leaderships().last().unwrap().node;
@@ -220,12 +226,12 @@ mod tests {
         while session.step() && session.world().now() < 6_000_000 {
             let logs = logs(&session, 5);
             assert!(logs.columns.len() <= 5 && logs.columns.is_sorted(), "{:?}", logs.columns);
-            let is_committed = |cell: &&Cell| cell.look >= EntryStyle::Unheard && !cell.text.is_empty();
+            let is_committed = |cell: &&Cell| cell.look >= EntryStyle::Unheard;
             let shows = |list: &Rc<List>| list.cells.iter().flatten().any(|cell| is_committed(&cell));
             assert!(logs.lists.iter().filter(|list| list.node != leader).any(shows), "{logs:?}");
             let cell = logs.lists[leader.index()].cells.iter().flatten().rfind(is_committed).unwrap();
             assert!(cell.position >= session.world().application(leader).position);
-            pinned += u32::from(logs.columns[1] > logs.columns[0] + 1);
+            pinned += u32::from((1..logs.columns.len()).any(|column| logs.skips_before(column)));
         }
         assert!(pinned > 100, "{pinned}");
     }
@@ -292,32 +298,6 @@ mod tests {
             .iter()
             .filter(|list| list.cells.iter().flatten().any(|cell| cell.look == EntryStyle::Replaced));
         assert_eq!(replaced.count(), 2, "the small side has commands that were never confirmed");
-    }
-
-    #[test]
-    fn a_line_says_if_only_the_other_side_knows_what_is_confirmed() {
-        let mut seen = [false; 2];
-        // The cut comes at some moment between two commands, or while one is on its way.
-        for wait in (0..300_000).step_by(10_000) {
-            let mut session = Session::new(setup::opening()).unwrap();
-            session.advance(setup::OPENING_US + wait);
-            let perspective = Perspective::everything(session.world());
-            let leader = Cluster::of(&perspective, session.world().now()).leaders()[0].id;
-            let large =
-                [leader, NodeId((leader.0 + 1) % 5), NodeId((leader.0 + 2) % 5)].into_iter().collect::<NodeSet>();
-            let small: NodeSet = NodeId::all(5).filter(|node| !large.contains(*node)).collect();
-            session.perform(Verb::Partition { groups: vec![large, small] });
-            session.advance(setup::OPENING_US + wait + 100_000);
-            let logs = logs(&session, 20);
-            let line = logs.lines.iter().find(|line| line.stands_still).unwrap();
-            let cells =
-                logs.lists.iter().filter(|list| small.contains(list.node)).map(|list| &list.cells[line.after - 1]);
-            let knows = cells.flatten().any(|cell| cell.look == EntryStyle::Confirmed);
-            let is_furthest = logs.lines.iter().all(|other| other.after <= line.after);
-            assert_eq!(line.known_elsewhere, !knows && is_furthest, "{wait} µs");
-            seen[usize::from(line.known_elsewhere)] = true;
-        }
-        assert_eq!(seen, [true; 2]);
     }
 
     #[test]

@@ -77,6 +77,8 @@ pub struct Work {
     pub tallies: Vec<Tally>,
     /// What the tallies are about: the name of a command, or a round.
     pub subject: Option<String>,
+    /// What the node is doing, in a few plain words. The stage shows them even while it hides the rest.
+    pub(crate) step: Option<String>,
 }
 
 impl Work {

@@ -7,10 +7,48 @@
 //! | `Waiting` | only stored in the log |
 //! | `Replaced` | going to be overwritten |
 
-use crate::protocols::logs::EntryStyle;
+use super::detail::{Detail, Topic};
+use crate::protocols::logs::overview::Overview;
+use crate::protocols::logs::{Cell, EntryStyle};
 use crate::state::cluster::Cluster;
 
 pub const REPLACED: &str = "will be replaced";
+
+/// The style of an entry on the stage. Unlike a figure, the stage distinguishes a chosen entry from a committed one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum TileStyle {
+    Committed,
+    /// Committed, although this node does not know that.
+    NotTold,
+    /// Chosen, although no node knows that. It looks uncommitted unless the text is about chosen entries.
+    Chosen,
+    Uncommitted,
+    Replaced,
+}
+
+impl TileStyle {
+    pub fn of(cell: &Cell, overview: Option<&Overview>, detail: Detail) -> TileStyle {
+        let is_only_chosen = overview.is_some_and(|overview| overview.is_only_chosen(cell));
+        match cell.look {
+            EntryStyle::Confirmed => TileStyle::Committed,
+            EntryStyle::Unheard if !is_only_chosen => TileStyle::NotTold,
+            EntryStyle::Unheard if detail.shows(Topic::Chosen) => TileStyle::Chosen,
+            EntryStyle::Unheard | EntryStyle::Waiting => TileStyle::Uncommitted,
+            EntryStyle::Replaced => TileStyle::Replaced,
+        }
+    }
+
+    /// Returns its label in the legend.
+    pub fn label(self) -> &'static str {
+        match self {
+            TileStyle::Committed => "committed",
+            TileStyle::NotTold => "not told yet",
+            TileStyle::Chosen => "chosen, not committed yet",
+            TileStyle::Uncommitted => "not committed",
+            TileStyle::Replaced => REPLACED,
+        }
+    }
+}
 
 /// The legend's explanation of one style.
 struct LegendItem {
@@ -29,7 +67,7 @@ const CONFIRMED: LegendItem = LegendItem {
 
 const UNHEARD: LegendItem = LegendItem {
     css_class: "unheard",
-    meaning: "chosen, or committed elsewhere",
+    meaning: "chosen, not told yet",
     condition: "A quorum has accepted the entry, and this node does not know that yet. It is committed \
                 once some node knows.",
 };

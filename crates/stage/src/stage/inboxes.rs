@@ -1,5 +1,5 @@
 //! The undelivered messages that are drawn as cards in their receiver's *inbox* instead of moving across the screen:
-//! those that are held back, are late, or wait for a paused node.
+//! those that are held back until someone delivers them, and those that wait for a paused node.
 
 use super::signs::{Glyph, Sign};
 use consensus_engine::protocol::{MessageKind, NodeId};
@@ -41,6 +41,8 @@ pub struct Inboxes {
     pub glyphs: BTreeSet<Glyph>,
     /// Whether a lost message is being drawn.
     pub loses: bool,
+    /// The number of late messages that are still on their way.
+    pub(crate) late: usize,
 }
 
 impl Inboxes {

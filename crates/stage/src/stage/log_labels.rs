@@ -84,11 +84,6 @@ impl LogLabels {
     }
 }
 
-/// Returns the last index of each node's log. An ellipsis for omitted entries must not follow it.
-pub fn last_indexes(world: &World, logs: &Logs) -> Vec<u64> {
-    logs.lists.iter().map(|list| NodeLog::of(world, list.node).map_or(0, |log| log.last)).collect()
-}
-
 fn epoch_starts(world: &World, logs: &Logs) -> BTreeMap<u64, u64> {
     let mut starts = BTreeMap::new();
     for list in &logs.lists {

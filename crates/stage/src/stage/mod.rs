@@ -2,6 +2,10 @@
 //! rows. These modules decide what it shows, and [`layout`] computes the coordinates.
 
 #[doc(hidden)]
+pub mod descriptions;
+#[doc(hidden)]
+pub mod detail;
+#[doc(hidden)]
 pub mod entry_key;
 pub mod evidence;
 pub mod inboxes;

@@ -27,6 +27,8 @@ pub const DETAILED: usize = 80;
 const MAX_LABELLED: usize = 24;
 /// The maximum number of messages with news whose paths are emphasised.
 const MAX_EMPHASISED: usize = 9;
+/// The maximum number of late messages that are drawn. More would only cover each other.
+const MAX_LATE_DRAWN: usize = 80;
 /// How long a message stays visible after a cut link has blocked it, ms.
 const BLOCKED_VISIBLE_MS: f64 = 900.0;
 /// The number of recent messages that are searched for blocked ones.
@@ -210,13 +212,20 @@ impl Traffic {
         let to_itself = world.oldest_first(|flight| by_hand && flight.held && flight.from == flight.to);
         let to_itself =
             to_itself.map(|(slot, flight)| Flight { flight, contents: world.message_contents(slot), news: News::Yes });
+        let is_late = |flight: &InFlight| network::overdue(world, flight, scene.shown).is_some();
+        self.inboxes.late = world.in_flight().filter(|(_, flight)| !flight.held && is_late(flight)).count();
+        // A power of two keeps the same messages in the picture while their number changes.
+        let late_stride = self.inboxes.late.div_ceil(MAX_LATE_DRAWN).next_power_of_two() as u32;
         let mut moving = Vec::new();
         for message in flights(world).chain(to_itself) {
             let flight = message.flight;
-            let late = is_shown_as_late(scene, flight);
+            let late = is_late(flight);
             let progress = flight_progress(scene, flight);
-            if !self.waits_in_inbox(world, flight, progress, late) {
-                moving.push((message, progress));
+            if !self.waits_in_inbox(world, flight, progress) {
+                // Consecutive messages belong to one broadcast, so a sample by ID alone could miss a receiver.
+                if !late || (flight.sent + u32::from(flight.to.0)).is_multiple_of(late_stride) {
+                    moving.push((message, progress));
+                }
             } else if by_hand || !is_in_beat(flight.id) {
                 self.inboxes.waiting.push(Waiting {
                     id: flight.id,
@@ -238,12 +247,12 @@ impl Traffic {
 
     /// Returns whether a message is drawn in its receiver's inbox rather than on its path.
     ///
-    /// A message waits if it is *held* until the user, a script or an adversary delivers it, if it is overdue, or if it
-    /// has reached a paused node.
-    fn waits_in_inbox(&self, world: &World, flight: &InFlight, progress: f64, late: bool) -> bool {
+    /// A message waits if it is *held* until the user, a script or an adversary delivers it, or if it has reached a
+    /// paused node.
+    fn waits_in_inbox(&self, world: &World, flight: &InFlight, progress: f64) -> bool {
         let has_arrived = progress >= 1.0;
         if !flight.held {
-            return late || (has_arrived && world.paused(flight.to));
+            return has_arrived && world.paused(flight.to);
         }
         // A message that a script or an adversary holds back is first animated to its inbox.
         let is_animated = !self.inboxes.by_hand && world.network().manual() && !self.still;
@@ -332,7 +341,7 @@ impl Traffic {
         let receiver = self.receiver_filter.as_ref().map(|filter| filter.receiver);
         let has_little_news = moving.iter().filter(|(message, _)| message.news != News::No).count() <= MAX_EMPHASISED;
         let is_crowded = moving.len() > MAX_LABELLED;
-        let has_icons = moving.len() <= DETAILED;
+        let has_icons = moving.len() <= DETAILED && self.inboxes.late <= MAX_LABELLED;
 
         let mut seen_kinds = BTreeSet::new();
         for (message, progress) in moving {
@@ -455,19 +464,7 @@ fn empty_inboxes(world: &World, frame: FrameState<'_>) -> Inboxes {
     let network = world.network();
     let scripted = world.scripted() && world.interventions().is_empty();
     let by_hand = network.manual() && !network.adversarial() && !scripted;
-    let has_late_messages = network.lateness().is_some();
-    let expected = network.manual() || has_late_messages || world.has_active_adversary();
-    Inboxes { by_hand, expected, told: frame.beat.is_some(), ..Inboxes::default() }
-}
-
-/// Returns whether a message is drawn as late.
-fn is_shown_as_late(scene: &Scene<'_>, flight: &InFlight) -> bool {
-    let world = scene.session.world();
-    if network::overdue(world, flight, scene.shown).is_some() {
-        return true;
-    }
-    // During a question, messages that will be late go to the inbox at once, so that only timely ones are on the paths.
-    scene.question && !flight.held && world.is_late(flight)
+    Inboxes { by_hand, expected: network.manual(), told: frame.beat.is_some(), ..Inboxes::default() }
 }
 
 /// Adds to `sign` what the message votes for, except in an exported figure.
@@ -505,18 +502,14 @@ pub(super) fn recently_blocked<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (u
     })
 }
 
-/// Returns the progress of a message, from 0 to 1. A late message reaches its inbox just as it becomes overdue.
+/// Returns the progress of a message, from 0 to 1.
 fn flight_progress(scene: &Scene<'_>, flight: &InFlight) -> f64 {
     let world = scene.session.world();
-    let age = scene.shown.saturating_sub(flight.sent_at) as f64;
     // Under an adversarial scheduler, `on_way` gives the progress of all messages sent from the event `since` on, and
     // older messages are already at their receivers.
     match scene.on_way {
         Some((since, progress)) if flight.sent >= since => progress.clamp(0.0, 1.0),
         _ if world.network().adversarial() => 1.0,
-        _ if !flight.held && world.is_late(flight) => {
-            (age / world.network().max_timely_delay_us().max(1) as f64).min(1.0)
-        }
         _ => network::progress(world, flight, scene.shown),
     }
 }

@@ -51,13 +51,19 @@ pub const RESTARTED: &str = "restarted";
 #[doc(hidden)]
 pub const NOT_A_MEMBER: &str = "not a member";
 #[doc(hidden)]
-pub const ARROW_KEYS: &str = "The up and down arrow keys move between the nodes.";
+pub const ARROW_KEYS: &str = "The up and down arrow keys move between the nodes, and E explains an entry.";
+/// The label of the switch that shows everything.
+#[doc(hidden)]
+pub const DETAILS: &str = "Details";
 pub const PAUSED: &str = "paused";
 pub const NOT_STARTED: &str = "not started";
 pub const ASKS: &str = "candidate";
 pub const RECOVERS: &str = "recovering";
 pub const NEVER: &str = "never heard from";
 pub const AGAIN: &str = "sent twice, applied once";
+/// The legend's labels for a repeated command and for a no-op.
+pub(crate) const SENT_TWICE: &str = "sent twice";
+pub(crate) const WITHOUT_COMMAND: &str = "no command";
 pub const VOTES: [&str; 2] = ["votes for it", "does not"];
 pub const OF_CLIENT: &str = "A2: client A’s second command";
 /// Explains two uncommitted entries with the same name.
@@ -129,12 +135,44 @@ pub(crate) fn caption(problem: Problem) -> Option<&'static str> {
 #[doc(hidden)]
 pub fn committed_extent(line: &Line, logs: &Logs) -> &'static str {
     let is_behind = logs.lines.iter().any(|other| other.after > line.after);
-    match line {
-        Line { after: 0, .. } if logs.earlier => FURTHER_LEFT,
-        _ if is_behind => MORE_ELSEWHERE,
-        Line { known_elsewhere: true, stands_still: true, .. } => BY_OTHERS,
-        _ => CONFIRMED.1,
+    if is_behind { MORE_ELSEWHERE } else { CONFIRMED.1 }
+}
+
+/// Returns the labels for a commit line with this many commands before it, the longest first.
+pub(crate) fn commit_labels(commands: Option<u64>, state: LineState) -> Vec<String> {
+    let Some(count) = commands else { return vec![CONFIRMED.0.to_lowercase()] };
+    let noun = if count == 1 { "command" } else { "commands" };
+    match state {
+        LineState::Advancing => vec![format!("{count} {noun} committed"), format!("{count} committed")],
+        LineState::CutOff => vec![format!("stuck at {count}")],
+        LineState::Diverged => vec![format!("{count} {noun} agreed"), format!("{count} agreed")],
     }
+}
+
+/// Labels the end of the longest sequence of a broadcast.
+pub(crate) fn delivered(count: u64, has_one_order: bool) -> String {
+    if has_one_order { format!("{count} delivered") } else { format!("up to {count} each") }
+}
+
+/// What a commit line marks.
+#[derive(Clone, Copy)]
+pub(crate) enum LineState {
+    Advancing,
+    /// The end of the committed log on a side of a partition that has no quorum.
+    CutOff,
+    /// The last entry before two nodes have committed different commands.
+    Diverged,
+}
+
+/// Returns the labels for the number of late messages, the longest first.
+pub(crate) fn late_messages(count: usize) -> [String; 2] {
+    [format!("{count} {} {LATE}", if count == 1 { "message" } else { "messages" }), format!("{count} {LATE}")]
+}
+
+/// Says how many committed entries a log lacks.
+#[doc(hidden)]
+pub fn entries_behind(count: u64) -> String {
+    format!("{count} behind")
 }
 
 /// Returns a label for what the entries after a commit line wait for, and whether it is a warning that their side
@@ -145,20 +183,10 @@ pub(crate) fn uncommitted_label(
     logs: &Logs,
     cluster: &Cluster,
 ) -> Option<(String, bool)> {
-    if line.stands_still && line.waiting > 0 {
-        let label = match line.confirmed_elsewhere {
-            0 => waiting(line.waiting),
-            others => format!(
-                "{} of {} commands {}",
-                line.waiting,
-                line.waiting + others,
-                if line.waiting == 1 { "waits" } else { "wait" }
-            ),
-        };
-        return Some((label, true));
-    }
     if line.stands_still {
-        return (line.confirmed_elsewhere > 0).then(|| (CONFIRMED_ELSEWHERE.to_owned(), false));
+        // The side does not know which of its commands were committed elsewhere.
+        let commands = line.waiting + line.confirmed_elsewhere;
+        return (commands > 0).then(|| (waiting(commands), true));
     }
     let &Holders { leader, position, have, need, suffices } = holders?;
     let counts_later_entry = logs.columns.get(line.after).is_some_and(|next| *next < position);
@@ -203,11 +231,6 @@ pub fn sign(glyph: Glyph, problem: Problem, epoch_word: &str, work: Option<&Open
         (Glyph::Plain, _) if problem == Problem::Broadcast => "repetition or other message",
         (Glyph::Plain, _) => "other message",
     }
-}
-
-/// Follows the number of waiting commands if another side has committed the others.
-pub(crate) fn committed_elsewhere(count: usize) -> String {
-    format!("; {count} committed elsewhere")
 }
 
 /// Describes an entry's index and epoch, for screen readers.
@@ -290,9 +313,18 @@ pub(crate) const TALLY: &str = "●●○: answers towards a quorum";
 
 /// Formats the progress towards a quorum, as in "●●○ 2 of 3". The dots are omitted for larger quorums, to save space.
 pub(crate) fn tally(have: usize, need: usize) -> String {
-    let dots: String = (0..need).map(|dot| if dot < have { '●' } else { '○' }).collect();
     let count = if have < need { format!("{have} of {need}") } else { "quorum".to_owned() };
-    if need <= 3 { format!("{dots} {count}") } else { count }
+    if need <= 3 { format!("{} {count}", dots(have, need)) } else { count }
+}
+
+/// Works like [`tally`], but gives only the dots if there are few.
+pub(crate) fn vote_dots(have: usize, need: usize) -> String {
+    const MAX_DOTS: usize = 7;
+    if need <= MAX_DOTS { dots(have, need) } else { tally(have, need) }
+}
+
+fn dots(have: usize, need: usize) -> String {
+    (0..need).map(|dot| if dot < have { '●' } else { '○' }).collect()
 }
 
 /// Says when a message arrives.
@@ -344,9 +376,6 @@ pub fn behind(count: u64) -> String {
 
 /// Labels uncommitted entries whose commands have been committed in other entries.
 pub const CONFIRMED_ELSEWHERE: &str = "stale duplicates";
-
-/// Follows the number of waiting commands if retries have added more entries than that.
-pub(crate) const WITH_RETRIES: &str = ", with a copy for each retry";
 
 pub fn waiting(count: usize) -> String {
     if count == 1 { "1 command waits".to_owned() } else { format!("{count} commands wait") }
@@ -406,8 +435,8 @@ pub(crate) const LOST_AT_RANDOM: &str = "lost";
 pub(crate) const EARLIER_WAVE: &str = "earlier";
 
 /// Says what a heartbeat reports about the log.
-pub(crate) fn committed_up_to(position: u64) -> String {
-    format!("committed up to {position}")
+pub(crate) fn committed_up_to(index_word: &str, index: u64) -> String {
+    format!("committed up to {index_word} {index}")
 }
 
 /// Says that only the messages to `receiver` are drawn.

@@ -7,7 +7,7 @@ use super::node_log::NodeLog;
 use super::origin::is_javascript;
 use super::run;
 use crate::perspective::Perspective;
-use consensus_engine::protocol::{Command, LogEntry, NodeId, NodeSet};
+use consensus_engine::protocol::{Command, LogEntry, NodeId, NodeSet, NodeSummary};
 use consensus_engine::simulation::World;
 
 /// The status of one node's copy of an entry. The glossary maps these names to the terms of each paper.
@@ -84,6 +84,14 @@ impl<'a> ClusterLogs<'a> {
             status => status,
         };
         Some((entry, status))
+    }
+
+    /// Works like [`ClusterLogs::entry`] for the second twin of a Byzantine node.
+    pub fn second_twin_entry(&self, node: NodeId, twin: &NodeSummary, index: u64) -> Option<(LogEntry, EntryStatus)> {
+        let entry = self.world.cluster().second_log_entry(node, index)?;
+        // A Byzantine node's commit index counts only up to the last index that an honest node has delivered.
+        let is_known = index <= twin.committed.min(self.world.max_delivered_index());
+        Some((entry, if is_known { EntryStatus::Known } else { self.status(index, entry) }))
     }
 
     /// Returns the status of an entry, whichever node holds it.

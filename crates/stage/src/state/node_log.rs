@@ -88,7 +88,8 @@ impl<'a> NodeLog<'a> {
     }
 
     pub fn command(&self, index: u64) -> Option<Command> {
-        self.entry(index).map(|entry| entry.command)
+        let delivered = if index <= self.reconstructed_up_to { self.delivered(index) } else { None };
+        delivered.or_else(|| Some(self.entry(index)?.command))
     }
 
     /// Returns the entry at an index. Its epoch is 0 if that is no longer known.
@@ -102,16 +103,16 @@ impl<'a> NodeLog<'a> {
         Some(original.unwrap_or(LogEntry { epoch: 0, command }))
     }
 
-    /// Returns the number of clients' commands in the log. A retried command counts once.
-    pub fn command_count(&self) -> u64 {
+    /// Returns the number of clients' commands up to the index `last`. A retried command counts once.
+    pub fn commands_up_to(&self, last: u64) -> u64 {
         let mut application = self.world.application(self.id).clone();
         // A user-written protocol's own log may differ from its deliveries, so count the log itself.
-        if self.reconstructed_up_to < application.position {
-            let commands = (1..=self.last).filter_map(|index| self.command(index));
+        if self.reconstructed_up_to < application.position || last < application.position {
+            let commands = (1..=last).filter_map(|index| self.command(index));
             return commands.filter(|command| !command.is_noop()).collect::<IndexSet<_>>().len() as u64;
         }
         // Apply the rest of the log to the cloned state machine, which skips duplicates.
-        for index in application.position + 1..=self.last {
+        for index in application.position + 1..=last {
             if let Some(command) = self.command(index) {
                 let is_repeat = application.knows(command);
                 application.deliver(0, index, command, is_repeat, self.world.values());

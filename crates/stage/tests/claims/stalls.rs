@@ -98,14 +98,14 @@ fn late_messages_are_not_said_to_stall_a_protocol_whose_rounds_end_by_the_clock(
 }
 
 #[test]
-fn a_fork_of_the_floodset_log_is_put_down_to_the_clock_only_if_no_node_has_crashed() {
+fn a_fork_of_the_floodset_log_is_put_down_to_timing_only_if_no_node_has_crashed() {
     let partition = library::find("floodset-log-outside").unwrap().json;
-    assert_says(&mut run(partition), &["Rounds end by the clock"], &[]);
+    assert_says(&mut run(partition), &["FloodSet assumes timely messages"], &[]);
     let challenge: Value =
         serde_json::from_str(include_str!("../../../../www/challenges/one-crash-too-many.json")).unwrap();
     let mut crashes = challenge["scenario"].clone();
     crashes["script"].as_array_mut().unwrap().extend(challenge["solution"].as_array().unwrap().clone());
-    assert_says(&mut run(&crashes.to_string()), &["guarantee is broken"], &["the clock"]);
+    assert_says(&mut run(&crashes.to_string()), &["guarantee is broken"], &["timely"]);
 }
 
 #[test]

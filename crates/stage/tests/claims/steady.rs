@@ -242,7 +242,9 @@ fn the_page_and_the_report_name_a_rejected_pre_vote() {
     let cause = "n0 still hears the old leader n3, so it rejects the pre-votes of n1 and n2.";
     assert!(texts.len() == 1 && texts[0].contains(cause) && texts[0].contains("“Check quorum”"), "{texts:#?}");
     let why = session.report().stalled.unwrap().why;
-    assert!(texts[0].contains(&why.replace("check_quorum", "“Check quorum”")), "{why}");
+    // A button offers the repair, so only the report names it.
+    let explanation = why.strip_suffix(" Healing the network would end the stall.").expect(&why);
+    assert!(texts[0].ends_with(&explanation.replace("check_quorum", "“Check quorum”")), "{why}");
 }
 
 fn player(session: Session) -> Player {

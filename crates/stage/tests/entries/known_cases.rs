@@ -54,9 +54,9 @@ fn a_crashed_node_keeps_its_promise_and_its_ballot() {
 }
 
 #[test]
-fn an_omitted_range_is_marked_and_an_isolated_row_does_not_state_the_commit_point() {
+fn older_entries_are_stripes_and_an_isolated_row_does_not_state_the_commit_point() {
     let figure = svg(&open("hidden-middle"), false);
-    assert_has(&figure, &[">…<", "Entries 7 to 32 are not shown.", "Committed up to here; more elsewhere"]);
+    assert_has(&figure, &[">7–35<", "entries 11 to 35 (committed)", "Committed up to here; more elsewhere"]);
     assert!(!figure.contains("by the others"));
 }
 

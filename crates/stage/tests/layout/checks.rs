@@ -7,9 +7,11 @@ use consensus_engine::protocol::{Contents, NodeId, NodeSet};
 use consensus_engine::simulation::InFlight;
 use consensus_presentation::beats::{BeatMessage, Fate};
 use consensus_presentation::geometry::{Point, Rect};
-use consensus_presentation::network;
 use consensus_presentation::protocols::picture::Picture;
-use consensus_presentation::stage::layout::{Arc, End, Layout, NoteKind, RoleKind, Row, Sample, WayKind, text_width};
+use consensus_presentation::stage::entry_key::TileStyle;
+use consensus_presentation::stage::layout::{
+    Arc, Board, End, Layout, NoteKind, RoleKind, Row, Sample, WayKind, text_width,
+};
 use consensus_presentation::stage::logs::EntryStyle;
 use consensus_presentation::stage::signs::Glyph;
 use std::collections::BTreeSet;
@@ -70,13 +72,8 @@ fn boxes(moment: &Moment<'_>) -> Vec<(String, Rect)> {
         boxes.extend(work.tallies.iter().map(|tally| (format!("the tally {tally:?}"), tally.area)));
         boxes.extend(work.note.iter().map(|(area, note)| (format!("the note “{note}”"), *area)));
     }
-    let others = [board.tray.map(|(_, area)| area), board.unequal, board.aside];
-    boxes.extend(
-        ["the open inbox", "≠", "the guarantee"]
-            .iter()
-            .zip(others)
-            .filter_map(|(name, area)| Some((name.to_string(), area?))),
-    );
+    let others = [board.tray.map(|(_, area)| area), board.unequal];
+    boxes.extend(["the open inbox", "≠"].iter().zip(others).filter_map(|(name, area)| Some((name.to_string(), area?))));
     boxes.extend(flow.labels.iter().map(|label| (format!("the label {:?}", label.lines), label.area)));
     boxes.extend(
         flow.countdowns.iter().map(|countdown| (format!("the countdown “{}”", countdown.words), countdown.area)),
@@ -150,14 +147,13 @@ fn labels_touch(moment: &Moment<'_>) -> Checked {
     ensure(alone.is_none(), || format!("{alone:?}"))
 }
 
-/// Checks that each held or late message is on exactly one card in its receiver's row. A card with a count opens the
+/// Checks that each held message is on exactly one card in its receiver's row. A card with a count opens the
 /// list of its messages.
 fn reachable(moment: &Moment<'_>) -> Checked {
     let (world, by_hand) = (moment.world, moment.content.cluster.manual && !moment.content.cluster.scripted);
     let is_narrated = |id| moment.telling.beat.is_some_and(|beat| beat.messages.iter().any(|message| message.id == id));
     let waits = |flight: &InFlight| {
-        let is_stationary =
-            flight.held && !moment.telling.playing || network::overdue(world, flight, moment.shown).is_some();
+        let is_stationary = flight.held && !moment.telling.playing;
         by_hand && flight.held || is_stationary && flight.from != flight.to && !is_narrated(flight.id)
     };
     for (_, flight) in
@@ -309,7 +305,10 @@ fn faces(moment: &Moment<'_>) -> Checked {
         let lists = hearers.chain(moment.content.faces.iter().flat_map(|faces| &faces.second).map(|face| &face.list));
         let has_committed =
             lists.flat_map(|list| list.cells.iter().flatten()).any(|cell| cell.look >= EntryStyle::Unheard);
-        ensure(has_committed || line.is_none_or(|line| line.area.x < board.sizes.list()), || format!("{line:?}"))?;
+        let has_stripes = moment.content.overview.is_some_and(|overview| !overview.segments.is_empty());
+        ensure(has_committed || has_stripes || line.is_none_or(|line| line.area.x < board.sizes.list()), || {
+            format!("{line:?}")
+        })?;
     }
     let row_at = |at: Point| rows(moment).find(|row| (row.disc.y..row.disc.bottom()).contains(&at.y));
     for way in &flow.ways {
@@ -390,17 +389,13 @@ fn room_is_used(moment: &Moment<'_>) -> Checked {
     ensure(filled, || format!("{} px of {wanted}", board.height))
 }
 
+/// Checks that the tiles and the stripes cover all log indexes, and end before the pending work.
 fn columns_fit(moment: &Moment<'_>) -> Checked {
-    let (sizes, positions) = (moment.layout.board.sizes, &moment.content.logs.columns);
-    let (columns, skips) = match moment.content.picture {
-        Picture::Lists => (positions.len(), positions.windows(2).filter(|pair| pair[1] != pair[0] + 1).count()),
-        Picture::Orders(orders) => (orders.sequences[0].messages.len(), 0),
-        _ => return Ok(()),
-    };
-    let right = sizes.list() + columns as f64 * (sizes.column + sizes.gap) - sizes.gap + skips as f64 * sizes.skip;
-    ensure(right <= moment.room.width - sizes.work + TOLERANCE && sizes.column >= 24.0, || {
-        format!("{columns} columns with {sizes:?}")
-    })
+    let Board { sizes, spans, .. } = &moment.layout.board;
+    let Some(last) = spans.last() else { return Ok(()) };
+    let is_complete = spans[0].first == 1 && spans.windows(2).all(|pair| pair[0].last + 1 == pair[1].first);
+    let fits = last.left + last.width <= moment.room.width - sizes.work + TOLERANCE && sizes.column >= 24.0;
+    ensure(is_complete && fits, || format!("{spans:?} with {sizes:?}"))
 }
 
 /// Checks that the legend explains a cell style or a card's sign if and only if it is on the stage. Moving messages are
@@ -414,21 +409,27 @@ fn legend(moment: &Moment<'_>) -> Checked {
     let explains = |sample: Sample| board.legend.entries.iter().any(|(_, entry)| entry.sample == sample);
     let second = || content.faces.iter().flat_map(|faces| &faces.second).map(|face| &face.list);
     let cells = || content.logs.lists.iter().chain(second()).flat_map(|list| list.cells.iter().flatten());
+    // A legend of one line may leave out what matters least.
+    let is_right = |is_explained: bool, is_shown: bool| {
+        is_explained == is_shown || (is_shown && !content.detail.shows_everything())
+    };
     let styles = [
-        (EntryStyle::Confirmed, Sample::Committed),
-        (EntryStyle::Unheard, Sample::Unheard),
-        (EntryStyle::Waiting, Sample::Uncommitted),
+        (TileStyle::Committed, Sample::Committed),
+        (TileStyle::NotTold, Sample::Unheard),
+        (TileStyle::Chosen, Sample::Chosen),
+        (TileStyle::Uncommitted, Sample::Uncommitted),
     ];
     if *content.picture == Picture::Lists {
         for (style, sample) in styles {
-            ensure(explains(sample) == cells().any(|cell| cell.look == style), || format!("{sample:?}"))?;
+            let is_shown = cells().any(|cell| TileStyle::of(cell, content.overview, content.detail) == style);
+            ensure(is_right(explains(sample), is_shown), || format!("{sample:?}"))?;
         }
     }
     let cards = board.rows.iter().flat_map(|row| &row.inbox.cards).filter_map(|card| card.face.sign.as_ref());
     let shown: Vec<Glyph> = cards.map(|sign| sign.glyph).collect();
     for glyph in [Glyph::Ask, Glyph::Yes, Glyph::No] {
         let (explained, there) = (explains(Sample::Sign(glyph)), shown.contains(&glyph));
-        ensure(explained == there, || format!("{glyph:?}: explained {explained}, shown {there}"))?;
+        ensure(is_right(explained, there), || format!("{glyph:?}: explained {explained}, shown {there}"))?;
     }
     Ok(())
 }

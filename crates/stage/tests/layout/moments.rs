@@ -16,6 +16,7 @@ use consensus_presentation::protocols::picture::Picture;
 use consensus_presentation::protocols::work::OpenWork;
 use consensus_presentation::setup;
 use consensus_presentation::stage::cluster::Cluster;
+use consensus_presentation::stage::detail::{Attention, Detail};
 use consensus_presentation::stage::evidence::Evidence;
 use consensus_presentation::stage::layout::{Board, Content, Layout, Room, layout};
 use consensus_presentation::stage::logs::Logs;
@@ -45,7 +46,6 @@ const WINDOWS: [[f64; 4]; 10] = [
 pub struct Moment<'a> {
     visitor: u64,
     pub world: &'a World,
-    pub shown: u64,
     pub room: Room,
     pub content: Content<'a>,
     pub telling: FrameState<'a>,
@@ -89,7 +89,7 @@ impl Moment<'_> {
             ("buttons that deliver", if self.content.inboxes.by_hand { cards().count() } else { 0 }),
             ("cards with a count", cards().filter(|card| card.messages.len() > 1).count()),
             ("counts that name their kinds", cards().filter(|card| !card.face.kinds.is_empty()).count()),
-            ("late cards", cards().filter(|card| card.late).count()),
+            ("stripes", self.content.overview.map_or(0, |overview| overview.segments.len())),
             ("open inboxes", board.tray.iter().count()),
             ("second faces", board.second_faces.len()),
             ("tallies", board.work.iter().map(|work| work.tallies.len()).sum()),
@@ -218,31 +218,34 @@ fn lay_out(
     let (traffic, perspective) = (Traffic::of(&scene, telling), Perspective::everything(world));
     let (cluster, broken) = (Cluster::of(&perspective, shown), BrokenGuarantee::of(world));
     let opened = traffic.inboxes().waiting.first().and_then(|message| (random.below(6) == 0).then_some(message.to));
-    let fork_index = broken.as_ref().and_then(|broken| broken.disagreement.as_ref()).map(|fork| fork.place);
+    let attention = Attention {
+        cluster: &cluster,
+        index_word: world.scenario().protocol.position_word,
+        headline: ["", "A quorum is late."][random.below(2) as usize],
+        task: "",
+        is_stalled: false,
+        follows_steps: beat.is_some(),
+        inspects: named,
+    };
+    let detail = if random.below(2) == 0 { Detail::ALL } else { Detail::of(attention) };
     let (work, evidence) = (OpenWork::of(world, None), Evidence::of(world, &cluster, shown));
     // The layout tells the view how many columns it has room for.
     let (mut columns, mut earlier_name) = (12, 0.0);
     loop {
-        let logs = Logs::of(&perspective, &cluster, columns, fork_index);
+        let logs = Logs::of(&perspective, &cluster, columns, None);
+        let overview = Logs::overview(&perspective, &cluster, &logs.columns, columns);
         let picture = Picture::of(&perspective, &cluster, past, columns);
         let faces = TwinStates::of(world, &cluster, &logs);
         let mut content = Content::new(&cluster, &logs, &picture, world.scenario().protocol.problem, traffic.inboxes());
         (content.broken, content.opened, content.numbered) = (broken.as_ref(), opened, named);
         (content.earlier_name, content.work, content.faces) = (earlier_name, work.as_ref(), faces.as_ref());
         content.evidence = Some(&evidence);
+        content.overview = Some(&overview);
+        content.detail = detail;
         let fitting = Board::of(&content, room).sizes.columns;
         if fitting == columns {
             let layout = layout(&content, &traffic, room);
-            return examine(&Moment {
-                visitor,
-                world,
-                shown,
-                room,
-                content,
-                telling,
-                question: scene.question,
-                layout,
-            });
+            return examine(&Moment { visitor, world, room, content, telling, question: scene.question, layout });
         }
         (columns, earlier_name) = (fitting, content.name_width());
     }

@@ -12,7 +12,7 @@ use crate::route::{Dialog, Layout, Pane};
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::compare::Kind;
 use consensus_presentation::details::Details;
-use consensus_presentation::{figure, spacetime, workbench};
+use consensus_presentation::{figure, workbench};
 use std::mem::discriminant;
 
 /// Applies a layout from a URL, ignoring the parts that are invalid for the current run.
@@ -24,8 +24,9 @@ pub fn apply_layout(cx: &AppContext, requested: Layout) {
     let (event_count, message_count) =
         Playback::of(cx).read(|session, _| (session.world().events(), session.world().trace().messages.len()));
     let node_exists = |node: &NodeId| node.0 < cx.get::<PlayState>().scenario.nodes;
-    let mut layout = Layout { perspective: requested.perspective.filter(node_exists), ..Layout::default() };
-    // An embedded page takes only the perspective and the Network panel from its URL.
+    let perspective = requested.perspective.filter(node_exists);
+    let mut layout = Layout { perspective, is_detailed: requested.is_detailed, ..Layout::default() };
+    // An embedded page takes only the perspective, the Details switch and the Network panel from its URL.
     if address::embedded() {
         layout.network = requested.network && address::has_controls();
         return cx.update(|state: &mut ScreenState| state.layout = layout);
@@ -142,12 +143,9 @@ pub fn explain_event(cx: &AppContext, event: u32) {
     });
 }
 
-/// Explains in the space–time diagram how the command at a log index was confirmed.
-pub fn explain_command(cx: &AppContext, index: u64) {
-    let event = Playback::of(cx).read(|session, _| spacetime::confirmed_at(session, index));
-    if let Some(event) = event {
-        explain_event(cx, event);
-    }
+/// Turns the Details switch on or off.
+pub fn show_everything(cx: &AppContext, is_on: bool) {
+    cx.update(|state: &mut ScreenState| state.layout.is_detailed = is_on);
 }
 
 /// Switches to another view of the run. The back button returns to the previous view.

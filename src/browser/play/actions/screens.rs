@@ -14,7 +14,7 @@ use crate::browser::platform::{address, dom};
 use crate::browser::play::playback::{self, Playback};
 use crate::browser::play::state::{PlayState, SuspendedRun};
 use crate::route::{Layout, Route};
-use consensus_engine::protocol::{NodeId, Problem};
+use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{RecordingError, Scenario, json, link, program};
 use consensus_presentation::player::{Player, StartError};
 use consensus_presentation::workbench;
@@ -153,12 +153,12 @@ pub fn set_screen(cx: &AppContext, screen: Screen) {
 
 /// Returns the link to the run at this moment, with the user's perspective.
 pub fn run_link(cx: &AppContext) -> Result<String, RecordingError> {
-    Playback::of(cx).query(|player| link_of(player, cx.get::<ScreenState>().layout.perspective))
+    Playback::of(cx).query(|player| link_of(player, cx.get::<ScreenState>().layout))
 }
 
-/// Returns the link to the moment that `player` shows.
-pub fn link_of(player: &Player, perspective: Option<NodeId>) -> Result<String, RecordingError> {
-    let layout = Layout { perspective, ..Layout::default() };
+/// Returns the link to the moment that `player` shows. Of `layout`, it keeps only what affects the stage.
+pub fn link_of(player: &Player, layout: Layout) -> Result<String, RecordingError> {
+    let layout = Layout { perspective: layout.perspective, is_detailed: layout.is_detailed, ..Layout::default() };
     Ok(Route { run: Some(player.try_link()?), layout, ..Route::default() }.fragment())
 }
 

@@ -3,7 +3,9 @@
 
 mod axis;
 
+use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
+use crate::browser::play::description::describe_clicked;
 use crate::browser::play::playback::use_playback;
 use axis::{Annotations, Axis};
 use consensus_presentation::geometry::px;
@@ -20,7 +22,9 @@ const HEIGHT: f64 = 62.0;
 const MIN_WIDTH: f64 = 100.0;
 /// The y coordinate of the time axis. Its markers extend 7 px up and down, and labels stay outside that band.
 const AXIS_Y: f64 = 30.0;
-const CURVE_TOP: f64 = 15.0;
+/// The highest point of the curve, without and with a label above it.
+const CURVE_TOP: f64 = 4.0;
+const LABELLED_CURVE_TOP: f64 = 15.0;
 /// How far the curve rises per command, unless it must be scaled down to fit.
 const MAX_STEP_HEIGHT: f64 = 2.2;
 /// The width of a character in a wide font, as a fraction of the font size.
@@ -35,6 +39,10 @@ pub struct CurveProps {
     pub outages: Vec<Outage>,
     /// The run before the last replay, which is drawn as a faint curve up to the given time.
     pub baseline: Option<(Rc<Baseline>, u64)>,
+    /// Whether the Details switch is on, so that all ticks and markers have labels.
+    pub is_detailed: bool,
+    /// Whether the stage is in view. It shows how much is committed, so the curve needs no count.
+    pub is_counted: bool,
 }
 
 /// The state of playback when the pointer went down on the slider.
@@ -46,7 +54,8 @@ struct BeforeDrag {
 
 /// Renders the plot, and the range input that seeks in it.
 #[component]
-pub fn Curve(CurveProps { story, events, outages, baseline }: &CurveProps) -> Html {
+pub fn Curve(CurveProps { story, events, outages, baseline, is_detailed, is_counted }: &CurveProps) -> Html {
+    let cx = use_app_context();
     let playback = use_playback();
     let container = use_node_ref();
     let (width, _) = dom::use_size(&container);
@@ -59,7 +68,6 @@ pub fn Curve(CurveProps { story, events, outages, baseline }: &CurveProps) -> Ht
         .as_ref()
         .map_or(&[][..], |(baseline, until)| &baseline.steps[..baseline.steps.partition_point(|(at, _)| at <= until)]);
     let axis = Axis { span: story.span, width, char_width };
-    let plot = Plot { data: story, earlier, axis };
 
     // An outage has a label of its own.
     let last_outage = outages.iter().find(|outage| outage.from <= story.now);
@@ -70,6 +78,8 @@ pub fn Curve(CurveProps { story, events, outages, baseline }: &CurveProps) -> Ht
         Some(since) => words::nothing_for(story.now.saturating_sub(since)),
         None => words::count(story.problem, story.count),
     };
+    let shows_label = stalled_since.is_some() || !is_counted;
+    let plot = Plot { data: story, earlier, axis, top: if shows_label { LABELLED_CURVE_TOP } else { CURVE_TOP } };
     let cursor = axis.x(story.now);
     let LabelPlacement { anchor, label_x, label_y, cursor_top } = plot.place_cursor_label(&count_label);
 
@@ -95,7 +105,7 @@ pub fn Curve(CurveProps { story, events, outages, baseline }: &CurveProps) -> Ht
         }
     };
     html! {
-        <div class="story" ref={container}>
+        <div class="story" ref={container} onclick={move |event| _ = describe_clicked(&cx, &event)}>
             <svg viewBox={format!("0 0 {width:.0} {HEIGHT}")} aria-hidden="true">
                 { for story.stretches.iter().map(|interval| html! {
                     <rect class="stretch" x={px(axis.x(interval.from))} y="2"
@@ -113,10 +123,13 @@ pub fn Curve(CurveProps { story, events, outages, baseline }: &CurveProps) -> Ht
                     <path class="flat" d={format!("M{:.1} {:.1}H{cursor:.1}", axis.x(since), plot.y(story.count))} />
                 }
                 <Annotations {axis} outages={outages.clone()} intervals={story.stretches.clone()} gst={story.gst}
+                    is_detailed={*is_detailed} {is_in_outage}
                     marks={story.marks.clone()} past_count={story.marks.partition_point(|mark| mark.at <= story.now)} />
                 <path class="now" d={format!("M{cursor:.1} {cursor_top}V{AXIS_Y}")} />
                 <circle class="now" cx={px(cursor)} cy={px(AXIS_Y)} r="5.5" />
-                <text class={classes!("count", anchor)} x={px(label_x)} y={px(label_y)}>{ &count_label }</text>
+                if shows_label {
+                    <text class={classes!("count", anchor)} x={px(label_x)} y={px(label_y)}>{ &count_label }</text>
+                }
             </svg>
             <input id="scrub" type="range" min="0" max={(story.span / 1000).to_string()} step="1"
                 value={(story.now / 1000).to_string()} aria-label={words::SCRUB}
@@ -132,6 +145,7 @@ struct Plot<'a> {
     /// The steps of the faint curve.
     earlier: &'a [(u64, u64)],
     axis: Axis,
+    top: f64,
 }
 
 /// The location of the label at the cursor, which is the vertical line at the current time.
@@ -147,7 +161,7 @@ impl Plot<'_> {
     fn y(&self, count: u64) -> f64 {
         let last_steps = self.earlier.last().into_iter().chain(self.data.steps.last());
         let max_count = last_steps.map(|(_, count)| *count).fold(1, u64::max) as f64;
-        let step_height = MAX_STEP_HEIGHT.min((AXIS_Y - CURVE_TOP) / max_count);
+        let step_height = MAX_STEP_HEIGHT.min((AXIS_Y - self.top) / max_count);
         AXIS_Y - count as f64 * step_height
     }
 
@@ -180,6 +194,6 @@ impl Plot<'_> {
             return LabelPlacement { anchor: "end", label_x: cursor - CURSOR_GAP, label_y, cursor_top: EDGE_MARGIN };
         }
         let label_x = (cursor - label_width / 2.0).min(self.axis.width - label_width).max(0.0);
-        LabelPlacement { anchor: "start", label_x, label_y: CURVE_TOP - CURVE_GAP, cursor_top: CURVE_TOP }
+        LabelPlacement { anchor: "start", label_x, label_y: self.top - CURVE_GAP, cursor_top: self.top }
     }
 }

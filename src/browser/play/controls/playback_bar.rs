@@ -56,6 +56,7 @@ pub fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html {
         let until = baseline.comparable_until(run.world(), run.shown());
         (baseline, until)
     });
+    let is_counted = state.layout.pane == Pane::Stage;
     let algorithm_label = consensus_presentation::algorithm::words::OPEN;
     html! {
         <footer class="clock" aria-label={words::LABEL}>
@@ -64,7 +65,8 @@ pub fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html {
                 { play_button(cx, run, "play") }
                 { beats::next(cx) }
             </div>
-            <curve::Curve story={run.view.story.clone()} events={clock.event} outages={run.outages()} {baseline} />
+            <curve::Curve story={run.view.story.clone()} events={clock.event} outages={run.outages()} {baseline}
+                is_detailed={state.layout.is_detailed} {is_counted} />
             <div class="pace">
                 <select id="speed" aria-label={words::SPEED} {onchange}>
                     { for SPEEDS.iter().enumerate().map(speed) }

@@ -27,15 +27,10 @@ pub struct RunSentenceProps {
     pub network_panel: Option<bool>,
 }
 
-/// Renders the sentence without its menus, for an embedded run.
+/// Names the protocol and the network model, for an embedded run.
 pub fn caption(scenario: &Scenario) -> Html {
-    let [article, adjective, ending] = network_words::name(scenario.network.model, Timing::Kept);
-    html! {
-        <p class="run-caption">
-            <span translate="no">{ protocol_title(scenario) }</span>
-            { words::OVER }{ article }{ adjective }{ words::NETWORK }{ ending }
-        </p>
-    }
+    let [_, adjective, _] = network_words::name(scenario.network.model, Timing::Kept);
+    html! { <p class="run-caption"><span translate="no">{ protocol_title(scenario) }</span>{ ", " }{ adjective }</p> }
 }
 
 fn protocol_title(scenario: &Scenario) -> String {
@@ -108,7 +103,7 @@ pub fn RunSentence(RunSentenceProps { overlay, shows_global_state, network_panel
                     if let Some(warning) = warning {
                         <b><span aria-hidden="true">{ "!" }</span>{ warning }</b>{ " " }
                     }
-                    { note }
+                    <span>{ note }</span>
                 </p>
             }
             {

@@ -25,11 +25,17 @@ pub fn render(board: &Board, commands: &CommandView) -> Html {
             </Placed>
         })
     };
+    let descriptions = words::describe_clients(commands);
+    let description_of =
+        |client: &ClientBox| descriptions.iter().find(|(id, _)| *id == client.id).map(|(_, text)| text.clone());
     html! {
         <>
             <>{ for board.states.iter().filter_map(render_state) }</>
             <>for client in board.workload.iter().chain(&board.client) {
-                <Client client={client.clone()} />
+                <Client client={client.clone()} description={description_of(client)} />
+            }</>
+            <>for (_, description) in &descriptions {
+                <p class="hidden">{ description }</p>
             }</>
         </>
     }
@@ -38,20 +44,23 @@ pub fn render(board: &Board, commands: &CommandView) -> Html {
 #[derive(PartialEq, Properties)]
 struct ClientProps {
     client: ClientBox,
+    description: Option<String>,
 }
 
-/// Renders a client's name, its command, and the state of that command.
+/// Renders a client's name, its command, and the state of that command. Screen readers get a sentence instead.
 #[component]
-fn Client(ClientProps { client }: &ClientProps) -> Html {
+fn Client(ClientProps { client, description }: &ClientProps) -> Html {
     let class =
         classes!("client-words", client.is_stacked.then_some("stacked"), client.is_held_up.then_some("held-up"));
     html! {
         <>
             <Placed class={classes!("client-name", format!("own-{}", client.colour))} area={client.area}>
-                { &client.name }
+                <span aria-hidden="true" data-description={description.clone()}>{ &client.name }</span>
             </Placed>
             if let Some((area, [command, state])) = &client.words {
-                <Placed {class} area={*area}><p translate="no">{ command }</p><p>{ state }</p></Placed>
+                <Placed {class} area={*area}>
+                    <p aria-hidden="true" translate="no">{ command }</p><p aria-hidden="true">{ state }</p>
+                </Placed>
             }
         </>
     }

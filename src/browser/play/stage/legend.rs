@@ -1,9 +1,11 @@
-//! The legend below the nodes' rows, which explains the styles of log entries and the message icons in view.
+//! The legend below the nodes' rows, which explains the styles of log entries and the message icons in view. The
+//! Details switch is at its end.
 
 use super::inbox::message_icon;
 use super::positioning::Placed;
+use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
-use consensus_presentation::internal::EntryKey;
+use crate::browser::play::actions::layout::show_everything;
 use consensus_presentation::stage::layout::{Entry, Legend, Sample};
 use consensus_presentation::stage::signs::Sign;
 use consensus_presentation::stage::words;
@@ -35,30 +37,35 @@ impl RecentEntries {
 #[derive(Clone, PartialEq, Properties)]
 pub struct LegendViewProps {
     pub legend: Legend,
+    /// Whether the Details switch is on.
+    pub is_detailed: bool,
 }
 
 /// Renders each entry at the coordinates that the layout computed.
 #[component]
-pub fn LegendView(LegendViewProps { legend }: &LegendViewProps) -> Html {
+pub fn LegendView(LegendViewProps { legend, is_detailed }: &LegendViewProps) -> Html {
+    let cx = use_app_context();
     html! {
         <footer class="key">
-            for (area, entry) in &legend.entries {
+            <>for (area, entry) in &legend.entries {
                 <Placed key={entry.words.as_str()} area={*area}>{ render_entry(entry) }</Placed>
-            }
+            }</>
+            <button type="button" class="tool" id="show-details" aria-pressed={is_detailed.to_string()}
+                onclick={cx.on_with(!is_detailed, show_everything)}>{ words::DETAILS }</button>
         </footer>
     }
 }
 
 fn render_entry(Entry { sample, words, .. }: &Entry) -> Html {
     let cell = |class: &'static str| html! { <span class={classes!("cell", class)}></span> };
-    let condition = EntryKey::condition(words);
     let (sample, title) = match *sample {
         Sample::Caption => {
             return html! { <b title={(words == words::CAPTION).then_some(words::TOTAL_ORDER)}>{ words }</b> };
         }
-        Sample::Committed => (cell("sample confirmed"), condition),
-        Sample::Unheard => (cell("sample unheard"), condition),
-        Sample::Uncommitted => (cell("sample waiting"), condition),
+        Sample::Committed => (cell("sample confirmed"), None),
+        Sample::Unheard => (cell("sample unheard"), None),
+        Sample::Chosen => (cell("sample waiting chosen"), None),
+        Sample::Uncommitted => (cell("sample waiting"), None),
         Sample::Replaced => (cell("sample waiting replaced"), None),
         Sample::NoOp => (cell("begins"), Some(words::NO_COMMAND)),
         Sample::Again => (cell("sample again"), None),

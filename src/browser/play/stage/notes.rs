@@ -3,15 +3,26 @@
 
 use super::positioning::Placed;
 use crate::browser::widgets::symbols::quorum_dots;
+use consensus_engine::protocol::Problem;
+use consensus_presentation::english;
 use consensus_presentation::protocols::faces::TwinStates;
+use consensus_presentation::stage::cluster::Cluster;
 use consensus_presentation::stage::layout::{Board, Note, NoteKind};
+use consensus_presentation::stage::sides::SideNote;
 use consensus_presentation::stage::violation::BrokenGuarantee;
 use consensus_presentation::stage::words;
 use yew::prelude::*;
 
 /// Renders the annotations of a layout. An *audience* is a frame around one twin of a Byzantine node and the nodes that
 /// receive its messages.
-pub fn render(board: &Board) -> Html {
+pub fn render(board: &Board, cluster: &Cluster, problem: Problem) -> Html {
+    // Screen readers get the note of each side, whether or not it is drawn.
+    let side_note = |side| {
+        let (title, text) = SideNote::of(cluster, side, problem)?.label(cluster);
+        let wall =
+            if cluster.divided() { format!("; {} to the other side", words::NO_MESSAGE_PASSES) } else { String::new() };
+        Some(html! { <p class="hidden">{ format!("{}: {title}, {text}{wall}.", english::nodes(side.nodes)) }</p> })
+    };
     html! {
         <>
             <>for frame in &board.audiences {
@@ -26,6 +37,7 @@ pub fn render(board: &Board) -> Html {
             <>for note in &board.notes {
                 <Remark note={note.clone()} />
             }</>
+            <>{ for cluster.sides.iter().filter_map(side_note) }</>
             if let Some(area) = board.unequal {
                 <Placed class="unequal" {area}><span aria-hidden="true">{ "≠" }</span></Placed>
             }
@@ -47,11 +59,11 @@ fn Remark(RemarkProps { note }: &RemarkProps) -> Html {
         NoteKind::Waits(true) => "waits alarm",
         NoteKind::Waits(false) => "waits",
         NoteKind::Index => "index",
-        NoteKind::Said => "said",
+        NoteKind::Late => "late-count",
         _ => "reaches",
     };
-    // These notes make sense only next to the log entries they label. Screen readers get the facts from the entries.
-    let is_visual_only = matches!(note.kind, NoteKind::Committed | NoteKind::Waits(_) | NoteKind::Index);
+    // Screen readers get the other facts from the entries, the nodes and the notes of the sides.
+    let is_visual_only = !matches!(note.kind, NoteKind::Late | NoteKind::Reaches);
     html! {
         <Placed class={classes!("remark", class)} area={note.area}>
             for (bold, regular) in &note.lines {

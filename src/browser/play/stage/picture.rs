@@ -1,5 +1,5 @@
 //! Dispatches to the protocol-specific visualisation (`Picture`) of the nodes' rows. Each has column headings, content
-//! beside every node, and notes below. Plain logs (`Picture::Lists`) are rendered by the rows themselves.
+//! beside every node, and notes below. Logs and deliveries are rendered by the rows themselves.
 
 use super::{ballots, known_values, orders, votes};
 use crate::browser::play::run::Run;
@@ -30,13 +30,12 @@ pub fn notes(picture: &Picture) -> Html {
 }
 
 /// Renders the content of one node's row.
-pub fn node_row(picture: &Picture, node: NodeId, held_back: Option<String>) -> Html {
+pub fn node_row(picture: &Picture, node: NodeId) -> Html {
     match picture {
-        Picture::Lists => html! {},
+        Picture::Lists | Picture::Orders(_) => html! {},
         Picture::Attempts(attempts) => ballots::node_row(attempts, node),
         Picture::Knowledge(knowledge) => known_values::node_row(knowledge, node),
         Picture::Votes(votes) => votes::node_row(votes, node),
-        Picture::Orders(orders) => orders::node_row(orders, node, held_back),
     }
 }
 

@@ -2,13 +2,14 @@
 //! are found by hit testing.
 
 use crate::browser::platform::context::AppContext;
-use crate::browser::play::actions::layout::{explain_command, set_details};
+use crate::browser::play::actions::layout::set_details;
 use crate::browser::play::canvas::Shared;
+use crate::browser::play::description::describe_clicked;
 use crate::browser::play::playback::Playback;
+use crate::browser::widgets::glossary::closest;
 use consensus_presentation::details::Details;
 use consensus_presentation::geometry::Point;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -22,21 +23,18 @@ pub struct PointerHandlers {
 }
 
 impl PointerHandlers {
-    /// Returns a handler that explains the clicked log entry or opens the clicked message. Messages do not open while
-    /// the user is picking a node.
+    /// Returns a handler that describes the clicked entry or client, or opens the clicked message. Messages do not open
+    /// while the user is picking a node.
     pub fn on_click(&self, is_picking_node: bool) -> Callback<MouseEvent> {
         let handlers = self.clone();
         Callback::from(move |event: MouseEvent| {
             let PointerHandlers { cx, shared, .. } = &handlers;
-            let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-            let closest = |selector: &str| target.as_ref().and_then(|target| target.closest(selector).ok()?);
-            let log_index = closest(".cell").and_then(|cell| cell.get_attribute("data-position")?.parse().ok());
-            if let Some(log_index) = log_index {
-                return explain_command(cx, log_index);
+            if describe_clicked(cx, &event) {
+                return;
             }
             if let Some(id) = handlers.position(&event).and_then(|point| shared.hit(point))
                 && !is_picking_node
-                && closest("button, .tray").is_none()
+                && closest(&event, "button, .tray").is_none()
             {
                 Playback::of(cx).pause();
                 return set_details(cx, Some(Details::Message(id)));

@@ -67,7 +67,6 @@ pub fn use_sizes(stage: &NodeRef, board: &Board) {
         ("--role", sizes.role),
         ("--column", sizes.column),
         ("--gap", sizes.gap),
-        ("--skip", sizes.skip),
         ("--row", sizes.row),
         ("--below", sizes.below),
         ("--head", sizes.head),

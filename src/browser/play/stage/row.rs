@@ -14,6 +14,8 @@ use consensus_presentation::geometry::Rect;
 use consensus_presentation::stage::cluster::{Node, Status};
 use consensus_presentation::stage::layout::{RoleKind, RoleLine};
 use consensus_presentation::stage::words;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -38,8 +40,6 @@ pub struct RowProps {
     pub is_predicted: bool,
     /// Whether this node is the correct answer to a question.
     pub is_correct: bool,
-    /// Whether this node and another have committed conflicting commands.
-    pub disagrees: bool,
     /// Tells screen readers which twin this node receives messages from.
     pub twin_description: Option<String>,
     pub children: Html,
@@ -89,11 +89,21 @@ pub fn focus_node(node: NodeId) {
     dom::focus(dom::find(&format!("#node-{}", node.0)));
 }
 
+/// Clicks a tile or a segment of stripes in the log of `row`. `number` counts from the newest one, and wraps around.
+fn describe_part(row: &NodeRef, number: u32) {
+    let Some(Ok(parts)) = row.cast::<Element>().map(|row| row.query_selector_all(".cell, .stripes")) else { return };
+    let part = number.checked_rem(parts.length()).and_then(|number| parts.item(parts.length() - 1 - number));
+    if let Some(part) = part.and_then(|part| part.dyn_into::<HtmlElement>().ok()) {
+        part.click();
+    }
+}
+
 /// Renders a node's row, with the children as its log.
 #[component]
 pub fn Row(props: &RowProps) -> Html {
     let cx = use_app_context();
     let element = use_area(props.area);
+    let described_count = use_mut_ref(|| 0);
     let RowProps { node, name, tool, node_count, .. } = props;
     let id = node.id;
     let tool = *tool;
@@ -111,8 +121,12 @@ pub fn Row(props: &RowProps) -> Html {
     };
     let onkeydown = {
         let set_tab_stop = props.set_tab_stop.clone();
+        let (element, described_count) = (element.clone(), described_count.clone());
         move |event: KeyboardEvent| {
             let next = match event.key().as_str() {
+                "e" if !event.ctrl_key() && !event.meta_key() && !event.alt_key() => {
+                    return describe_part(&element, described_count.replace_with(|count| *count + 1));
+                }
                 "ArrowDown" => (id.index() + 1) % node_count,
                 "ArrowUp" => (id.index() + node_count - 1) % node_count,
                 _ => return,
@@ -133,8 +147,7 @@ pub fn Row(props: &RowProps) -> Html {
         node.is_leader_elect().then_some("leader-elect"),
         props.is_spare.then_some("spare"),
         props.is_predicted.then_some("bet"),
-        props.is_correct.then_some("right-node"),
-        props.disagrees.then_some("disagrees")
+        props.is_correct.then_some("right-node")
     );
     let tooltip = node.reaches.map(words::reaches);
     html! {

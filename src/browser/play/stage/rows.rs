@@ -2,17 +2,15 @@
 //! (`TwinStates`), and has a row for each.
 
 use super::inbox::{Inbox, Tray};
-use super::logs::{List, Terms};
+use super::logs::{List, Table};
 use super::row::{Row, TwinRow};
 use crate::browser::navigation::state::Tool;
 use consensus_engine::protocol::NodeId;
-use consensus_presentation::internal::EntryKey;
 use consensus_presentation::protocols::faces::TwinStates;
 use consensus_presentation::stage::cluster::{Cluster, Status};
 use consensus_presentation::stage::evidence::Evidence;
 use consensus_presentation::stage::inboxes::Inboxes;
 use consensus_presentation::stage::layout::{self, Board};
-use consensus_presentation::stage::log_labels::LogLabels;
 use consensus_presentation::stage::logs::Logs;
 use consensus_presentation::stage::words;
 use std::rc::Rc;
@@ -30,14 +28,13 @@ pub struct RowsProps {
     pub pictures: Option<Vec<Html>>,
     pub highlights: Highlights,
     pub tool: Option<Tool>,
-    /// The labels of the entries, if each shows its term.
-    pub terms: Option<Rc<LogLabels>>,
-    /// The last index of each log, or nothing in the view of a single node.
-    pub last_indexes: Vec<u64>,
+    pub table: Rc<Table>,
+    /// For each node of a broadcast, a note on the messages that it holds back.
+    pub held_back: Vec<Option<String>>,
+    /// Whether a leader's next entry shows how many nodes store it.
+    pub counts_replicas: bool,
     /// Whether playback is running.
     pub playing: bool,
-    /// Whether new entries are animated.
-    pub animates: bool,
     /// Whether the learner answers a question by a click on a command.
     pub asks_for_command: bool,
     /// Opens the inbox of a node, or closes the open one.
@@ -53,22 +50,16 @@ pub struct Highlights {
     pub predicted_nodes: Vec<NodeId>,
     /// The nodes that are the correct answer to a question.
     pub correct: Vec<NodeId>,
-    /// The nodes that have committed different commands.
-    pub disagreeing: Vec<NodeId>,
 }
 
 /// Renders the rows. The Tab key stops at one node, and the arrow keys move to the others.
 #[component]
 pub fn Rows(props: &RowsProps) -> Html {
-    let RowsProps { board, cluster, logs, twins, pictures, highlights, tool, playing, asks_for_command, .. } = props;
+    let RowsProps { board, cluster, logs, twins, pictures, highlights, tool, playing, table, .. } = props;
     let tab_stop = use_state_eq(|| NodeId(0));
     // The protocol's word for an epoch, such as "term". Protocol-specific content labels its own epochs.
     let epoch_word = if pictures.is_none() { cluster.epoch_word } else { "" };
-    let terms = props.terms.clone().map(|labels| Terms { labels, form: board.sizes.tag_form() });
-    let columns: Rc<[u64]> = logs.columns.as_slice().into();
-    let entry_key = EntryKey::of(cluster);
-    // Each of `logs.lines` is a commit line, drawn `after` that many columns.
-    let committed_columns = logs.lines.iter().map(|line| line.after).max().unwrap_or(0);
+    let holders = if props.counts_replicas { &logs.holders[..] } else { &[] };
     let node_row = |row: &layout::Row| {
         let id = row.node;
         let node = &cluster.nodes[row.node.index()];
@@ -83,16 +74,15 @@ pub fn Rows(props: &RowsProps) -> Html {
                 is_tab_stop={*tab_stop == id} set_tab_stop={tab_stop.setter()}
                 twin_description={twins.as_ref().map(|twins| words::hears(twins.heard_by(id), false))}
                 is_spare={cluster.is_spare(id)}
-                is_inspected={highlights.inspected == Some(id)} disagrees={highlights.disagreeing.contains(&id)}
+                is_inspected={highlights.inspected == Some(id)}
                 is_predicted={highlights.predicted_nodes.contains(&id)} is_correct={highlights.correct.contains(&id)}>
                 if let Some(pictures) = pictures {
                     { pictures[id.index()].clone() }
                 } else {
-                    <List list={logs.lists[id.index()].clone()} columns={columns.clone()} terms={terms.clone()}
-                        {entry_key} end={props.last_indexes.get(id.index()).copied()}
-                        {committed_columns} animates={props.animates}
-                        holders={logs.holders.iter().find(|holders| holders.leader == id).copied()}
-                        asked={*asks_for_command && node.status != Status::Crashed} />
+                    <List list={logs.lists[id.index()].clone()} table={table.clone()}
+                        holders={holders.iter().find(|holders| holders.leader == id).copied()}
+                        asked={props.asks_for_command && node.status != Status::Crashed}
+                        held_back={props.held_back.get(id.index()).cloned().flatten()} />
                 }
             </Row>
         }
@@ -102,10 +92,7 @@ pub fn Rows(props: &RowsProps) -> Html {
         let twin = twins.as_ref()?.second_of(id)?;
         Some(html! {
             <TwinRow key={format!("second-{id}")} node={twin.node.clone()} area={row.area} role={row.role.clone()}>
-                <List list={twin.list.clone()} columns={columns.clone()} terms={terms.clone()}
-                    {entry_key} {committed_columns}
-                    animates={props.animates}
-                    holders={None} is_second_twin=true />
+                <List list={twin.list.clone()} table={table.clone()} twin=1 />
             </TwinRow>
         })
     };

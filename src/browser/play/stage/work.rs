@@ -5,25 +5,16 @@ use super::positioning::Placed;
 use consensus_presentation::geometry::Rect;
 use consensus_presentation::protocols::logs::EntryStyle;
 use consensus_presentation::protocols::work::{Chip, OpenWork, Work};
-use consensus_presentation::stage::layout::{Board, PlacedTally, WorkArea};
+use consensus_presentation::stage::layout::{Board, PlacedTally, Row, WorkArea};
 use consensus_presentation::stage::words;
 use yew::prelude::*;
 
-/// Renders the open work of all nodes. Screen readers get a full description, including what does not fit on screen.
+/// Renders the open work of all nodes. Screen readers get a full description, including what is not drawn.
 pub fn render(board: &Board, work: &OpenWork) -> Html {
     let node_work = |layout: &WorkArea| {
-        let description = work.of_twin(layout.node, layout.face).map(Work::words).unwrap_or_default();
-        // A Byzantine node is simulated by two twins (faces), each with its own work.
-        let twin_suffix = if layout.face > 0 { format!(", {}", words::face(layout.face)) } else { String::new() };
         html! {
             <>
-                <Placed class={if work.has_chips { "work" } else { "votes-of" }} area={layout.area}>
-                    if !description.is_empty() {
-                        <span class="hidden">
-                            { format!("{}{twin_suffix}, {}: {description}.", layout.node, work.title) }
-                        </span>
-                    }
-                </Placed>
+                <Placed class={if work.has_chips { "work" } else { "votes-of" }} area={layout.area} />
                 <>{ for layout.chips.iter().map(chip) }</>
                 <>{ for layout.tallies.iter().map(tally) }</>
                 if let Some((area, note)) = &layout.note {
@@ -32,7 +23,14 @@ pub fn render(board: &Board, work: &OpenWork) -> Html {
             </>
         }
     };
-    board.work.iter().map(node_work).collect()
+    let describe = |row: &Row| {
+        let description = work.of_twin(row.node, row.face).map(Work::words).filter(|text| !text.is_empty())?;
+        // A Byzantine node is simulated by two twins (faces), each with its own work.
+        let twin_suffix = if row.face > 0 { format!(", {}", words::face(row.face)) } else { String::new() };
+        Some(format!("{}{twin_suffix}, {}: {description}. ", row.node, work.title))
+    };
+    let descriptions: String = board.rows.iter().chain(&board.second_faces).filter_map(describe).collect();
+    html! { <><p class="hidden">{ descriptions }</p><>{ for board.work.iter().map(node_work) }</></> }
 }
 
 /// Renders a vote count, or else one marker per node that shows whether its vote has arrived.

@@ -64,7 +64,10 @@ pub fn draw(sheet: &mut Sheet, board: &Board, table: &Table, logs: &Logs, rise: 
     }
 
     for line in commit_lines(board, table) {
-        let first_uncommitted = line.after.checked_sub(1).map_or(0, |last| logs::table_column(logs, last) + 1);
+        let first_uncommitted = match line.after {
+            0 => logs::table_column(logs, 0),
+            after => logs::table_column(logs, after - 1) + 1,
+        };
         let x = table.columns[first_uncommitted].x - table.gap() / 2;
         let y = shifted_y(line.area.y);
         let mut top = y + 2;

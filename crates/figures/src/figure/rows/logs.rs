@@ -5,42 +5,59 @@
 use super::table::Table;
 use crate::drawing::Ink;
 use crate::figure::sheet::Sheet;
+use crate::figure::stripes::Stripes;
 use crate::figure::symbol::{Cell, Symbol};
 use crate::figure::words;
 use consensus_engine::protocol::{NodeId, Problem, ProtocolInfo};
 use consensus_stage::english::upper;
-use consensus_stage::protocols::logs::{self, EntryStyle, List, Logs};
+use consensus_stage::protocols::logs::overview::Overview;
+use consensus_stage::protocols::logs::{self, EntryStyle, Logs};
 use consensus_stage::stage::entry_key::EntryKey;
 use consensus_stage::stage::words as stage;
 use consensus_stage::state::cluster::Cluster;
+use std::ops::Range;
 
 /// Appears in the corner of a cell whose command was sent twice.
 const DUPLICATE_MARK: &str = "*";
-/// The heading of a column that replaces omitted entries.
-const OMITTED: &str = "…";
 
 /// Adds the log columns to `table`, and their legend and notes to `sheet`.
-pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster, protocol: &ProtocolInfo) {
+pub fn fill(
+    table: &mut Table,
+    sheet: &mut Sheet,
+    logs: &Logs,
+    overview: &Overview,
+    cluster: &Cluster,
+    protocol: &ProtocolInfo,
+) {
     let key = EntryKey::of(cluster);
     let log_of = |node: NodeId| &logs.lists[node.index()];
     table.group(&upper(if logs.columns.is_empty() { "" } else { protocol.position_word }), "");
+    let mut previous = 0;
     for (column, index) in logs.columns.iter().enumerate() {
-        if logs.skips_before(column) {
-            let first_omitted = logs.columns[column - 1] + 1;
-            let has_omitted = |list: &List| list.before.is_some() || list.cells[column..].iter().any(Option::is_some);
-            let mark = |node| if has_omitted(log_of(node)) { Symbol::Words(OMITTED.to_owned()) } else { Symbol::Empty };
-            table.column(OMITTED, mark);
-            sheet.notes.push(omitted_note(first_omitted, index - 1));
-        }
+        add_stripes(table, overview, previous + 1..*index, protocol.problem);
         table.column(&index.to_string(), |node| entry_symbol(log_of(node).cells[column].as_ref(), cluster, key));
+        previous = *index;
     }
     // A log that ends before the visible columns gets a label that says how far it lags.
     table.column("", |node| log_of(node).before.map_or(Symbol::Empty, |count| Symbol::Words(stage::behind(count))));
     table.has_commit_lines = protocol.problem == Problem::Replication && !logs.columns.is_empty();
-    if let Some(first @ 2..) = logs.columns.first() {
-        sheet.notes.push(format!("Entries before {} {first} are not shown.", protocol.position_word));
-    }
     add_legend(sheet, logs, cluster, key);
+}
+
+/// Adds a column with the stripes for these indexes, unless there are none.
+pub fn add_stripes(table: &mut Table, overview: &Overview, indexes: Range<u64>, problem: Problem) {
+    let label = match indexes.end - indexes.start {
+        0 => return,
+        1 => indexes.start.to_string(),
+        _ => format!("{}–{}", indexes.start, indexes.end - 1),
+    };
+    // In the table, the second twins follow the nodes.
+    let logs: Vec<_> = overview.logs.iter().chain(overview.second_twins.iter().map(|(_, log)| log)).collect();
+    table.column(&label, |row| {
+        let parts = overview.segments.iter().copied().zip(logs[row.index()].fills.iter().cloned());
+        let parts = parts.filter(|(segment, _)| indexes.contains(&segment.first)).collect();
+        Symbol::Stripes(Stripes { parts, problem })
+    });
 }
 
 /// Returns the table cell for a log entry, which is empty if the node has no entry at that index.
@@ -85,17 +102,10 @@ fn add_legend(sheet: &mut Sheet, logs: &Logs, cluster: &Cluster, key: EntryKey) 
     }
 }
 
-fn omitted_note(first: u64, last: u64) -> String {
-    if first == last {
-        format!("Entry {first} is not shown.")
-    } else {
-        format!("Entries {first} to {last} are not shown.")
-    }
-}
-
-/// Converts an index into `logs.columns` to a column of the table, which has an extra column for each omitted range.
+/// Converts an index into `logs.columns` to a column of the table, which has an extra column for each range of stripes.
 pub fn table_column(logs: &Logs, column: usize) -> usize {
-    column + (0..=column).filter(|earlier| logs.skips_before(*earlier)).count()
+    let begins_with_stripes = logs.columns.first().is_some_and(|first| *first > 1);
+    column + usize::from(begins_with_stripes) + (0..=column).filter(|earlier| logs.skips_before(*earlier)).count()
 }
 
 /// Returns the label of the line that marks how far one side of a partition has committed.

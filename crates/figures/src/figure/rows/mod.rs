@@ -28,6 +28,7 @@ use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::session::Session;
 use consensus_stage::perspective::{KnownWorlds, Perspective};
 use consensus_stage::protocols::faces::TwinStates;
+use consensus_stage::protocols::logs::overview::Overview;
 use consensus_stage::protocols::logs::{Cell, EntryStyle, Logs};
 use consensus_stage::protocols::past::Past;
 use consensus_stage::protocols::picture::Picture;
@@ -60,6 +61,8 @@ const LARGE_CLUSTER_FONT_SIZE: f64 = 16.0;
 const ROW_HEIGHT: f64 = 42.0;
 /// The height of a row that has lines to other rows.
 const LINKED_ROW_HEIGHT: f64 = 58.0;
+/// The space for the stripes of older entries, in columns.
+const STRIPE_COLUMNS: u64 = 1;
 const TABLE_LEFT_MARGIN: i32 = 16;
 const TABLE_RIGHT_MARGIN: i32 = 6;
 
@@ -97,9 +100,14 @@ struct Run<'a> {
 }
 
 impl Run<'_> {
-    fn logs(&self, columns: u64, only: Option<u64>) -> Logs {
+    fn logs(&self, columns: u64) -> Logs {
         // The stage keeps one column free for the next command.
-        Logs::of(&self.perspective, &self.cluster, columns + 1, only)
+        Logs::of(&self.perspective, &self.cluster, columns + 1, None)
+    }
+
+    /// Describes the entries outside `columns`.
+    fn overview(&self, columns: &[u64]) -> Overview {
+        Logs::overview(&self.perspective, &self.cluster, columns, columns.len() as u64 + STRIPE_COLUMNS)
     }
 
     fn picture(&self, columns: u64) -> Picture {
@@ -108,8 +116,8 @@ impl Run<'_> {
 
     /// Returns whether reducing the default number of columns to `columns` hides only committed entries.
     fn has_enough_columns(&self, columns: u64) -> bool {
-        let all = self.logs(fit::COLUMNS[0], None);
-        let kept = self.logs(columns, None).columns;
+        let all = self.logs(fit::COLUMNS[0]);
+        let kept = self.logs(columns).columns;
         // An entry may be hidden if it lies before a commit line, meets the commit condition (`Unheard` or higher), and
         // is not disputed.
         let committed = &all.columns[..all.lines.iter().map(|line| line.after).max().unwrap_or(0)];
@@ -191,13 +199,8 @@ fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
         sheet.add_byzantine_note(world);
     }
 
-    // If nodes have committed conflicting entries, make sure that their index is visible.
-    let mut logs = run.logs(columns, None);
-    let disputed = sheet.broken.as_ref().and_then(|broken| broken.disagreement.as_ref()).map(|conflict| conflict.place);
-    if disputed.is_some_and(|position| !logs.columns.contains(&position)) {
-        logs = run.logs(columns, disputed);
-    }
-
+    let logs = run.logs(columns);
+    let is_disputed = sheet.broken.as_ref().is_some_and(|broken| broken.disagreement.is_some());
     let picture = run.picture(columns);
     let faces = TwinStates::of(world, cluster, &logs);
     let second_twins = faces.as_ref().map_or(&[][..], |faces| &faces.second);
@@ -207,18 +210,26 @@ fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
     let lists = logs.lists.iter().chain(second_twins.iter().map(|twin| &twin.list)).cloned().collect();
     let all_logs = Logs { lists, ..logs.clone() };
     match &picture {
-        Picture::Lists => logs::fill(&mut table, &mut sheet, &all_logs, cluster, protocol),
+        Picture::Lists => {
+            logs::fill(&mut table, &mut sheet, &all_logs, &run.overview(&logs.columns), cluster, protocol)
+        }
         Picture::Attempts(attempts) => pictures::fill_paxos(&mut table, &mut sheet, attempts),
         Picture::Knowledge(knowledge) => pictures::fill_floodset(&mut table, &mut sheet, knowledge),
         Picture::Votes(votes) => pictures::fill_ben_or(&mut table, &mut sheet, votes),
-        Picture::Orders(orders) => pictures::fill_broadcast(&mut table, &mut sheet, orders, cluster),
+        Picture::Orders(orders) => {
+            let last = logs.columns.last().copied().unwrap_or(0);
+            let first = (last + 1).saturating_sub(orders.sequences[0].messages.len() as u64).max(1);
+            table.group(words::DELIVERED, "");
+            logs::add_stripes(&mut table, &run.overview(&Vec::from_iter(first..=last)), 1..first, protocol.problem);
+            pictures::fill_broadcast(&mut table, &mut sheet, orders, cluster);
+        }
     }
 
     // For protocols that are drawn as rounds, the stage shows pending work only as quorum tallies, which a figure does
     // not have.
     let shows_work = matches!(picture, Picture::Lists | Picture::Orders(_));
     let work = if shows_work { OpenWork::of(world, viewer) } else { None };
-    if disputed.is_some() {
+    if is_disputed {
         // One commit line cannot represent two conflicting logs.
         table.has_commit_lines = false;
     } else if let Some(mut work) = work.clone() {
@@ -452,6 +463,7 @@ fn describe_symbol(symbol: &Symbol) -> String {
         Symbol::Cell(cell) if cell.description.is_empty() => cell.text.clone(),
         Symbol::Cell(cell) => format!("{} ({})", cell.text, cell.description),
         Symbol::Words(text) | Symbol::Yes(text) => text.clone(),
+        Symbol::Stripes(stripes) => stripes.description(),
         Symbol::Lines(lines) => lines.join(" "),
         Symbol::No => paxos::words::TOO_LATE.to_owned(),
         Symbol::Coin(result) => format!("{}: {result}", ben_or::words::COIN),

@@ -184,7 +184,7 @@ pub fn fill_ben_or(table: &mut Table, sheet: &mut Sheet, votes: &Votes) {
 pub fn fill_broadcast(table: &mut Table, sheet: &mut Sheet, orders: &Orders, cluster: &Cluster) {
     use broadcast::words as text;
     let sequence = |node: NodeId| &orders.sequences[node.index()];
-    table.group(words::DELIVERED, if orders.earlier { stage::EARLIER } else { "" });
+    let first_column = table.columns.len();
     for index in 0..sequence(NodeId(0)).messages.len() {
         table.column("", |node| value_cell(sequence(node).messages[index].as_ref()));
     }
@@ -194,7 +194,8 @@ pub fn fill_broadcast(table: &mut Table, sheet: &mut Sheet, orders: &Orders, clu
     });
     for (node, next) in cluster.rows().zip(cluster.rows().skip(1)) {
         for join in &sequence(node).joins {
-            table.links.push(Link { from: (node, join.from), to: (next, join.to), colour: Some(join.colour) });
+            let (from, to) = ((node, first_column + join.from), (next, first_column + join.to));
+            table.links.push(Link { from, to, colour: Some(join.colour) });
         }
     }
     sheet.notes.extend(text::order(orders));

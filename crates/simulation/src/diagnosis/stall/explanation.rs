@@ -28,6 +28,9 @@ pub struct Explanation {
     pub waiting: String,
     /// What would end the stall.
     pub ending: String,
+    /// The part of `ending` that does more than name the repairs.
+    #[doc(hidden)]
+    pub outlook: String,
 }
 
 impl Explanation {
@@ -40,16 +43,16 @@ impl Explanation {
             _ => "remove this obstacle",
         };
         let promise = capitalized(&format!("{} would {effect}", faults::removal(world, &remedy, "and")));
+        let has_failed = !remedy.is_empty() && finding.is_some_and(|finding| finding.repairs.is_empty());
         let ending = match finding {
             Some(finding) if finding.repairs.iter().any(|repair| repair.faults != remedy) => repairs(world, finding),
             _ if remedy.is_empty() => String::new(),
-            Some(finding) if finding.repairs.is_empty() => {
-                format!("{promise}, but that was not enough when it was tried.")
-            }
+            _ if has_failed => format!("{promise}, but that was not enough when it was tried."),
             _ => format!("{promise}."),
         };
+        let outlook = if has_failed { ending.clone() } else { String::new() };
         let title = title(world, Progress::Stalled, &RootCause::NoFault);
-        Explanation { title, reason: proof.why.clone(), waiting: String::new(), ending }
+        Explanation { title, reason: proof.why.clone(), waiting: String::new(), ending, outlook }
     }
 
     /// Explains the result of the experiments.
@@ -72,11 +75,13 @@ impl Explanation {
         let stands_still = finding.is_long_wait() && finding.next_commit_at(world).is_some();
         let shown = if stands_still { Progress::Recovering } else { finding.progress };
         let agreement = if finding.logs_agree { "Committed logs still agree." } else { "" };
+        let outlook = outlook(world, finding);
         Explanation {
             title: title(world, shown, cause),
             reason,
             waiting: sentences([observations::describe(world, finding, cause), agreement.to_owned()]),
-            ending: sentences([outlook(world, finding), repairs(world, finding)]),
+            ending: sentences([outlook.clone(), repairs(world, finding)]),
+            outlook,
         }
     }
 
@@ -90,7 +95,13 @@ impl Explanation {
             delays.retain(|fault| matches!(fault, Fault::Adversary | Fault::Loss | Fault::Lateness));
             faults::describe(world, if *cause == RootCause::Adversary { &[Fault::Adversary] } else { &delays })
         };
-        Explanation { title: title(world, progress, cause), reason, waiting: String::new(), ending: String::new() }
+        Explanation {
+            title: title(world, progress, cause),
+            reason,
+            waiting: String::new(),
+            ending: String::new(),
+            outlook: String::new(),
+        }
     }
 
     /// Returns the sentences below the title as one text.

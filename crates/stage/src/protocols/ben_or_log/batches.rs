@@ -46,7 +46,10 @@ fn node_progress(world: &World, node: NodeId) -> Option<Work> {
     };
     let Wait::Quorum { have, need, .. } = world.cluster().waits(node).pop()? else { return None };
     let notes = vec![format!("{activity}: heard {} of the {need} it needs", have.len()), activity];
-    let work = Work::new(chips(world, state), notes);
+    let chips = chips(world, state);
+    let coin = chips.iter().find(|chip| chip.is_tossed).map(|chip| chip.detail.clone());
+    let plain_step = coin.unwrap_or_else(|| if step.round() == 0 { "shares" } else { "votes" }.to_owned());
+    let work = Work { step: Some(plain_step), ..Work::new(chips, notes) };
     Some(work.with_tally(Tally::quorum([kind, kind], have, need), subject))
 }
 

@@ -62,7 +62,7 @@ const fn round_phrase(name: &'static str, sentence: &'static str) -> Phrase {
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     match sent.kind {
         "Batch" => Some(vec![sent.commands().unwrap_or_else(|| "empty".to_owned())]),
-        "Echo" | "Union" => Some(vec![format!("has {}", describe_batches(sent.within("batches", "of"))?)]),
+        "Echo" | "Union" => Some(vec![format!("passes on the {}", describe_batches(sent.within("batches", "of"))?)]),
         _ => {
             let mut parts = vec![format!("round {}", sent.number("round")?)];
             for vote in ["in", "out"] {

@@ -110,7 +110,12 @@ fn delivered_from(application: Option<&Application>, start: usize) -> impl Itera
 }
 
 /// Returns the lines from the row of `node` to the next row on the same side of the network.
-fn joins_to_next_row(node: NodeId, cluster: &Cluster, rows: &[Vec<Command>], names: &Names<'_>) -> Vec<Join> {
+pub(crate) fn joins_to_next_row(
+    node: NodeId,
+    cluster: &Cluster,
+    rows: &[Vec<Command>],
+    names: &Names<'_>,
+) -> Vec<Join> {
     let next_node = cluster.side(node).nodes.iter().skip_while(|other| *other != node).nth(1);
     let Some(next_node) = next_node else { return Vec::new() };
     let join = |(from, command): (usize, &Command)| {

@@ -2,22 +2,23 @@
 //! partitioned network.
 
 mod selection;
+mod stripes;
 
 use super::{Cell, EntryStyle, Holders, Line, List, Logs};
 use crate::colour::Names;
 use crate::perspective::Perspective;
 use crate::protocols;
-use crate::state::cluster::{Cluster, Side};
+use crate::state::cluster::{Cluster, Node, Side};
 use crate::state::deliveries::delivery;
 use crate::state::entry_status::{ClusterLogs, EntryStatus};
 use crate::state::node_log::NodeLog;
 use crate::state::origin::keeps_chosen_entries;
+use crate::state::run;
 use crate::state::waiting::is_committed;
-use consensus_engine::protocol::{Command, NodeId, NodeSet, Quorum};
+use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Quorum};
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::World;
 use indexmap::IndexSet;
-use selection::Columns;
 use std::rc::Rc;
 
 /// The maximum number of entries that are searched for a node's last committed command.
@@ -30,50 +31,52 @@ pub struct LogsBuilder<'a> {
     names: Names<'a>,
     /// The Byzantine nodes. Each runs as two twins, and the second twin's log must fit into the columns too.
     byzantine: NodeSet,
-    /// For each side, the length of the committed prefix that its nodes store.
+    /// For each side, the last index that one of its nodes knows to be committed.
     committed_by_side: Vec<u64>,
     /// Whether a superseded entry is sure to be replaced. A broken protocol, or one whose assumptions are violated, may
     /// commit that entry too.
     is_safe: bool,
-    /// Whether retries and no-ops may be left out.
-    may_collapse: bool,
+    /// The first index at which two nodes have delivered different commands.
+    conflict: Option<u64>,
 }
 
 impl<'a> LogsBuilder<'a> {
     pub fn new(perspective: &Perspective<'a>, cluster: &'a Cluster) -> LogsBuilder<'a> {
         let world = perspective.world();
         let cluster_logs = ClusterLogs::of(perspective, protocols::identity(world.scenario().protocol));
-        let committed_on =
-            |side| if cluster.divided() { committed_prefix(&cluster_logs, side) } else { cluster_logs.committed };
+        let known_on = |side: &Side| cluster_logs.among(side.nodes).map(|log| log.committed).max().unwrap_or(0);
+        let committed_on = |side| if cluster.divided() { known_on(side) } else { cluster_logs.committed };
+        // Most broadcasts may deliver in different orders without violating a property.
+        let may_conflict = world.monitor().violated().is_some() || run::problem(world) == Problem::Broadcast;
+        let searched = if may_conflict { cluster_logs.committed } else { 0 };
         LogsBuilder {
             world,
             cluster,
             committed_by_side: cluster.sides.iter().map(committed_on).collect(),
+            conflict: (1..=searched).find(|index| cluster_logs.is_disputed(*index)),
             cluster_logs,
             names: Names::new(world.values()),
             byzantine: if perspective.viewer().is_none() { world.byzantine_nodes() } else { NodeSet::default() },
             is_safe: keeps_chosen_entries(world),
-            may_collapse: false,
         }
     }
 
-    /// Lets retries and no-ops collapse, except under manual delivery, where each entry may matter.
-    pub fn collapsing(self) -> LogsBuilder<'a> {
-        LogsBuilder { may_collapse: !self.cluster.manual && self.byzantine.is_empty(), ..self }
-    }
-
-    /// Builds a table of about `capacity` columns that includes the index `focus`, or one with just the index `only`.
-    pub fn build(&self, capacity: u64, only: Option<u64>, focus: Option<u64>) -> Logs {
-        let columns = self.select_columns(capacity, only, focus);
+    /// Builds the table with a column for each of these indexes, which are in ascending order.
+    pub fn build(&self, columns: Vec<u64>) -> Logs {
+        let disputed: Vec<bool> = columns.iter().map(|index| self.cluster_logs.is_disputed(*index)).collect();
+        // The newest columns are consecutive. Those before them are pinned.
+        let recent = columns.chunk_by(|one, next| one + 1 == *next).next_back();
+        let first_recent = recent.map_or(1, |indexes| indexes[0]);
+        let row = |node: &Node| Rc::new(self.row(node.id, &columns, &disputed, first_recent));
         let sides = self.cluster.sides.iter().zip(&self.committed_by_side);
         let applied_counts = self.cluster_logs.logs.iter().map(|log| log.world.application(log.id).applied);
         Logs {
-            lists: self.cluster.nodes.iter().map(|node| Rc::new(self.row(node.id, &columns))).collect(),
+            lists: self.cluster.nodes.iter().map(row).collect(),
             lines: sides.map(|(side, committed)| self.commit_line(side, *committed, &columns)).collect(),
-            holders: self.cluster_logs.logs.iter().filter_map(|log| self.holders(log, &columns)).collect(),
-            earlier: columns.first_recent > 1,
+            holders: self.cluster_logs.logs.iter().filter_map(|log| self.holders(log)).collect(),
+            earlier: !columns.is_empty() && first_recent > self.first_tile(),
             confirmed: applied_counts.max().unwrap_or(0),
-            columns: columns.indexes,
+            columns,
         }
     }
 
@@ -99,55 +102,55 @@ impl<'a> LogsBuilder<'a> {
         self.committed_by_side[side.unwrap_or(0)]
     }
 
-    fn commit_line(&self, side: &Side, committed: u64, columns: &Columns) -> Line {
+    fn commit_line(&self, side: &Side, committed: u64, columns: &[u64]) -> Line {
         let logs = self.cluster_logs.among(side.nodes);
-        let known = logs.clone().map(|log| log.committed).max().unwrap_or(0);
         let commands = logs.flat_map(|log| (committed + 1..=log.last).filter_map(|index| log.command(index)));
         // A retried command counts once.
         let waiting: IndexSet<Command> = commands.filter(|command| !command.is_noop()).collect();
         let confirmed_elsewhere = waiting.iter().filter(|command| self.is_applied(**command)).count();
         Line {
-            after: columns.indexes.partition_point(|index| *index <= committed),
-            known_elsewhere: self.cluster.divided() && known < committed && committed == self.cluster_logs.committed,
+            after: columns.partition_point(|index| *index <= committed),
+            known_elsewhere: false,
             waiting: waiting.len() - confirmed_elsewhere,
             confirmed_elsewhere,
             stands_still: !side.enough,
         }
     }
 
-    fn row(&self, node: NodeId, columns: &Columns) -> List {
+    /// `disputed` says for each column whether two nodes have delivered different commands there.
+    fn row(&self, node: NodeId, columns: &[u64], disputed: &[bool], first_recent: u64) -> List {
         let Some(log) = self.cluster_logs.log(node) else {
-            let cells = vec![None; columns.indexes.len()];
-            return List { node, cells, before: None, earlier: false, last_committed: None };
+            return List { node, cells: vec![None; columns.len()], before: None, earlier: false, last_committed: None };
         };
         let committed = self.committed_on_side_of(node);
-        let cells: Vec<Option<Cell>> =
-            (0..columns.indexes.len()).map(|column| self.cell(log, committed, columns, column)).collect();
+        let cell = |(index, is_disputed): (&u64, &bool)| self.cell(log, *index, *is_disputed);
+        let cells: Vec<Option<Cell>> = columns.iter().zip(disputed).map(cell).collect();
         let shows_committed =
-            cells.iter().flatten().any(|cell| cell.position <= committed && is_drawn_as_committed(cell));
-        // If all committed entries of this node have scrolled out of view, show the last one separately.
-        let mut last_committed = None;
-        if !columns.is_single && !shows_committed {
-            let index = self.last_committed_command(log, committed.min(columns.first_recent - 1));
-            last_committed = index.and_then(|index| {
-                self.cluster_logs.entry(log, index).map(|(entry, status)| Cell::new(index, entry, status, &self.names))
-            });
-        }
-        let shows_recent =
-            cells.iter().flatten().any(|cell| columns.is_single || cell.position >= columns.first_recent);
+            cells.iter().flatten().any(|cell| cell.position <= committed && cell.look >= EntryStyle::Unheard);
+        let last_committed =
+            if shows_committed { None } else { self.last_committed_command(log, committed.min(first_recent - 1)) };
         List {
             node,
             cells,
-            before: (log.last > 0 && !shows_recent).then(|| log.command_count()),
-            earlier: log.last > 0 && columns.indexes.first().is_none_or(|first| *first > 1),
-            last_committed,
+            before: (1..first_recent).contains(&log.last).then(|| log.commands_up_to(log.last)),
+            earlier: log.last > 0 && columns.first().is_none_or(|first| *first > 1),
+            last_committed: last_committed.and_then(|index| self.cell(log, index, false)),
         }
     }
 
-    /// Returns the cell of `log` in `column`. `committed` is the length of the committed prefix on the node's side.
-    fn cell(&self, log: &NodeLog<'_>, committed: u64, columns: &Columns, column: usize) -> Option<Cell> {
-        let index = columns.indexes[column];
+    /// Returns the cell for the entry that twin 0 or 1 of a node has at `index`.
+    pub fn cell_of(&self, node: NodeId, twin: usize, index: u64) -> Option<Cell> {
+        if twin == 0 {
+            return self.cell(self.cluster_logs.log(node)?, index, self.cluster_logs.is_disputed(index));
+        }
+        let (summary, _) = self.world.cluster().second_summary(node)?;
+        let (entry, status) = self.cluster_logs.second_twin_entry(node, &summary, index)?;
+        Some(Cell::new(index, entry, status, &self.names))
+    }
+
+    fn cell(&self, log: &NodeLog<'_>, index: u64, is_disputed: bool) -> Option<Cell> {
         let (entry, status) = self.cluster_logs.entry(log, index)?;
+        let committed = self.committed_on_side_of(log.id);
         let mut cell = Cell::new(index, entry, status, &self.names);
         // An entry is struck through once its side has the entry that will replace it.
         if status == EntryStatus::Superseded && index <= committed && self.is_safe && !self.byzantine.contains(log.id) {
@@ -155,51 +158,32 @@ impl<'a> LogsBuilder<'a> {
         }
         cell.numbered =
             self.world.scenario().network.scheduler == Scheduler::Manual && !self.cluster.epoch_word.is_empty();
-        cell.differs = columns.disputed[column] && log.delivered(index).is_some();
-        cell.again = !entry.command.is_noop() && self.is_repeat(entry.command, committed, &columns.indexes[..=column]);
+        cell.differs = is_disputed && log.delivered(index).is_some();
+        cell.again = !entry.command.is_noop() && self.is_repeat(log, entry.command, index);
         Some(cell)
     }
 
-    /// Returns whether the command at the last of these indexes is also committed at an earlier index.
-    ///
-    /// A committed duplicate is recognised by being delivered but not applied. An uncommitted one is compared with the
-    /// visible committed entries.
-    fn is_repeat(&self, command: Command, committed: u64, indexes: &[u64]) -> bool {
-        let Some((&index, earlier)) = indexes.split_last() else { return false };
-        let deliveries = |index: u64| {
-            let all = self.cluster_logs.logs.iter().filter_map(move |log| delivery(log.world, log.id, index));
-            all.filter(|delivery| delivery.command == command)
-        };
-        if index <= committed {
-            return deliveries(index).next().is_some_and(|delivery| !delivery.applied);
+    /// Returns whether the `command` that `log` has at `index` is also committed at an earlier index, as far as the
+    /// node's side knows.
+    fn is_repeat(&self, log: &NodeLog<'_>, command: Command, index: u64) -> bool {
+        let mut side_logs = self.cluster_logs.among(self.cluster.side(log.id).nodes);
+        if index <= self.committed_on_side_of(log.id) {
+            // A committed duplicate is delivered, but not applied.
+            let mut deliveries = side_logs.filter_map(|log| delivery(log.world, log.id, index));
+            return deliveries.find(|delivery| delivery.command == command).is_some_and(|delivery| !delivery.applied);
         }
-        earlier.iter().any(|earlier| *earlier <= committed && deliveries(*earlier).next().is_some())
+        side_logs.any(|log| log.world.application(log.id).knows(command))
     }
 
     /// Returns the replica count on which a leader's next commit depends, or `None` if the node is not counting.
-    fn holders(&self, log: &NodeLog<'_>, columns: &Columns) -> Option<Holders> {
+    fn holders(&self, log: &NodeLog<'_>) -> Option<Holders> {
         // A new leader may not know yet that an entry is committed.
-        let committed = self.committed_on_side_of(log.id);
-        let next = *columns.indexes.iter().find(|index| **index > committed)?;
+        let next = self.committed_on_side_of(log.id) + 1;
+        if next > self.last_index() {
+            return None;
+        }
         let position = log.world.cluster().counted_index(log.id, next);
         let Quorum { have, need, suffices } = log.world.cluster().holders(log.id, position)?;
         Some(Holders { leader: log.id, position, have: have.len(), need, suffices })
     }
-}
-
-/// Returns the length of the committed prefix that the nodes of `side` store between them.
-fn committed_prefix(cluster_logs: &ClusterLogs<'_>, side: &Side) -> u64 {
-    let logs = cluster_logs.among(side.nodes);
-    let known = logs.clone().map(|log| log.committed).max().unwrap_or(0);
-    let has_committed_entry = |index: &u64| {
-        logs.clone()
-            .filter_map(|log| cluster_logs.entry(log, *index))
-            .any(|(_, status)| status >= EntryStatus::Committed)
-    };
-    (known + 1..=cluster_logs.committed).take_while(has_committed_entry).last().unwrap_or(known)
-}
-
-/// Returns whether the entry meets the commit condition, whether or not its node has heard of that.
-fn is_drawn_as_committed(cell: &Cell) -> bool {
-    cell.look >= EntryStyle::Unheard
 }

@@ -1,54 +1,47 @@
-//! Chooses which log indexes get a column when the logs are too long to show in full: the tail of the logs, and a few
-//! important older indexes, which are *pinned* before it.
+//! Chooses the log indexes that get a column of labelled tiles: the newest ones, and a few *pinned* older ones. All
+//! other entries are drawn as stripes, which [`super::overview`] describes.
 
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 /// A smaller capacity is rounded up to this number of columns.
-const MIN_COLUMNS: u64 = 4;
+pub const MIN_CAPACITY: u64 = 3;
+/// The number of tiles that a long log keeps, unless a third of its capacity is more.
+const MIN_TILES: u64 = 3;
+/// The number of stripes that fit into a column at their preferred width.
+pub const STRIPES_PER_COLUMN: u64 = 6;
 
-/// The maximum number of pinned indexes.
-const MAX_PINNED: u64 = 2;
-
-/// The visible log indexes.
-pub struct Window {
-    /// The first index of the visible tail.
-    pub first: u64,
-    /// The visible indexes before `first`, in ascending order.
-    pub pinned: Vec<u64>,
+/// Returns the number of entries for which a log of this length reserves space. It grows in steps, so that the log
+/// visibly gets longer between two changes of scale.
+pub fn reserved_length(length: u64) -> u64 {
+    let mut reserved = 8;
+    while reserved <= length {
+        reserved += reserved / 2;
+    }
+    reserved
 }
 
-impl Window {
-    /// Returns a window of `capacity` columns that ends at the index `last`, and pins the `wanted` indexes that would
-    /// otherwise be hidden. If there are too many of those, it keeps the highest.
-    pub fn of(last: u64, capacity: u64, wanted: &[u64]) -> Window {
-        // Reserving a column shortens the tail, which can hide another wanted index. Reserve as few as possible.
-        for reserved in 0..MAX_PINNED {
-            let window = Window::with_reserved_columns(last, capacity, wanted, reserved);
-            if window.pinned.len() as u64 <= reserved {
-                return window;
-            }
+/// Returns the number of tiles for a log of `length` entries in a space of `capacity` columns. The tiles give way to
+/// stripes as the log grows. One column always stays free, for the next entry or for stripes.
+pub fn tile_count(length: u64, capacity: u64) -> u64 {
+    if length < capacity {
+        return length;
+    }
+    let beside_stripes = (STRIPES_PER_COLUMN * capacity).saturating_sub(reserved_length(length));
+    let fitting = beside_stripes / (STRIPES_PER_COLUMN - 1);
+    fitting.max(MIN_TILES).max(capacity / 3).min(capacity - 1)
+}
+
+/// Returns up to `count` indexes in ascending order: the last one of `tail`, then the `pinned` ones in their order, and
+/// then the newest of the rest.
+pub fn select(tail: RangeInclusive<u64>, count: u64, pinned: &[u64]) -> Vec<u64> {
+    let mut newest = tail.rev();
+    let mut selected = BTreeSet::new();
+    for index in newest.next().into_iter().chain(pinned.iter().copied()).chain(newest) {
+        if selected.len() as u64 == count {
+            break;
         }
-        let mut window = Window::with_reserved_columns(last, capacity, wanted, MAX_PINNED);
-        let excess = window.pinned.len().saturating_sub(MAX_PINNED as usize);
-        window.pinned.drain(..excess);
-        window
+        selected.insert(index);
     }
-
-    /// Returns a window whose tail leaves room for `reserved` pinned indexes. It may pin more than that.
-    fn with_reserved_columns(last: u64, capacity: u64, wanted: &[u64], reserved: u64) -> Window {
-        // The tail keeps one column free for the next entry. The first pinned index can use that column, unless the
-        // capacity had to be rounded up.
-        let taken_from_tail = if capacity < MIN_COLUMNS { reserved } else { reserved.saturating_sub(1) };
-        let tail_columns = capacity.max(MIN_COLUMNS) - taken_from_tail;
-        // Scroll by a third of the width at a time, because constant movement would be distracting.
-        let scroll_step = (tail_columns / 3).max(1);
-        let scrolled_out = (last + 1).saturating_sub(tail_columns).next_multiple_of(scroll_step);
-        let first = scrolled_out + 1;
-        let pinned: BTreeSet<u64> = wanted.iter().copied().filter(|index| *index < first).collect();
-        Window { first, pinned: Vec::from_iter(pinned) }
-    }
-
-    pub fn shows(&self, index: u64) -> bool {
-        index >= self.first || self.pinned.contains(&index)
-    }
+    Vec::from_iter(selected)
 }

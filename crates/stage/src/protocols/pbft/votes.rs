@@ -91,7 +91,7 @@ fn collected_votes(world: &World, config: &Config, node: NodeId, twin: u8) -> Op
     let counts = |name_index| Vec::from_iter(tallies.iter().map(|tally| format_count(tally, name_index))).join(", ");
     // The layout picks the longest wording that fits.
     let notes = vec![describe_votes(&name, &tallies, state.dissenters()), counts(FULL_NAME), counts(SHORT_NAME)];
-    Some(Work { chips: Vec::new(), notes, tallies, subject: Some(name.to_string()) })
+    Some(Work { notes, tallies, subject: Some(name.to_string()), ..Work::default() })
 }
 
 /// Formats a tally as "PREPARE: 2 of 3" or "PREPARE: quorum".

@@ -11,10 +11,13 @@ use super::content::{Content, Folding};
 use super::gutter::Gutter;
 use super::legend::Legend;
 use super::row::Row;
+use super::scale::{self, Span};
 use super::sizes::{self, Room, Sizes};
 use super::twins;
 use super::work::WorkArea;
 use crate::geometry::Rect;
+use crate::protocols::logs::overview::Overview;
+use crate::stage::evidence::Fact;
 use consensus_engine::protocol::NodeId;
 
 /// The height of one message in the tray (the list of an opened inbox), on a wide and on a compact stage, px.
@@ -61,14 +64,17 @@ pub struct Board {
     pub workload: Vec<ClientBox>,
     /// The node whose inbox is opened, and the area of its message list below its row.
     pub tray: Option<(NodeId, Rect)>,
-    /// The "≠" sign between two conflicting entries.
+    /// The "≠" sign above the first conflicting entries.
     pub unequal: Option<Rect>,
-    /// The area beside the rows for the description of a violated property; `None` puts it below the rows.
+    /// Always `None`: the description of a violated property goes below the rows.
     pub aside: Option<Rect>,
     /// The facts that do not fit beside their nodes, as sentences below the rows.
     pub footnotes: Vec<String>,
     pub legend: Legend,
     pub gutter: Gutter,
+    /// The extent of each tile and each segment of stripes, from left to right.
+    #[doc(hidden)]
+    pub spans: Vec<Span>,
 }
 
 impl Board {
@@ -78,32 +84,34 @@ impl Board {
         let room = Room { width: available.width - state_width, ..available };
         let groups = content.groups();
         let row_count = groups.iter().flatten().map(|node| content.row_count(*node)).sum::<usize>() as f64;
-        let row_heights = sizes::row_heights(content, room);
         let heights_with = |folding: Folding| {
-            let fixed = FixedHeights::of(&Content { folding, ..*content }, room, groups.len(), row_count);
-            row_heights.map(|row| (fixed.total + row_count * row).ceil())
+            let content = &Content { folding, ..*content };
+            let fixed = FixedHeights::of(content, room, groups.len(), row_count);
+            sizes::row_heights(content, room).map(|row| (fixed.total + row_count * row).ceil())
         };
         let mut heights = heights_with(Folding::Nothing);
         let mut folding = Folding::Nothing;
         // Folding would not make a larger cluster fit.
         if content.fits_window && row_count <= MAX_FITTED_ROWS {
-            if heights[0] > room.height {
-                let fits = |folding: &Folding| heights_with(*folding)[0] <= room.height;
-                folding = [Folding::Work, Folding::CommitLabels].into_iter().find(fits).unwrap_or(Folding::SideNotes);
-            }
-            heights[0] = heights_with(Folding::SideNotes)[0];
+            let fits = |folding: &Folding| heights_with(*folding)[0] <= room.height;
+            folding = [Folding::Nothing, Folding::Work].into_iter().find(fits).unwrap_or(Folding::SideLabels);
+            heights[0] = heights_with(Folding::SideLabels)[0];
         }
         let content = &Content { folding, ..*content };
         let mut bands = Bands::new(content, room);
 
         // The rows share the height that the other parts leave.
         let FixedHeights { top_margin, total: fixed_height } = FixedHeights::of(content, room, groups.len(), row_count);
-        let [min_row, _, max_row] = row_heights;
+        let [min_row, _, max_row] = sizes::row_heights(content, room);
         let row_height = ((room.height - fixed_height) / row_count).clamp(min_row, max_row).floor();
         let sizes = Sizes::of(content, room, row_height);
+        if content.shows_entries() {
+            let no_stripes = Overview::default();
+            let overview = content.overview.unwrap_or(&no_stripes);
+            bands.spans = scale::spans(&content.logs.columns, overview, &sizes, sizes.log_width(room));
+        }
 
         let RowStack { rows, work, tray, bottom } = stack_rows(content, &groups, room, &sizes, &mut bands, top_margin);
-        let (unequal, aside) = bands.place_violation(&rows, &sizes, tray.is_none());
         let audiences = twins::frames(content, &rows, &sizes, room);
         let (rows, second_faces): (Vec<Row>, Vec<Row>) = rows.into_iter().partition(|row| row.face == 0);
 
@@ -119,7 +127,14 @@ impl Board {
         gutter.walls = bands.walls.iter().map(|wall| wall.middle().y).collect();
 
         let legend = Legend::of(content, &rows, available);
-        let footnotes = rows.iter().filter_map(|row| content.evidence?.footnote(row.node, &row.unplaced)).collect();
+        // Footnotes take their height from the rows, which is not worth it for facts that come and go in an election.
+        let is_noted = |fact: &Fact| {
+            !content.fits_window || !matches!(fact, Fact::Epoch(_) | Fact::Vote(_) | Fact::Timeout { .. })
+        };
+        let footnote = |row: &Row| {
+            content.evidence?.footnote(row.node, &Vec::from_iter(row.unplaced.iter().copied().filter(is_noted)))
+        };
+        let footnotes = rows.iter().filter_map(footnote).collect();
         Board {
             sizes,
             height: bottom,
@@ -135,11 +150,12 @@ impl Board {
             client,
             workload,
             tray,
-            unequal,
-            aside,
+            unequal: bands.unequal,
+            aside: None,
             footnotes,
             legend,
             gutter,
+            spans: bands.spans,
         }
     }
 }

@@ -10,6 +10,7 @@ use crate::colour::COLOURS;
 use crate::command::client::Client;
 use crate::command::words;
 use crate::geometry::{Point, Rect};
+use crate::stage::detail::Topic;
 use crate::text;
 use consensus_engine::protocol::ClientId;
 
@@ -40,6 +41,8 @@ pub struct ClientBox {
     pub colour: u8,
     /// Whether the client has waited unusually long, or for a node that has crashed.
     pub is_held_up: bool,
+    #[doc(hidden)]
+    pub id: ClientId,
 }
 
 /// The clients that have found space.
@@ -57,7 +60,7 @@ impl Clients {
         if sizes.many || content.shows_spacetime_diagram() {
             return clients;
         }
-        let workload = content.workload();
+        let workload = content.workload(sizes.compact);
         let followed = content.commands.and_then(|commands| commands.client.as_ref());
         let width = sizes::clients_width(sizes.gutter, room);
         let is_stacked = width <= COMPACT_CLIENTS_WIDTH * room.scale();
@@ -68,8 +71,13 @@ impl Clients {
             let colour = (id.0 % COLOURS) as u8;
             let Some(mut placed) = placer.add(id, words::workload_client(id), colour, slot) else { continue };
             if let Some(client) = client {
-                placer.add_status(&mut placed, client, words::brief_exchange(client, is_stacked), slot);
-                if client.reply.is_none() && !content.inboxes.is_narrating() {
+                let status = if content.detail.shows_everything() {
+                    words::brief_exchange(client, is_stacked)
+                } else {
+                    words::status_word(client, content.detail.shows(Topic::Waits))
+                };
+                placer.add_status(&mut placed, client, status, slot);
+                if client.reply.is_none() && !content.inboxes.is_narrating() && content.detail.shows_everything() {
                     placer.add_path(&mut placed, client);
                 }
             }
@@ -135,6 +143,7 @@ impl Placer<'_> {
             name,
             colour,
             is_held_up: false,
+            id,
         })
     }
 

@@ -1,5 +1,5 @@
 //! The input of the layout: everything that the stage (the main picture of the nodes) shows, without coordinates. Its
-//! methods decide which optional parts appear.
+//! methods say which optional parts the level of [`Detail`] and the available space allow.
 //!
 //! A Byzantine node runs two copies of the protocol, called twins or *faces*. Each honest node hears one of them.
 
@@ -7,15 +7,17 @@ use super::legend_entry::Entry;
 use crate::command::CommandView;
 use crate::command::client::Client;
 use crate::protocols::faces::TwinStates;
+use crate::protocols::logs::overview::{LogOverview, Overview};
 use crate::protocols::logs::{Cell, Logs};
 use crate::protocols::picture::Picture;
 use crate::protocols::work::OpenWork;
+use crate::stage::detail::{Detail, Topic};
 use crate::stage::evidence::{Evidence, Fact};
 use crate::stage::inboxes::Inboxes;
 use crate::stage::log_labels::LogLabels;
 use crate::stage::words::is_of_client;
-use crate::state::cluster::Cluster;
-use crate::state::violation::{BrokenGuarantee, Disagreement};
+use crate::state::cluster::{Cluster, Node};
+use crate::state::violation::BrokenGuarantee;
 use crate::text;
 use consensus_engine::protocol::{NodeId, Problem};
 
@@ -33,10 +35,10 @@ const MAX_UNWRAPPED_NAME_WIDTH: f64 = 3.7;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Folding {
     Nothing,
-    /// On a compact stage, the pending work shrinks to a count beside the node's role.
+    /// The pending work shrinks to a count beside the node's role.
     Work,
-    CommitLabels,
-    SideNotes,
+    /// Only the first side of a partition has labels.
+    SideLabels,
 }
 
 /// What the stage shows.
@@ -77,6 +79,11 @@ pub struct Content<'a> {
     pub labels: Option<&'a LogLabels>,
     /// Whether details are folded away before the page has to scroll.
     pub fits_window: bool,
+    /// The entries that have no column. An exported figure has none here, because it places them by itself.
+    #[doc(hidden)]
+    pub overview: Option<&'a Overview>,
+    #[doc(hidden)]
+    pub detail: Detail,
     pub(super) folding: Folding,
 }
 
@@ -109,6 +116,8 @@ impl<'a> Content<'a> {
             earlier_entries: &[],
             labels: None,
             fits_window: false,
+            overview: None,
+            detail: Detail::FIGURE,
             folding: Folding::Nothing,
         }
     }
@@ -116,6 +125,33 @@ impl<'a> Content<'a> {
     /// Returns whether the rows show logs, rather than a protocol's own picture such as the ballots of Paxos.
     pub(super) fn shows_logs(&self) -> bool {
         *self.picture == Picture::Lists
+    }
+
+    /// Returns whether the rows show logs, or the deliveries of a broadcast, which look the same.
+    pub(super) fn shows_entries(&self) -> bool {
+        matches!(self.picture, Picture::Lists | Picture::Orders(_))
+    }
+
+    fn visible_overview(&self) -> Option<&'a Overview> {
+        if self.shows_entries() { self.overview } else { None }
+    }
+
+    /// Returns the first index at which two nodes have delivered different commands, if the rows show it.
+    pub(super) fn conflict(&self) -> Option<u64> {
+        self.visible_overview()?.conflict
+    }
+
+    /// Returns the index after which the commit line of a side is drawn.
+    pub(super) fn committed_on(&self, side: usize) -> u64 {
+        if let Some(point) = self.overview.and_then(|overview| overview.commit_points.get(side)) {
+            return point.index;
+        }
+        let columns_before = self.logs.lines.get(side).map_or(0, |line| line.after);
+        self.logs.columns[..columns_before].last().copied().unwrap_or(0)
+    }
+
+    pub(super) fn log_overview(&self, node: NodeId, twin: usize) -> Option<&'a LogOverview> {
+        Some(self.visible_overview()?.log(node, twin)?)
     }
 
     /// Returns whether the space–time diagram replaces the moving messages.
@@ -130,7 +166,7 @@ impl<'a> Content<'a> {
 
     /// Returns the visible log cells of all nodes, including those of second twins.
     pub(super) fn cells(&self) -> impl Iterator<Item = &'a Cell> + use<'a> {
-        let lists = if self.shows_logs() { &self.logs.lists[..] } else { &[] };
+        let lists = if self.shows_entries() { &self.logs.lists[..] } else { &[] };
         let second = self.twins_with_rows().into_iter().flat_map(|faces| &faces.second).map(|face| &face.list);
         lists.iter().chain(second).flat_map(|list| list.cells.iter().flatten())
     }
@@ -152,35 +188,27 @@ impl<'a> Content<'a> {
         if has_twin_row { 2 } else { 1 }
     }
 
-    /// Returns the Byzantine node that has forked the log, if the two disagreeing nodes hear different twins.
-    pub(super) fn forking_node(&self) -> Option<NodeId> {
-        let faces = self.faces?;
-        let [(one, _), (other, _)] = &self.disagreement()?.sides;
-        if faces.heard_by(*one) == faces.heard_by(*other) {
-            return None;
-        }
-        Some(faces.second.first()?.node.id)
-    }
-
-    /// Returns the conflict between two nodes' committed entries, if there is one and the stage shows logs.
-    pub(super) fn disagreement(&self) -> Option<&'a Disagreement> {
-        if self.shows_logs() { self.broken?.disagreement.as_ref() } else { None }
-    }
-
-    /// Returns the nodes' pending work, unless the space–time diagram or a disagreement needs the space.
+    /// Returns the nodes' pending work, if it gets an area of its own.
     pub fn open_work(&self) -> Option<&'a OpenWork> {
-        if self.shows_spacetime_diagram() || self.disagreement().is_some() { None } else { self.work }
+        let has_space = !self.shows_spacetime_diagram() && self.folding < Folding::Work;
+        if has_space && self.detail.shows(Topic::Work) { self.work } else { None }
     }
 
     /// Returns whether each entry shows the term in which it was written.
     pub fn shows_terms(&self) -> bool {
-        let are_relevant = self.labels.is_some_and(LogLabels::has_zxids)
-            || self.evidence.is_some_and(|evidence| evidence.shows_entry_epochs);
+        let are_relevant =
+            self.detail.shows_everything() && self.evidence.is_some_and(|evidence| evidence.shows_entry_epochs);
         self.has_tall_entries() || (self.has_room_for_terms() && are_relevant)
     }
 
-    /// Returns whether each column has its number above it.
-    pub(super) fn numbers_columns(&self) -> bool {
+    /// Returns whether a node shows its term.
+    pub(super) fn shows_term_of(&self, node: &Node) -> bool {
+        let is_relevant = || self.evidence.is_some_and(|all| all.shows_node_epochs) || self.cluster.shows_epoch(node);
+        self.detail.shows(Topic::NodeTerms) || (self.detail.shows_everything() && is_relevant())
+    }
+
+    /// Returns whether the columns can have their numbers above them.
+    pub(super) fn can_number_columns(&self) -> bool {
         let has_log = self.labels.is_some() && self.shows_logs() && self.problem == Problem::Replication;
         (has_log && !self.shows_spacetime_diagram()) || self.has_tall_entries()
     }
@@ -197,27 +225,24 @@ impl<'a> Content<'a> {
     }
 
     /// Returns the workload's clients that the stage has space for. A client that has sent nothing yet is `None`.
-    pub(super) fn workload(&self) -> &'a [Option<Client>] {
-        let is_gutter_taken = self.cluster.manual || self.shows_spacetime_diagram();
+    pub(super) fn workload(&self, is_compact: bool) -> &'a [Option<Client>] {
+        let is_gutter_taken = self.cluster.manual || self.shows_spacetime_diagram() || self.is_large_cluster();
+        let is_wanted = !is_compact || self.detail.shows(Topic::Clients);
         match self.commands {
-            Some(commands) if self.shows_logs() && !is_gutter_taken && !self.is_large_cluster() => &commands.workload,
+            Some(commands) if self.shows_logs() && is_wanted && !is_gutter_taken => &commands.workload,
             _ => &[],
         }
     }
 
     /// Returns whether the user works with the entries' terms, so that the rows leave extra height for them.
     pub(super) fn has_tall_entries(&self) -> bool {
-        self.has_room_for_terms() && (self.numbered || self.cluster.manual || self.cells().any(|cell| cell.numbered))
-    }
-
-    /// Returns whether late messages wait in the inboxes while others move.
-    pub(super) fn has_late_messages(&self) -> bool {
-        self.inboxes.expected && !self.cluster.manual
+        let is_manual = self.cluster.manual || self.cells().any(|cell| cell.numbered);
+        self.has_room_for_terms() && (self.numbered || is_manual || self.detail.shows(Topic::EntryTerms))
     }
 
     fn has_room_for_terms(&self) -> bool {
         let has_terms = self.shows_logs() && !self.cluster.epoch_word.is_empty();
-        has_terms && !self.is_large_cluster() && self.disagreement().is_none() && !self.shows_spacetime_diagram()
+        has_terms && !self.is_large_cluster() && !self.shows_spacetime_diagram()
     }
 
     /// Returns the facts about a node that must appear as text. The rows of a large cluster have no space for any.
@@ -227,10 +252,12 @@ impl<'a> Content<'a> {
             return Vec::new();
         }
         let is_shown = |fact: &Fact| match fact {
-            Fact::Epoch(_) => evidence.shows_node_epochs || self.cluster.shows_epoch(&self.cluster.nodes[node.index()]),
-            Fact::Vote(_) => evidence.shows_node_epochs,
+            Fact::Epoch(_) => self.shows_term_of(&self.cluster.nodes[node.index()]),
+            Fact::Vote(_) => self.detail.shows(Topic::Work) && evidence.shows_node_epochs,
             // During narration, the message paths use the space of the timers.
-            Fact::Timeout { .. } => !self.inboxes.is_narrating() || self.inboxes.glyphs.is_empty(),
+            Fact::Timeout { .. } if self.inboxes.is_narrating() && !self.inboxes.glyphs.is_empty() => false,
+            Fact::Timeout { .. } => self.detail.shows(Topic::Timers),
+            Fact::Lease(_) => self.detail.shows(Topic::Leases),
             // A partition is already drawn as a wall.
             Fact::CutOff(_) => false,
             _ => true,
@@ -240,13 +267,7 @@ impl<'a> Content<'a> {
 
     /// Returns the distinct names of the visible commands, sorted.
     pub fn names(&self) -> Vec<&'a str> {
-        let mut names: Vec<&str> = match self.picture {
-            Picture::Orders(orders) => {
-                let labels = orders.sequences.iter().flat_map(|sequence| sequence.messages.iter().flatten());
-                labels.map(|label| &*label.text).collect()
-            }
-            _ => self.cells().map(|cell| &*cell.text).filter(|name| !name.is_empty()).collect(),
-        };
+        let mut names: Vec<&str> = self.cells().map(|cell| &*cell.text).filter(|name| !name.is_empty()).collect();
         names.sort();
         names.dedup();
         names
@@ -264,25 +285,11 @@ impl<'a> Content<'a> {
         self.names().into_iter().map(min_width).fold(self.earlier_name, f64::max).min(MAX_NAME_WIDTH)
     }
 
-    /// Returns the nodes in row order, grouped by their side of the partition. A disagreement is shown as a single
-    /// group.
-    ///
-    /// Two disagreeing nodes come first, unless a Byzantine node has caused their disagreement.
+    /// Returns the nodes in row order, grouped by their side of the partition.
     pub(super) fn groups(&self) -> Vec<Vec<NodeId>> {
-        let mut groups: Vec<Vec<NodeId>> = match self.disagreement() {
-            None => self.cluster.sides.iter().map(|side| side.nodes.iter().collect()).collect(),
-            Some(_) => vec![self.cluster.rows().collect()],
-        };
-        for nodes in &mut groups {
-            if let Some(twins) = self.twins_with_rows() {
-                nodes.sort_by_key(|node| twin_order(twins, *node));
-            }
-            if let Some(conflict) = self.disagreement()
-                && self.forking_node().is_none()
-            {
-                let is_uninvolved = |node: &NodeId| conflict.sides.iter().all(|(party, _)| party != node);
-                nodes.sort_by_key(is_uninvolved);
-            }
+        let mut groups: Vec<Vec<NodeId>> = self.cluster.sides.iter().map(|side| side.nodes.iter().collect()).collect();
+        if let Some(twins) = self.twins_with_rows() {
+            groups.iter_mut().for_each(|nodes| nodes.sort_by_key(|node| twin_order(twins, *node)));
         }
         groups
     }

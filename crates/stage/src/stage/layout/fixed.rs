@@ -84,12 +84,10 @@ fn walls(content: &Content<'_>, order: &[(NodeId, usize)], row_height: f64) -> V
 /// Returns a separate segment of the commit line for each row.
 fn commit_lines(content: &Content<'_>, rows: &[Row]) -> Vec<CommitLine> {
     let mut segments = Vec::new();
-    for (side, line) in content.cluster.sides.iter().zip(&content.logs.lines) {
+    for (index, side) in content.cluster.sides.iter().enumerate() {
         let side_rows: Vec<Row> = rows.iter().filter(|row| side.nodes.contains(row.node)).cloned().collect();
-        for (rows, after) in twins::commit_lines(content, &side_rows, line.after) {
-            let segment =
-                |row: &Row| CommitLine { area: row.area, stands_still: line.stands_still, after, labelled: None };
-            segments.extend(rows.iter().map(segment));
+        for (rows, committed) in twins::commit_lines(content, &side_rows, content.committed_on(index)) {
+            segments.extend(rows.iter().map(|row| CommitLine::new(content, index, committed, row.area)));
         }
     }
     segments

@@ -1,15 +1,14 @@
 //! Chooses and lays out the entries of the legend. It explains only the symbols that are on the stage (the main
-//! picture), and reserves a fixed number of lines so that its height is steady while entries come and go.
+//! picture). It has one line, with the entries that matter most, unless the stage shows everything.
 
 use super::cards::Card;
 use super::content::Content;
 use super::legend_entry::{Entry, Sample};
 use super::row::Row;
 use super::sizes::Room;
-use crate::english::NO_OP;
-use crate::geometry::Rect;
+use crate::geometry::{Point, Rect};
 use crate::protocols::logs::{Cell, EntryStyle, List};
-use crate::stage::entry_key::EntryKey;
+use crate::stage::entry_key::TileStyle;
 use crate::stage::inboxes::Inboxes;
 use crate::stage::signs::Glyph;
 use crate::stage::words;
@@ -20,12 +19,15 @@ use std::collections::BTreeSet;
 /// The height of a line, the width of a sample with its gap, and the gap between entries, as multiples of the font
 /// size.
 const LINE_HEIGHT: f64 = 1.75;
-const SAMPLE_WIDTH: f64 = 1.9;
-const GAP: f64 = 1.3;
-/// The number of lines that are reserved for the legend of a replicated log.
-const LOG_LINES: usize = 2;
-/// The width from which a single line is enough for that legend, as a multiple of the font size.
-const SINGLE_LINE_WIDTH: f64 = 88.0;
+const SAMPLE_WIDTH: f64 = 1.5;
+const GAP: f64 = 0.9;
+/// The width that the Details switch takes at the end of the first line, as a multiple of the font size.
+const SWITCH_WIDTH: f64 = 6.0;
+/// The maximum number of entries in a legend of one line.
+const MAX_BRIEF_ENTRIES: usize = 4;
+/// The symbols that a legend of one line explains first. The label of the commit line explains a filled entry too.
+const PRIORITY: [Sample; 5] =
+    [Sample::Replaced, Sample::Chosen, Sample::Uncommitted, Sample::Unheard, Sample::Committed];
 
 /// The positioned entries. Coordinates are relative to the legend's top left corner.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -48,17 +50,22 @@ impl Entry {
             }
         };
 
-        // The styles of log entries: known to be committed, chosen without this node knowing, only stored, and about to
-        // be overwritten. `Again` marks a retried command that is also committed at an earlier index.
-        let key = EntryKey::of(cluster);
-        let has_style =
-            |look: EntryStyle| content.problem == Problem::Replication && content.cells().any(|cell| cell.look == look);
-        add_if(has_style(EntryStyle::Confirmed), Sample::Committed, key.meaning(EntryStyle::Confirmed));
-        add_if(has_style(EntryStyle::Unheard), Sample::Unheard, key.meaning(EntryStyle::Unheard));
-        add_if(has_style(EntryStyle::Waiting), Sample::Uncommitted, key.meaning(EntryStyle::Waiting));
-        add_if(has_style(EntryStyle::Replaced), Sample::Replaced, key.meaning(EntryStyle::Replaced));
-        add_if(content.cells().any(|cell| cell.text.is_empty()), Sample::NoOp, NO_OP);
-        add_if(content.cells().any(|cell| cell.again), Sample::Again, words::AGAIN);
+        if content.problem == Problem::Replication {
+            let styles: BTreeSet<TileStyle> =
+                content.cells().map(|cell| TileStyle::of(cell, content.overview, content.detail)).collect();
+            for style in styles {
+                let sample = match style {
+                    TileStyle::Committed => Sample::Committed,
+                    TileStyle::NotTold => Sample::Unheard,
+                    TileStyle::Chosen => Sample::Chosen,
+                    TileStyle::Uncommitted => Sample::Uncommitted,
+                    TileStyle::Replaced => Sample::Replaced,
+                };
+                add_if(true, sample, style.label());
+            }
+        }
+        add_if(content.cells().any(|cell| cell.text.is_empty()), Sample::NoOp, words::WITHOUT_COMMAND);
+        add_if(content.cells().any(|cell| cell.again), Sample::Again, words::SENT_TWICE);
 
         // The icons on inbox cards. Those of moving messages are explained above the stage instead.
         let mut glyphs = BTreeSet::new();
@@ -78,18 +85,26 @@ impl Entry {
         add_if(inboxes.loses, Sample::Lost, words::LOST);
 
         // Hints, which have no symbol.
-        add_if(inboxes.tally.is_some(), Sample::Hint, words::TALLY);
-        add_if(content.framed_twins().is_some(), Sample::Hint, words::AUDIENCE);
-
-        let shows_retry =
-            has_style(EntryStyle::Waiting) && content.logs.lists.iter().any(|log| has_retried_command(log));
-        add_if(shows_retry, Sample::Hint, words::RESENT);
         let has_open_button = inboxes.by_hand && rows.iter().any(|row| row.inbox.has_opener());
         add_if(has_open_button, Sample::Hint, words::OPENER);
+        if !content.detail.shows_everything() {
+            return entries;
+        }
+        add_if(inboxes.tally.is_some(), Sample::Hint, words::TALLY);
+        add_if(content.framed_twins().is_some(), Sample::Hint, words::AUDIENCE);
+        let has_waiting = content.cells().any(|cell| cell.look == EntryStyle::Waiting);
+        add_if(
+            has_waiting && content.logs.lists.iter().any(|log| has_retried_command(log)),
+            Sample::Hint,
+            words::RESENT,
+        );
         let has_terms = content.shows_terms() && content.cells().any(|cell| cell.epoch > 0);
         if let Some(labels) = content.labels {
             add_if(has_terms, Sample::Hint, &labels.hint());
         }
+        let caption =
+            if content.faces.is_some() { Some(words::CAPTION_WITH_LIARS) } else { words::caption(content.problem) };
+        add_if(caption.is_some(), Sample::Caption, caption.unwrap_or_default());
         entries
     }
 
@@ -127,53 +142,34 @@ impl Legend {
         let mut entries = [&needed, content.earlier_entries].concat();
         entries.sort();
         entries.dedup();
-        entries.retain(|entry| entry.width(room.font) <= room.width);
-        let is_narrow = room.width < SINGLE_LINE_WIDTH * room.font;
-        let reserved_lines = if content.problem == Problem::Replication && is_narrow { LOG_LINES } else { 1 };
-        let caption = match content.faces {
-            _ if room.is_compact() => None,
-            Some(_) => Some(words::CAPTION_WITH_LIARS),
-            None => words::caption(content.problem),
-        };
-        let caption = caption.map(|words| Entry { sample: Sample::Caption, words: words.to_owned() });
-        // The caption and the hints must not make the legend taller than the symbols alone do. Hints are sorted last.
-        // Keep as many of them as possible, and add the caption if it still fits.
-        let symbol_count = entries.iter().take_while(|entry| entry.sample != Sample::Hint).count();
-        // Where a further line would move the rows, the last symbols are omitted too.
-        let min_count = if content.fits_window && !room.is_compact() { 0 } else { symbol_count };
-        let minimal = Legend::wrap(&entries[..min_count], room, reserved_lines);
-        for count in (min_count..=entries.len()).rev() {
-            let kept = &entries[..count];
-            let with_caption: Vec<Entry> = caption.iter().chain(kept).cloned().collect();
-            for candidate in [with_caption.as_slice(), kept] {
-                let legend = Legend::wrap(candidate, room, reserved_lines);
-                if legend.height <= minimal.height {
-                    return Legend { needed, ..legend };
-                }
-            }
+        let width = room.width - SWITCH_WIDTH * room.font;
+        entries.retain(|entry| entry.width(room.font) <= width);
+        if !content.detail.shows_everything() {
+            keep_one_line(&mut entries, width, room.font);
         }
-        Legend { needed, ..minimal }
-    }
 
-    /// Fills lines from left to right. The caption gets a line of its own if more than one line is reserved.
-    fn wrap(entries: &[Entry], room: Room, reserved_lines: usize) -> Legend {
-        let height = (LINE_HEIGHT * room.font).round();
+        // Fill the lines from left to right.
+        let line_height = (LINE_HEIGHT * room.font).round();
         let mut placed = Vec::new();
-        let mut x = 0.0;
-        let mut line = 0;
+        let mut at = Point { x: 0.0, y: 0.0 };
         for entry in entries {
-            let width = entry.width(room.font);
-            if x > 0.0 && x + width > room.width {
-                x = 0.0;
-                line += 1;
+            let entry_width = entry.width(room.font);
+            if at.x + entry_width > width {
+                at = Point { x: 0.0, y: at.y + line_height };
             }
-            placed.push((Rect::new(x, line as f64 * height, width, height), entry.clone()));
-            x += if entry.sample == Sample::Caption && reserved_lines > 1 {
-                room.width
-            } else {
-                width + GAP * room.font
-            };
+            placed.push((Rect::new(at.x, at.y, entry_width, line_height), entry));
+            at.x += entry_width + GAP * room.font;
         }
-        Legend { height: (line + 1).max(reserved_lines) as f64 * height, entries: placed, needed: Vec::new() }
+        Legend { height: at.y + line_height, entries: placed, needed }
     }
+}
+
+/// Removes the least important entries until the others fit into one line.
+fn keep_one_line(entries: &mut Vec<Entry>, width: f64, font: f64) {
+    entries.sort_by_key(|entry| PRIORITY.iter().position(|sample| *sample == entry.sample).unwrap_or(PRIORITY.len()));
+    entries.truncate(MAX_BRIEF_ENTRIES);
+    while entries.iter().map(|entry| entry.width(font) + GAP * font).sum::<f64>() > width + GAP * font {
+        entries.pop();
+    }
+    entries.sort();
 }

@@ -10,7 +10,7 @@ pub enum Sample {
     Caption,
     /// A log entry that its node knows to be committed.
     Committed,
-    /// A log entry that is chosen or committed, although its node does not know that yet.
+    /// A log entry that is committed, although its node does not know that yet.
     Unheard,
     /// A log entry that is only stored.
     Uncommitted,
@@ -24,8 +24,10 @@ pub enum Sample {
     Sign(Glyph),
     /// A lost message.
     Lost,
-    /// No symbol: the entry is a hint, which is omitted if it would need an extra line.
+    /// No symbol: the entry is a hint.
     Hint,
+    /// A log entry that is chosen, although no node knows that yet.
+    Chosen,
 }
 
 /// An entry of the legend.

@@ -3,13 +3,13 @@
 //!
 //! ```text
 //!  gutter                     slot   role      list
-//!  ●●○ Two of five: no quorum          Committed up to here │        the band above each side
-//!    ╭─(?)────────────────── ( n0 )  candidate  [A1] [B1]   │ [C1]
-//!    ╰──▶ [ b ] [ a ]  →     ( n1 )             [A1] [B1]   │        a row
+//!                                               35 committed │        the band above each side
+//!    ╭─(?)────────────────── ( n0 )  candidate  ││││││││ [B9]│ [C9]
+//!    ╰──▶ [ b ] [ a ]  →     ( n1 )             ││││││││ [B9]│        a row
 //! ```
 //!
-//! Each node has a row. Messages move in the *gutter*, and the *list* is the node's log. Rows are grouped by their
-//! *side* of a network partition, with a *band* of labels above each group.
+//! Each node has a row. Messages move in the *gutter*, and the *list* is the node's log, with stripes for its older
+//! entries. Rows are grouped by their *side* of a network partition, with a *band* of labels above each group.
 //!
 //! The [`Board`] holds the static parts, and changes only with the content. The [`Flow`] holds the moving parts, and is
 //! computed for each frame. Coordinates are CSS pixels from the top left corner of the rows.
@@ -29,6 +29,7 @@ mod legend;
 mod legend_entry;
 mod roles;
 mod row;
+mod scale;
 mod sizes;
 mod tallies;
 mod twins;
@@ -53,6 +54,8 @@ pub use legend::Legend;
 pub use legend_entry::{Entry, Sample};
 pub use roles::{RoleKind, RoleLine};
 pub use row::Row;
+#[doc(hidden)]
+pub use scale::{Part, Span};
 pub use sizes::{Room, Sizes};
 pub use tallies::PlacedTally;
 pub use work::WorkArea;

@@ -9,6 +9,7 @@ use crate::geometry::Rect;
 use crate::protocols::logs::List;
 use crate::protocols::paxos;
 use crate::protocols::picture::Picture;
+use crate::stage::detail::Topic;
 use crate::stage::evidence::Fact;
 use crate::stage::words;
 use crate::state::cluster::{Node, Status};
@@ -19,6 +20,8 @@ use consensus_engine::protocol::{NodeId, Problem};
 const GAP: f64 = 8.0;
 /// The height of a line, as a multiple of the font size.
 const LINE_HEIGHT: f64 = 1.15;
+/// The number of missing entries from which a node says that it is behind. Fewer are usually on their way.
+const MIN_LAG: u64 = 4;
 
 /// The kind of a line of text beside a node, which determines its style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,6 +81,11 @@ pub(super) fn lines(
     {
         text_box.add(&words::tally(have, need), RoleKind::Fact);
     }
+    if let Some(log) = content.log_overview(id, twin)
+        && log.behind >= MIN_LAG
+    {
+        text_box.add(&words::entries_behind(log.behind), RoleKind::Fact);
+    }
     if let Some(faces) = content.faces
         && second_twin.is_none()
     {
@@ -99,6 +107,9 @@ pub(super) fn lines(
         && let Some(value) = &attempts.wants[id.index()]
     {
         text_box.add(&format!("{} {}", paxos::words::WANTS, value.text), RoleKind::Fact);
+    }
+    if let Some(summary) = work_summary(content, id, twin) {
+        text_box.try_add(&summary, RoleKind::Fact, Overflow::Omit);
     }
     if node.slow_ms > 0 {
         text_box.add(&words::slow(node.slow_ms), RoleKind::Fact);
@@ -123,8 +134,22 @@ fn is_epoch_missing(content: &Content<'_>, node: &Node, twin: usize, facts: &[Fa
     if facts.iter().any(|fact| matches!(fact, Fact::Epoch(_))) {
         return false;
     }
-    let twin_needs_epoch = twin > 0 && content.evidence.is_some_and(|evidence| evidence.shows_node_epochs);
-    twin_needs_epoch || content.cluster.shows_epoch(node)
+    let has_epoch = node.up() && !content.cluster.epoch_word.is_empty();
+    let is_of_interest = twin > 0 || node.status == Status::Leads || content.cluster.shows_epoch(node);
+    has_epoch && is_of_interest && content.shows_term_of(node)
+}
+
+/// Sums up a node's pending work, if that has no area of its own: the step that it is taking, or else its votes.
+fn work_summary(content: &Content<'_>, node: NodeId, twin: usize) -> Option<String> {
+    if content.open_work().is_some() || content.shows_spacetime_diagram() || !content.shows_entries() {
+        return None;
+    }
+    let work = content.work?.of_twin(node, twin)?;
+    if let Some(step) = &work.step {
+        return Some(step.clone());
+    }
+    let awaited = work.tallies.iter().find(|tally| tally.waits && tally.have < tally.need)?;
+    content.detail.shows(Topic::Votes).then(|| words::vote_dots(awaited.have, awaited.need))
 }
 
 /// Returns whether a crashed node, whose row shows what is on its disk, has an empty log while other nodes have
@@ -136,7 +161,6 @@ fn is_crashed_without_log(content: &Content<'_>, node: &Node) -> bool {
         && content.problem == Problem::Replication
         && content.cluster.perspective.is_none()
         && content.cells().next().is_some()
-        && content.disagreement().is_none()
         && content.logs.lists.get(node.id.index()).is_some_and(|log| is_empty(log))
 }
 

@@ -6,16 +6,14 @@ use super::content::Content;
 use super::countdown::Countdown;
 use super::gutter::BEAT_MARGIN;
 use super::roles::{self, RoleLine};
-use super::sizes::{MIN_GUTTER, Room, Sizes, WorkLocation};
+use super::sizes::{MIN_GUTTER, Room, Sizes};
 use crate::geometry::{Point, Rect};
 use crate::stage::evidence::Fact;
-use consensus_engine::protocol::NodeId;
+use consensus_engine::protocol::{NodeId, Problem};
 
 /// The indent of the role when it is above the log, px. It keeps the text clear of a commit line before the first
 /// column.
 const ROLE_INDENT: f64 = 5.0;
-/// The fraction of the line above the log that the role gets if the pending work is beside it.
-const ROLE_SHARE: f64 = 0.55;
 /// The padding of the role when it has its own column: on the left, and on both sides together, px.
 const ROLE_LEFT_PADDING: f64 = 10.0;
 const ROLE_PADDING: f64 = 12.0;
@@ -54,8 +52,7 @@ impl Row {
         let role_area = if sizes.compact {
             let top = y + (sizes.row - sizes.head - sizes.cell) / 2.0;
             let left = sizes.list() + ROLE_INDENT;
-            let share = if WorkLocation::of(content, room) == Some(WorkLocation::Header) { ROLE_SHARE } else { 1.0 };
-            Rect::new(left, top, share * (room.width - left), sizes.head)
+            Rect::new(left, top, room.width - left, sizes.head)
         } else {
             Rect::new(sizes.gutter + sizes.slot + ROLE_LEFT_PADDING, y, sizes.role - ROLE_PADDING, sizes.row)
         };
@@ -63,7 +60,7 @@ impl Row {
             let (x, width) = inbox_span(content, room, sizes);
             // Twins share one inbox, which is centred between their rows.
             let top = y + (content.row_count(node) - 1) as f64 * (sizes.row + sizes.below) / 2.0;
-            let collapse = content.disagreement().is_some();
+            let collapse = content.conflict().is_some() && content.problem == Problem::Replication;
             Inbox::of(content.inboxes, node, Rect::new(x, top, width, sizes.row), sizes.card, collapse)
         } else {
             Inbox::default()
@@ -94,10 +91,6 @@ fn inbox_span(content: &Content<'_>, room: Room, sizes: &Sizes) -> (f64, f64) {
     } else if is_narrated {
         // Buttons for manual delivery stay next to their node, and leave some space to the narrated messages.
         let width = (BUTTONS_SHARE * gutter).max(gutter.min(MIN_BUTTONS_WIDTH * room.scale()));
-        (gutter - width, width)
-    } else if sizes.compact && content.has_late_messages() {
-        // Leave half of a narrow gutter to the moving messages.
-        let width = (0.5 * (gutter - sizes.clients)).max(min_width).min(gutter);
         (gutter - width, width)
     } else {
         (sizes.clients, gutter - sizes.clients)

@@ -8,7 +8,7 @@
 //! (`Orders`), the ballots of Paxos (`Attempts`), or the rounds of FloodSet (`Knowledge`) or Ben-Or (`Votes`). There
 //! are three layouts: ordinary, *compact* for narrow screens, and *dense* for large clusters.
 
-use super::content::{Content, Folding};
+use super::content::Content;
 use crate::protocols::picture::Picture;
 use crate::stage::log_labels::TagForm;
 use crate::text;
@@ -44,6 +44,10 @@ const PREFERRED_ROW_HEIGHT: f64 = 56.0;
 const MAX_COMPACT_ROW_HEIGHT: f64 = 84.0;
 const MIN_COMPACT_ROW_HEIGHT: f64 = 48.0;
 const MIN_INDEXED_ROW_HEIGHT: f64 = 58.0;
+/// The height to which a row shrinks before the stage outgrows its window, with a role above its log or
+/// buttons in its inbox, and without them.
+const MIN_FITTED_TALL_ROW_HEIGHT: f64 = 36.0;
+const MIN_FITTED_ROW_HEIGHT: f64 = 28.0;
 /// The row height from which inbox cards on a wide stage use a larger font, and the size of that font, px.
 const LARGE_CARD_ROW_HEIGHT: f64 = 84.0;
 const LARGE_CARD_FONT: f64 = 16.0;
@@ -54,33 +58,32 @@ const DENSE_NODE_WIDTH: f64 = 22.0;
 const DENSE_COLUMN_WIDTH: f64 = 38.0;
 const DENSE_MIN_ROW_HEIGHT: f64 = 16.0;
 const DENSE_PREFERRED_ROW_HEIGHT: f64 = 18.0;
-/// The width of a column that shows conflicting entries, and of a column in the pictures of single-value consensus.
-const DISPUTED_COLUMN: f64 = 200.0;
+/// The width of a column in the pictures of single-value consensus.
 const PICTURE_COLUMN: f64 = 45.0;
 /// The height that a cell needs to show a term above a name, as a multiple of the font size.
 const TWO_LINE_CELL_HEIGHT: f64 = 2.0;
 /// The gap between two log columns is normally proportional to the cells. It is fixed if space is short, px.
 const CELL_TO_GAP_RATIO: f64 = 6.5;
 const NARROW_COLUMN_GAP: f64 = 4.0;
+/// The space for a commit line after the last column, px.
+const COMMIT_LINE_SPACE: f64 = 4.0;
 /// The font size of a command's name, as a fraction of its cell's size.
 const NAME_SHARE: f64 = 0.31;
 /// The minimum size of a button on a touch screen, px.
 pub(super) const MIN_TOUCH_TARGET: f64 = 44.0;
 /// The size to which the font of a name shrinks before the name is cut off, px.
 const MIN_NAME_FONT: f64 = 11.0;
-/// The width of the ellipsis between two columns whose log indexes are not consecutive.
-const ELLIPSIS_WIDTH: f64 = 14.0;
 /// The vertical padding of a chip and of a quorum tally, px.
 const CHIP_PADDING: f64 = 6.0;
 const TALLY_PADDING: f64 = 4.0;
 /// Heights as multiples of the font size.
 const MIN_ROW_EM: f64 = 1.6;
 const DENSE_MAX_ROW_EM: f64 = 2.0;
-const ROLE_HEADER_EM: f64 = 1.3;
+const ROLE_HEADER_EM: f64 = 1.1;
 /// The gap between the cells of adjacent rows, as a fraction of the row height.
 const ROW_GAP_SHARE: f64 = 0.14;
 /// The gap between a node and its log if the role has no column, px.
-const COMPACT_LOG_INDENT: f64 = 10.0;
+const COMPACT_LOG_INDENT: f64 = 6.0;
 /// The horizontal padding of the name and the term in a cell, px.
 const NAME_PADDING: f64 = 6.0;
 const MIN_NAME_PADDING: f64 = 4.0;
@@ -139,8 +142,6 @@ pub(super) enum WorkLocation {
     End,
     /// Below its row.
     Below,
-    /// Beside its role, above the log of a compact row.
-    Header,
     /// Instead of its role, because a picture of rounds needs the rest of the row.
     Role,
 }
@@ -153,7 +154,6 @@ impl WorkLocation {
         Some(match has_rounds {
             true if !room.is_compact() => WorkLocation::Role,
             false if !room.is_work_below() => WorkLocation::End,
-            _ if content.folding >= Folding::Work && role_header_height(content, room) > 0.0 => WorkLocation::Header,
             _ => WorkLocation::Below,
         })
     }
@@ -182,7 +182,7 @@ pub struct Sizes {
     pub column: f64,
     /// The gap between two log columns.
     pub gap: f64,
-    /// The additional gap where log indexes are skipped.
+    /// Always 0, because stripes take the place of the indexes that have no column.
     pub skip: f64,
     /// The number of log columns that fit.
     pub columns: u64,
@@ -211,7 +211,11 @@ pub(super) fn row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
     if content.is_large_cluster() {
         return [DENSE_MIN_ROW_HEIGHT, DENSE_PREFERRED_ROW_HEIGHT, DENSE_MAX_ROW_EM * room.font];
     }
-    let min_height = if role_header_height(content, room) > 0.0 {
+    let has_header = role_header_height(content, room) > 0.0;
+    let min_height = if content.fits_window {
+        let is_tall = has_header || content.inboxes.by_hand;
+        room.scale() * if is_tall { MIN_FITTED_TALL_ROW_HEIGHT } else { MIN_FITTED_ROW_HEIGHT }
+    } else if has_header {
         let height = if content.has_tall_entries() { MIN_INDEXED_ROW_HEIGHT } else { MIN_COMPACT_ROW_HEIGHT };
         room.scale() * height
     } else if room.is_compact() || content.inboxes.by_hand {
@@ -222,7 +226,7 @@ pub(super) fn row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
     let min_height = match WorkLocation::of(content, room) {
         Some(WorkLocation::End) => min_height.max(work_height(content, room)),
         Some(WorkLocation::Role) => min_height.max(room.line_height() + room.tally_height()),
-        Some(WorkLocation::Below | WorkLocation::Header) | None => min_height,
+        Some(WorkLocation::Below) | None => min_height,
     };
     let max_height = if room.is_compact() { MAX_COMPACT_ROW_HEIGHT } else { MAX_ROW_HEIGHT };
     [min_height, min_height.max(PREFERRED_ROW_HEIGHT * room.scale()), max_height * room.scale()]
@@ -248,12 +252,10 @@ pub(super) fn work_below(content: &Content<'_>, room: Room) -> f64 {
 
 /// Returns the height of the role if it is drawn above the log, otherwise 0.
 fn role_header_height(content: &Content<'_>, room: Room) -> f64 {
-    let has_roles = match content.picture {
-        Picture::Lists => true,
-        Picture::Orders(orders) => orders.sequencer.is_some(),
-        _ => false,
-    };
-    let shown = has_roles && room.is_compact() && !content.shows_spacetime_diagram() && !content.is_large_cluster();
+    let shown = content.shows_entries()
+        && room.is_compact()
+        && !content.shows_spacetime_diagram()
+        && !content.is_large_cluster();
     if shown { (ROLE_HEADER_EM * room.font).ceil() } else { 0.0 }
 }
 
@@ -283,13 +285,12 @@ fn gutter_width(content: &Content<'_>, room: Room) -> f64 {
     let is_compact = room.is_compact();
     let [in_free_play, in_beat, for_inboxes] = match content.picture {
         Picture::Lists if is_compact => [0.19, 0.36, 0.36],
-        Picture::Orders(_) if is_compact && content.cluster.nodes.len() <= 4 => [0.4, 0.4, 0.48],
         Picture::Orders(_) if is_compact => [0.19, 0.36, 0.48],
         Picture::Attempts(_) if is_compact => [0.19, 0.26, 0.34],
         Picture::Votes(_) if is_compact => [0.19, 0.22, 0.22],
         Picture::Knowledge(_) if is_compact => [0.14, 0.14, 0.21],
-        Picture::Lists => [0.29, 0.29, 0.42],
-        Picture::Orders(_) => [0.29, 0.29, 0.38],
+        Picture::Lists => [0.26, 0.26, 0.42],
+        Picture::Orders(_) => [0.26, 0.26, 0.38],
         Picture::Attempts(_) if are_ballots_cramped(content, room) => [0.19, 0.22, 0.29],
         Picture::Attempts(_) => [0.29, 0.29, 0.29],
         Picture::Votes(_) => [0.21, 0.21, 0.29],
@@ -298,8 +299,8 @@ fn gutter_width(content: &Content<'_>, room: Room) -> f64 {
     if inboxes.by_hand || (inboxes.has_lesson_question() && room.is_compact()) {
         (for_inboxes * width).max(MIN_INBOX_GUTTER * scale)
     } else {
-        let is_crowded = content.has_late_messages() || (!content.workload().is_empty() && !content.has_long_names());
-        let needs_more_space = inboxes.is_narrating() || (room.is_compact() && is_crowded);
+        let has_clients = !content.workload(room.is_compact()).is_empty() && !content.has_long_names();
+        let needs_more_space = inboxes.is_narrating() || has_clients || inboxes.expected;
         let share = if needs_more_space { in_beat } else { in_free_play };
         (width * share).max(MIN_GUTTER * scale)
     }
@@ -335,8 +336,7 @@ fn role_column_width(content: &Content<'_>, room: Room) -> f64 {
         return COMPACT_LOG_INDENT;
     }
     let base_width = if are_ballots_cramped(content, room) { NARROW_ROLE_WIDTH } else { ROLE_WIDTH };
-    let large_font_padding = if room.scale() > 1.0 { ELLIPSIS_WIDTH } else { 0.0 };
-    (base_width * room.scale()).round() + large_font_padding
+    (base_width * room.scale()).round()
 }
 
 /// Returns the size of a cell when the row's height does not limit it.
@@ -360,14 +360,14 @@ fn cell_height(content: &Content<'_>, room: Room, row_height: f64) -> f64 {
     let header_height = role_header_height(content, room);
     let available = row_height - header_height;
 
-    if matches!(content.picture, Picture::Orders(_)) {
-        // Leave a third of the height for the lines that this picture draws between the rows.
-        let min_legible_height = 1.4 * room.font;
-        full_size.min(0.66 * available).max(min_legible_height)
-    } else if header_height > 0.0 {
+    if header_height > 0.0 {
         // The header already separates the rows, so half the usual gap is enough.
         let space_for_term = if content.has_tall_entries() { 6.0 } else { 0.0 };
         (available - ROW_GAP / 2.0).min(full_size + space_for_term)
+    } else if matches!(content.picture, Picture::Orders(_)) {
+        // Leave a third of the height for the lines that this picture draws between the rows.
+        let min_legible_height = 1.4 * room.font;
+        full_size.min(0.66 * available).max(min_legible_height)
     } else {
         let gap = (ROW_GAP_SHARE * row_height).max(ROW_GAP);
         full_size.min(row_height - gap)
@@ -397,7 +397,6 @@ impl Sizes {
             slot,
             role: role_column_width(content, room),
             gap: if is_large_cluster || compact { NARROW_COLUMN_GAP } else { (full_size / CELL_TO_GAP_RATIO).round() },
-            skip: (ELLIPSIS_WIDTH * scale).round(),
             row,
             head: role_header_height(content, room),
             node: slot.min(row - node_gap).floor(),
@@ -405,7 +404,7 @@ impl Sizes {
             name: full_name_font.min(cell * 0.5).max(room.font),
             card: if has_large_cards { LARGE_CARD_FONT } else { room.font },
             term_beside: content.shows_terms() && (!content.has_unwrapped_names() || has_one_line_cells),
-            clients: if content.workload().is_empty() { 0.0 } else { clients_width(gutter, room) },
+            clients: if content.workload(room.is_compact()).is_empty() { 0.0 } else { clients_width(gutter, room) },
             work_font: room.font,
             below: work_below(content, room),
             ..Sizes::default()
@@ -434,6 +433,19 @@ impl Sizes {
         self.gutter + self.slot + self.role
     }
 
+    /// Returns the width for the columns, each with the gap after it. The last one needs no gap, or two before pending
+    /// work.
+    pub(super) fn log_width(&self, room: Room) -> f64 {
+        let gap_correction = if self.work > 0.0 { -self.gap } else { self.gap - COMMIT_LINE_SPACE };
+        (room.width - self.list() - self.work + gap_correction).max(0.0)
+    }
+
+    /// Returns whether a cell has a line to spare for its term.
+    #[doc(hidden)]
+    pub fn has_line_for_term(&self, font: f64) -> bool {
+        self.cell >= TWO_LINE_CELL_HEIGHT * font
+    }
+
     /// Sizes the columns for the names in them, and counts how many fit. `full_size` and `font` are the sizes of a cell
     /// and of its name when the row's height does not limit them.
     fn fit_columns(&mut self, content: &Content<'_>, room: Room, full_size: f64, font: f64) {
@@ -443,7 +455,6 @@ impl Sizes {
         let term_width = if self.term_beside { epoch_width } else { 0.0 };
         let preferred_width = match content.picture {
             _ if self.many => DENSE_COLUMN_WIDTH,
-            Picture::Lists if content.disagreement().is_some() => DISPUTED_COLUMN * room.scale(),
             Picture::Lists | Picture::Orders(_) => {
                 min_width.max(content.name_width() * font + NAME_PADDING + term_width).ceil()
             }
@@ -451,20 +462,14 @@ impl Sizes {
             _ => PICTURE_COLUMN * room.scale().min(MAX_PICTURE_SCALE),
         };
 
-        let skips = content.logs.columns.windows(2).filter(|pair| pair[1] > pair[0] + 1).count() as f64;
-        let (shown_columns, ellipsis_space) = match content.picture {
-            Picture::Lists => (content.logs.columns.len(), 2.0 * self.skip),
-            Picture::Orders(orders) => (orders.sequences.first().map_or(0, |first| first.messages.len()), 0.0),
-            _ => (0, 0.0),
-        };
+        let log_width = self.log_width(room);
+        self.columns = (log_width / (preferred_width + self.gap)).floor().max(1.0) as u64;
 
-        // Each column is counted with the gap after it. The last column needs no gap, or two before pending work.
-        let gap_correction = if self.work > 0.0 { -self.gap } else { self.gap };
-        let log_width = (room.width - self.list() - self.work + gap_correction).max(0.0);
-        self.columns = ((log_width - ellipsis_space) / (preferred_width + self.gap)).floor().max(1.0) as u64;
-
-        // If more columns are shown than fit, shrink the columns and the font of their names.
-        let available_per_column = (log_width - skips * self.skip) / shown_columns.max(1) as f64 - self.gap;
+        // If more columns are shown than fit, shrink the columns and the font of their names. Stripes need a column.
+        let has_stripes = content.overview.is_some_and(|overview| !overview.segments.is_empty());
+        let needed_columns =
+            if content.shows_entries() { content.logs.columns.len() + usize::from(has_stripes) } else { 0 };
+        let available_per_column = log_width / needed_columns.max(1) as f64 - self.gap;
         self.column = preferred_width.min(available_per_column).floor().max(1.0);
         self.has_short_terms = self.column < full_term_width;
         if self.column < preferred_width && !self.many {

@@ -8,7 +8,7 @@ use super::row::Row;
 use super::sizes::{Room, Sizes};
 use crate::geometry::Rect;
 use crate::protocols::faces::TwinStates;
-use crate::protocols::logs::{Cell, EntryStyle};
+use crate::protocols::logs::EntryStyle;
 
 /// The horizontal gap between a frame and its contents, px.
 const MARGIN: f64 = 4.0;
@@ -21,11 +21,7 @@ pub(super) fn frames(content: &Content<'_>, rows: &[Row], sizes: &Sizes, room: R
     let twin_of = |row: &Row| faces.heard_by(row.node).or(faces.second_of(row.node).map(|_| row.face));
     let bottom = |row: &Row| row.area.bottom() + sizes.below;
     let left = sizes.gutter - MARGIN;
-    let right = match content.disagreement() {
-        Some(_) => (sizes.list() + sizes.column + MARGIN).min(room.width),
-        None if sizes.work > 0.0 => room.width - sizes.work - MARGIN,
-        None => room.width - sizes.work,
-    };
+    let right = if sizes.work > 0.0 { room.width - sizes.work - MARGIN } else { room.width };
 
     let groups = rows.chunk_by(|above, below| {
         let are_touching = below.area.y - bottom(above) < 1.0;
@@ -39,35 +35,31 @@ pub(super) fn frames(content: &Content<'_>, rows: &[Row], sizes: &Sizes, room: R
     groups.filter_map(frame).collect()
 }
 
-/// Splits the rows of one side of a partition into groups that share a commit line. Returns each group with its number
-/// of committed columns, which is at most `side_committed`, the number for the whole side.
+/// Splits the rows of one side of a partition into groups that share a commit line. Returns each group with its last
+/// committed index, which is at most `side_committed`, that of the whole side.
 ///
 /// There is only one group, unless there are more Byzantine nodes than the protocol tolerates: each twin then commits
 /// independently.
-pub(super) fn commit_lines<'r>(
-    content: &Content<'_>,
-    rows: &'r [Row],
-    side_committed: usize,
-) -> Vec<(&'r [Row], usize)> {
+pub(super) fn commit_lines<'r>(content: &Content<'_>, rows: &'r [Row], side_committed: u64) -> Vec<(&'r [Row], u64)> {
     let Some(faces) = content.twins_with_rows().filter(|faces| faces.are_too_many) else {
         return vec![(rows, side_committed)];
     };
     let twin_of = |row: &Row| faces.heard_by(row.node).unwrap_or(row.face);
     let committed_by_twin = |twin: usize| {
         let twin_rows = rows.iter().filter(|row| twin_of(row) == twin);
-        twin_rows.map(|row| committed_columns(content, faces, row)).max().unwrap_or(0).min(side_committed)
+        twin_rows.map(|row| last_committed(content, faces, row)).max().unwrap_or(0).min(side_committed)
     };
     let groups = rows.chunk_by(|above, below| twin_of(above) == twin_of(below));
     groups.map(|group| (group, committed_by_twin(twin_of(&group[0])))).collect()
 }
 
-/// Returns the number of columns up to the last chosen or committed entry in a row's log.
-fn committed_columns(content: &Content<'_>, twins: &TwinStates, row: &Row) -> usize {
+/// Returns the index of the last chosen or committed entry in a row's log.
+fn last_committed(content: &Content<'_>, twins: &TwinStates, row: &Row) -> u64 {
     let log = match twins.second_of(row.node) {
         Some(second_twin) if row.face > 0 => &second_twin.list,
         _ => &content.logs.lists[row.node.index()],
     };
-    let is_chosen_or_committed = |cell: &Cell| cell.look >= EntryStyle::Unheard;
-    let last = log.cells.iter().rposition(|cell| cell.as_ref().is_some_and(is_chosen_or_committed));
-    last.map_or(0, |column| column + 1)
+    let last_tile = log.cells.iter().flatten().rfind(|cell| cell.look >= EntryStyle::Unheard);
+    let known = content.log_overview(row.node, row.face).map_or(0, |log| log.known);
+    last_tile.map_or(0, |cell| cell.position).max(known)
 }

@@ -53,10 +53,6 @@ impl WorkArea {
         let left = if sizes.compact { sizes.list() - COMPACT_OUTDENT } else { sizes.list() };
         let area = match WorkLocation::of(content, room)? {
             WorkLocation::Below => Rect::new(left, row.area.bottom(), room.width - left, sizes.below),
-            WorkLocation::Header => {
-                let role = row.role_area;
-                Rect::from_edges(role.right(), role.y, room.width, role.bottom())
-            }
             WorkLocation::End => Rect::new(room.width - sizes.work, row.area.y, sizes.work, sizes.row),
             WorkLocation::Role => return Some(WorkArea::as_role(&tally_layout, row, room)),
         };

@@ -132,7 +132,7 @@ impl Message<'_> {
         // Followers learn of commits through heartbeats, and nothing else in the picture shows that.
         let is_heartbeat = contents.purpose == Purpose::Alive && !kind.reply;
         if is_heartbeat && contents.confirmed > 0 {
-            fields.push(words::committed_up_to(contents.confirmed));
+            fields.push(words::committed_up_to(world.scenario().protocol.position_word, contents.confirmed));
         }
         fields
     }

@@ -126,6 +126,21 @@ pub struct FittedLine {
 }
 
 impl WaveLabels {
+    /// Puts the labels on one line of this `width`. It describes one wave, and only names the others.
+    pub fn on_one_line(&self, width: f64, font: f64) -> FittedLine {
+        let mut waves: Vec<&WaveLine> = self.lines.iter().flatten().collect();
+        waves.sort_by_key(|wave| wave.is_past);
+        let second =
+            waves.get(1).map(|wave| KindLabel { sign: wave.sign.clone(), name: wave.name, is_past: wave.is_past });
+        let second = second.filter(|second| second.name != waves[0].name);
+        let labels = WaveLabels {
+            lines: [None, waves.first().copied().cloned()],
+            other_kinds: second.into_iter().chain(self.other_kinds.iter().cloned()).collect(),
+        };
+        let [_, line] = labels.fitted(width, font);
+        line
+    }
+
     /// Distributes the labels over two lines of this `width`. Names take precedence over routes and fields, and the
     /// second line is shortened before the first.
     pub fn fitted(&self, width: f64, font: f64) -> [FittedLine; 2] {

@@ -16,6 +16,8 @@ const LARGE_CHAR_WIDTH: f64 = 9.0;
 /// The minimum distance between two ticks of the scale, in characters.
 const TICK_SPACING: f64 = 5.5;
 const MIN_LABEL_GAP: f64 = 3.0;
+/// How far the area that reacts to a click extends beyond an outage on each side.
+const TARGET_MARGIN: f64 = 8.0;
 
 /// Maps times to x coordinates.
 #[derive(Clone, Copy, PartialEq)]
@@ -60,7 +62,7 @@ struct LabelRow {
 impl LabelRow {
     /// Draws the label of an outage. That of the newest has a word if one fits, because a bare duration below the scale
     /// looks like a moment. It says which outage it means if it extends below another one.
-    fn add_outage(&mut self, outage: Outage, outages: &[Outage]) -> Option<Html> {
+    fn add_outage(&mut self, outage: Outage, outages: &[Outage], is_in_outage: bool) -> Option<Html> {
         let axis = self.axis;
         let middle = u64::midpoint(outage.from, outage.to);
         let is_below_another = |text: &str| {
@@ -71,7 +73,8 @@ impl LabelRow {
         let [full, short, bare] = outage.labels();
         let mut texts = Vec::new();
         if outages.first() == Some(&outage) {
-            texts.push(if is_below_another(&full) { outage.last_label() } else { full });
+            // While the log grows again, "no commit" would seem to describe the present.
+            texts.push(if is_in_outage && !is_below_another(&full) { full } else { outage.last_label() });
             texts.push(short);
         } else if !is_below_another(&short) {
             texts.push(short);
@@ -109,22 +112,35 @@ pub struct AnnotationsProps {
     pub marks: Vec<Mark>,
     /// The number of marks up to the current time. The time itself would cause a render in every frame.
     pub past_count: usize,
+    /// Whether all ticks, intervals and markers have labels.
+    pub is_detailed: bool,
+    /// Whether the current time lies in an outage.
+    pub is_in_outage: bool,
 }
 
 /// Draws the scale, the outages and the event markers, with as many labels as fit. The outages and the GST are labelled
 /// first, then the intervals of network trouble, and then the events.
 #[component]
-pub fn Annotations(AnnotationsProps { axis, outages, intervals, gst, marks, past_count }: &AnnotationsProps) -> Html {
+pub fn Annotations(props: &AnnotationsProps) -> Html {
     const MARKER_HALF_WIDTH: f64 = 5.0;
     const ELECTION_SPACING: f64 = 13.0;
-    let axis = *axis;
-    let has_one_row = axis.char_width > LARGE_CHAR_WIDTH;
+    let AnnotationsProps { outages, intervals, gst, marks, past_count, .. } = props;
+    let AnnotationsProps { axis, is_detailed, is_in_outage, .. } = *props;
+    let has_one_row = !is_detailed || axis.char_width > LARGE_CHAR_WIDTH;
     let mut labels = LabelRow { axis, baseline: if has_one_row { SCALE_Y } else { LABELS_Y }, occupied: Vec::new() };
     let mut elements = Vec::new();
     for outage in outages {
         let [left, right] = [outage.from, outage.to].map(|time| axis.x(time));
-        elements.push(html! { <path class="outage" d={format!("M{left:.1} {AXIS_Y}v9H{right:.1}v-9")} /> });
-        elements.extend(labels.add_outage(*outage, outages));
+        let is_labelled = is_detailed || outages.first() == Some(outage);
+        let label = if is_labelled { labels.add_outage(*outage, outages, is_in_outage) } else { None };
+        elements.push(html! {
+            <g data-description={outage.description()}>
+                <rect class="target" x={px(left - TARGET_MARGIN)} y={px(AXIS_Y)}
+                    width={px(right - left + 2.0 * TARGET_MARGIN)} height={px(LABELS_Y - AXIS_Y)} />
+                <path class="outage" d={format!("M{left:.1} {AXIS_Y}v9H{right:.1}v-9")} />
+                { label }
+            </g>
+        });
     }
 
     let mut scale_row = LabelRow { axis, baseline: SCALE_Y, occupied: Vec::new() };
@@ -134,15 +150,18 @@ pub fn Annotations(AnnotationsProps { axis, outages, intervals, gst, marks, past
         let text = format!("{} ", words::GST);
         elements.extend(scale.try_add(axis.centred(gst, &text), &text, Some("strong")));
     }
+    let last_tick = axis.ticks().last();
     for (index, time) in axis.ticks().enumerate() {
         let seconds = format!("{}.{:02}", time / 1_000_000, time / 10_000 % 100);
         let unit = if index == 0 { "" } else { " s" };
         let text = format!("{}{unit}", seconds.trim_end_matches('0').trim_end_matches('.'));
         elements.push(html! { <path class="tick" d={format!("M{:.1} {AXIS_Y}v6", axis.x(time))} /> });
-        elements.extend(scale.try_add(axis.centred(time, &text), &text, Some("scale")));
+        if is_detailed || index == 0 || Some(time) == last_tick {
+            elements.extend(scale.try_add(axis.centred(time, &text), &text, Some("scale")));
+        }
     }
 
-    for interval in intervals.iter().rev() {
+    for interval in if is_detailed { &intervals[..] } else { &[] }.iter().rev() {
         // If an interval starts with a network cut, show only the label of the cut, which is more specific.
         if marks.iter().any(|mark| mark.at == interval.from && mark.kind == MarkKind::Cut) {
             continue;
@@ -169,7 +188,7 @@ pub fn Annotations(AnnotationsProps { axis, outages, intervals, gst, marks, past
         }
         elements.push(marker(mark, x));
         // If only an earlier leader were named, it would seem to be the present one.
-        if is_election && has_unnamed_leader {
+        if !is_detailed || (is_election && has_unnamed_leader) {
             continue;
         }
         let text = words::mark(mark.kind, mark.node);

@@ -191,6 +191,7 @@ impl KeyScheme {
         let ends_group = table.columns.get(index + 1).is_none_or(|next| next.group.is_some());
         let has_cells = column.symbols.iter().any(|symbol| matches!(symbol, Symbol::Cell(_)));
         match (digits(&column.label), self.numbering) {
+            _ if matches!(column.symbols.first(), Some(Symbol::Stripes(_))) => "stripes",
             (Some(_), Numbering::Scrolled) => "numbered",
             _ if column.label.is_empty() && ends_group && !has_cells => REMARKS,
             _ => &column.label,

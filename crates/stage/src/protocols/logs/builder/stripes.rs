@@ -1,0 +1,114 @@
+//! Builds the [`Overview`] of the logs: their stripes and bands, and how much each side has committed.
+
+use super::LogsBuilder;
+use crate::colour;
+use crate::protocols::broadcast::orders::joins_to_next_row;
+use crate::protocols::logs::Cell;
+use crate::protocols::logs::overview::{CommitPoint, Fill, LogOverview, Overview, Segment, Stripe};
+use crate::state::cluster::Side;
+use crate::state::entry_status::EntryStatus;
+use crate::state::node_log::NodeLog;
+use crate::state::run;
+use consensus_engine::protocol::{Command, LogEntry, NodeId, Problem};
+use std::rc::Rc;
+
+/// The log of a node, or of a Byzantine node's second twin.
+struct Source<'a> {
+    last: u64,
+    /// The last index that its owner knows to be committed.
+    known: u64,
+    entry: &'a dyn Fn(u64) -> Option<(LogEntry, EntryStatus)>,
+    /// Works like `entry`, but is faster.
+    command: &'a dyn Fn(u64) -> Option<Command>,
+}
+
+impl LogsBuilder<'_> {
+    /// Describes all entries outside `columns`. `capacity` is the number of columns that tiles and stripes share.
+    pub fn overview(&self, columns: &[u64], capacity: u64) -> Overview {
+        let outline = Overview::around(columns, self.last_index(), self.cluster_logs.committed, capacity);
+        let striped = outline.segments.iter().flat_map(|segment| segment.first..=segment.last);
+        let mut described: Vec<u64> = striped.rev().take((capacity as usize).saturating_sub(columns.len())).collect();
+        described.reverse();
+        let read = |source: Source<'_>| self.read(&source, &outline.segments, &described);
+
+        let mut logs = Vec::new();
+        for node in &self.cluster.nodes {
+            let Some(log) = self.cluster_logs.log(node.id) else {
+                logs.push(read(Source { last: 0, known: 0, entry: &|_| None, command: &|_| None }));
+                continue;
+            };
+            let entry = &|index| self.cluster_logs.entry(log, index);
+            let overview = read(Source { last: log.last, known: log.committed, entry, command: &|at| log.command(at) });
+            logs.push(LogOverview { behind: self.lag(log), ..overview });
+        }
+        // While all nodes deliver in one order, the columns connect the messages.
+        if run::problem(self.world) == Problem::Broadcast && self.conflict.is_some() {
+            self.add_joins(&mut logs, columns);
+        }
+        let second_twin = |node: NodeId| {
+            let (twin, _) = self.world.cluster().second_summary(node)?;
+            let entry = &|index| self.cluster_logs.second_twin_entry(node, &twin, index);
+            let command = &|index| Some(self.world.cluster().second_log_entry(node, index)?.command);
+            let known = twin.committed.min(self.world.max_delivered_index());
+            Some((node, Rc::new(read(Source { last: twin.last, known, entry, command }))))
+        };
+        let sides = self.cluster.sides.iter().zip(&self.committed_by_side);
+        Overview {
+            logs: logs.into_iter().map(Rc::new).collect(),
+            second_twins: self.byzantine.iter().filter_map(second_twin).collect(),
+            commit_points: sides.map(|(side, committed)| self.commit_point(side, *committed)).collect(),
+            conflict: self.conflict,
+            ..outline
+        }
+    }
+
+    /// Reads what a log has in the segments, and its entries at the `described` indexes.
+    fn read(&self, source: &Source<'_>, segments: &[Segment], described: &[u64]) -> LogOverview {
+        let stripe = |index: u64| {
+            let command = (source.command)(index)?;
+            let is_committed = index <= source.known || (source.entry)(index)?.1 >= EntryStatus::Committed;
+            Some(Stripe { colour: colour::colour(command, self.world.values()), is_committed })
+        };
+        let fill = |segment: &Segment| {
+            let count_up_to = |index: u64| (index.min(segment.last) + 1).saturating_sub(segment.first);
+            if segment.is_band {
+                Fill::Band { agreed: count_up_to(self.before_conflict(source.known)), stored: count_up_to(source.last) }
+            } else {
+                Fill::Stripes((segment.first..=segment.last).map(stripe).collect())
+            }
+        };
+        let cell =
+            |index: &u64| (source.entry)(*index).map(|(entry, status)| Cell::new(*index, entry, status, &self.names));
+        LogOverview {
+            fills: segments.iter().map(fill).collect(),
+            described: described.iter().filter_map(cell).collect(),
+            known: source.known,
+            ..LogOverview::default()
+        }
+    }
+
+    /// Returns `index`, or the index before the first conflict if that is lower.
+    fn before_conflict(&self, index: u64) -> u64 {
+        self.conflict.map_or(index, |conflict| index.min(conflict - 1))
+    }
+
+    fn lag(&self, log: &NodeLog<'_>) -> u64 {
+        let committed = if run::is_log(self.world) { self.committed_on_side_of(log.id) } else { self.last_index() };
+        committed.saturating_sub(log.last)
+    }
+
+    fn commit_point(&self, side: &Side, committed: u64) -> CommitPoint {
+        let index = self.before_conflict(committed);
+        let logs = self.cluster_logs.among(side.nodes).filter(|log| log.last >= index);
+        let best_informed = logs.max_by_key(|log| log.committed);
+        CommitPoint { index, commands: best_informed.map(|log| log.commands_up_to(index)) }
+    }
+
+    fn add_joins(&self, logs: &mut [LogOverview], columns: &[u64]) {
+        let row = |node| columns.iter().map_while(|index| self.cluster_logs.log(node)?.command(*index)).collect();
+        let rows: Vec<Vec<Command>> = run::nodes(self.world).map(row).collect();
+        for (node, log) in run::nodes(self.world).zip(logs) {
+            log.joins = joins_to_next_row(node, self.cluster, &rows, &self.names);
+        }
+    }
+}
