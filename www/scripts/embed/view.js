@@ -1,6 +1,6 @@
 // What an element displays: a sentence, a figure or the frame.
 import { nodesOf, turnIfWide } from "./printed.js";
-import { USUAL_HEIGHT } from "./room.mjs";
+import { usualHeight } from "./room.mjs";
 import { centreSlide, heightOnSlide } from "./slide.js";
 import * as words from "./words.js";
 
@@ -150,7 +150,7 @@ export class View {
     this.#setting = setting;
     const before = this.#host.offsetHeight;
     const wanted = fixed > 0 ? fixed : this.#keepsHeight() ? this.height : this.#needed;
-    this.#size.replaceSync(`:host { height: ${isError ? "auto" : wanted === undefined ? USUAL_HEIGHT : `${wanted}px`}; }`);
+    this.#size.replaceSync(`:host { height: ${isError ? "auto" : wanted === undefined ? usualHeight(this.#host) : `${wanted}px`}; }`);
     const fitting = heightOnSlide(this.#host);
     if (!(fixed > 0) && fitting < this.#host.offsetHeight) this.#size.replaceSync(`:host { height: ${fitting}px; }`);
     if (this.#host.offsetHeight !== before) centreSlide(this.#host);

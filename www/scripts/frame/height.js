@@ -1,8 +1,9 @@
-// The height that a frame needs. It only grows during a run, so that the text around the frame stays where it is.
+// The height that a frame needs. A run has a fixed height. Other content only grows, so that the text around the frame
+// stays where it is.
 
 /** @import { Status } from "./messages.js" */
 
-/** The room that a run gets for a longer headline or a partition, px. */
+/** The room that a lesson or a challenge gets for a longer headline or a partition, px. */
 const RESERVE = 48;
 
 /** Measures the page, and reports each new height. */
@@ -73,8 +74,9 @@ export class Height {
     page.style.minHeight = "0";
     const needed = Math.ceil(page.getBoundingClientRect().height);
     page.style.minHeight = "";
-    if (needed <= this.#frame) return;
-    this.#frame = needed + this.#reserve;
+    const isFixed = page.classList.contains("one-screen");
+    if (isFixed ? needed === this.#frame : needed <= this.#frame) return;
+    this.#frame = isFixed ? needed : needed + this.#reserve;
     this.#report(this.#frame);
   }
 }
