@@ -5,7 +5,7 @@ use anyhow::{Context, Result};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const RELEASE_COMMIT: &str = "a63ddf20";
+const RELEASE_COMMIT: &str = "a9a70237";
 /// The crates with a stable public API.
 const LIBRARIES: [&str; 4] =
     ["consensus_engine", "consensus_presentation", "consensus_workbench", "consensus_playground"];
