@@ -120,7 +120,7 @@ test("both snippets of Share name the run, and can give it controls", async () =
     pages[path] = notes(snippet);
     const page = await open(stage, { url: stage.host.origin + path, reducedMotion: "reduce", viewport: { width, height: 700 } });
     const inside = page.frameLocator("iframe:visible");
-    await says(inside.locator("[data-event] :is(.run, .run-caption)"), /^Raft .*over a partially synchronous network/);
+    await says(inside.locator("[data-event] :is(.run, .run-caption)"), /^Raft.* partially synchronous/);
     assert.equal(await inside.locator("#dials").count(), snippet === plain ? 0 : 1);
     if (snippet !== plain) {
       await inside.locator("#protocol").click();

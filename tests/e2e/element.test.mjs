@@ -60,7 +60,7 @@ test("what Share offers shows the same run, and the host plays, seeks and listen
   await page.context().close();
 });
 
-test("a run gets the height that it needs, which never shrinks while it goes on; a lower element scales it", async () => {
+test("a run is 560 px tall at any width and at every beat; a lower element scales it", async () => {
   const page = await show(script() + element('scenario="raft-split-brain" at="2500" sandbox'), { viewport: { width: 375, height: 667 } });
   const run = elements(page);
   const frame = await frameOf(run);
@@ -71,11 +71,13 @@ test("a run gets the height that it needs, which never shrinks while it goes on;
     heights.push((await run.boundingBox()).height);
   } while (await call(run, "next"));
   assert(heights.length > 3);
-  assert.deepEqual(heights, heights.toSorted((a, b) => a - b));
-  assert(new Set(heights).size <= 3, `${heights}`);
+  assert.deepEqual(new Set(heights), new Set([560]));
+  await frame.locator("#show-details").click();
+  await eventually(async () => assert((await run.boundingBox()).height > 560));
+  await frame.locator("#show-details").click();
 
   await page.setViewportSize({ width: 860, height: 667 });
-  await eventually(async () => assert((await run.boundingBox()).height < heights.at(-1)));
+  await eventually(async () => assert.equal((await run.boundingBox()).height, 560));
   await run.evaluate((it) => it.setAttribute("height", "300"));
   await eventually(async () => assert.equal(Math.round((await run.locator("iframe").boundingBox()).height), 300));
   assert.equal(await overflow(frame), 0);

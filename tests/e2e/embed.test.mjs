@@ -84,7 +84,7 @@ test("axe-core finds nothing in the embedded view, at 800 and 750 px", async () 
   await page.setViewportSize({ width: 750, height: 580 });
   await assertAccessible(page);
   await page.getByText("leader", { exact: true }).waitFor();
-  await page.getByText("Committed up to here").waitFor();
+  await page.getByText(/^\d+ commands committed$/).waitFor();
   assertQuiet(page);
   await page.context().close();
 });

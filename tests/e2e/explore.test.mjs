@@ -314,7 +314,7 @@ test("the network is divided into groups, and rows of one group stand together",
     await dialog.getByRole("group", { name: `Group of n${id}` }).getByText(group, { exact: true }).click();
   }
   await button(dialog, "Partition it").click();
-  const wall = page.getByText("no message passes");
+  const wall = page.locator(".wall");
   await wall.first().waitFor();
   assert.equal(await wall.count(), 1);
   const { y } = await wall.boundingBox();
@@ -337,6 +337,7 @@ test("three crashes stop five nodes: the page says why, and offers the smallest 
   await button(details(page), "Close").click();
   await headline(page, /^No quorum: a command sent now cannot be committed/);
   await goTo(page, (await moment(page)).event + 150);
+  await page.locator("#show-details").click();
   await page.getByText(/commands? waits?(, with a copy for each retry)?$/).first().waitFor();
   await page.getByRole("button", { name: /^Restart n\d$/ }).click();
   await headline(page, /^(?!No quorum)/);

@@ -93,10 +93,10 @@ test("a panel takes the focus under its name, and gives it back when it closes",
   await press(page, "Escape");
   await hasFocus(node(page, 0));
 
-  await enter(button(page, "Guarantees"));
+  await enter(button(page, "Algorithm"));
   await hasFocus(details(page).getByRole("region").first());
   await enter(button(details(page), "Close"));
-  await hasFocus(button(page, "Guarantees"));
+  await hasFocus(button(page, "Algorithm"));
   assertQuiet(page);
 });
 

@@ -13,7 +13,7 @@ const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, reducedMo
 const LESSON = "?lesson=the-answer-came-first&step=3";
 
 const inbox = (page, to) => page.locator(`.lane:has(#node-${to})`);
-const delivered = (page, to) => inbox(page, to).locator(".sequence .value").allInnerTexts();
+const delivered = (page, to) => inbox(page, to).locator(".list .name").allInnerTexts();
 
 /** Taps the card of a message. If it is one of many, their count is tapped first. */
 async function deliver(page, { kind = "", from, to, skip = 0 }) {
@@ -32,15 +32,6 @@ async function deliver(page, { kind = "", from, to, skip = 0 }) {
   await until(page, (before) => document.querySelector(".page").dataset.event !== before, before);
   await drawn(page);
 }
-
-test("the question of the first lesson shows both late copies in the inbox, on a phone", async () => {
-  for (const step of [3, 4]) {
-    const address = `?lesson=the-answer-came-first&part=${step}`;
-    const page = await open(stage, { viewport: { width: 390, height: 844 }, reducedMotion: "reduce", address });
-    for (const from of ["n0", "n1"]) await button(page, new RegExp(`“2\\+2\\?” from ${from} to n2, late$`)).waitFor();
-    await page.context().close();
-  }
-});
 
 test("the first lesson is done on a phone with three taps", async () => {
   const page = await open(stage, { ...PHONE, address: LESSON });

@@ -62,7 +62,7 @@ test("at 390 by 740, all rows show a committed entry after a crash of the leader
       const clock = document.querySelector(".clock").getBoundingClientRect().top;
       return [...document.querySelectorAll(".rows > .lane")].map((row) => ({
         inSight: scrollY === 0 && row.getBoundingClientRect().bottom <= clock,
-        committed: row.querySelector(".cell.confirmed, .cell.unheard") !== null,
+        committed: row.querySelector(".cell.confirmed, .cell.unheard, .stripes .fill") !== null,
       }));
     });
     assert.deepEqual(rows, Array(5).fill({ inSight: true, committed: true }));

@@ -17,12 +17,12 @@ const SCREEN = { address: "?view=lecture", smallest: 20, fixed: true };
 const FRAME = { address: "?view=embed", smallest: 11 };
 const VIEWS = {
   projector: { ...SCREEN, width: 1280, height: 720 },
-  frame: { ...FRAME, width: 750, height: 640 },
+  frame: { ...FRAME, width: 750, height: 560 },
   phone: { smallest: 11, width: 375, height: 667 },
   "wide projector": { ...SCREEN, width: 1920, height: 1080 },
   "old projector": { ...SCREEN, smallest: 16, width: 1024, height: 768 },
   "wide frame": { ...FRAME, width: 1000, height: 640 },
-  "phone frame": { ...FRAME, width: 343, height: 900 },
+  "phone frame": { ...FRAME, width: 358, height: 560 },
   "large phone": { smallest: 11, width: 390, height: 844 },
   laptop: { smallest: 11, width: 1440, height: 900 },
 };

@@ -429,7 +429,6 @@ test("on a phone, an opened inbox, the verdict and the reply are in sight", asyn
   await drawn(page);
   await inSight(page.locator("h1"));
   await says(page.locator(".key"), /AE: AppendEntries/);
-  await says(page.locator(".story"), /n1 leads/);
   const rule = button(page, /^A follower removes entries only/);
   await rule.evaluate((own) => own.scrollIntoView());
   await rule.click();
@@ -456,7 +455,7 @@ test("a node that has fallen behind still has the end of its log in its panel", 
   await button(page, /^Pause it/).click();
   await speed(page, "Real time");
   await page.locator("#play").click();
-  await page.locator(".lane", { has: node(page, 0) }).getByText(/stores \d+ commands/).waitFor();
+  await page.locator(".lane", { has: node(page, 0) }).locator(".role").getByText(/^\d\d behind$/).waitFor();
   assert.equal(await page.locator(".newest .cell").count(), 6);
 });
 

@@ -30,7 +30,7 @@ test("a lying leader forks Raft, and the visitor can give its second face to one
   // At the fork, each face stands with the nodes that hear it, and has their command.
   await page.locator(".unequal").waitFor();
   const rows = await page.locator(".lane").evaluateAll((lanes) =>
-    lanes.map((lane) => [lane.querySelector(".role").innerText.match(/copy \d/)[0], lane.querySelector(".name")?.innerText]),
+    lanes.map((lane) => [lane.querySelector(".role").innerText.match(/copy \d/)[0], [...lane.querySelectorAll(".name")].at(-1)?.innerText]),
   );
   assert.deepEqual(rows.map(([face]) => face), ["copy 1", "copy 1", "copy 1", "copy 2", "copy 2", "copy 2"]);
   assert(rows[2][1] && rows[3][1] && rows[2][1] !== rows[3][1], `${rows}`);

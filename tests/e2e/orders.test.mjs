@@ -10,6 +10,7 @@ after(() => stage?.tearDown());
 async function play(t, scenario, options = {}) {
   const page = await open(stage, { url: `${stage.host.url}?scenario=${scenario}`, reducedMotion: "reduce", ...options });
   t.after(() => page.context().close());
+  await page.locator("#show-details").click();
   await page.locator(".work").first().waitFor();
   await speed(page, "Real time");
   await button(page, /^Play/).first().click();

@@ -21,7 +21,7 @@ test("the opening screen shows five equal lists, and little else", async () => {
   const page = await openPaused();
   await headline(page, /^Five nodes, one log/);
   await leaders(page);
-  await page.getByText("Committed up to here").waitFor();
+  await page.getByText(/^\d+ commands committed$/).waitFor();
   await page.getByText("total order broadcast").waitFor();
   const [first, ...others] = await lists(page);
   assert.equal(others.length, 4);
@@ -29,8 +29,8 @@ test("the opening screen shows five equal lists, and little else", async () => {
   for (const list of others) assert.deepEqual(list.slice(0, 5), first.slice(0, 5));
   const { controls, words, smallest, smallestText } = await counts(page);
   // These bounds catch a crowded screen.
-  assert(controls.length <= 27, `${controls.length} controls: ${controls.join(" · ")}`);
-  assert(words.length <= 150, `${words.length} words: ${words.join(" ")}`);
+  assert(controls.length <= 26, `${controls.length} controls: ${controls.join(" · ")}`);
+  assert(words.length <= 100, `${words.length} words: ${words.join(" ")}`);
   assert(smallest >= 13.5, `${smallest} px: ${smallestText}`);
   assertQuiet(page);
   await page.context().close();
@@ -87,7 +87,7 @@ test("the suggestions lead from a crash to a new leader, a cut network and one t
   assert.notEqual((await leaders(page))[0], first);
   await button(page, /create a partition$/).click();
   await playUntil(page, "a node is elected");
-  await page.getByText(/commands? waits?(, with a copy for each retry)?$/).first().waitFor();
+  await page.getByText(/^stuck at \d+$/).waitFor();
   await page.getByText("no message passes").first().waitFor();
   await page.getByText(/: no quorum$/).first().waitFor();
   await page.getByText(/: a quorum$/).first().waitFor();

@@ -41,7 +41,7 @@ test("the row of a node that is cut off from a broadcast says how far it is behi
   const messages = Array.from({ length: 40 }, (_, i) => propose(i % 4, `m${i}`, 50 + 5 * i));
   const cut = { at_ms: 30, do: "partition", groups: [[4], [0, 1, 2, 3]] };
   const page = await openRun("reliable", 400, { script: [propose(0, "first"), cut, ...messages] });
-  await says(page.locator(".out-of-sight"), /^Behind: it has delivered 1 of 41 messages/);
+  await says(page.locator(".lane:has(#node-4) .role"), /40 behind/);
   await assertAccessible(page);
   assertQuiet(page);
 });

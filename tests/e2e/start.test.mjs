@@ -228,7 +228,7 @@ test("after a failed download the run goes on, and a retry completes the click t
   page.release();
   await refused(page, /runs\.wasm could not be loaded/);
   await goesOn(page, await event(page));
-  await button(page, "Events").click();
+  await button(page, "Algorithm").click();
   // The click makes an attempt of its own.
   await page.locator("[data-loading]").waitFor({ state: "detached" });
   page.isOffline = false;

@@ -30,10 +30,12 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
       const page = await visit(t, { viewport, address: `?protocol=${protocol}` });
       const first = await positions(page);
       await press(page, "ArrowRight");
-      assert.deepEqual(await positions(page), first);
+      // On a phone, the messages of a beat take some of the log's width.
+      const fixed = (centres) => (name === "phone" ? centres.map(([, y]) => y) : centres);
+      assert.deepEqual(fixed(await positions(page)), fixed(first));
       await addFault(page, "Make the network unstable");
       await goTo(page, (await moment(page)).event + 600);
-      await page.locator(".client-words.held-up").first().waitFor();
+      await page.locator(".outage-label").first().waitFor();
       assert.deepEqual(await positions(page), first);
       await addFault(page, /^Partition/);
       await page.locator(".wall").waitFor();
@@ -46,7 +48,7 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
     const page = await visit(t, { viewport });
     await addFault(page, "Partition n2 and n3 from the others");
     await goTo(page, (await moment(page)).event + 500);
-    assert.match(await page.locator(".outage-label").first().textContent(), /^no commit for \d|s outage$/);
+    assert.match(await page.locator(".outage-label").first().textContent(), /^(no commit for|last outage:) \d|s outage$/);
     for (const [text, side] of [["red", 1], ["blue", 0]]) {
       await page.locator(".command input").pressSequentially(text);
       const send = button(page, /^Send to/).nth(side);
@@ -59,6 +61,36 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
     assertQuiet(page);
   });
 }
+
+test("a tile, a stripe, a client and an outage describe themselves on the stage, and a link keeps the Details switch", async (t) => {
+  const page = await visit(t, { viewport: WINDOWS.laptop });
+  await button(page, "Crash the leader").click();
+  await goTo(page, (await moment(page)).event + 600);
+  const description = page.locator("#description");
+  const parts = [
+    [".list .cell.confirmed:has(.name)", /^The command [A-C]\d+, from client [A-C], is at index \d+ of n0’s log/],
+    [".stripes", /^A no-op is at index 1 /],
+    [".stage [data-description]", /^Client A/],
+    [".story .outage-label", /^An outage: nothing was committed for \d+ ms/],
+  ];
+  for (const [selector, sentence] of parts) {
+    await page.locator(selector).first().click({ position: { x: 1, y: 12 } });
+    await says(description, sentence);
+    await press(page, "Escape");
+    await says(description, /^$/);
+  }
+  await page.locator("#node-0").press("e");
+  await button(description, "See how it was committed").click();
+  await page.getByRole("button", { name: "Back to now" }).click();
+
+  const index = page.locator(".board").getByText("index", { exact: true });
+  assert.equal(await index.count(), 0);
+  await page.locator("#show-details").click();
+  await until(page, () => location.hash.includes("&show=details"));
+  await page.reload();
+  await index.waitFor();
+  assertQuiet(page);
+});
 
 test("Enter on a section's link moves the focus to its heading", async (t) => {
   const page = await visit(t);

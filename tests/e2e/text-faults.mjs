@@ -25,7 +25,8 @@ export function textFaults({ smallest, fixed }) {
   const meet = (a, b) =>
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > SLACK && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > SLACK;
   const leaves = (a, b) => Math.max(b.left - a.left, a.right - b.right, b.top - a.top, a.bottom - b.bottom) > SLACK;
-  const shown = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".hidden, select");
+  const isOnlyRead = (element) => element && (getComputedStyle(element).clipPath === "inset(50%)" || isOnlyRead(element.parentElement));
+  const shown = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".hidden, select") && !isOnlyRead(element);
   const layer = (element) => {
     const bar = fixed ? null : element.closest(".clock, .try");
     return bar && getComputedStyle(bar).position !== "static" ? bar : null;
@@ -35,7 +36,8 @@ export function textFaults({ smallest, fixed }) {
   const clips = (element) => {
     if (!clipped.has(element)) {
       const own = element.matches("canvas") || getComputedStyle(element).overflowX !== "visible";
-      clipped.set(element, [...clips(element.parentElement), ...(own ? [element.getBoundingClientRect()] : [])]);
+      const inherited = getComputedStyle(element).position === "fixed" ? [] : clips(element.parentElement);
+      clipped.set(element, [...inherited, ...(own ? [element.getBoundingClientRect()] : [])]);
     }
     return clipped.get(element);
   };
@@ -56,14 +58,12 @@ export function textFaults({ smallest, fixed }) {
   const range = document.createRange();
   while (walker.nextNode()) {
     const { data, parentElement: element } = walker.currentNode;
-    if (!data.trim() || !shown(element)) continue;
+    if (!data.trim() || !shown(element) || element.matches("details:not([open])")) continue;
     const size = parseFloat(getComputedStyle(element).fontSize);
     range.setStart(walker.currentNode, data.length - data.trimStart().length);
     range.setEnd(walker.currentNode, data.trimEnd().length);
     const lines = size > 0 ? [...range.getClientRects()] : [];
-    // A button unfolds the last lines of a long headline.
-    const fold = element.closest(".lead:has(+ #whole-text)")?.getBoundingClientRect().bottom ?? Infinity;
-    for (const line of lines.filter(({ top }) => top + SLACK < fold)) add(element, data, letters(line, size), size);
+    for (const line of lines) add(element, data, letters(line, size), size);
     // A fraction of a pixel is enough for an ellipsis, or for a break within a word.
     if (lines.length > data.split(" ").length && element.closest(".cell, .value")) faults.add(`“${data}” is broken or shortened`);
   }

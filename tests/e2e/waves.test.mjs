@@ -9,9 +9,10 @@ after(() => stage?.tearDown());
 
 const PHONE = { width: 390, height: 844 };
 
-test("each protocol names its messages in a fixed place on a phone", async () => {
+test("each protocol names its messages in a fixed place on a phone, with Details", async () => {
   for (const { id, messages } of JSON.parse(headless("list")).protocols) {
     const page = await open(stage, { address: `?protocol=${id}`, viewport: PHONE });
+    await page.locator("#show-details").dispatchEvent("click");
     const shown = await page.waitForFunction(() => {
       const wave = document.querySelector(".wave");
       if (!wave?.textContent.includes("→")) return null;

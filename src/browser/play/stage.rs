@@ -249,7 +249,9 @@ pub fn Stage(props: &StageProps) -> Html {
             if let Some(key) = work_key {
                 <p class="work-key">{ key }</p>
             }
-            { for violation.iter().map(|violation| notes::broken_guarantee(violation, twins.as_ref())) }
+            if let Some(violation) = violation {
+                { notes::broken_guarantee(violation, twins.as_ref()) }
+            }
             if diagram.is_none() {
                 <legend::LegendView legend={board.legend.clone()} is_detailed={shows_everything} />
             }

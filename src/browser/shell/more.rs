@@ -91,11 +91,7 @@ fn feature_list(cx: &AppContext, run: &Run, state: &ScreenState) -> Html {
     let start_authoring = cx.on(|cx| set_authoring(cx, Some(Authoring::default())));
     let show_diagram = cx.on(|cx| show_pane(cx, Pane::Diagram));
     let panel_item = |name: &'static str, panel: Details| {
-        html! {
-            <li class="phone">
-                <button type="button" onclick={cx.on_with(Some(panel), set_details)}>{ name }</button>
-            </li>
-        }
+        html! { <li><button type="button" onclick={cx.on_with(Some(panel), set_details)}>{ name }</button></li> }
     };
 
     html! {

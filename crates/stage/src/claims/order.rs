@@ -77,7 +77,7 @@ impl OrderClaim {
                 count(rounds, "round", "rounds")
             ),
             OrderClaim::Voting => {
-                "No node leads. In each epoch, all share their batches of commands, vote on each batch, and commit those that win. Coins settle split votes.".to_owned()
+                "No node leads. In each epoch, all share their commands and vote on each batch. Coins settle split votes.".to_owned()
             }
             OrderClaim::GoesOn { held_up: true, .. } => {
                 "It cannot predict the coins, so it can only slow the log down.".to_owned()

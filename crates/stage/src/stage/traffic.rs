@@ -238,7 +238,7 @@ impl Traffic {
                 });
             }
         }
-        self.inboxes.asked = scene.question && !moving.is_empty() && !self.inboxes.waiting.is_empty();
+        self.inboxes.asked = scene.question && !moving.is_empty();
         if self.still && moving.len() <= DETAILED {
             keep_late_behind(world, &mut moving);
         }

@@ -15,7 +15,6 @@ use consensus_presentation::details::Details;
 use consensus_presentation::internal::changes::baseline;
 use consensus_presentation::player::{Player, SPEEDS};
 use consensus_presentation::timeline::words;
-use std::mem::discriminant;
 use yew::prelude::*;
 use yewdux::use_store_value;
 
@@ -42,14 +41,8 @@ pub fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html {
     let speed = |(index, speed): (usize, &f64)| {
         html! { <option value={index.to_string()} selected={*speed == clock.speed}>{ words::speed(*speed) }</option> }
     };
-    let panel_button = |id: &'static str, label: &'static str, panel: Details| {
-        let is_open = state.layout.details.is_some_and(|open| discriminant(&open) == discriminant(&panel));
-        let panel_after_click = if is_open { None } else { Some(panel) };
-        html! {
-            <button type="button" class="link" {id} aria-expanded={is_open.to_string()}
-                onclick={cx.on_with(panel_after_click, set_details)}>{ label }</button>
-        }
-    };
+    let shows_algorithm = matches!(state.layout.details, Some(Details::Algorithm(_)));
+    let toggle_algorithm = cx.on_with((!shows_algorithm).then_some(Details::Algorithm(None)), set_details);
     let shows_diagram = state.layout.pane == Pane::Diagram;
     let toggle_diagram = cx.on_with(if shows_diagram { Pane::Stage } else { Pane::Diagram }, show_pane);
     let baseline = baseline(run).map(|baseline| {
@@ -81,14 +74,13 @@ pub fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html {
                         if run.options.has_run_line && state.layout.perspective.is_none() {
                             { network::panel_button(cx, state.layout.network, "tool") }
                         }
-                        { panel_button("algorithm", algorithm_label, Details::Algorithm(None)) }
+                        <button type="button" class="link" id="algorithm" aria-expanded={shows_algorithm.to_string()}
+                            onclick={toggle_algorithm}>{ algorithm_label }</button>
                     }
                     <button type="button" class="link" id="history" aria-pressed={shows_diagram.to_string()}
                         onclick={toggle_diagram}>
                         { words::DIAGRAM }
                     </button>
-                    { panel_button("properties", words::PROPERTIES, Details::Properties) }
-                    { panel_button("events", words::EVENTS, Details::Events) }
                     <button type="button" class="link" id="more"
                         onclick={cx.on_with(Overlay::More, open_overlay)}>
                         { words::MORE }

@@ -23,11 +23,20 @@ const SAMPLE_WIDTH: f64 = 1.5;
 const GAP: f64 = 0.9;
 /// The width that the Details switch takes at the end of the first line, as a multiple of the font size.
 const SWITCH_WIDTH: f64 = 6.0;
+/// The width from which a legend of one line names the protocol's goal, as a multiple of the font size.
+const MIN_CAPTION_WIDTH: f64 = 60.0;
 /// The maximum number of entries in a legend of one line.
 const MAX_BRIEF_ENTRIES: usize = 4;
-/// The symbols that a legend of one line explains first. The label of the commit line explains a filled entry too.
-const PRIORITY: [Sample; 5] =
-    [Sample::Replaced, Sample::Chosen, Sample::Uncommitted, Sample::Unheard, Sample::Committed];
+/// The symbols that a legend of one line explains first, beginning with the abbreviations on inbox cards. The label of
+/// the commit line explains a filled entry too.
+const PRIORITY: [Sample; 6] = [
+    Sample::Sign(Glyph::Plain),
+    Sample::Replaced,
+    Sample::Chosen,
+    Sample::Uncommitted,
+    Sample::Unheard,
+    Sample::Committed,
+];
 
 /// The positioned entries. Coordinates are relative to the legend's top left corner.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -41,7 +50,7 @@ pub struct Legend {
 
 impl Entry {
     /// Returns the entries for what is on the stage.
-    fn all(content: &Content<'_>, rows: &[Row]) -> Vec<Entry> {
+    fn all(content: &Content<'_>, rows: &[Row], room: Room) -> Vec<Entry> {
         let Content { cluster, inboxes, .. } = *content;
         let mut entries = Vec::new();
         let mut add_if = |is_shown: bool, sample: Sample, label: &str| {
@@ -87,6 +96,10 @@ impl Entry {
         // Hints, which have no symbol.
         let has_open_button = inboxes.by_hand && rows.iter().any(|row| row.inbox.has_opener());
         add_if(has_open_button, Sample::Hint, words::OPENER);
+        let caption =
+            if content.faces.is_some() { Some(words::CAPTION_WITH_LIARS) } else { words::caption(content.problem) };
+        let has_space = content.detail.shows_everything() || room.width >= MIN_CAPTION_WIDTH * room.font;
+        add_if(has_space && caption.is_some(), Sample::Caption, caption.unwrap_or_default());
         if !content.detail.shows_everything() {
             return entries;
         }
@@ -102,9 +115,6 @@ impl Entry {
         if let Some(labels) = content.labels {
             add_if(has_terms, Sample::Hint, &labels.hint());
         }
-        let caption =
-            if content.faces.is_some() { Some(words::CAPTION_WITH_LIARS) } else { words::caption(content.problem) };
-        add_if(caption.is_some(), Sample::Caption, caption.unwrap_or_default());
         entries
     }
 
@@ -138,7 +148,7 @@ impl Legend {
         if content.shows_spacetime_diagram() {
             return Legend::default();
         }
-        let needed = Entry::all(content, rows);
+        let needed = Entry::all(content, rows, room);
         let mut entries = [&needed, content.earlier_entries].concat();
         entries.sort();
         entries.dedup();

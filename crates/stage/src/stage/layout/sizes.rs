@@ -212,7 +212,8 @@ pub(super) fn row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
         return [DENSE_MIN_ROW_HEIGHT, DENSE_PREFERRED_ROW_HEIGHT, DENSE_MAX_ROW_EM * room.font];
     }
     let has_header = role_header_height(content, room) > 0.0;
-    let min_height = if content.fits_window {
+    // A long name needs a cell of two lines.
+    let min_height = if content.fits_window && !(has_header && content.has_long_names()) {
         let is_tall = has_header || content.inboxes.by_hand;
         room.scale() * if is_tall { MIN_FITTED_TALL_ROW_HEIGHT } else { MIN_FITTED_ROW_HEIGHT }
     } else if has_header {

@@ -72,7 +72,8 @@ impl LabelRow {
         };
         let [full, short, bare] = outage.labels();
         let mut texts = Vec::new();
-        if outages.first() == Some(&outage) {
+        let is_newest = outages.first() == Some(&outage);
+        if is_newest {
             // While the log grows again, "no commit" would seem to describe the present.
             texts.push(if is_in_outage && !is_below_another(&full) { full } else { outage.last_label() });
             texts.push(short);
@@ -80,12 +81,22 @@ impl LabelRow {
             texts.push(short);
         }
         texts.push(bare);
-        let label =
-            texts.iter().find_map(|text| self.try_add(axis.centred(middle, text), text, Some("outage-label")))?;
-        // Two durations in a row would read as one label.
-        let span = self.occupied.last_mut()?;
-        *span = span.start - axis.char_width..span.end + axis.char_width;
+        // The newest outage is labelled right after the GST, and moves to its left if both share a row.
+        let gst_left = if is_newest { self.occupied.first().map(|gst| gst.start - MIN_LABEL_GAP) } else { None };
+        let label = texts.iter().find_map(|text| {
+            let before_gst = gst_left.map(|right| (right - axis.text_width(text)).floor()).filter(|left| *left >= 0.0);
+            let mut lefts = [axis.centred(middle, text)].into_iter().chain(before_gst);
+            lefts.find_map(|left| self.try_add(left, text, Some("outage-label")))
+        })?;
+        self.pad_last();
         Some(label)
+    }
+
+    /// Reserves a character on each side of the last label, so that it does not read as one with its neighbour.
+    fn pad_last(&mut self) {
+        if let Some(span) = self.occupied.last_mut() {
+            *span = span.start - self.axis.char_width..span.end + self.axis.char_width;
+        }
     }
 
     /// Draws a label, unless it would overflow or overlap one that was added earlier.
@@ -118,7 +129,7 @@ pub struct AnnotationsProps {
     pub is_in_outage: bool,
 }
 
-/// Draws the scale, the outages and the event markers, with as many labels as fit. The outages and the GST are labelled
+/// Draws the scale, the outages and the event markers, with as many labels as fit. The GST and the outages are labelled
 /// first, then the intervals of network trouble, and then the events.
 #[component]
 pub fn Annotations(props: &AnnotationsProps) -> Html {
@@ -128,7 +139,13 @@ pub fn Annotations(props: &AnnotationsProps) -> Html {
     let AnnotationsProps { axis, is_detailed, is_in_outage, .. } = *props;
     let has_one_row = !is_detailed || axis.char_width > LARGE_CHAR_WIDTH;
     let mut labels = LabelRow { axis, baseline: if has_one_row { SCALE_Y } else { LABELS_Y }, occupied: Vec::new() };
+    let mut scale_row = LabelRow { axis, baseline: SCALE_Y, occupied: Vec::new() };
     let mut elements = Vec::new();
+    if let Some(gst) = *gst {
+        let scale = if has_one_row { &mut labels } else { &mut scale_row };
+        elements.extend(scale.try_add(axis.centred(gst, words::GST), words::GST, Some("strong")));
+        scale.pad_last();
+    }
     for outage in outages {
         let [left, right] = [outage.from, outage.to].map(|time| axis.x(time));
         let is_labelled = is_detailed || outages.first() == Some(outage);
@@ -143,13 +160,7 @@ pub fn Annotations(props: &AnnotationsProps) -> Html {
         });
     }
 
-    let mut scale_row = LabelRow { axis, baseline: SCALE_Y, occupied: Vec::new() };
     let scale = if has_one_row { &mut labels } else { &mut scale_row };
-    if let Some(gst) = *gst {
-        // The label is in capitals, so reserve an extra character for it.
-        let text = format!("{} ", words::GST);
-        elements.extend(scale.try_add(axis.centred(gst, &text), &text, Some("strong")));
-    }
     let last_tick = axis.ticks().last();
     for (index, time) in axis.ticks().enumerate() {
         let seconds = format!("{}.{:02}", time / 1_000_000, time / 10_000 % 100);

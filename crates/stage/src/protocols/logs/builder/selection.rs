@@ -15,6 +15,9 @@ impl LogsBuilder<'_> {
     pub fn fitted_columns(&self, capacity: u64, named: &[u64]) -> Vec<u64> {
         let capacity = capacity.max(MIN_CAPACITY);
         let length = self.last_index() + 1 - self.first_tile();
+        if self.last_index() <= capacity {
+            return self.columns(capacity, named);
+        }
         let essential = 1 + named.len() as u64 + u64::from(self.conflict.is_some());
         self.columns(columns::tile_count(length, capacity).max(essential.min(capacity - 1)), named)
     }
