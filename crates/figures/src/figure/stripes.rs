@@ -3,7 +3,7 @@
 use super::pixels::{self, At};
 use crate::drawing::{Drawing, Ink, Stroke, Style};
 use consensus_engine::protocol::Problem;
-use consensus_stage::protocols::logs::overview::{Fill, Segment};
+use consensus_stage::protocols::logs::overview::{Fill, Segment, uncommitted_ranges};
 use consensus_stage::stage::descriptions;
 
 const STRIPE_WIDTH: i32 = 3;
@@ -49,6 +49,10 @@ impl Stripes {
                     pixels::rect(drawing, (x, top), (agreed, height), 0, Style::filled(Ink::Shade));
                 }
                 Fill::Stripes(stripes) => {
+                    for range in uncommitted_ranges(stripes) {
+                        let [start, width] = [range.start, range.len()].map(|count| STRIPE_WIDTH * count as i32);
+                        pixels::rect(drawing, (x + start, top), (width, height), 0, Style::stroked(UNSETTLED));
+                    }
                     for (left, stripe) in (x..).step_by(STRIPE_WIDTH as usize).zip(stripes) {
                         let Some(stripe) = stripe else { continue };
                         let ink = Ink::of_command(stripe.colour);

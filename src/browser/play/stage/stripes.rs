@@ -5,7 +5,7 @@
 use consensus_engine::protocol::Problem;
 use consensus_presentation::colour::COLOURS;
 use consensus_presentation::geometry::px;
-use consensus_presentation::protocols::logs::overview::{Fill, LogOverview, Segment, Stripe};
+use consensus_presentation::protocols::logs::overview::{Fill, LogOverview, Segment, Stripe, uncommitted_ranges};
 use consensus_presentation::stage::descriptions;
 use std::fmt::Write;
 use std::rc::Rc;
@@ -69,16 +69,7 @@ fn stripe_shapes(stripes: &[Option<Stripe>], stripe_px: f64) -> Html {
         }
     }
 
-    let is_uncommitted = |stripe: &Option<Stripe>| stripe.is_some_and(|stripe| !stripe.is_committed);
-    let mut frames = String::new();
-    let mut x = 0;
-    for run in stripes.chunk_by(|one, next| is_uncommitted(one) == is_uncommitted(next)) {
-        if is_uncommitted(&run[0]) {
-            frames += &rectangle(x, run.len());
-        }
-        x += run.len();
-    }
-
+    let frames = uncommitted_ranges(stripes).into_iter().map(|range| rectangle(range.start, range.len())).collect();
     let coloured = |paths: Vec<String>, class: &str| -> Vec<(String, String)> {
         paths.into_iter().enumerate().map(|(colour, path)| (format!("{class} own-{colour}"), path)).collect()
     };

@@ -14,6 +14,7 @@ use super::{Cell, EntryStyle};
 use crate::colour::COLOURS;
 use crate::protocols::broadcast::orders::Join;
 use consensus_engine::protocol::NodeId;
+use std::ops::Range;
 use std::rc::Rc;
 
 /// The number of stripes that fit into a column at their minimum width.
@@ -49,6 +50,20 @@ impl Stripe {
         const NOTCHES: [u8; COLOURS as usize] = [10, 50, 90, 30, 70, 100];
         self.colour.map_or(0, |colour| NOTCHES[usize::from(colour)])
     }
+}
+
+/// Returns the ranges of consecutive stripes that are not committed. A dashed frame surrounds each.
+pub fn uncommitted_ranges(stripes: &[Option<Stripe>]) -> Vec<Range<usize>> {
+    let is_uncommitted = |stripe: &Option<Stripe>| stripe.is_some_and(|stripe| !stripe.is_committed);
+    let mut ranges = Vec::new();
+    let mut start = 0;
+    for run in stripes.chunk_by(|one, next| is_uncommitted(one) == is_uncommitted(next)) {
+        if is_uncommitted(&run[0]) {
+            ranges.push(start..start + run.len());
+        }
+        start += run.len();
+    }
+    ranges
 }
 
 /// What one log has in a segment.
