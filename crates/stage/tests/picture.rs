@@ -12,7 +12,7 @@ use consensus_presentation::internal::command::words::describe_clients;
 use consensus_presentation::player::Player;
 use consensus_presentation::protocols::logs::overview::Fill;
 use consensus_presentation::stage::detail::{Detail, Topic};
-use consensus_presentation::stage::layout::{Board, Layout, NoteKind, Part};
+use consensus_presentation::stage::layout::{Board, Layout, NoteKind, Part, Row};
 use consensus_presentation::stage::logs::EntryStyle;
 
 /// The space for the rows on pages of 1366 × 680 and 390 × 700, and in embeds of 688 × 560 and 358 × 560.
@@ -261,6 +261,22 @@ fn detail_appears_when_the_run_or_the_text_is_about_it() {
     assert_eq!(frame_with(&mut pbft, LAPTOP, Some(Detail::ALL)).board.work.len(), 5);
     perform(&mut pbft, Verb::Propose { node: NodeId(0), value: "red".to_owned() });
     assert_eq!(frame(&mut pbft, LAPTOP).board.work.len(), 5, "a followed command shows its votes");
+}
+
+#[test]
+fn the_beats_of_an_election_keep_the_terms_and_the_tally_on_a_narrow_stage() {
+    let mut player = opening();
+    let leader = player.view().cluster.leaders()[0].id;
+    perform(&mut player, Verb::Crash { node: leader });
+    let mut labels = Vec::new();
+    while player.view().cluster.leaders().is_empty() {
+        labels.push(frame(&mut player, NARROW_EMBED).board.rows);
+        player.next_beat();
+    }
+    let has =
+        |rows: &[Row], start: &str| rows.iter().flat_map(|row| &row.role).any(|line| line.text.starts_with(start));
+    assert!(labels.len() > 2 && labels.iter().all(|rows| has(rows, "term ")), "{labels:?}");
+    assert!(labels.iter().any(|rows| has(rows, "●")), "{labels:?}");
 }
 
 #[test]

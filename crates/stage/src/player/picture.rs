@@ -13,6 +13,7 @@ use crate::state::cluster::Cluster;
 use crate::view::View;
 use consensus_engine::protocol::{Command, NodeId};
 use consensus_engine::simulation::World;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The number of recent client operations whose names are looked for in the text.
@@ -47,6 +48,7 @@ impl Player {
             task: &task,
             is_stalled: view.headline.stalled.is_some(),
             follows_steps: !self.narrated_beats().is_empty() || self.commands.progress.is_some(),
+            has_sent_command: self.commands.cost.is_some(),
             inspects: matches!(self.options.details, Some(Details::Algorithm(_) | Details::Node(_))),
         })
     }
@@ -94,15 +96,17 @@ fn shown_text(view: &View) -> String {
     format!("{} {bold} {plain}", view.headline.title)
 }
 
-/// Returns the recent commands whose names are words of `text`, the newest first.
+/// Returns the recent commands whose names are words of `text`, the newest first. Of several commands with one name,
+/// such as "get x", only the newest counts.
 fn named_commands(world: &World, text: &str) -> Vec<Command> {
+    let mut seen = BTreeSet::new();
     let is_named = |command: &Command| {
         let name = colour::name(*command, world.values());
         let is_whole_word = |(start, _): (usize, &str)| {
             !text[..start].ends_with(char::is_alphanumeric)
                 && !text[start + name.len()..].starts_with(char::is_alphanumeric)
         };
-        text.match_indices(&name).any(is_whole_word)
+        text.match_indices(&name).any(is_whole_word) && seen.insert(name.clone())
     };
     let recent = world.clients().history().iter().rev().take(MAX_SEARCHED_OPERATIONS);
     recent.map(|operation| operation.command).filter(is_named).collect()

@@ -29,6 +29,8 @@ pub enum Topic {
     Chosen,
     /// The clients, even on a narrow stage.
     Clients,
+    /// The contents of each node's state machine, even on a narrow stage.
+    States,
     /// How long each client has waited.
     Waits,
     /// The number of late messages.
@@ -48,6 +50,8 @@ pub struct Attention<'a> {
     pub is_stalled: bool,
     /// Whether the visitor steps through beats, or follows a command.
     pub follows_steps: bool,
+    /// Whether the visitor has sent a command since the last fault.
+    pub has_sent_command: bool,
     /// Whether the panel of a node or of the algorithm is open.
     pub inspects: bool,
 }
@@ -72,7 +76,8 @@ impl Detail {
 
     /// Returns the level without the Details switch.
     pub fn of(attention: Attention<'_>) -> Detail {
-        let Attention { cluster, index_word, headline, task, is_stalled, follows_steps, inspects } = attention;
+        let Attention { cluster, index_word, headline, task, is_stalled, follows_steps, has_sent_command, inspects } =
+            attention;
         let headline = headline.to_lowercase();
         let task = task.to_lowercase();
         let task_is_about = |stems: &[&str]| stems.iter().any(|stem| has_word_with(&task, stem));
@@ -85,7 +90,7 @@ impl Detail {
         let votes = ["vot", "quorum", "majorit", "acknowledg", "promis"];
 
         let rules = [
-            (Topic::NodeTerms, works_with_entries || epochs_differ(cluster) || is_about(epoch_words)),
+            (Topic::NodeTerms, works_with_entries || is_electing || epochs_differ(cluster) || is_about(epoch_words)),
             (Topic::EntryTerms, works_with_entries || task_is_about(epoch_words) || is_about(&["zxid"])),
             (Topic::Indexes, works_with_entries || follows_steps || task_is_about(&["index", "position", index_word])),
             (Topic::Timers, is_electing || is_about(&["timeout", "timer", "time out", "times out", "timed out"])),
@@ -101,6 +106,7 @@ impl Detail {
             ),
             (Topic::Chosen, is_about(&["chosen"])),
             (Topic::Clients, task_is_about(&["client"])),
+            (Topic::States, has_sent_command || works_with_entries || !task.is_empty() || is_about(&["state"])),
             (Topic::Waits, is_stalled || is_electing || cluster.divided() || is_about(&["wait", "slow"])),
             (
                 Topic::LateMessages,

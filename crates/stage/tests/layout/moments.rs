@@ -225,6 +225,7 @@ fn lay_out(
         task: "",
         is_stalled: false,
         follows_steps: beat.is_some(),
+        has_sent_command: named,
         inspects: named,
     };
     let detail = if random.below(2) == 0 { Detail::ALL } else { Detail::of(attention) };

@@ -1,11 +1,12 @@
 //! Renders the contents of each node's state machine, and the clients.
 
 use super::positioning::Placed;
+use consensus_engine::protocol::NodeId;
 use consensus_presentation::internal::command::{CommandView, words};
 use consensus_presentation::stage::layout::{Board, ClientBox, StateBox};
 use yew::prelude::*;
 
-/// Renders the states and the clients. A state may be abbreviated on screen, but screen readers get its full text.
+/// Renders the states and the clients. A state may be abbreviated or omitted on screen, but screen readers get its full text.
 pub fn render(board: &Board, commands: &CommandView) -> Html {
     let colour = commands.cost.as_ref().map(|(client, _)| format!("own-{}", client.colour));
     let render_state = |layout: &StateBox| {
@@ -17,14 +18,14 @@ pub fn render(board: &Board, commands: &CommandView) -> Html {
             state.is_updated.then_some("updated"),
             state.differs_from.map(|_| "apart"),
         );
-        let full_text = words::state(layout.node, state);
         Some(html! {
             <Placed {class} area={layout.area}>
-                <p aria-hidden="true" title={full_text.clone()} translate="no">{ layout.lines.join("\n") }</p>
-                <span class="hidden">{ full_text }</span>
+                <p aria-hidden="true" title={words::state(layout.node, state)} translate="no">{ layout.lines.join("\n") }</p>
             </Placed>
         })
     };
+    let states = NodeId::all(commands.states.len()).zip(&commands.states);
+    let state_descriptions = states.filter_map(|(node, state)| Some(words::state(node, state.as_ref()?)));
     let descriptions = words::describe_clients(commands);
     let description_of =
         |client: &ClientBox| descriptions.iter().find(|(id, _)| *id == client.id).map(|(_, text)| text.clone());
@@ -34,7 +35,7 @@ pub fn render(board: &Board, commands: &CommandView) -> Html {
             <>for client in board.workload.iter().chain(&board.client) {
                 <Client client={client.clone()} description={description_of(client)} />
             }</>
-            <>for (_, description) in &descriptions {
+            <>for description in state_descriptions.chain(descriptions.iter().map(|(_, text)| text.clone())) {
                 <p class="hidden">{ description }</p>
             }</>
         </>

@@ -6,6 +6,7 @@ use super::row::Row;
 use super::sizes::{Room, Sizes};
 use crate::command::words;
 use crate::geometry::Rect;
+use crate::stage::detail::Topic;
 use crate::text;
 use consensus_engine::protocol::NodeId;
 
@@ -45,7 +46,7 @@ pub(super) struct StateColumn {
 
 /// Returns the state column for the available space, or `None` if no state is shown.
 pub(super) fn state_column(content: &Content<'_>, room: Room) -> Option<StateColumn> {
-    if content.commands?.states.is_empty() {
+    if content.commands?.states.is_empty() || (room.is_compact() && !content.detail.shows(Topic::States)) {
         return None;
     }
     let column = if room.is_compact() {

@@ -253,7 +253,9 @@ impl<'a> Content<'a> {
         }
         let is_shown = |fact: &Fact| match fact {
             Fact::Epoch(_) => self.shows_term_of(&self.cluster.nodes[node.index()]),
-            Fact::Vote(_) => self.detail.shows(Topic::Work) && evidence.shows_node_epochs,
+            Fact::Vote(_) => {
+                self.detail.shows(Topic::Work) && self.detail.shows(Topic::NodeTerms) && evidence.shows_node_epochs
+            }
             // During narration, the message paths use the space of the timers.
             Fact::Timeout { .. } if self.inboxes.is_narrating() && !self.inboxes.glyphs.is_empty() => false,
             Fact::Timeout { .. } => self.detail.shows(Topic::Timers),

@@ -78,13 +78,17 @@ pub(super) fn lines(
     }
     if let Some((requester, have, need)) = content.inboxes.tally
         && requester == id
+        && !text_box.try_add(&words::tally(have, need), RoleKind::Fact, Overflow::Truncate)
     {
-        text_box.add(&words::tally(have, need), RoleKind::Fact);
+        text_box.add(&words::vote_dots(have, need), RoleKind::Fact);
     }
     if let Some(log) = content.log_overview(id, twin)
         && log.behind >= MIN_LAG
     {
         text_box.add(&words::entries_behind(log.behind), RoleKind::Fact);
+    }
+    if node.slow_ms > 0 {
+        text_box.add(&words::slow(node.slow_ms), RoleKind::Fact);
     }
     if let Some(faces) = content.faces
         && second_twin.is_none()
@@ -110,9 +114,6 @@ pub(super) fn lines(
     }
     if let Some(summary) = work_summary(content, id, twin) {
         text_box.try_add(&summary, RoleKind::Fact, Overflow::Omit);
-    }
-    if node.slow_ms > 0 {
-        text_box.add(&words::slow(node.slow_ms), RoleKind::Fact);
     }
 
     if let Some(evidence) = content.evidence {
