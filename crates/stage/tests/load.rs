@@ -46,7 +46,9 @@ pub fn frame_with(player: &mut Player, (width, height): (f64, f64), detail: Opti
     loop {
         let view = player.view();
         let (commands, overview) = (player.commands(), player.overview());
-        let traffic = Traffic::of(&player.scene(), FrameState::new(None, 0.0, true));
+        let has_beat = !player.narrated_beats().is_empty();
+        let (scene, narrated) = player.narrated_scene();
+        let traffic = Traffic::of(&scene, if has_beat { narrated } else { FrameState::new(None, 0.0, true) });
         let world = player.session().world();
         let labels = LogLabels::of(world, &view.logs);
         let work = OpenWork::of(world, None);

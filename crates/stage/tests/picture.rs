@@ -270,13 +270,17 @@ fn the_beats_of_an_election_keep_the_terms_and_the_tally_on_a_narrow_stage() {
     perform(&mut player, Verb::Crash { node: leader });
     let mut labels = Vec::new();
     while player.view().cluster.leaders().is_empty() {
-        labels.push(frame(&mut player, NARROW_EMBED).board.rows);
         player.next_beat();
+        player.pause();
+        labels.push(frame(&mut player, NARROW_EMBED).board.rows);
     }
     let has =
         |rows: &[Row], start: &str| rows.iter().flat_map(|row| &row.role).any(|line| line.text.starts_with(start));
     assert!(labels.len() > 2 && labels.iter().all(|rows| has(rows, "term ")), "{labels:?}");
     assert!(labels.iter().any(|rows| has(rows, "●")), "{labels:?}");
+    let committed = player.session().world().max_delivered_index();
+    let board = frame(&mut player, ROOMS[1]).board;
+    assert_eq!(notes(&board, NoteKind::Committed), [format!("committed up to index {committed}")]);
 }
 
 #[test]
@@ -353,4 +357,17 @@ fn the_rows_of_the_randomised_log_tell_an_epoch_and_show_its_coins() {
     }
     assert!(steps.first().is_some_and(|step| step == "shares") && steps.iter().any(|step| step == "votes"));
     assert!(steps.iter().any(|step| step == "coin"));
+}
+
+#[test]
+fn the_cost_of_a_command_leaves_out_the_writes_for_the_next_one() {
+    for wait_ms in (0..300).step_by(20) {
+        let mut player = opening();
+        play(&mut player, wait_ms);
+        let node = leader(&player);
+        perform(&mut player, Verb::Propose { node, value: "tea".to_owned() });
+        play(&mut player, 300);
+        player.view();
+        assert_eq!(player.commands().cost.as_ref().unwrap().1.writes, 5, "{wait_ms} ms");
+    }
 }

@@ -61,6 +61,8 @@ pub(super) struct Meter {
     rounds: BTreeMap<NthOfKind, u32>,
     /// The sorted numbers of the events that handled the request or an attributed message.
     attributed_handlers: Vec<u32>,
+    /// The sorted numbers of the events that handled a message with only other commands.
+    other_handlers: Vec<u32>,
     /// The sorted numbers of the events in which a node timed out.
     timeout_handlers: Vec<u32>,
     /// The node and event number of each attributed handler whose write is not durable yet.
@@ -80,6 +82,7 @@ impl Meter {
             sent: BTreeMap::new(),
             rounds: BTreeMap::new(),
             attributed_handlers: Vec::new(),
+            other_handlers: Vec::new(),
             timeout_handlers: Vec::new(),
             pending_writes: Vec::new(),
             is_answered: false,
@@ -104,6 +107,8 @@ impl Meter {
 
         if arrived_round.is_some() || event.request == Some(self.command) {
             self.attribute_handler(event);
+        } else if event.message.as_ref().is_some_and(|message| !message.contents.commands.is_empty()) {
+            self.other_handlers.push(event.number);
         }
         if event.times_out() {
             self.timeout_handlers.push(event.number);
@@ -160,8 +165,11 @@ impl Meter {
     /// Counts a write for the command that `event` makes durable, and stops tracking finished and lost writes.
     fn count_write(&mut self, event: &TraceEvent, sending_handlers: &[u32]) {
         let delivers_command = event.delivered.iter().any(|delivery| delivery.command == self.command);
+        // A follower often learns of the commit from the message that brings it the next entry.
+        let stores_other_command = !self.is_leaderless
+            && event.durable.iter().any(|handler| self.other_handlers.binary_search(handler).is_ok());
         let is_attributed = |handler: &u32| {
-            delivers_command
+            (delivers_command && !stores_other_command)
                 || sending_handlers.contains(handler)
                 || self.attributed_handlers.binary_search(handler).is_ok()
         };

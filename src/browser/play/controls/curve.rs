@@ -8,6 +8,7 @@ use crate::browser::platform::dom;
 use crate::browser::play::description::describe_clicked;
 use crate::browser::play::playback::use_playback;
 use axis::{Annotations, Axis};
+use consensus_engine::protocol::Problem;
 use consensus_presentation::geometry::px;
 use consensus_presentation::internal::dials::Baseline;
 use consensus_presentation::timeline::curve::ProgressChart;
@@ -16,6 +17,9 @@ use consensus_presentation::timeline::words;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
+
+/// A shorter pause in the deliveries of a broadcast gets no label.
+const MIN_BROADCAST_PAUSE_US: u64 = 1_000_000;
 
 // Lengths are in pixels, and y grows downwards.
 const HEIGHT: f64 = 62.0;
@@ -72,7 +76,10 @@ pub fn Curve(CurveProps { story, events, outages, baseline, is_detailed, is_coun
     // An outage has a label of its own.
     let last_outage = outages.iter().find(|outage| outage.from <= story.now);
     let is_in_outage = last_outage.is_some_and(|outage| outage.to >= story.now);
-    let stalled_since = if is_in_outage { None } else { story.still_since };
+    // A broadcast can be stuck for some nodes while the others go on.
+    let is_delivering = story.problem == Problem::Broadcast
+        && story.still_since.is_some_and(|since| story.now < since + MIN_BROADCAST_PAUSE_US);
+    let stalled_since = if is_in_outage || is_delivering { None } else { story.still_since };
     let outage_text = last_outage.map(|outage| format!("; {}", outage.last_label())).unwrap_or_default();
     let count_label = match stalled_since {
         Some(since) => words::nothing_for(story.now.saturating_sub(since)),

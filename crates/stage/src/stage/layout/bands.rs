@@ -340,7 +340,14 @@ impl<'a> Bands<'a> {
         };
         let labels = words::commit_labels(point.and_then(|point| point.commands), state);
         let skipped = if self.room.is_compact() { labels.len() - 1 } else { 0 };
-        for label in labels.into_iter().skip(skipped).map(bold_line) {
+        // A beat names entries by their index. If the columns have no numbers, the line gives its own.
+        let needs_index =
+            content.inboxes.is_narrating() && !self.numbers_columns() && matches!(state, LineState::Advancing);
+        let index_word = content.labels.map_or(words::INDEX, |labels| labels.index_word);
+        let with_index = point
+            .filter(|point| needs_index && point.index > 0)
+            .map(|point| words::committed_up_to(index_word, point.index));
+        for label in with_index.into_iter().chain(labels.into_iter().skip(skipped)).map(bold_line) {
             if self.try_add(at.x - LABEL_GAP - self.width(&label), at.y, label, NoteKind::Committed) {
                 break;
             }

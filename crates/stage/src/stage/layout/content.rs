@@ -254,7 +254,8 @@ impl<'a> Content<'a> {
         let is_shown = |fact: &Fact| match fact {
             Fact::Epoch(_) => self.shows_term_of(&self.cluster.nodes[node.index()]),
             Fact::Vote(_) => {
-                self.detail.shows(Topic::Work) && self.detail.shows(Topic::NodeTerms) && evidence.shows_node_epochs
+                let shows_terms = self.detail.shows(Topic::NodeTerms) || self.detail.shows_everything();
+                self.detail.shows(Topic::Work) && shows_terms && evidence.shows_node_epochs
             }
             // During narration, the message paths use the space of the timers.
             Fact::Timeout { .. } if self.inboxes.is_narrating() && !self.inboxes.glyphs.is_empty() => false,

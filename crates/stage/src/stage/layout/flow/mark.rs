@@ -195,5 +195,7 @@ fn command_name(gutter: &Gutter, sign: &Sign, icon_size: f64, font: f64) -> Opti
 
     let label = if sign.more > 0 { format!("{name}…") } else { name.to_string() };
     let max_width = (MAX_NAME_SHARE * gutter.area.width).clamp(MIN_NAME_WIDTH, MAX_TEXT_WIDTH * font);
-    Some(text::bold(font).truncated(&label, max_width))
+    // Truncating "A17…" would give "A1…", which names another command.
+    let fits = text::bold(font).width(&label) <= max_width;
+    Some(text::bold(font).truncated(if fits { &label } else { name }, max_width))
 }
