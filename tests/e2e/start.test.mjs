@@ -7,7 +7,7 @@ import binaryen from "binaryen";
 import { PART, PART_FILES } from "../../www/scripts/loader/names.mjs";
 import { anchor, assertQuiet, button, details, goesOn, headline, lists, nodes, open, refused, says, setUp, until } from "./lib.mjs";
 import { call, elements, frameOf } from "./notes.mjs";
-import { PROTOCOLS } from "./profile/visits.mjs";
+import { OPENING_CLICKS, PROTOCOLS } from "./profile/visits.mjs";
 import { DIST } from "./server.mjs";
 
 /** Returns the pattern for the files of the parts after this one. */
@@ -127,21 +127,8 @@ test("the first part sends a command and lists the protocols, and the next one p
 
 test("the controls of the opening run need only the part that loads next, and the notice names a click that waits", async (t) => {
   const page = await without(t, partsAfter("runs"), "", { reducedMotion: "reduce" });
-  const results = [
-    ["#next-beat", ".trail"],
-    ["#node-2", "#see-as"],
-    ["#algorithm", ".algorithm .code"],
-    ["#dials", ".network-panel"],
-    ["#close-details", ".page:not(.with-details)"],
-    ["#network-step", ".undo"],
-    [".undo", "#network-step"],
-    ["#add-fault", ".faulty-node"],
-    ["dialog button:text('from the others') >> nth=-1", ".wall"],
-    ["#network", ".cards.three"],
-    [".three > :last-child", "#network:text('asynchronous')"],
-  ];
   await event(page);
-  for (const [control, result] of results) {
+  for (const [control, result] of OPENING_CLICKS) {
     await page.locator(control).click();
     await page.locator(result).waitFor();
     assert.equal(page.blocked, 0, `${control}: ${STALE}`);

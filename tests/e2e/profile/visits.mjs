@@ -103,6 +103,31 @@ async function useOpeningControls() {
   await driver.play(6000);
 }
 
+/** Controls of the opening run, each with an element that its click brings up. */
+export const OPENING_CLICKS = [
+  ["#next-beat", ".trail"],
+  ["#node-2", "#see-as"],
+  ["#algorithm", ".algorithm .code"],
+  ["#dials", ".network-panel"],
+  ["#close-details", ".page:not(.with-details)"],
+  ["#network-step", ".undo"],
+  [".undo", "#network-step"],
+  ["#add-fault", ".faulty-node"],
+  ["dialog button:text('from the others') >> nth=-1", ".wall"],
+  ["#network", ".cards.three"],
+  [".three > :last-child", "#network:text('asynchronous')"],
+];
+
+/** With reduced motion, the run stays paused after each click, and shows moments that a playing one passes over. */
+async function clickWhilePaused(page) {
+  await settle(page);
+  for (const [control, result] of OPENING_CLICKS) {
+    await page.locator(control).click();
+    await page.locator(result).waitFor();
+    await page.evaluate(() => driver.wait(3000).then(driver.settle));
+  }
+}
+
 /** Runs in the page: each choice of Add a fault. */
 async function addEachFault() {
   await driver.settle();
@@ -237,6 +262,7 @@ const BY_PART = {
   ],
   runs: [
     ...[{}, PHONE].map((device) => ({ title: "the controls of the opening run", ...device, act: (page) => page.evaluate(useOpeningControls) })),
+    { title: "those controls with reduced motion", reducedMotion: "reduce", act: clickWhilePaused },
     { title: "each fault", act: (page) => page.evaluate(addEachFault) },
     { title: "each protocol", act: chooseEachProtocol },
     { title: "scenarios", act: tour(scenarioAddresses(SCENARIOS), 10_000) },
