@@ -141,7 +141,9 @@ impl Run {
     /// Returns the report at the cursor: the object that `consensus run` prints.
     #[wasm_bindgen(unchecked_return_type = "Report")]
     pub fn report(&self) -> Result<JsValue, JsError> {
-        JSON::parse(&self.session.report().json()).map_err(|_| JsError::new("the report cannot be read"))
+        let report = consensus_engine::report::StreamedReport::of(self.session.world(), None);
+        JSON::parse(&consensus_engine::scenario::json::report(&report))
+            .map_err(|_| JsError::new("the report cannot be read"))
     }
 
     /// Calls `each` with every line of the trace up to the cursor, as `consensus trace` prints them. It stops if `each`

@@ -97,6 +97,8 @@ test("a point of the delay chart opens its run", async () => {
   await assertAccessible(page);
   const name = "Zab with growing timeouts, up to 600 ms";
   const commands = await page.getByRole("button", { name }).textContent();
+  assert.equal(await page.locator("g.series").count(), 5);
+  await page.getByRole("button", { name: "growing timeouts", exact: true }).click();
   await page.locator("g.series path", { hasText: name }).click();
   await reads(dial(page, "Delay"), "200 to 600 ms");
   assert.match(await page.locator("#scrub").getAttribute("aria-valuetext"), new RegExp(`, ${commands} commands`));

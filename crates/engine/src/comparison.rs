@@ -14,8 +14,9 @@ use consensus_protocols::protocol::{NodeId, Problem, Setting, SettingKind, Setti
 use consensus_protocols::protocols::registry;
 use consensus_simulation::diagnosis::diagnose;
 use consensus_simulation::properties::Status;
+use consensus_simulation::replay::is_protocol_specific;
 use consensus_simulation::report::Cost;
-use consensus_simulation::scenario::{Action, Intervention, LEADER, Pattern, Recording, Scenario, Verb};
+use consensus_simulation::scenario::{Action, Intervention, LEADER, Recording, Scenario, Verb};
 use consensus_simulation::simulation::{EventKind, MilestoneKind, World};
 
 /// Why a run cannot be repeated on another protocol.
@@ -59,14 +60,7 @@ pub fn protocols() -> impl Iterator<Item = &'static AnyProtocol> {
 /// Fails if the script names a message or a timer, because those are specific to one protocol.
 pub fn try_on_protocol(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, ComparisonError> {
     for (index, step) in scenario.script.iter().enumerate() {
-        let is_protocol_specific = match &step.verb {
-            Verb::Drop { pattern, .. }
-            | Verb::Duplicate { pattern, .. }
-            | Verb::Delay { pattern, .. }
-            | Verb::Deliver { pattern, .. } => matches!(pattern, Pattern { kind: Some(_), .. }),
-            verb => matches!(verb, Verb::Fire { .. }),
-        };
-        if is_protocol_specific && protocol != scenario.protocol {
+        if is_protocol_specific(&step.verb) && protocol != scenario.protocol {
             return Err(ComparisonError::ProtocolSpecificStep { index, protocol: scenario.protocol.id });
         }
     }
@@ -89,6 +83,8 @@ fn accepts_value(setting: &Setting, value: SettingValue) -> bool {
 
 /// Converts the user's interventions in `recording` into a script that can run with other protocols, networks and
 /// seeds. If the user crashed the leader and never restarted it, the script crashes whichever node leads at the time.
+///
+/// Grades depend on this conversion, so it fails unless the script reproduces the recording exactly.
 pub fn try_with_faults(recording: Recording) -> Result<Scenario, ComparisonError> {
     let mut world = Session::initial_world(recording.clone())?;
     let mut changed = recording.clone();

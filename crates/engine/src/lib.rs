@@ -72,8 +72,8 @@ mod released;
 #[doc(hidden)]
 pub mod internal {
     pub use consensus_protocols::protocols::paxos::owners::Owners as BallotOwners;
-    pub use consensus_simulation::english;
     pub use consensus_simulation::simulation::step_failure::{StepError, StepFailure};
+    pub use consensus_simulation::{english, replay};
 
     use consensus_protocols::protocol::ClientId;
     use consensus_simulation::scenario::{Step, program};

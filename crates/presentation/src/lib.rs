@@ -78,7 +78,7 @@ pub mod internal {
 
     pub mod dials {
         pub use consensus_stage::dials::*;
-        pub use consensus_stage::player::internal::{dials, end_drag, turn_dial};
+        pub use consensus_stage::player::internal::{begin_turn, dials, end_drag, turn_dial};
     }
 
     pub mod arrival {

@@ -20,6 +20,7 @@ pub mod diagnosis;
 pub mod english;
 pub mod input;
 pub mod properties;
+pub mod replay;
 pub mod report;
 #[allow(clippy::float_arithmetic, reason = "JSON has fractions; they become integers when they are read")]
 pub mod scenario;

@@ -8,6 +8,7 @@ mod cost;
 mod describe;
 mod final_state;
 mod history;
+mod latency;
 mod lists;
 mod streamed;
 

@@ -5,7 +5,8 @@ use crate::english::{lower, nodes};
 use consensus_engine::diagnosis::Diagnosis;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocol::{SettingValue, growing_timeouts};
-use consensus_engine::scenario::{Action, Pattern, Verb};
+use consensus_engine::protocols::flooding;
+use consensus_engine::scenario::{Action, Model, Pattern, Scenario, Verb};
 
 /// The button that ends all partitions.
 pub const HEAL: &str = "Heal the network";
@@ -25,7 +26,7 @@ pub fn change(diagnosis: &Diagnosis) -> String {
     let actions = remedy_actions(diagnosis);
     match diagnosis.restart_with {
         Some(setting) if actions.is_empty() => replay(&[setting]).to_owned(),
-        _ => repair(&actions),
+        _ => repair(&actions, verb),
     }
 }
 
@@ -35,8 +36,8 @@ pub(crate) fn remedy_actions(diagnosis: &Diagnosis) -> Vec<Action> {
     steps.chain(diagnosis.release.iter().map(|&id| Action::ReleaseMessage { id })).collect()
 }
 
-/// Returns one label for the interventions that end a stall.
-pub(crate) fn repair(actions: &[Action]) -> String {
+/// Returns one label for the interventions that end a stall. `verb` labels a single step.
+pub(crate) fn repair(actions: &[Action], verb: impl Fn(&Verb) -> String) -> String {
     let restarted = actions.iter().map(|action| match action {
         Action::Step(Verb::Restart { node, disk_lost: false }) => Some(*node),
         _ => None,
@@ -68,8 +69,22 @@ pub(crate) fn replay(settings: &[(&str, SettingValue)]) -> &'static str {
     match settings {
         [] => "Replay without loss",
         [growing_timeouts::ENABLED] => "Let timeouts grow",
+        [(name, _)] if *name == flooding::ROUND_MS.name => "Replay with shorter rounds",
         _ => "Replay with longer timeouts",
     }
+}
+
+/// Returns the label for a step in `scenario`. The asynchronous model has no GST, so nothing there is called stable.
+pub(crate) fn verb_in(scenario: &Scenario, step: &Verb) -> String {
+    if scenario.network.model != Model::Asynchronous || !step.changes_stability() {
+        return verb(step);
+    }
+    if *step == scenario.usual_delays() { "Restore the usual delays" } else { "Change the delays" }.to_owned()
+}
+
+/// Works like [`action`], with the labels of [`verb_in`].
+pub(crate) fn action_in(scenario: &Scenario, intervention: &Action) -> String {
+    if let Action::Step(step) = intervention { verb_in(scenario, step) } else { action(intervention) }
 }
 
 /// Returns the label for one step of a scenario's script.

@@ -28,15 +28,23 @@ fn passed_at(scenario: &Scenario) -> u64 {
 /// Advances a new session to the scenario's opening time, and at least until all nodes have started, since there is
 /// nothing to see before that.
 pub fn open(session: &mut Session) {
-    let opens_at = session.scenario().opens_at_us.unwrap_or(0);
     for _ in 0..session.scenario().nodes {
         session.step();
     }
-    session.advance(opens_at);
+    advance_to_opening(session, u32::MAX);
+}
+
+/// Plays at most `max_events` events towards the scenario's opening time, and returns whether it is reached.
+pub(crate) fn advance_to_opening(session: &mut Session, max_events: u32) -> bool {
+    let opens_at = session.scenario().opens_at_us.unwrap_or(0);
+    if (0..max_events).all(|_| session.next_at().is_some_and(|next| next <= opens_at) && session.step()) {
+        return false;
+    }
     // Under a manual scheduler, an event can happen later than predicted, so the last step may have overshot.
     if session.world().now() > opens_at {
         session.back();
     }
+    true
 }
 
 /// Returns whether the hint applies: `displayed_time` (µs) is within the key moment, and the visitor has not

@@ -32,7 +32,7 @@ pub fn opening() -> Player {
     player
 }
 
-fn perform(player: &mut Player, verbs: impl IntoIterator<Item = Verb>) {
+pub fn perform(player: &mut Player, verbs: impl IntoIterator<Item = Verb>) {
     let actions: Vec<Action> = verbs.into_iter().map(Action::Step).collect();
     assert_eq!(changes::act_together(player, &actions), changes::Outcome::Changed);
 }
@@ -54,11 +54,11 @@ fn disturb_network(player: &mut Player) {
     perform(player, [verb]);
 }
 
-fn choose_protocol(player: &mut Player, id: &str) {
+pub fn choose_protocol(player: &mut Player, id: &str) {
     changes::start_changed(player, |scenario| setup::first_run(scenario, registry::find(id).unwrap())).unwrap();
 }
 
-fn controls(player: &mut Player) -> Controls {
+pub fn controls(player: &mut Player) -> Controls {
     let headline = player.view().headline;
     Controls::of(player.session().world(), &headline)
 }
@@ -87,7 +87,7 @@ fn faults(world: &World) -> BTreeSet<&'static str> {
     kinds.into_iter().filter_map(|(kind, is_present)| is_present.then_some(kind)).collect()
 }
 
-fn random_fault(random: &mut Random, world: &World) -> Option<Action> {
+pub fn random_fault(random: &mut Random, world: &World) -> Option<Action> {
     let nodes = u64::from(world.scenario().nodes);
     let node = NodeId(random.below(nodes) as u8);
     let other = NodeId(((u64::from(node.0) + random.within(1, nodes - 1)) % nodes) as u8);

@@ -15,7 +15,7 @@ use consensus_presentation::network::Timing;
 use consensus_presentation::player::Player;
 use consensus_presentation::setup;
 
-fn drag(player: &mut Player, turns: &[Turn]) {
+pub fn drag(player: &mut Player, turns: &[Turn]) {
     for turn in turns {
         turn_dial(player, *turn).unwrap();
     }
@@ -23,17 +23,17 @@ fn drag(player: &mut Player, turns: &[Turn]) {
 }
 
 /// Plays for some seconds, and returns the number of commands that were committed in them.
-fn play(player: &mut Player, seconds: u64) -> u64 {
+pub fn play(player: &mut Player, seconds: u64) -> u64 {
     let before = player.view().story.count;
     player.run_to(player.shown() + seconds * 1_000_000);
     player.view().story.count - before
 }
 
-fn hash(player: &Player) -> u64 {
+pub fn hash(player: &Player) -> u64 {
     player.session().world().trace().hash()
 }
 
-fn crash_leader(player: &mut Player) {
+pub fn crash_leader(player: &mut Player) {
     let node = player.session().world().leaderships().last().unwrap().node;
     assert!(player.act(Action::Step(Verb::Crash { node })));
 }

@@ -27,4 +27,5 @@ mod networks;
 mod picture;
 mod planning;
 mod reasons;
+mod replays;
 mod waves;

@@ -16,7 +16,8 @@ use crate::browser::play::playback::Playback;
 use crate::browser::play::run::{Run, use_run};
 use crate::route::Pane;
 use consensus_engine::comparison::ComparisonError;
-use consensus_presentation::compare::internal::{headline, missed_fault, missed_faults, row_order};
+use consensus_engine::protocol::growing_timeouts;
+use consensus_presentation::compare::internal::{conditions, headline, missed_fault, missed_faults, row_order};
 use consensus_presentation::compare::{
     Bar, Comparing, Comparison, Fault, FaultChoice, FaultChoiceError, Kind, Mark, words,
 };
@@ -97,7 +98,7 @@ fn switch(cx: &AppContext, (pane, fault): (Pane, Option<FaultChoice>)) {
     show_pane(cx, pane);
 }
 
-fn tab(name: &'static str, chosen: bool, onclick: Callback<MouseEvent>) -> Html {
+pub(super) fn tab(name: &'static str, chosen: bool, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" class="tab" aria-pressed={chosen.to_string()} {onclick}>{ name }</button> }
 }
 
@@ -119,11 +120,14 @@ enum SetupError {
 struct RunsProps {
     kind: Kind,
     fault: FaultChoice,
+    /// Whether timeouts grow, if the visitor can switch that here.
+    #[prop_or_default]
+    grows: Option<bool>,
 }
 
 /// Renders the comparison as soon as the run that it starts from is planned.
 #[component]
-fn PlannedRuns(&RunsProps { kind, fault }: &RunsProps) -> Html {
+fn PlannedRuns(&RunsProps { kind, fault, .. }: &RunsProps) -> Html {
     let cx = use_app_context();
     let plan = |_: &()| {
         plan_run(&cx, move |player| {
@@ -131,17 +135,37 @@ fn PlannedRuns(&RunsProps { kind, fault }: &RunsProps) -> Html {
         })
     };
     let progress = use_planning((), plan, cx.on(|cx| show_pane(cx, Pane::Stage)));
-    progress.unwrap_or_else(|| html! { <Runs {kind} {fault} /> })
+    let scenario = &use_run().scenario;
+    let growth = use_state(|| scenario.settings.contains(&growing_timeouts::ENABLED));
+    let can_grow = fault == FaultChoice::Adversary && scenario.protocol.settings.contains(&growing_timeouts::SETTING);
+    let grows = can_grow.then_some(*growth);
+    if let Some(progress) = progress {
+        return progress;
+    }
+    html! {
+        <>
+            if let Some(checked) = grows {
+                <label class="growth">
+                    <input type="checkbox" id="compare-growth" {checked} onchange={move |_| growth.set(!checked)} />
+                    { dials::words::GROWTH }
+                </label>
+            }
+            <>{ for [html! { <Runs key={format!("{grows:?}")} {kind} {fault} {grows} /> }] }</>
+        </>
+    }
 }
 
 /// Simulates the runs of a comparison between frames, and renders the results so far.
 #[component]
-fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
+fn Runs(&RunsProps { kind, fault, grows }: &RunsProps) -> Html {
     let cx = use_app_context();
     let run = use_run();
     let runner = use_mut_ref(|| {
-        let recording = run.session().recording();
-        Comparing::try_new(fault.try_applied_to(recording)?, kind).map_err(SetupError::Comparison)
+        let mut recording = fault.try_applied_to(run.session().recording())?;
+        if let Some(grows) = grows {
+            dials::set_growth(&mut recording.scenario, grows);
+        }
+        Comparing::try_new(recording, kind).map_err(SetupError::Comparison)
     });
     let comparison = use_state(|| None::<Comparison>);
     let section = use_node_ref();
@@ -244,6 +268,7 @@ fn run_row(cx: &AppContext, runs: &Comparing, comparison: &Comparison, kind: Kin
                     { name }
                 </button>
                 <p class="soft">{ note }</p>
+                <p class="soft">{ conditions(runs, index) }</p>
             </div>
             <div>
                 { timeline(comparison, bar, &missed, violated_at, width) }

@@ -1,12 +1,13 @@
 //! "How slow is too slow?": the commands that each replicated log commits at several delays, as a chart and a table.
 
+use super::compare::tab;
 use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
 use crate::browser::play::actions::layout::show_network;
 use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::play::playback::Playback;
 use consensus_presentation::geometry::px;
-use consensus_presentation::internal::dials::sweep::{DELAYS_MS, Outcome, Series, Sweep};
+use consensus_presentation::internal::dials::sweep::{DELAYS_MS, Group, Outcome, Series, Sweep};
 use consensus_presentation::internal::dials::{chart_words, words};
 use yew::prelude::*;
 
@@ -42,6 +43,7 @@ pub fn DelayChart() -> Html {
     use_effect_with((), move |()| playback.pause());
     let area = use_node_ref();
     let (width, _) = dom::use_size(&area);
+    let shown_group = use_state(|| Group::FixedTimeouts);
     let sweep = use_mut_ref(Sweep::default);
     let advance = {
         let sweep = sweep.clone();
@@ -53,12 +55,21 @@ pub fn DelayChart() -> Html {
     let by_protocol = sweep.series.chunk_by(|one, next| one.protocol == next.protocol).enumerate();
     let lines: Vec<Line<'_>> =
         by_protocol.flat_map(|(style, group)| group.iter().map(move |series| Line { series, style })).collect();
+    let plotted: Vec<Line<'_>> = lines.iter().copied().filter(|line| line.series.group() == *shown_group).collect();
+    let group_tab = |group: Group| {
+        let setter = shown_group.setter();
+        tab(chart_words::group(group), group == *shown_group, Callback::from(move |_| setter.set(group)))
+    };
     let is_busy = sweep.series.iter().any(|series| series.outcomes.len() < DELAYS_MS.len());
     html! {
         <section class="delay-chart" aria-labelledby="delay-chart" aria-busy={is_busy.to_string()}>
             <h1 id="delay-chart" tabindex="-1">{ chart_words::SWEEP }</h1>
             <p class="lead">{ chart_words::SWEEP_LEAD }</p>
-            <div ref={area}>{ plot(cx, &lines, width.max(LEFT)) }</div>
+            <div ref={area}>
+                <p class="tabs">{ for Group::ALL.map(group_tab) }</p>
+                <p class="soft">{ chart_words::sweep_timeout() }</p>
+                { plot(cx, &plotted, width.max(LEFT)) }
+            </div>
             <table aria-label={chart_words::sweep_axis()}>
                 <thead>
                     <tr>
@@ -116,6 +127,7 @@ fn plot(cx: &AppContext, lines: &[Line<'_>], width: f64) -> Html {
 }
 
 /// A series with the index of its protocol's colour and marker.
+#[derive(Clone, Copy)]
 struct Line<'a> {
     series: &'a Series,
     style: usize,

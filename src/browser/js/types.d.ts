@@ -60,6 +60,7 @@ export interface Report {
   assumptions: { broken: string; at_ms: number; by: string }[];
   stalled: { cause: string; why: string; nodes: number[] } | null;
   trace_hash: string;
+  commit_latency?: { commands: number; median_ms: number; max_ms: number } | null;
 }
 
 /** A node in a report. */

@@ -21,7 +21,7 @@ use consensus_engine::scenario::{Action as RunAction, Verb};
 use consensus_presentation::details::Details;
 use consensus_presentation::headline::brief::Brief;
 use consensus_presentation::headline::{Fact, Headline as Model, Suggestion, Try};
-use consensus_presentation::internal::changes::{StallReplay, open_stall_replay, stall_replays};
+use consensus_presentation::internal::changes::{StallReplay, begin_stall_replay, stall_replays};
 use consensus_presentation::internal::controls::Controls;
 use consensus_presentation::internal::controls::words::{ADD_FAULT, READ_LESS, READ_MORE, make_honest};
 use consensus_presentation::labels::act as words;
@@ -203,7 +203,7 @@ fn replay_button(cx: &AppContext, offer: StallReplay, SuggestionSlot { id, class
     let cx = cx.clone();
     let label = offer.label;
     let onclick = ignore_double_click(move || {
-        replay(&cx, |player| open_stall_replay(player, &offer));
+        replay(&cx, |player| begin_stall_replay(player, &offer));
         resume_playback(&cx);
     });
     html! { <button type="button" class={classes!(class, "replays")} {id} key={label} {onclick}>{ label }</button> }

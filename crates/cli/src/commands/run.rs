@@ -9,11 +9,14 @@ use crate::output::{notice, print, print_json};
 use crate::progress::StatusLine;
 use anyhow::{Result, bail};
 use consensus_engine::evaluation;
+use consensus_engine::internal::replay::FaultSchedule;
 use consensus_engine::report::StreamedReport;
 use consensus_engine::scenario::{Condition, bounds};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EndReason, World};
 use consensus_presentation::internal::Culprit;
+use consensus_presentation::internal::forms::settings::NoEffect;
+use consensus_presentation::setup::setting_words;
 
 /// The number of events between two updates of the progress line.
 const EVENTS_PER_UPDATE: u32 = 10_000;
@@ -56,6 +59,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         Some(EndReason::Unmet(message)) => unmet_expectation = Some(message.clone()),
         _ => {}
     }
+    warn_of_unused_settings(&world);
     let report = StreamedReport::of(&world, arguments.max_list);
     // A culprit is a cause of a violation, such as an assumption of the protocol that the scenario breaks.
     let culprits = Culprit::all(&world);
@@ -77,6 +81,16 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         }
     }
     Ok(Exit::verdict(report.violated()))
+}
+
+/// Prints the settings dialog's notices about loss and duplication that cannot take effect.
+fn warn_of_unused_settings(world: &World) {
+    let faults = FaultSchedule::of(world);
+    for (field, label) in [("network.loss", setting_words::LOSS), ("network.duplication", setting_words::DUPLICATION)] {
+        if let Some(no_effect) = NoEffect::of(faults.source(), label) {
+            notice(format!("{field}: {}", no_effect.message));
+        }
+    }
 }
 
 /// Runs past the script step `at`, and then until the condition `until` holds. If neither is given, runs for

@@ -104,3 +104,11 @@ fn a_conflict_with_a_read_of_nil_notes_that_knossos_differs() {
         assert_eq!((code, output.contains("Knossos")), (3, has_note), "{output}");
     }
 }
+
+#[test]
+fn a_marker_in_a_history_is_skipped_with_a_note() {
+    let history = r#"{"type":"info","name":"warm-up"}
+        {"process":0,"type":"invoke","f":"write","value":1}
+        {"process":0,"type":"ok","f":"write","value":1}"#;
+    assert!(run_ok(&["linearize", &file("marker.jsonl", history.as_bytes())]).contains("without a process is skipped"));
+}

@@ -12,10 +12,10 @@ fn a_link_runs_as_its_recording_does() {
     session.perform(Verb::Crash { node: NodeId(2) });
     session.seek(1200);
     let link = link::encode(&session.recording()).unwrap();
-    assert_eq!(run_ok(&["run", &link]).trim_end(), session.report().json());
+    assert_eq!(run_ok(&["run", &link]).trim_end(), library_report(&session));
     session.run();
     let link = link::encode(&session.recording()).unwrap();
-    assert_eq!(run_ok(&["run", &format!("https://example.org/play/{link}")]).trim_end(), session.report().json());
+    assert_eq!(run_ok(&["run", &format!("https://example.org/play/{link}")]).trim_end(), library_report(&session));
 
     let whole = run_ok(&["link", &split_brain(), "--at-ms", "86400000"]);
     assert_eq!(run_ok(&["run", whole.trim()]), run_ok(&["run", &split_brain()]));

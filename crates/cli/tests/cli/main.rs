@@ -138,3 +138,11 @@ fn events(session: &Session) -> Vec<Event> {
 fn missing(path: &str) -> String {
     format!("{path}: {}", if cfg!(windows) { "The system cannot find" } else { "No such file" })
 }
+
+/// Returns the library's report with the field that only the streamed one has.
+fn library_report(session: &Session) -> String {
+    let streamed = serde_json::to_value(consensus_engine::report::StreamedReport::of(session.world(), None)).unwrap();
+    let mut report = serde_json::to_value(session.report()).unwrap();
+    report["commit_latency"] = streamed["commit_latency"].clone();
+    format!("{report:#}")
+}

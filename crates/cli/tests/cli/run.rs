@@ -1,6 +1,7 @@
 //! Tests `consensus run`, which simulates a scenario and prints a JSON report.
 
 use super::*;
+use consensus_engine::report::StreamedReport;
 
 #[test]
 fn a_brief_report_has_about_forty_lines() {
@@ -16,7 +17,7 @@ fn a_brief_report_has_about_forty_lines() {
     let mut large_cluster = json!({ "version": 1, "protocol": "zab", "nodes": 25, "network": partially_synchronous(), "stop": { "at_ms": 3000 } });
     large_cluster["clients"] = json!({ "count": 3, "operations": 50 });
     let text = run_ok(&["run", "--brief", &file("crowd.json", large_cluster.to_string().as_bytes())]);
-    assert!(text.lines().count() <= 46, "{text}");
+    assert!(text.lines().count() <= 47, "{text}");
 }
 
 /// Covers both a failed expectation and a run that is stopped early.
@@ -87,8 +88,11 @@ fn a_report_has_whole_lists() {
     assert_eq!(report.get("shortened"), None);
     let mut session = Session::new(Scenario::from_json(std::fs::read(long_run()).unwrap()).unwrap()).unwrap();
     session.run();
-    assert!(printed.trim_end() == session.report().json(), "the library gives the same report");
-    assert_eq!(run_ok(&["run", &long_run(), "--brief"]).trim_end(), session.report().brief_json());
+    assert!(printed.trim_end() == library_report(&session), "the library gives the same report");
+    assert_eq!(
+        run_ok(&["run", &long_run(), "--brief"]).trim_end(),
+        StreamedReport::of(session.world(), None).brief_json()
+    );
 }
 
 #[test]
@@ -173,4 +177,18 @@ fn a_value_is_possible_if_the_protocols_own_quorum_can_decide_it() {
         });
         run_ok(&["run", &file("possible.json", scenario.to_string()), "--brief"]);
     }
+}
+
+#[test]
+fn a_report_gives_the_commit_latency_and_a_loss_without_effect_is_mentioned() {
+    let scenario = json!({
+        "version": 1, "protocol": "raft", "nodes": 3, "disk": { "min_us": 0, "max_us": 0 },
+        "network": { "model": "partially-synchronous", "min_ms": 10, "delta_ms": 10, "loss": 0.4 },
+        "clients": { "count": 1, "operations": 9 }, "stop": { "at_ms": 10_000 }
+    });
+    let (_, report, notices) = outcome(&["run", &file("latency.json", scenario.to_string())]);
+    assert!(notices.contains("network.loss: This has no effect"));
+    let latency = &serde_json::from_str::<Value>(&report).unwrap()["commit_latency"];
+    assert_eq!((&latency["commands"], &latency["median_ms"]), (&json!(9), &json!(20)));
+    assert!(latency["max_ms"].as_u64() > Some(150), "the first command waits for an election");
 }

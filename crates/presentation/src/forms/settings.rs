@@ -4,7 +4,7 @@
 use consensus_engine::protocol::SettingValue;
 use consensus_engine::protocol::known_settings::{CLOCK_DRIFT_PPM, LEASE_READS};
 use consensus_engine::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE};
-use consensus_engine::scenario::{Links, Model, Scenario, ScenarioError, Scheduler, bounds};
+use consensus_engine::scenario::{Links, Model, Scenario, ScenarioError, Scheduler, Verb, bounds};
 use consensus_stage::english::upper;
 use consensus_stage::setup::{self, LateMessages, setting_words as words};
 
@@ -134,7 +134,9 @@ fn lies_from_us(scenario: &Scenario) -> u64 {
 
 fn without_unstable_period(scenario: &Scenario) -> Option<NoEffect> {
     let network = scenario.network;
-    let is_ever_unstable = network.gst_us > 0 || LateMessages::of(scenario).is_some_and(|late| late.for_us != Some(0));
+    let is_ever_unstable = network.gst_us > 0
+        || LateMessages::of(scenario).is_some_and(|late| late.for_us != Some(0))
+        || scenario.script.iter().any(|step| step.verb == Verb::StartAdversary);
     (network.model == Model::PartiallySynchronous && !is_ever_unstable).then_some(NoEffect {
         message: "This has no effect while GST is 0, because the network is stable from the start.",
         offer: "Set GST to 10 s",

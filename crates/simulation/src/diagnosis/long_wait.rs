@@ -77,7 +77,7 @@ fn overdue(world: &World, scope: Scope) -> Option<Obligation> {
 /// precedence over what individual nodes are waiting for.
 pub fn cause_in_scenario(world: &World) -> Option<Diagnosis> {
     // Before GST or under an adversary, late messages explain the wait whatever the setup is.
-    if world.is_unstable() || world.has_active_adversary() {
+    if world.is_unstable() || world.has_unbounded_adversary() {
         return None;
     }
     let is_overdue = overdue(world, Scope::Connected).is_some();
@@ -186,7 +186,7 @@ fn paused_or_cut_off(world: &World) -> Option<Reason> {
 /// because it would explain any wait.
 fn external_reason(world: &World) -> Option<Reason> {
     let config = world.network().config();
-    let text = if world.has_active_adversary() {
+    let text = if world.has_unbounded_adversary() {
         "The adversary holds messages back"
     } else if world.is_unstable() {
         "Before GST, messages can be late or lost"

@@ -10,6 +10,11 @@ const MAX_STATE_CHARS: usize = 40;
 impl Report {
     /// Returns the report in about 25 lines.
     pub fn brief_json(&self) -> String {
+        self.brief_json_with(None)
+    }
+
+    /// Works like [`Report::brief_json`], and appends the field `extra`.
+    pub(super) fn brief_json_with(&self, extra: Option<(String, Value)>) -> String {
         let mut fields = Map::new();
         let mut put = |name: &str, value: Value| fields.insert(name.to_owned(), value);
         put("scenario", json!(self.scenario));
@@ -35,6 +40,7 @@ impl Report {
         put("broken", json!(self.assumptions.first().map(|assumption| assumption.broken)));
         put("stalled", json!(self.stalled.as_ref().map(|stalled| &stalled.why)));
         put("trace_hash", json!(self.trace_hash));
+        fields.extend(extra);
         json::file(&fields).trim_end().to_owned()
     }
 }

@@ -3,6 +3,7 @@
 //! An *outline* of the report, with those lists truncated to one element, supplies the field order and all short
 //! fields. The long lists are generated from the world as they are written.
 
+use super::latency::CommitLatency;
 use super::{NodeReport, Report, lists};
 use crate::simulation::World;
 use consensus_protocols::protocol::NodeId;
@@ -10,7 +11,8 @@ use serde::ser::{Error, SerializeMap};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
-/// A report that is computed while it is serialized. Unless it is shortened, it gives the same JSON as [`Report`].
+/// A report that is computed while it is serialized. Unless it is shortened, it gives the JSON of [`Report`],
+/// followed by the field `commit_latency`.
 pub struct StreamedReport<'a> {
     world: &'a World,
     /// The maximum length of each list that grows with the run.
@@ -37,9 +39,9 @@ impl<'a> StreamedReport<'a> {
         self.outline.inconclusive()
     }
 
-    /// Returns the same text as [`Report::brief_json`].
+    /// Returns the text of [`Report::brief_json`], with the commit latency.
     pub fn brief_json(&self) -> String {
-        self.outline.brief_json()
+        self.brief_json_blaming(|_| true)
     }
 
     /// Returns the brief report, showing the first broken assumption whose text satisfies `is_blamed`.
@@ -47,7 +49,11 @@ impl<'a> StreamedReport<'a> {
     pub fn brief_json_blaming(&self, is_blamed: impl Fn(&str) -> bool) -> String {
         let mut outline = self.outline.clone();
         outline.assumptions.retain(|assumption| is_blamed(assumption.broken));
-        outline.brief_json()
+        outline.brief_json_with(Some(self.commit_latency()))
+    }
+
+    fn commit_latency(&self) -> (String, Value) {
+        ("commit_latency".to_owned(), json!(CommitLatency::of(self.world)))
     }
 
     /// Returns the name and full length of each truncated list.
@@ -72,7 +78,7 @@ impl Serialize for StreamedReport<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let StreamedReport { world, max_len, ref outline } = *self;
         let mut map = serializer.serialize_map(None)?;
-        for (name, value) in fields::<S>(outline)? {
+        for (name, value) in fields::<S>(outline)?.into_iter().chain([self.commit_latency()]) {
             match name.as_str() {
                 "interventions" => map.serialize_entry(&name, &lists::interventions(world, max_len)),
                 "faults" => map.serialize_entry(&name, &LazyList(|| lists::faults(world, max_len))),

@@ -224,8 +224,8 @@ pub enum Verb {
     /// Messages are on time again, those in flight as well. In the partially synchronous model this is GST. Random
     /// scheduler only.
     Stabilize,
-    /// An adversary withholds the messages that could lead to progress, and loses none. Asynchronous model and random
-    /// scheduler only.
+    /// An adversary withholds the messages that could lead to progress, for as long as the model allows, and loses
+    /// none. Random scheduler only.
     StartAdversary,
     /// The adversary releases all messages.
     StopAdversary,
@@ -243,6 +243,12 @@ pub struct Lateness {
 }
 
 impl Verb {
+    /// Returns whether the step makes some messages late, but not all.
+    #[doc(hidden)]
+    pub fn delays_only_some(&self) -> bool {
+        matches!(self, Verb::Destabilize(lateness) if lateness.share_ppm < super::bounds::MILLION)
+    }
+
     /// Returns whether this action cuts or restores links.
     pub fn changes_links(&self) -> bool {
         matches!(self, Verb::Partition { .. } | Verb::Heal | Verb::Cut { .. } | Verb::Join { .. })
@@ -332,5 +338,18 @@ impl Stop {
     /// Returns the effective event limit, which never exceeds [`bounds::EVENTS`].
     pub fn max_events(&self) -> u64 {
         self.events.unwrap_or(bounds::EVENTS).min(bounds::EVENTS)
+    }
+}
+
+impl Scenario {
+    /// Returns the step that restores the usual delays. An asynchronous network in which some messages are late from the
+    /// start returns to that state, because it has no GST.
+    #[doc(hidden)]
+    pub fn usual_delays(&self) -> Verb {
+        if self.network.model != Model::Asynchronous {
+            return Verb::Stabilize;
+        }
+        let mut at_start = self.script.iter().take_while(|step| matches!(step.at_us, None | Some(0)));
+        at_start.find(|step| step.verb.delays_only_some()).map_or(Verb::Stabilize, |step| step.verb.clone())
     }
 }

@@ -34,6 +34,7 @@ pub use application::{Application, Delivery, FIRST_ONE_SHOT};
 pub use clients::{ClientOperation, Clients};
 pub use network::{InFlight, Network};
 pub use random::Random;
+pub(crate) use script::{Attempt, StepOrigin};
 pub use step_failure::RoleError;
 pub(crate) use step_notes::SendDetails;
 pub use timeline::{Branch, Timeline};

@@ -5,7 +5,7 @@ use super::network::InFlight;
 use super::step_failure::{StepError, StepFailure};
 use super::traffic::{MessageHandle, matches_pattern};
 use super::types::EndReason;
-use crate::scenario::{Intervention, Pattern, Scenario, Verb};
+use crate::scenario::{Action, Intervention, Pattern, Scenario, Verb};
 use consensus_protocols::persistent_vec::PersistentVec;
 use consensus_protocols::protocol::*;
 use std::collections::VecDeque;
@@ -60,6 +60,25 @@ pub(crate) struct Retries {
     pub includes_proposal: bool,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum StepOrigin {
+    Script,
+    User,
+}
+
+/// A step or an intervention that was due, whether or not it was possible.
+#[derive(Clone, Debug)]
+pub(crate) struct Attempt {
+    pub at_us: u64,
+    /// The action, as a script step if there is an equivalent one.
+    pub action: Action,
+    pub origin: StepOrigin,
+    /// The step with node ids in place of roles, or `None` if no node was in a state to which it applies.
+    pub resolved: Option<Verb>,
+    /// The node that the role "leader" named at that moment.
+    pub leader: Option<NodeId>,
+}
+
 /// The progress of the script.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Script {
@@ -81,8 +100,8 @@ pub(super) struct Script {
     /// The step that has ended the run.
     pub failure: Option<StepFailure>,
     pub retries: Option<Retries>,
-    /// The executed steps of the script and of the user, with their times in µs. A manual scheduler records none.
-    pub performed: PersistentVec<(u64, Verb)>,
+    /// The steps of the script and of the user so far. A manual scheduler records none.
+    pub attempts: PersistentVec<Attempt>,
 }
 
 impl Script {

@@ -296,9 +296,10 @@ impl World {
         self.scenario.stop.at_us.is_none_or(|stop| at <= stop).then_some(at)
     }
 
-    /// Executes a queue entry, or defers it if its node is paused or its connection is stalled.
+    /// Executes a queue entry, or defers it if it is withheld, its node is paused or its connection is stalled.
     fn process(&mut self, entry: Entry) {
         match entry.due {
+            Due::Arrival { slot } if self.withholding.is_active() && self.extend_withholding(slot) => {}
             Due::Arrival { slot } => {
                 let to = self.traffic[slot].to;
                 if self.nodes[to].paused {

@@ -1,6 +1,7 @@
 //! Tests whole simulated runs: script steps, network models, stop conditions, time travel, stall diagnosis, reports and
 //! extreme input. This file has the shared helpers.
 
+mod adversary;
 mod clients;
 mod conditions;
 mod contents;
@@ -23,6 +24,7 @@ mod presets;
 mod report;
 mod stability;
 mod stall_cases;
+mod stall_clauses;
 mod stall_experiments;
 mod stalls;
 mod stop;

@@ -129,7 +129,12 @@ fn the_adversary_holds_up_a_log_and_loses_no_message() {
             let before = applied(&mut session, 3000);
             assert!(before > 0 && applied(&mut session, 14_990) == before, "{protocol}, {links}, {seed}");
             let world = session.world();
-            assert!(world.has_active_adversary() && world.epochs_without_delivery() > 2, "{protocol}, {links}, {seed}");
+            // On an ordered link, the votes for a new epoch can wait behind a withheld message.
+            let min_epochs = if protocol == "zab" { 1 } else { 3 };
+            assert!(
+                world.has_active_adversary() && world.epochs_without_delivery() >= min_epochs,
+                "{protocol}, {links}, {seed}"
+            );
             assert_eq!(applied(&mut session, 30_000), 30, "{protocol}, {links}, {seed}");
             assert_eq!(session.world().adversary_periods(), [Period { from: 2_000_000, to: Some(15_000_000) }]);
             assert_eq!((lost(&session), session.world().ledger().broken()), (0, &[][..]));
@@ -152,9 +157,6 @@ fn the_adversary_blocks_paxos_but_not_ben_or() {
 fn the_steps_are_rejected_where_they_have_no_meaning() {
     let end_reason = |network, step| run("raft", network, json!([step]), json!({})).world().ended().cloned();
     let end_message = |network, step| format!("{:?}", end_reason(network, step));
-    assert!(
-        end_message(partially_synchronous(), json!({ "do": "start-adversary" }))
-            .contains("only the asynchronous model")
-    );
+    assert!(end_message(manual_network(), json!({ "do": "start-adversary" })).contains("for the random scheduler"));
     assert!(end_message(manual_network(), destabilize(0)).contains("for the random scheduler"));
 }

@@ -23,25 +23,29 @@ fn each_explanation_has_the_true_cause_and_no_other() {
         ("slow-but-growing", Slow, &["stays the leader", "still commit"], &["timeout"]),
         ("termination", Stalled, &["drops Accept messages"], &["paused"]),
         ("vr-slow-unexplained", Stalled, &["Every quorum needs the slow n0"], &[]),
-        ("harmless-fault", Stalled, &["Every quorum needs the slow n3", "n0 and n1 are down"], &["40", "network"]),
+        ("harmless-fault", Stalled, &["Every quorum needs the slow n3", "n0 and n1 are down"], &["40 ms", "network"]),
         ("slow-blame", Slow, &["the slow n0"], &["n2", "n3", "n4"]),
         ("loss-called-lateness", Stalled, &["85 % of all messages are lost", "without loss"], &["late"]),
         ("loss-only", Slow, &["70 % of all messages are lost"], &["late", "12 to 36"]),
         (
             "zab-init-timeout",
             Stalled,
-            &["the slow n0", "raising init_timeout_ms or letting timeouts grow."],
+            &["the slow n0", "setting init_timeout_ms to", "or letting timeouts grow."],
             &["sync_timeout"],
         ),
         ("zab-sync-timeout", Stalled, &["sync_timeout_ms is 250 to 500 ms"], &["init_timeout"]),
         ("removed-voter", Stalled, &["n2 is down", "removal of n1"], &[]),
-        ("multi-paxos-timeout", Stalled, &["election_timeout_ms and backoff_max_ms"], &[]),
+        ("multi-paxos-timeout", Stalled, &["election_timeout_ms to between", "and backoff_max_ms to"], &[]),
         ("zab-new-epoch", Stalled, &["no new epoch has begun", "logs still agree"], &[]),
         ("multi-paxos-new-ballot", Stalled, &["loses office"], &["new ballot"]),
         ("multi-paxos-retry", Stalled, &["has grown to between 1 and 2 s"], &["150"]),
         ("raft-votes", Stalled, &["about 2.8 s", "150 to 300 ms", "rejections"], &["Votes arrive"]),
         ("pbft-one-way-cut", Slow, &["link from n3 to n2"], &["No quorum"]),
-        ("floodset-long-rounds", Slow, &["round lasts 900 ms"], &["n1"]),
+        ("floodset-long-rounds", Slow, &["round lasts 900 ms", "Setting round_ms to"], &["n1"]),
+        ("equal-timeouts", Stalled, &["vary too little", "election_timeout_ms to between 3 and 6 s"], &[]),
+        ("grown-then-crash", Recovering, &["grew earlier"], &["too short"]),
+        ("one-leader", Stalled, &["time out before their votes return"], &["after another"]),
+        ("rejoin-deposes-leader", Recovering, &["higher term from n0", "pre_vote"], &[]),
         ("vr-time-out-again", Recovering, &["n1, the primary of view 1, has crashed"], &["again"]),
     ];
     let mut wrong = Vec::new();
@@ -61,6 +65,7 @@ fn each_explanation_has_the_true_cause_and_no_other() {
 #[test]
 fn a_report_has_a_stall_only_if_the_run_stands_still() {
     assert!(case("slow-but-growing").report().stalled.is_none());
+    assert_eq!(case("slow-survivor").report().stalled.unwrap().cause, "slow progress");
     assert_eq!(case("termination").report().stalled.unwrap().cause, "lost messages");
     assert!(case("adversary-no-stall").report().stalled.unwrap().why.starts_with("The adversary"));
 

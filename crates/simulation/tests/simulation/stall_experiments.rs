@@ -1,8 +1,9 @@
 //! Checks what is said about random faulty runs by running their scripts again: for longer, with a repair, or without
 //! a fault. `STALLS` sets the number of runs, and `FIRST_STALL` the first seed.
 
+use super::stall_clauses;
 use crate::effort::TestEffort;
-use consensus_protocols::protocol::Problem;
+use consensus_protocols::protocol::{Problem, growing_timeouts};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::diagnosis::diagnose;
 use consensus_simulation::diagnosis::stall::{Progress, Stall};
@@ -42,7 +43,7 @@ fn fault(kind: u64, random: &mut Random, network: &mut Value, nodes: u64) -> Fau
             (1..=random.within(1, nodes - 1)).map(|at| json!({"do": "cut", "from": other(at), "to": node})).collect(),
         ),
         4 if is_mild && !is_asynchronous => mild(json!({"do": "destabilize", "min_ms": 14, "max_ms": 38}), "14 to 38"),
-        5 if is_asynchronous && is_mild => real(vec![json!({"do": "start-adversary"})]),
+        5 if is_mild => real(vec![json!({"do": "start-adversary"})]),
         5 if is_asynchronous => {
             network["loss"] = json!(random.one_of(&[0.3, 0.7, 0.95]));
             real(Vec::new())
@@ -78,10 +79,14 @@ fn generate(seed: u64) -> (Scenario, Vec<&'static str>) {
             script.push(step);
         }
     }
+    let mut settings = json!({});
+    if protocol.settings.contains(&growing_timeouts::SETTING) && random.below(4) == 0 {
+        settings["growing_timeouts"] = json!(true);
+    }
     let file = json!({
         "version": 1, "protocol": protocol.id, "nodes": nodes, "seed": seed, "network": network, "script": script,
         "clients": {"count": 2, "operations": 100_000, "think_ms": 500, "timeout_ms": 300, "asks_all": true},
-        "stop": {"at_ms": ASKED_AT_US / 1000}
+        "settings": settings, "stop": {"at_ms": ASKED_AT_US / 1000}
     });
     (Scenario::from_json(file.to_string()).unwrap(), harmless)
 }
@@ -118,6 +123,9 @@ fn check(world: &World, stall: Option<&Stall>, harmless: &[&str]) -> Result<(), 
     ensure(commits(scenario.clone(), 1, LONG_HORIZON_US) != is_stalled, "the verdict is wrong")?;
 
     let works = |scenario| commits(scenario, 5, REPAIR_HORIZON_US);
+    if let Some(advised) = stall_clauses::with_advised_settings(scenario, &stall.explanation.ending) {
+        ensure(commits(advised, 3, LONG_HORIZON_US), "the advice fails as it is worded")?;
+    }
     for repair in &stall.repairs {
         if let Some(replay) = &repair.replay {
             ensure(commits(Scenario::clone(&replay.scenario), 3, LONG_HORIZON_US), "a replay fails")?;
@@ -142,12 +150,17 @@ fn verdicts_repairs_and_causes_hold_when_the_script_runs_again() {
     let effort = TestEffort::new(105, 1000).overridden_by("STALLS");
     let mut verdicts: BTreeMap<String, u64> = BTreeMap::new();
     let mut exceptions = 0;
+    let mut false_clauses = Vec::new();
     for seed in effort.seeds_from("FIRST_STALL", 0) {
         let (scenario, harmless) = generate(seed);
         let mut world = World::new(Arc::new(scenario), Arc::default(), Options::default()).unwrap();
         while world.step() {}
         let stall = Stall::of(&world, diagnose(&world).as_ref());
         let verdict = format!("{:?}", stall.as_ref().map(|stall| (stall.progress, !stall.repairs.is_empty())));
+        if let Some(stall) = &stall {
+            let found = stall_clauses::unconfirmed(&world, stall).into_iter();
+            false_clauses.extend(found.map(|clause| format!("{seed}, {}: {clause}", world.scenario().protocol.id)));
+        }
         if let Err(mistake) = check(&world, stall.as_ref(), &harmless) {
             let text = stall.map(|stall| stall.explanation.text()).unwrap_or_default();
             println!("{seed}, {}: {mistake}: {verdict} {text}", world.scenario().protocol.id);
@@ -156,6 +169,7 @@ fn verdicts_repairs_and_causes_hold_when_the_script_runs_again() {
         *verdicts.entry(verdict).or_default() += 1;
     }
     println!("{exceptions} exceptions; verdicts, and whether they have a repair: {verdicts:?}");
+    assert!(false_clauses.is_empty(), "{false_clauses:#?}");
     // A stall can end by luck at any time, so no finite experiment is always right.
     assert!(exceptions <= effort.count.div_ceil(100));
     assert!(verdicts["Some((Stalled, true))"] > effort.count / 10 && verdicts.contains_key("Some((Slow, true))"));

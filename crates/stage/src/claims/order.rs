@@ -58,7 +58,7 @@ impl OrderClaim {
     /// Returns [`OrderClaim::GoesOn`] if a quorum makes progress despite unreachable nodes or an adversary.
     fn progress_claim(world: &World) -> Option<OrderClaim> {
         let nodes = world.largest_group(run::running(world));
-        let held_up = world.has_active_adversary();
+        let held_up = world.has_unbounded_adversary();
         let is_progress_required = !world.network().manual()
             && !world.ledger().is_broken(Assumption::StableStorage)
             && nodes.len() >= world.quorum();

@@ -1,6 +1,6 @@
 //! The statements that the page can make about a run that has stopped making progress, and their text.
 
-use crate::english::nodes;
+use crate::english::{nodes, short_seconds};
 use consensus_engine::internal::stall::RootCause;
 use consensus_engine::protocol::NodeSet;
 
@@ -12,12 +12,17 @@ pub enum StallClaim {
     Stalled { cause: RootCause, title: String },
     /// These are all the participating nodes, and none of them can get replies from a quorum.
     AwaitQuorum(NodeSet),
+    /// An adversary is active, in the synchronous model or after GST. Holds Δ, in µs.
+    BoundedAdversary(u64),
 }
 
 impl StallClaim {
     pub(crate) fn sentence(&self) -> String {
         match *self {
             StallClaim::Stalled { ref title, .. } => title.clone(),
+            StallClaim::BoundedAdversary(delta) => {
+                format!("The adversary can delay a message by at most Δ = {}.", short_seconds(delta))
+            }
             StallClaim::AwaitQuorum(waiting) => {
                 let wait = if waiting.len() == 1 { "waits" } else { "wait" };
                 format!("{} {wait} for answers from a quorum.", nodes(waiting))

@@ -5,7 +5,11 @@ use consensus_engine::protocol::LeaderModel;
 use consensus_engine::simulation::World;
 
 /// The stall threshold of a leaderless protocol under an adversary, which slows it down without stopping it.
-const SLOWED_STALL_THRESHOLD_US: u64 = 4_000_000;
+const SLOWED_STALL_THRESHOLD_US: u64 = 8_000_000;
+/// The stall threshold of a leaderless log, which commits only at the end of each epoch.
+const EPOCH_STALL_THRESHOLD_US: u64 = 1_000_000;
+/// The number of message delays that a command may take. A bounded adversary stretches each of them to Δ.
+const MAX_DELAYS_PER_COMMAND: u64 = 8;
 
 /// The run that is being simulated. Times are in µs.
 pub(super) struct ActiveRun {
@@ -51,8 +55,15 @@ impl ActiveRun {
     }
 
     fn stall_threshold(&self) -> u64 {
-        let is_slowed =
-            self.world.has_active_adversary() && self.world.scenario().protocol.model().leadership == LeaderModel::None;
-        if is_slowed { SLOWED_STALL_THRESHOLD_US } else { STALL_THRESHOLD_US }
+        let world = &self.world;
+        let protocol = world.scenario().protocol;
+        if !world.has_active_adversary() {
+            return if protocol.is_leaderless_log() { EPOCH_STALL_THRESHOLD_US } else { STALL_THRESHOLD_US };
+        }
+        if protocol.model().leadership == LeaderModel::None {
+            return SLOWED_STALL_THRESHOLD_US;
+        }
+        let delay_us = if world.has_unbounded_adversary() { 0 } else { world.network().config().delta_us };
+        STALL_THRESHOLD_US + MAX_DELAYS_PER_COMMAND * delay_us
     }
 }

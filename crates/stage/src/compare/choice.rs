@@ -25,7 +25,7 @@ pub enum FaultChoice {
     Partition,
     /// A partially synchronous network is unstable for a while.
     Unstable,
-    /// An adversary chooses the delays of an asynchronous network.
+    /// An adversary chooses the delays of an asynchronous network, or of each network that is compared.
     Adversary,
     /// The leader is Byzantine.
     Liar,
@@ -72,8 +72,9 @@ impl FaultChoice {
         let is_offered = |choice: &FaultChoice| match choice {
             Self::Own => has_faults(recording) || kind == Kind::Rule,
             Self::Partition => scenario.nodes >= 3,
-            // These two choices set the network model, which a comparison of networks varies itself.
-            Self::Unstable | Self::Adversary => kind != Kind::Networks && scenario.nodes > 1,
+            // This choice sets the network model, which a comparison of networks varies itself.
+            Self::Unstable => kind != Kind::Networks && scenario.nodes > 1,
+            Self::Adversary => scenario.nodes > 1,
             Self::Liar => setup::liars::are_possible(scenario),
             Self::Crash | Self::None => true,
         };

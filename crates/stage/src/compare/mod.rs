@@ -29,6 +29,14 @@ pub mod internal {
         comparing.missed.get(bar).cloned().unwrap_or_default()
     }
 
+    /// Returns what a reader needs to judge a bar: its timeout, a broken assumption, and the faults that it lacks.
+    pub fn conditions(comparing: &Comparing, bar: usize) -> String {
+        let scenario = &comparing.comparison.bars[bar].scenario;
+        let omitted = crate::controls::omissions::describe(scenario, comparing.omissions[bar].clone());
+        let sentences = [super::words::timeout(scenario), crate::dials::words::assumes_tcp(scenario), omitted];
+        sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
+    }
+
     /// Returns a title and an explanation that summarise a comparison. They distinguish a permanent stall from one that
     /// is merely cut off by the end of the run.
     pub fn headline(comparing: &Comparing, kind: Kind) -> (String, &'static str) {
@@ -55,10 +63,11 @@ pub mod internal {
 use crate::setup;
 use crate::state::origin::{self, CORRECT};
 use active_run::ActiveRun;
-use consensus_engine::comparison::{self, ComparisonError};
+use consensus_engine::comparison::ComparisonError;
 use consensus_engine::erased::AnyProtocol;
+use consensus_engine::internal::replay::{self, FaultReplay, FaultSchedule, Omission};
 use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::scenario::{Recording, Scenario, Scheduler, Verb};
+use consensus_engine::scenario::{Action, Recording, Scenario, Scheduler, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Options;
 use stalls::StallObserver;
@@ -154,6 +163,8 @@ pub struct Comparing {
     violations: Vec<Option<u64>>,
     /// For each bar, the leader faults that were skipped for lack of a leader.
     missed: Vec<Vec<Fault>>,
+    /// For each bar, the other faults that its run lacks.
+    omissions: Vec<Vec<Omission>>,
     /// The original run's leader, if it is Byzantine. Every run moves that fault to its own leader.
     byzantine_leader: Option<NodeId>,
     left_out: Vec<&'static AnyProtocol>,
@@ -164,25 +175,35 @@ pub struct Comparing {
 impl Comparing {
     /// Prepares a comparison that repeats the faults of `recording`.
     pub fn try_new(recording: Recording, kind: Kind) -> Result<Comparing, ComparisonError> {
-        let mut scenario = comparison::try_with_faults(recording)?;
-        let mut faults = faults::of_script(&scenario);
-        let span = plan::time_span(&scenario, &faults, kind);
-        for fault in &mut faults {
-            fault.to = fault.to.min(span).max(fault.from);
-        }
-
-        scenario.stop.at_us = Some(span);
+        let interventions = recording.interventions.len();
+        let mut world = Session::initial_world(recording)?;
+        while world.interventions().len() < interventions && world.step() {}
+        let schedule = FaultSchedule::of(&world);
+        let mut scenario = schedule.source().clone();
         scenario.stop.quiescent = false;
         // The scenario's commentary describes only the original run.
         scenario.watch.clear();
         let byzantine_leader = byzantine::byzantine_leader(&scenario);
         plan::keep_clients_busy(&mut scenario);
 
-        let scenarios = match kind {
-            Kind::Protocols => protocols::scenarios(&scenario)?,
-            Kind::Networks => setup::MODELS.map(|model| plan::in_network(&scenario, model)).to_vec(),
-            Kind::Rule => [scenario.variant, CORRECT].map(|variant| Scenario { variant, ..scenario.clone() }).to_vec(),
+        let replay_on = |target: Scenario| schedule.replay_on(&target);
+        let replays: Vec<FaultReplay> = match kind {
+            Kind::Protocols => protocols::scenarios(&scenario)?.into_iter().map(replay_on).collect(),
+            Kind::Networks => setup::MODELS.map(|model| plan::in_network(&schedule, &scenario, model)).into(),
+            Kind::Rule => {
+                [scenario.variant, CORRECT].map(|variant| replay_on(Scenario { variant, ..scenario.clone() })).into()
+            }
         };
+        let mut faults = faults::of_script(&scenario);
+        let span = plan::time_span(&scenario, &faults, &replays);
+        for fault in &mut faults {
+            fault.to = fault.to.min(span).max(fault.from);
+        }
+        let (mut scenarios, omissions): (Vec<_>, Vec<_>) =
+            replays.into_iter().map(|replay| (replay.scenario, replay.omissions)).unzip();
+        for scenario in &mut scenarios {
+            scenario.stop.at_us = Some(span);
+        }
         let left_out = if kind == Kind::Protocols { protocols::left_out(&scenario) } else { Vec::new() };
         let empty_bar = |scenario: &Scenario| Bar {
             scenario: Rc::new(scenario.clone()),
@@ -202,6 +223,7 @@ impl Comparing {
             stalls: vec![Vec::new(); scenarios.len()],
             violations: vec![None; scenarios.len()],
             missed: vec![Vec::new(); scenarios.len()],
+            omissions,
             byzantine_leader,
             left_out,
             own_bar: if kind == Kind::Protocols {
@@ -295,6 +317,18 @@ impl Comparing {
         bar.confirmed = run.committed;
         let shown = self.comparison.faults.iter().filter(|fault| fault.from < span);
         self.missed[run.bar] = shown.filter(|fault| faults::is_missed(fault, &run.world)).cloned().collect();
+        let is_missed = |omission: &Omission| {
+            let mut missed = self.missed[run.bar].iter();
+            missed.any(|fault| {
+                *omission == Omission::Action { at_us: fault.from, action: Action::Step(fault.verb.clone()) }
+            })
+        };
+        self.omissions[run.bar].extend(replay::skipped(&run.world).filter(|omission| !is_missed(omission)));
+        // The row of the faults lists the later ones, except for changes of the delays.
+        let later = setup::steps_with_times(&run.world.scenario().script).skip(run.world.next_step());
+        let later = later.filter(|(_, step)| step.verb.changes_stability() || step.verb.changes_adversary());
+        self.omissions[run.bar]
+            .extend(later.map(|(at_us, step)| Omission::Action { at_us, action: Action::Step(step.verb.clone()) }));
     }
 }
 

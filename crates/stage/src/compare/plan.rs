@@ -1,7 +1,8 @@
 //! Plans the runs that compare protocols or networks under the same faults: their length, workload, networks and seeds.
 
-use super::{Fault, Kind, SEEDS, byzantine, faults};
-use crate::setup::{self, LateMessages};
+use super::{Fault, SEEDS, byzantine, faults};
+use crate::setup::{self, LateMessages, restart};
+use consensus_engine::internal::replay::{FaultReplay, FaultSchedule};
 use consensus_engine::scenario::{Model, Scenario, Verb, default_clients};
 
 /// The longest pause of a client between two commands, µs.
@@ -16,6 +17,8 @@ const MAX_SPAN_US: u64 = 15_000_000;
 const FAULT_FREE_SPAN_US: u64 = 5_000_000;
 /// The time shown after the last fault if the scenario has an adversary.
 const ADVERSARY_RECOVERY_US: u64 = 10_000_000;
+/// The time from the start of an adversary until GST, in a comparison of networks.
+const ADVERSARY_UNTIL_GST_US: u64 = 3_000_000;
 
 /// Returns a copy of each scenario for each seed, paired with the scenario's index. The runs of `first_seed` come
 /// first, because the chart draws them.
@@ -38,19 +41,20 @@ pub(super) fn keep_clients_busy(scenario: &mut Scenario) {
 }
 
 pub(super) fn has_adversary(scenario: &Scenario) -> bool {
-    scenario.script.iter().any(|step| step.verb == Verb::StartAdversary)
+    adversary_start(scenario).is_some()
+}
+
+fn adversary_start(scenario: &Scenario) -> Option<u64> {
+    setup::steps_with_times(&scenario.script)
+        .find(|(_, step)| step.verb == Verb::StartAdversary)
+        .map(|(at_us, _)| at_us)
 }
 
 /// Returns the length of the time axis, in µs: until the last fault ends, plus time to recover. A fault that never
 /// ends counts from its start.
-pub(super) fn time_span(scenario: &Scenario, script_faults: &[Fault], kind: Kind) -> u64 {
-    let mut network_faults = faults::of_network(scenario, MAX_SPAN_US);
-    if kind == Kind::Networks {
-        let partially_synchronous = in_network(scenario, Model::PartiallySynchronous);
-        network_faults.extend(faults::of_network(&partially_synchronous, MAX_SPAN_US));
-    }
-
-    let network_ends = network_faults.iter().map(|fault| if fault.to < MAX_SPAN_US { fault.to } else { fault.from });
+pub(super) fn time_span(scenario: &Scenario, script_faults: &[Fault], replays: &[FaultReplay]) -> u64 {
+    let network_faults = replays.iter().flat_map(|replay| faults::of_network(&replay.scenario, MAX_SPAN_US));
+    let network_ends = network_faults.map(|fault| if fault.to < MAX_SPAN_US { fault.to } else { fault.from });
     let script_ends = script_faults.iter().map(|fault| if fault.to == super::NEVER { fault.from } else { fault.to });
     let byzantine_start = byzantine::of(scenario).map(|byzantine| byzantine.from_us);
     let last_end = script_ends.chain(network_ends).chain(byzantine_start).max();
@@ -59,18 +63,24 @@ pub(super) fn time_span(scenario: &Scenario, script_faults: &[Fault], kind: Kind
     last_end.map_or(FAULT_FREE_SPAN_US, |end| end + recovery).min(MAX_SPAN_US)
 }
 
-/// Adapts a scenario to a network model. If it already uses that model, it keeps its own delays.
-pub(super) fn in_network(scenario: &Scenario, model: Model) -> Scenario {
-    let mut adapted = scenario.clone();
-    if scenario.network.model != model {
-        adapted.network = setup::scenario_in_model(scenario.protocol, model, scenario.nodes, scenario.seed).network;
-        // With different delays, there may be no leader when a step refers to one.
-        adapted.script.iter_mut().for_each(|step| step.optional = true);
-        adapted.script.retain(|step| !matches!(step.verb, Verb::Expect { .. }));
-    } else if LateMessages::of(scenario).is_some() || scenario.network.gst_us > 0 {
-        return adapted;
+/// Repeats `faults` in a network model. Unless they include delays for that model, the run gets the model's usual ones.
+pub(super) fn in_network(faults: &FaultSchedule, scenario: &Scenario, model: Model) -> FaultReplay {
+    let mut target = Scenario { script: Vec::new(), ..scenario.clone() };
+    let is_own_model = scenario.network.model == model;
+    if !is_own_model {
+        target.network = setup::scenario_in_model(scenario.protocol, model, scenario.nodes, scenario.seed).network;
     }
-    let late = LateMessages::usual(&adapted);
-    setup::set_late_messages(&mut adapted, late);
-    adapted
+    let mut replay = restart::replay_on(faults, &target);
+    let adapted = &mut replay.scenario;
+    if adapted.script.iter().any(|step| step.verb.changes_stability()) || adapted.network.gst_us > 0 {
+        return replay;
+    }
+    match (model, adversary_start(scenario)) {
+        // The adversary takes the place of the unstable period.
+        (Model::PartiallySynchronous, Some(start)) => {
+            setup::insert_step(adapted, start + ADVERSARY_UNTIL_GST_US, Verb::Stabilize)
+        }
+        _ => LateMessages::usual(adapted).into_iter().for_each(|late| late.add_to(adapted)),
+    }
+    replay
 }

@@ -2,12 +2,14 @@
 
 use super::byzantine;
 use super::plan::has_adversary;
+use crate::dials::timeout;
 use crate::setup::Family;
+use crate::setup::restart::is_authored;
 use consensus_engine::comparison::{self, ComparisonError};
 use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::{LeaderModel, NodeId};
-use consensus_engine::scenario::{LEADER, Scenario, Verb};
-use std::convert::Infallible;
+use consensus_engine::internal::replay::substitute_leader;
+use consensus_engine::protocol::LeaderModel;
+use consensus_engine::scenario::Scenario;
 
 /// Returns the protocols to compare, without duplicates:
 ///
@@ -39,59 +41,29 @@ pub(super) fn left_out(scenario: &Scenario) -> Vec<&'static AnyProtocol> {
     candidates(scenario).into_iter().filter(|protocol| !can_run(protocol, scenario)).collect()
 }
 
-/// Adapts the scenario to each protocol that can run it.
+/// Returns a fault-free scenario for each protocol that can run `scenario`. All get its timeout, unless an author has
+/// chosen their settings.
 pub(super) fn scenarios(scenario: &Scenario) -> Result<Vec<Scenario>, ComparisonError> {
-    let possible = candidates(scenario).into_iter().filter(|protocol| can_run(protocol, scenario));
-    possible.map(|protocol| adapt(scenario, protocol)).collect()
+    let clean = Scenario { script: Vec::new(), ..scenario.clone() };
+    let adapt = |protocol| {
+        let mut adapted = comparison::try_on_protocol(&clean, protocol)?;
+        if !is_authored(scenario) {
+            timeout::equalize(&mut adapted, scenario);
+        }
+        Ok(adapted)
+    };
+    candidates(scenario).into_iter().filter(|protocol| can_run(protocol, scenario)).map(adapt).collect()
 }
 
 /// Adapts a scenario to another protocol. Faults of the leader apply to that protocol's own leader, or to a substitute
 /// node if it has none.
 pub fn try_with_same_faults(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, ComparisonError> {
-    let adapted = adapt(scenario, protocol)?;
+    let mut adapted = comparison::try_on_protocol(scenario, protocol)?;
+    substitute_leader(&mut adapted);
     Ok(match byzantine::byzantine_leader(scenario) {
         Some(leader) => byzantine::moved_to_leader(adapted, leader),
         None => adapted,
     })
-}
-
-/// Works like [`try_with_same_faults`], but does not move a Byzantine fault, because the leader depends on the seed.
-fn adapt(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, ComparisonError> {
-    let mut adapted = comparison::try_on_protocol(scenario, protocol)?;
-    if matches!(protocol.model().leadership, LeaderModel::None | LeaderModel::Unknown) {
-        substitute_leader(&mut adapted);
-    }
-    Ok(adapted)
-}
-
-/// Replaces the role `LEADER` in the script with specific nodes, for a protocol that has no leader.
-///
-/// The substitute is the highest-numbered node that is still up and that no step mentions, or else the last node.
-/// Node 0 is reserved, because the role "follower" resolves to it when no node leads.
-///
-/// With five nodes, "crash the leader, crash the leader, restart the leader" becomes "crash n4, crash n3, restart n3".
-fn substitute_leader(scenario: &mut Scenario) {
-    let is_mentioned = |node: NodeId| scenario.script.iter().any(|step| mentions(&step.verb, node));
-    let substitutes: Vec<NodeId> = (1..scenario.nodes).rev().map(NodeId).filter(|node| !is_mentioned(*node)).collect();
-    let last_node = NodeId(scenario.nodes - 1);
-    let mut crashed_count = 0_usize;
-    for step in &mut scenario.script {
-        if matches!(step.verb, Verb::Restart { node: LEADER, .. }) {
-            crashed_count = crashed_count.saturating_sub(1);
-        }
-        let substitute = substitutes.get(crashed_count).copied().unwrap_or(last_node);
-        if matches!(step.verb, Verb::Crash { node: LEADER }) {
-            crashed_count += 1;
-        }
-        let Ok(verb) = step.verb.map_nodes(|node| Ok::<_, Infallible>(if node == LEADER { substitute } else { node }));
-        step.verb = verb;
-    }
-}
-
-/// Returns whether a script step refers to `node`.
-fn mentions(verb: &Verb, node: NodeId) -> bool {
-    // `map_nodes` visits the step's nodes and stops at the first error.
-    verb.map_nodes(|visited| if visited == node { Err(()) } else { Ok(visited) }).is_err()
 }
 
 /// Like [`try_with_same_faults`], but returns the error as text.
@@ -103,7 +75,9 @@ pub fn with_same_faults(scenario: &Scenario, protocol: &'static AnyProtocol) -> 
 mod tests {
     use super::*;
     use crate::setup;
+    use consensus_engine::protocol::NodeId;
     use consensus_engine::protocols::registry;
+    use consensus_engine::scenario::{LEADER, Verb};
 
     #[test]
     fn each_leader_crash_hits_a_different_node_in_a_leaderless_protocol() {

@@ -4,11 +4,12 @@
 
 use crate::compare::{Bar, Comparison, Fault, FaultChoice, Kind, NEVER, Reason, Stall, byzantine};
 use crate::details::words::guarantee;
+use crate::dials;
 use crate::english::{are, count, joined, nodes, number, upper};
 use crate::state::origin::missing_rule;
 use consensus_engine::properties::Name;
-use consensus_engine::protocol::{LeaderModel, NodeId, NodeSet, Problem};
-use consensus_engine::scenario::{FOLLOWER, LEADER, Model, Verb};
+use consensus_engine::protocol::{LeaderModel, NodeId, NodeSet, Problem, growing_timeouts};
+use consensus_engine::scenario::{FOLLOWER, LEADER, Model, Scenario, Verb};
 use indexmap::IndexMap;
 
 // Buttons and tabs.
@@ -67,6 +68,17 @@ pub fn bar(bar: &Bar, kind: Kind) -> (String, String) {
     let late = if is_late { ", after the end of this comparison" } else { "" };
     let note = format!("{} {predicate} {since}{late}. {note}", nodes(byzantine.nodes));
     (name, note.trim_end().to_owned())
+}
+
+/// States the main timeout of a run, if its protocol has one.
+pub(super) fn timeout(scenario: &Scenario) -> Option<String> {
+    let (min_ms, max_ms) = dials::timeout::range_ms(scenario)?;
+    let growth = if scenario.settings.contains(&growing_timeouts::ENABLED) { ", growing" } else { "" };
+    Some(format!(
+        "{}: {}{growth}.",
+        dials::words::timeout(scenario.protocol),
+        dials::words::range(min_ms * 1000, max_ms * 1000)
+    ))
 }
 
 fn bar_name(bar: &Bar, kind: Kind) -> String {
@@ -204,16 +216,27 @@ pub(super) fn headline_with(comparison: &Comparison, stalls: &[Vec<Stall>], kind
         Kind::Networks => networks_title(&outcomes),
         _ => violations_title(bars, kind).unwrap_or_else(|| stalls_title(&outcomes, *span, kind)),
     };
+    let has_network_fault = |bar: &Bar| {
+        let scenario = &bar.scenario;
+        let changes_delays =
+            scenario.script.iter().any(|step| step.verb.changes_stability() && step.verb != scenario.usual_delays());
+        changes_delays || scenario.network.loss_ppm > 0 || !bar.network_faults(*span).is_empty()
+    };
     let explanation = match kind {
         Kind::Protocols if bars.iter().any(|bar| byzantine::of(&bar.scenario).is_some()) => {
             "If your run’s leader is Byzantine, so is each leader here, and each of its two copies gets a command. PBFT is safe \
              while fewer than a third of the nodes are Byzantine; the others assume that none is."
         }
-        Kind::Protocols if comparison.faults.is_empty() => {
+        Kind::Protocols if comparison.faults.is_empty() && !bars.iter().any(has_network_fault) => {
             "These runs have no fault. Choose one to see how the protocols differ."
         }
         Kind::Protocols => {
-            "All protocols get the same faults. They differ in their timeouts, and in how they choose the next leader, if any."
+            "All protocols get the same faults. Each row gives its timeout, and how it chooses the next leader, if any."
+        }
+        Kind::Networks
+            if bars.iter().all(|bar| bar.scenario.script.iter().any(|step| step.verb == Verb::StartAdversary)) =>
+        {
+            "One adversary, limited only by the model. Δ binds it always, only from GST on, or never."
         }
         Kind::Networks => "The same protocol and the same faults. Only the network differs.",
         Kind::Rule => "The same faults on the correct protocol, and on a variant that skips one rule.",

@@ -1,6 +1,7 @@
 //! Chooses the buttons below the headline, the text that summarises the current state of a run. They are the headline's
 //! suggested actions, a repair for the remaining faults, and a button that disturbs the network.
 
+pub(crate) mod omissions;
 mod repairs;
 pub mod words;
 
@@ -47,6 +48,11 @@ impl Controls {
 /// Returns the step that makes the network unstable or adds an adversary, if it is possible.
 pub fn disturbance(world: &World) -> Option<Verb> {
     steps::destabilize(world).or_else(|| steps::start_adversary(world))
+}
+
+/// Returns all steps that disturb the network's timing and are possible now.
+pub fn timing_faults(world: &World) -> Vec<Verb> {
+    [steps::destabilize(world), steps::add_adversary(world)].into_iter().flatten().collect()
 }
 
 /// Returns a single repair for the faults that no suggestion repairs. If several kinds of fault remain, it repairs all

@@ -26,10 +26,6 @@ impl Repair {
         }
         Some(Repair { label: label.into(), actions })
     }
-
-    fn of_verb(verb: Verb) -> Repair {
-        Repair { label: interventions::verb(&verb), actions: vec![Action::Step(verb)] }
-    }
 }
 
 /// Returns one repair for each kind of lasting fault, in an order in which they can be executed.
@@ -38,6 +34,8 @@ pub fn repairs(world: &World) -> Vec<Repair> {
         return Vec::new();
     }
     let heal = if world.network().is_fully_connected() { None } else { Some(Verb::Heal) };
+    let of_verb =
+        |verb| Repair { label: interventions::verb_in(world.scenario(), &verb), actions: vec![Action::Step(verb)] };
     // Held messages come first, because healing can break their connection and lose them.
     let repairs = [
         release_messages(world),
@@ -45,9 +43,9 @@ pub fn repairs(world: &World) -> Vec<Repair> {
         correct_clocks(world),
         resume_nodes(world),
         restart_nodes(world),
-        steps::stabilize(world).map(Repair::of_verb),
-        steps::stop_adversary(world).map(Repair::of_verb),
-        heal.map(Repair::of_verb),
+        world.step_to_usual_delays().map(of_verb),
+        steps::stop_adversary(world).map(of_verb),
+        heal.map(of_verb),
     ];
     repairs.into_iter().flatten().collect()
 }

@@ -3,7 +3,7 @@
 use crate::english::{joined, lower, nodes};
 use crate::interventions;
 use consensus_engine::protocol::{NodeSet, ProtocolInfo};
-use consensus_engine::scenario::{Action, Verb};
+use consensus_engine::scenario::{Action, Model, Scenario, Verb};
 
 pub const REPAIR_ALL: &str = "Repair everything";
 pub const ADD_FAULT: &str = "Add a fault";
@@ -19,6 +19,7 @@ pub(super) const STOP_DRIFT: &str = "Stop the clock drift";
 
 // What the Undo button calls the changes that replace the whole run.
 pub(crate) const REPLAYED_FAULTS: &str = "replay the faults";
+pub(crate) const REMOVED_CRASH: &str = "go back";
 pub(crate) const ADDED_BYZANTINE: &str = "Byzantine fault";
 pub(crate) const REMOVED_BYZANTINE: &str = "make it honest";
 pub(crate) const CHANGED_AUDIENCES: &str = "who hears each copy";
@@ -55,7 +56,7 @@ pub(super) fn remove_slowdowns(slowdowns: usize) -> &'static str {
 
 /// Describes the actions of one click for the Undo button, briefly enough for a phone: "crash n2", "restart n2 and
 /// partition".
-pub(crate) fn change(actions: &[Action]) -> String {
+pub(crate) fn change(scenario: &Scenario, actions: &[Action]) -> String {
     let restarted_node = |action: &Action| match action {
         Action::Step(Verb::Restart { node, disk_lost: false }) => Some(*node),
         _ => None,
@@ -65,7 +66,12 @@ pub(crate) fn change(actions: &[Action]) -> String {
     if !restarted.is_empty() {
         parts.push(for_nodes("restart", restarted));
     }
-    parts.extend(actions.iter().filter(|action| restarted_node(action).is_none()).map(describe_action));
+    parts.extend(
+        actions
+            .iter()
+            .filter(|action| restarted_node(action).is_none())
+            .map(|action| describe_action(scenario, action)),
+    );
     parts.dedup();
     match &parts[..] {
         [_] | [_, _] => joined(&parts),
@@ -74,8 +80,9 @@ pub(crate) fn change(actions: &[Action]) -> String {
     }
 }
 
-fn describe_action(action: &Action) -> String {
+pub(super) fn describe_action(scenario: &Scenario, action: &Action) -> String {
     let text = match action {
+        Action::Step(verb) if verb.changes_stability() && scenario.network.model == Model::Asynchronous => "delay",
         Action::Step(verb) => return describe_step(verb),
         Action::DeliverMessage { .. } => "deliver a message",
         Action::HoldMessage { .. } => "hold a message",

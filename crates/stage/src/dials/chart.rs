@@ -15,7 +15,7 @@ const MAX_SEARCHED_EVENTS: usize = 40;
 pub enum Measure {
     /// A message, and the message that it has made its receiver send back.
     RoundTrip,
-    /// A single message, for a protocol that does not time its answers.
+    /// A single message, for a protocol that does not time its answers, or under an adversary.
     Delay,
 }
 
@@ -48,14 +48,18 @@ impl TimingChart {
     /// Samples the past of `world`, for a time axis that ends at `span`.
     pub fn of(world: &World, span: u64) -> TimingChart {
         let waits_for_answers = world.scenario().protocol.timing == TimingModel::PartiallySynchronous;
-        let measure = if waits_for_answers { Measure::RoundTrip } else { Measure::Delay };
+        // The receiver of a withheld message often ignores it, so that no round trip ends.
+        let has_adversary = !world.adversary_periods().is_empty();
+        let measure = if waits_for_answers && !has_adversary { Measure::RoundTrip } else { Measure::Delay };
         let timeouts = timeouts(world);
         let events = &world.trace().events;
         let sample = |interval: u64| {
             let [from, to] = [interval, interval + 1].map(|interval| span * interval / INTERVALS);
             let first = events.partition_point(|event| event.at < from);
-            let mut candidates = events.from(first).take(MAX_SEARCHED_EVENTS).take_while(|event| event.at < to);
-            let (at, duration) = candidates.find_map(|event| Some((event.at, duration(world, event, measure)?)))?;
+            let candidates = events.from(first).take(MAX_SEARCHED_EVENTS).take_while(|event| event.at < to);
+            let mut durations = candidates.filter_map(|event| Some((event.at, duration(world, event, measure)?)));
+            // An adversary delays only the messages that matter, so a typical one would hide it.
+            let (at, duration) = if has_adversary { durations.max_by_key(|(_, us)| *us)? } else { durations.next()? };
             let timeout = timeouts[..timeouts.partition_point(|timeout| timeout.from <= at)].last();
             Some(Sample { at, duration, exceeds_timeout: timeout.is_some_and(|timeout| duration > timeout.max) })
         };

@@ -2,7 +2,7 @@
 
 use super::Baseline;
 use super::chart::{Measure, TimingChart};
-use super::sweep::{DURATION_US, Outcome, Series};
+use super::sweep::{DURATION_US, Group, Outcome, Series};
 use super::timeout::range_ms;
 use super::words::{WITH_GROWTH, duration, percent, range, timeout};
 use consensus_engine::protocol::growing_timeouts;
@@ -19,7 +19,8 @@ pub const SWEEP_LEAD: &str = "Fixed timeouts fall off a cliff, and FloodSet beco
     randomised log only slow down. Choose a point or a number to open its run.";
 pub const SWEEP_NOTE: &str = "This is virtual time, not the throughput of a real system. Each point is one run with five \
     nodes, in which messages take from a third of the longest delay to all of it. Three clients pause for about 500 ms \
-    between commands. PBFT has a backoff of its own, and so survives without growing timeouts.";
+    between commands. The delays apply from the start, so each log has to elect its first leader under them; under \
+    Play, a leader from faster times can survive. PBFT has a backoff of its own, and so survives without growing timeouts.";
 pub const LONGEST_DELAY: &str = "Longest delay";
 const UNSAFE: &str = "unsafe";
 
@@ -51,8 +52,7 @@ pub fn comparison(replay: &Session, shown_us: u64, baseline: &Baseline) -> Strin
     let until = baseline.comparable_until(replay.world(), shown_us);
     let [count, before] = baseline.counts(replay, until);
     let setting = previous_setting(&baseline.scenario, replay.scenario());
-    let caveat = if baseline.had_message_faults { " Faults of single messages were not repeated." } else { "" };
-    format!("Count at {}: {count}, against {before} with {setting} (faint curve).{caveat}", duration(until))
+    format!("Count at {}: {count}, against {before} with {setting} (faint curve).", duration(until))
 }
 
 fn previous_setting(before: &Scenario, now: &Scenario) -> String {
@@ -80,6 +80,21 @@ pub fn surviving_leader(chart: &TimingChart, world: &World) -> Option<String> {
     (has_heartbeats && is_slow && survives).then(|| {
         format!("{} still leads: a follower times the gaps between heartbeats, and not a round trip.", leadership.node)
     })
+}
+
+/// Names a group of curves.
+pub fn group(group: Group) -> &'static str {
+    match group {
+        Group::FixedTimeouts => "fixed timeouts",
+        Group::GrowingTimeouts => WITH_GROWTH,
+        Group::Leaderless => "no leader",
+    }
+}
+
+/// States the timeout that all logs with a leader have in the sweep.
+pub fn sweep_timeout() -> Option<String> {
+    let (min_ms, max_ms) = range_ms(&crate::setup::opening())?;
+    Some(format!("Every log with a leader starts with a timeout of {}.", range(min_ms * 1000, max_ms * 1000)))
 }
 
 pub fn sweep_axis() -> String {

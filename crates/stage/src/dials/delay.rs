@@ -25,6 +25,9 @@ pub(super) fn dial(world: &World) -> Dial {
     let is_irregular = uniform.is_none() && (config.model == Model::Asynchronous || world.is_unstable());
     let text = match uniform {
         Some(lateness) => words::range(lateness.min_us, lateness.max_us),
+        None if config.model == Model::Asynchronous && world.step_to_usual_delays().is_none() => {
+            words::USUAL.to_owned()
+        }
         None if is_irregular => words::IRREGULAR.to_owned(),
         None => words::range(config.min_us, config.delta_us),
     };
@@ -38,25 +41,21 @@ fn usual_ms(world: &World) -> u64 {
 /// Returns the step after which messages take up to `max_ms`.
 pub(crate) fn step(world: &World, max_ms: u64) -> Verb {
     if max_ms > usual_ms(world) {
-        return up_to(max_ms);
+        return up_to(world.network().config(), max_ms);
     }
     let scenario = world.scenario();
     match scenario.network.model {
         Model::PartiallySynchronous if scenario.network.loss_ppm > 0 && world.is_unstable() => {
             timely_before_gst(&scenario.network)
         }
-        Model::Asynchronous => {
-            let delays_some =
-                |verb: &&Verb| matches!(verb, Verb::Destabilize(late) if late.share_ppm < bounds::MILLION);
-            scenario.script.iter().map(|step| &step.verb).find(delays_some).cloned().unwrap_or(Verb::Stabilize)
-        }
-        _ => Verb::Stabilize,
+        _ => scenario.usual_delays(),
     }
 }
 
-/// Returns the step that delays every message by at most `max_ms`.
-pub(super) fn up_to(max_ms: u64) -> Verb {
-    Verb::Destabilize(Lateness { share_ppm: bounds::MILLION, min_us: max_ms / SPREAD * 1000, max_us: max_ms * 1000 })
+/// Returns the step that delays every message by at most `max_ms`, and makes none faster than it can be in `network`.
+pub(super) fn up_to(network: &Network, max_ms: u64) -> Verb {
+    let min_us = (max_ms / SPREAD * 1000).max(network.min_us);
+    Verb::Destabilize(Lateness { share_ppm: bounds::MILLION, min_us, max_us: max_ms * 1000 })
 }
 
 /// Returns the step that postpones GST but keeps the usual delays. Only before GST can messages be lost.

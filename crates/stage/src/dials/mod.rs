@@ -6,14 +6,14 @@
 pub mod chart;
 pub mod chart_words;
 pub(crate) mod delay;
-mod loss;
+pub(crate) mod loss;
 mod outcome;
-pub(crate) mod replay;
 pub mod sweep;
-mod timeout;
+pub(crate) mod timeout;
 pub mod words;
 
 pub use outcome::{Baseline, Failover};
+pub use timeout::set_growth;
 
 use consensus_engine::internal::accepts_actions;
 use consensus_engine::protocol::growing_timeouts;
@@ -31,6 +31,27 @@ pub enum Turn {
     Growth(bool),
     /// The percentage of messages that are lost.
     Loss(u64),
+}
+
+impl Turn {
+    /// Returns whether `scenario` has this timeout or this loss.
+    pub(crate) fn is_value_of(self, scenario: &Scenario) -> bool {
+        match self {
+            Turn::Timeout(ms) => timeout::range_ms(scenario).is_some_and(|(min_ms, _)| min_ms == ms),
+            Turn::Loss(percent) => u64::from(scenario.network.loss_ppm) == percent * u64::from(loss::PPM_PER_PERCENT),
+            Turn::Growth(_) | Turn::Delay(_) => false,
+        }
+    }
+
+    /// Changes the scenario of a replay. The new settings are derived from those of `original`.
+    pub(crate) fn apply(self, scenario: &mut Scenario, original: &Scenario) {
+        match self {
+            Turn::Timeout(min_ms) => timeout::set(scenario, original, min_ms),
+            Turn::Growth(grows) => set_growth(scenario, grows),
+            Turn::Loss(percent) => loss::set(scenario, original, percent),
+            Turn::Delay(_) => {}
+        }
+    }
 }
 
 /// Why a dial does not apply to a run.

@@ -3,7 +3,7 @@
 use crate::setup::steps_with_times;
 use crate::timeline::curve::StoryCache;
 use crate::timeline::outages;
-use consensus_engine::scenario::{Action, LEADER, Scenario, Verb};
+use consensus_engine::scenario::{LEADER, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, LeadershipInterval, Milestone, MilestoneKind, World};
 
@@ -21,8 +21,8 @@ pub struct Baseline {
     end: u64,
     pub(super) scenario: Scenario,
     pub failover: Option<Failover>,
-    /// Whether the visitor had acted on single messages, which a replay cannot repeat.
-    pub had_message_faults: bool,
+    /// The time of the crash to which the failover belongs.
+    crashed_at: Option<u64>,
 }
 
 impl Baseline {
@@ -34,11 +34,14 @@ impl Baseline {
             scenario: session.scenario().clone(),
             end: continued.world().now().max(shown),
             failover: Failover::of(continued.world()),
-            had_message_faults: session
-                .interventions()
-                .iter()
-                .any(|intervention| !matches!(intervention.action, Action::Step(_))),
+            crashed_at: last_leader_crash(continued.world()),
         }
+    }
+
+    /// Returns whether the last failover of `replay` follows the same crash as the last one of this run.
+    pub fn has_same_crash(&self, replay: &World) -> bool {
+        // A replay can repeat a step 1 µs later.
+        self.crashed_at.zip(last_leader_crash(replay)).is_some_and(|(before, now)| before.abs_diff(now) <= 1)
     }
 
     /// Returns the time up to which `replay` can be compared with this run: at most up to its first new intervention.
@@ -83,7 +86,7 @@ pub enum Failover {
 
 impl Failover {
     pub fn of(world: &World) -> Option<Failover> {
-        let crashed_at = world.leaderships().iter().rev().find_map(|leadership| crash_time(world, leadership));
+        let crashed_at = last_leader_crash(world);
         let past_steps = steps_with_times(&world.scenario().script[..world.next_step()]);
         if let Some((due_at, _)) = past_steps.filter(|(_, step)| step.verb == Verb::Crash { node: LEADER }).last()
             && crashed_at.is_none_or(|at| at < due_at)
@@ -102,6 +105,10 @@ impl Failover {
         let has_ended = next_commit.is_some() || to < until;
         Some(if has_ended { Failover::Took(to - from) } else { Failover::PendingSince(from) })
     }
+}
+
+fn last_leader_crash(world: &World) -> Option<u64> {
+    world.leaderships().iter().rev().find_map(|leadership| crash_time(world, leadership))
 }
 
 /// Returns when a leadership ended, if a crash ended it before a successor was elected.

@@ -1,6 +1,6 @@
 //! "How slow is too slow?": runs every replicated log at several positions of the delay dial, and counts its commands.
 
-use super::delay;
+use super::{delay, timeout};
 use crate::setup;
 use crate::state::run;
 use consensus_engine::erased::AnyProtocol;
@@ -13,7 +13,7 @@ use std::sync::Arc;
 /// The longest delay in each run. The first is the usual Δ.
 pub const DELAYS_MS: [u64; 6] = [36, 150, 300, 600, 1200, 2000];
 /// The virtual duration of each run.
-pub const DURATION_US: u64 = 30_000_000;
+pub const DURATION_US: u64 = 40_000_000;
 
 /// The result of one run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,18 +34,40 @@ pub struct Series {
     pub outcomes: Vec<Outcome>,
 }
 
+/// The lines that the chart shows together.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Group {
+    FixedTimeouts,
+    GrowingTimeouts,
+    Leaderless,
+}
+
+impl Group {
+    pub const ALL: [Group; 3] = [Group::FixedTimeouts, Group::GrowingTimeouts, Group::Leaderless];
+}
+
 impl Series {
+    pub fn group(&self) -> Group {
+        if self.protocol.is_leaderless_log() {
+            Group::Leaderless
+        } else if self.has_growing_timeouts {
+            Group::GrowingTimeouts
+        } else {
+            Group::FixedTimeouts
+        }
+    }
+
     /// Returns the run for an index of [`DELAYS_MS`]. It opens at the moment of its result.
     pub fn scenario(&self, index: usize) -> Scenario {
         let Scenario { nodes, seed, .. } = setup::opening();
         let mut scenario =
             setup::paced_for_viewing(default_scenario(self.protocol, default_model(self.protocol), nodes, seed));
         if DELAYS_MS[index] * 1000 != scenario.network.delta_us {
-            setup::insert_step(&mut scenario, 0, delay::up_to(DELAYS_MS[index]));
+            let step = delay::up_to(&scenario.network, DELAYS_MS[index]);
+            setup::insert_step(&mut scenario, 0, step);
         }
-        if self.has_growing_timeouts {
-            scenario.settings.push(growing_timeouts::ENABLED);
-        }
+        timeout::equalize(&mut scenario, &setup::opening());
+        timeout::set_growth(&mut scenario, self.has_growing_timeouts);
         scenario.opens_at_us = Some(match self.outcomes.get(index) {
             Some(Outcome::Unsafe { at_us }) => at_us.next_multiple_of(1000),
             _ => DURATION_US,

@@ -3,7 +3,7 @@
 use super::{Dial, words};
 use crate::setup::{self, effective_value, explicit_value};
 use consensus_engine::protocol::liars::is_byzantine_setting;
-use consensus_engine::protocol::{Setting, SettingKind, SettingValue, TimingModel};
+use consensus_engine::protocol::{Setting, SettingKind, SettingValue, TimingModel, growing_timeouts};
 use consensus_engine::protocols::flooding;
 use consensus_engine::scenario::Scenario;
 use std::collections::BTreeSet;
@@ -23,7 +23,7 @@ pub(super) fn dial(scenario: &Scenario, original: &Scenario) -> Option<Dial> {
 }
 
 /// Returns the range of the timeout that detects failures, or the length of a synchronous round.
-pub(super) fn range_ms(scenario: &Scenario) -> Option<(u64, u64)> {
+pub(crate) fn range_ms(scenario: &Scenario) -> Option<(u64, u64)> {
     let protocol = scenario.protocol;
     if protocol.settings.contains(&flooding::ROUND_MS) {
         let round_ms = flooding::round_us(&scenario.setup()) / 1000;
@@ -32,10 +32,16 @@ pub(super) fn range_ms(scenario: &Scenario) -> Option<(u64, u64)> {
     if protocol.timing != TimingModel::PartiallySynchronous {
         return None;
     }
+    main_timeout(scenario).map(|(_, range)| range)
+}
+
+/// Returns the name and the range of the timeout that detects failures.
+fn main_timeout(scenario: &Scenario) -> Option<(&'static str, (u64, u64))> {
+    let protocol = scenario.protocol;
     let with_deadlines = protocol.model().deadlines.iter().map(|deadline| deadline.setting);
     let mut names = with_deadlines.chain(protocol.settings.iter().map(|setting| setting.name));
     names.find_map(|name| match effective_value(scenario, name)? {
-        SettingValue::Range(min_ms, max_ms) => Some((min_ms, max_ms)),
+        SettingValue::Range(min_ms, max_ms) => Some((name, (min_ms, max_ms))),
         _ => None,
     })
 }
@@ -62,6 +68,34 @@ pub(super) fn set(scenario: &mut Scenario, original: &Scenario, min_ms: u64) {
             None => scenario.settings.retain(|(name, _)| *name != setting.name),
         }
     }
+}
+
+/// Switches growing timeouts on or off, if the protocol has them.
+pub fn set_growth(scenario: &mut Scenario, grows: bool) {
+    let (setting, enabled) = growing_timeouts::ENABLED;
+    if grows {
+        setup::set(scenario, setting, enabled);
+    } else {
+        scenario.settings.retain(|(name, _)| *name != setting);
+    }
+}
+
+/// Gives `scenario` the main timeout and the growth of `model`, if both are logs with a leader.
+pub(crate) fn equalize(scenario: &mut Scenario, model: &Scenario) {
+    let detects_failures = |scenario: &Scenario| scenario.protocol.settings.contains(&growing_timeouts::SETTING);
+    if !detects_failures(scenario) || !detects_failures(model) {
+        return;
+    }
+    let Some((min_ms, max_ms)) = range_ms(model) else { return };
+    let defaults = Scenario { settings: Vec::new(), ..scenario.clone() };
+    set(scenario, if scenario.protocol == model.protocol { model } else { &defaults }, min_ms);
+    // The default ranges differ in their widths too.
+    if let Some((name, range)) = main_timeout(scenario)
+        && range != (min_ms, max_ms)
+    {
+        setup::set(scenario, name, SettingValue::Range(min_ms, max_ms));
+    }
+    set_growth(scenario, model.settings.contains(&growing_timeouts::ENABLED));
 }
 
 /// Applies `scale` to a duration, within the bounds of its setting.

@@ -3,8 +3,7 @@
 use super::{Baseline, Failover, Turn, Unavailable, outcome};
 use crate::timeline::{self, curve::ProgressChart};
 use consensus_engine::protocol::{Problem, ProtocolInfo, TimingModel};
-use consensus_engine::scenario::{Model, Network};
-
+use consensus_engine::scenario::{Links, Model, Network, Scenario};
 use consensus_engine::simulation::World;
 
 pub const TITLE: &str = "Network";
@@ -12,15 +11,18 @@ pub const HINT: &str = "Change the delay, the timeout and the loss of messages";
 pub const DELAY: &str = "Delay, from now on";
 pub const REPLAYS: &str = "These replay the run with the same faults:";
 pub const GROWTH: &str = "Growing timeouts";
-pub const GROWTH_NOTE: &str = "double on expiry";
+pub const GROWTH_NOTE: &str = "double on expiry, and never shrink";
+pub const GROWTH_IN_PRACTICE: &str = "Grown timeouts make every later failover slow. Real systems avoid that: Raft’s paper keeps \
+    its timeouts fixed, and Tendermint and HotStuff reset theirs after a decision.";
 pub const SWEEP_LINK: &str = "How slow is too slow? Compare the protocols";
 pub const MESSAGES_LOST: &str = "Messages lost";
 pub const EMBED_CONTROLS: &str = "Give readers the three menus and the Network panel";
 
 pub(super) const IRREGULAR: &str = "irregular";
+pub(super) const USUAL: &str = "as usual";
 pub(super) const LOSS: &str = "The links do not retransmit.";
 pub(super) const LOSS_BEFORE_GST: &str = "The links do not retransmit. Loss ends at GST.";
-pub(super) const NO_LOSS_AFTER_GST: &str = "GST has come, so nothing is lost any more.";
+pub(super) const NO_LOSS_AFTER_GST: &str = "GST has come, so nothing is lost until you raise the delay.";
 pub(super) const LINKS_RETRANSMIT: &str = "These links retransmit, so a loss acts as a delay.";
 
 pub const WITH_GROWTH: &str = "growing timeouts";
@@ -42,6 +44,13 @@ pub fn range(min_us: u64, max_us: u64) -> String {
 
 pub(super) fn percent(ppm: u32) -> String {
     format!("{} %", f64::from(ppm) / 1e4)
+}
+
+/// Names the assumption that lost messages break, for a protocol that relies on its links to retransmit them.
+pub(crate) fn assumes_tcp(scenario: &Scenario) -> Option<String> {
+    let is_broken =
+        scenario.protocol.fifo_channels && scenario.network.loss_ppm > 0 && scenario.network.links == Links::AnyOrder;
+    is_broken.then(|| format!("{} assumes TCP, but these links lose messages for good.", scenario.protocol.title))
 }
 
 pub fn timeout(protocol: &ProtocolInfo) -> &'static str {

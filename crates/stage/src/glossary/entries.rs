@@ -106,7 +106,8 @@ pub const ENTRIES: &[Entry] = &[
         "partially-synchronous",
         "Partially synchronous network",
         "Before GST, messages may be lost and delays have no bound. After GST, every message arrives within Δ. The \
-         nodes do not know when GST comes, so a timeout never proves a crash.",
+         nodes do not know when GST comes, so a timeout never proves a crash. In a second form of this model, Δ always \
+         holds, but the nodes do not know it.",
     )
     .forms(&["partially synchronous", "partial synchrony"]),
     Entry::new(

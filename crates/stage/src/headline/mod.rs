@@ -222,7 +222,10 @@ fn ongoing(
             if is_tested { summary } else { network::add_suggestion(world, summary) }
         }
         _ if !world.byzantine_nodes().is_empty() => byzantine::summary(situation, diagnosis),
-        _ => network::add_suggestion(world, progressing(situation, logs, picture, diagnosis)),
+        _ => {
+            let summary = network::add_adversary_bound(world, progressing(situation, logs, picture, diagnosis));
+            network::add_suggestion(world, summary)
+        }
     }
 }
 

@@ -5,7 +5,7 @@
 use super::faults::{Faults, has_slowdown};
 use super::suggestion::Suggestion;
 use super::summary::{Situation, Summary};
-use crate::claims::{DecisionClaim, NetworkClaim, Statement};
+use crate::claims::{DecisionClaim, NetworkClaim, StallClaim, Statement};
 use crate::setup;
 use crate::state::cluster::{Node, Status};
 use crate::state::run;
@@ -23,7 +23,7 @@ pub(super) fn disruption(world: &World) -> Option<NetworkClaim> {
     if world.network().manual() {
         return None;
     }
-    if world.has_active_adversary() {
+    if world.has_unbounded_adversary() {
         return Some(NetworkClaim::Adversary { stalled: false });
     }
     world.is_unstable().then_some(NetworkClaim::Unstable { stalled: false })
@@ -175,6 +175,14 @@ pub(super) fn late_elections(situation: Situation<'_>, faults: &Faults) -> Optio
     let recent_ids = sent_count.saturating_sub(RECENT_MESSAGES)..sent_count;
     let any_was_late = recent_ids.rev().any(|id| world.was_late(id as u32));
     any_was_late.then_some(NetworkClaim::LateElections { epoch })
+}
+
+/// Says why an adversary does not stall the run, if Δ limits it.
+pub(super) fn add_adversary_bound(world: &World, mut summary: Summary) -> Summary {
+    if world.has_active_adversary() && !world.has_unbounded_adversary() {
+        summary.body.insert(0, StallClaim::BoundedAdversary(world.network().config().delta_us).into());
+    }
+    summary
 }
 
 /// Adds the suggestion to end the network's disruption, or to start one if the run is uneventful.

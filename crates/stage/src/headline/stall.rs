@@ -76,7 +76,8 @@ fn blocked(situation: Situation<'_>, diagnosis: &Diagnosis) -> Summary {
 
 /// Suggests the repairs that have worked. A proof has its own remedy, or else suggests going back to before a fatal crash.
 fn suggest_repairs(world: &World, stall: &Stall) -> Vec<Suggestion> {
-    let mut suggestions: Vec<Suggestion> = stall.repairs.iter().filter_map(Suggestion::repair).collect();
+    let mut suggestions: Vec<Suggestion> =
+        stall.repairs.iter().filter_map(|repair| Suggestion::repair(world, repair)).collect();
     suggestions.dedup();
     if suggestions.is_empty() {
         suggestions.extend(Suggestion::remedy(&stall.diagnosis));

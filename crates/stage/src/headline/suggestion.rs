@@ -101,9 +101,10 @@ impl Suggestion {
     }
 
     /// Returns the button for a tested repair, if a [`Try`] can express it.
-    pub(crate) fn repair(repair: &Repair) -> Option<Suggestion> {
+    pub(crate) fn repair(world: &World, repair: &Repair) -> Option<Suggestion> {
         if !repair.actions.is_empty() {
-            return Some(Suggestion::new(interventions::repair(&repair.actions), Try::Act(repair.actions.clone())));
+            let label = interventions::repair(&repair.actions, |verb| interventions::verb_in(world.scenario(), verb));
+            return Some(Suggestion::new(label, Try::Act(repair.actions.clone())));
         }
         let setting = repair.only_setting()?;
         Some(Suggestion::new(interventions::replay(&[setting]), Try::RestartWith(setting)))
@@ -112,13 +113,14 @@ impl Suggestion {
     /// Returns whether it makes the network unstable or adds an adversary.
     pub fn disturbs_network(&self) -> bool {
         let Try::Act(actions) = &self.what else { return false };
-        matches!(actions[..], [Action::Step(Verb::Destabilize(_) | Verb::StartAdversary)])
+        matches!(actions[..], [Action::Step(Verb::Destabilize(_) | Verb::StartAdversary)]) && !self.calms_network()
     }
 
-    /// Returns whether it lets the network stabilise or stops the adversary.
+    /// Returns whether it lets the network stabilise, restores its usual delays or stops the adversary.
     pub fn calms_network(&self) -> bool {
         let Try::Act(actions) = &self.what else { return false };
-        matches!(actions[..], [Action::Step(Verb::Stabilize | Verb::StopAdversary)])
+        let [Action::Step(verb)] = &actions[..] else { return false };
+        matches!(verb, Verb::Stabilize | Verb::StopAdversary) || verb.delays_only_some()
     }
 
     /// Returns whether it crashes a node.

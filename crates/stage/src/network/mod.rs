@@ -17,6 +17,7 @@ pub use timing::{Outlook, Timing};
 
 use crate::state::flights::{News, flights};
 use crate::state::run;
+use consensus_engine::protocol::TimingModel;
 use consensus_engine::scenario::{Model, Verb};
 use consensus_engine::simulation::{InFlight, MessageStatus, World};
 
@@ -136,6 +137,10 @@ pub fn progress(world: &World, flight: &InFlight, shown: u64) -> f64 {
     let late_after = world.network().max_timely_delay_us() as f64;
     // This curve flattens towards the maximum, and is halfway there at the age `2 * late_after`.
     let crawled = MAX_CRAWL_FRACTION * age / (age + 2.0 * late_after);
+    // The adversary usually extends the delay when the message is due.
+    if world.is_withheld(flight.id) && world.scenario().protocol.timing == TimingModel::PartiallySynchronous {
+        return crawled;
+    }
     // The message covers the rest of its path in the last `late_after / 2` µs.
     let remaining_us = flight.arrives_at.saturating_sub(shown) as f64;
     let final_approach = (1.0 - 2.0 * remaining_us / late_after).max(0.0);
@@ -167,8 +172,7 @@ pub fn least_pace(world: &World) -> f64 {
     {
         return (lateness.max_us as f64 / world.network().max_timely_delay_us() as f64).min(ALL_LATE_SPEEDUP);
     }
-    let is_adversary_active = world.has_active_adversary();
-    if is_adversary_active {
+    if world.has_unbounded_adversary() {
         if world.scenario().protocol.is_leaderless_log() {
             return LEADERLESS_SPEEDUP;
         }

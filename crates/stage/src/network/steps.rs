@@ -1,5 +1,5 @@
 //! Builds the script steps with which a visitor disrupts the network's timing or restores it: destabilising and
-//! stabilising a partially synchronous network, and starting and stopping an adversary in an asynchronous one.
+//! stabilising a partially synchronous network, and starting and stopping an adversary.
 
 use consensus_engine::protocol::{Problem, SettingKind, SettingValue};
 use consensus_engine::scenario::{Lateness, Model, Scenario, Scheduler, Verb, bounds};
@@ -61,6 +61,13 @@ pub fn stabilize(world: &World) -> Option<Verb> {
 /// Returns the step that lets an adversary hold up progress in an asynchronous network.
 pub fn start_adversary(world: &World) -> Option<Verb> {
     (can_change_delays(world, Model::Asynchronous) && !world.has_active_adversary()).then_some(Verb::StartAdversary)
+}
+
+/// Returns the step that adds an adversary in any model, or that frees one from Δ again after GST.
+pub(crate) fn add_adversary(world: &World) -> Option<Verb> {
+    let model = world.network().config().model;
+    let is_after_gst = model == Model::PartiallySynchronous && !world.is_unstable();
+    (can_change_delays(world, model) && (is_after_gst || !world.has_active_adversary())).then_some(Verb::StartAdversary)
 }
 
 /// Returns the step that stops the adversary.

@@ -2,18 +2,24 @@
 //!
 //! A change is either a group of *interventions*, such as crashes, or a *revision*, which replaces the scenario itself.
 
+pub use super::replay::{
+    StallReplay, begin_stall_replay, continue_replay, is_replaying, open_stall_replay, restart_with, stall_replays,
+};
+
+use super::replay::PendingReplay;
 use super::{Player, StartError};
-use crate::controls::words;
+use crate::controls::{omissions, words};
 use crate::dials::Baseline;
-use crate::interventions;
-use crate::setup::restart::{self, FaultSchedule};
+use crate::dials::timeout;
+use crate::setup::restart;
 use crate::setup::{self, OPENING_US};
-use consensus_engine::internal::stall;
-use consensus_engine::protocol::{SettingValue, SettingsError};
-use consensus_engine::scenario::{Action, Intervention, Recording, Scenario};
+use consensus_engine::internal::replay::{self, FaultReplay, FaultSchedule, Omission};
+use consensus_engine::protocol::SettingsError;
+use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Step, Verb};
 use consensus_engine::session::Session;
+use consensus_engine::simulation::EventKind;
+use std::convert::Infallible;
 use std::rc::Rc;
-use std::sync::Arc;
 
 /// The undo history. A shared link does not store it, so the interventions of a linked run are undone one by one.
 #[derive(Clone, Default)]
@@ -25,9 +31,11 @@ pub(super) struct ChangeLog {
     /// The description of the dial that the visitor is dragging, if it has made the last change.
     pub dragged: Option<&'static str>,
     /// The faults of an earlier run, which the visitor has left by choosing another protocol, size or network.
-    earlier_faults: Option<FaultSchedule>,
+    earlier_faults: Option<Rc<FaultSchedule>>,
     /// The current scenario with those faults, if they are possible in it.
-    replay: Option<Scenario>,
+    replay: Option<FaultReplay>,
+    /// The replay that will replace the run once it has caught up with it.
+    pub pending: Option<Box<PendingReplay>>,
 }
 
 /// Interventions that are undone together.
@@ -47,6 +55,8 @@ struct Revision {
     description: &'static str,
     /// The result of the replaced run, if the new one is its replay.
     baseline: Option<Rc<Baseline>>,
+    /// The faults of the replaced run that its replay lacks.
+    omissions: Vec<Omission>,
 }
 
 /// The change that [`Player::undo`] takes back.
@@ -80,23 +90,29 @@ impl Player {
         let replaced = self.session.recording();
         open(self)?;
         let inherited = self.session.interventions().to_vec();
-        changes.revisions.push(Revision { replaced, inherited, description, baseline: None });
+        changes.revisions.push(Revision { replaced, inherited, description, baseline: None, omissions: Vec::new() });
+        changes.pending = None;
         changes.dragged = None;
         self.changes = changes;
         Ok(())
     }
 
     /// Opens a replay of the run as a revision. During a drag, it takes the place of the previous replay.
-    pub(super) fn open_replay(&mut self, description: &'static str, scenario: &Scenario) -> Result<(), StartError> {
-        let is_same_drag = self.changes.dragged == Some(description);
+    pub(super) fn open_replay(&mut self, replay: PendingReplay) {
+        let PendingReplay { session, description, omissions, is_same_drag } = replay;
         let baseline = (!is_same_drag).then(|| Rc::new(Baseline::of(&self.session, self.shown())));
-        self.revise_by(description, |player| player.try_start(scenario))?;
+        let dragged = self.changes.dragged;
+        let Ok(()) = self.revise_by::<Infallible>(description, |player| {
+            player.replace(session);
+            Ok(())
+        });
+        self.changes.dragged = dragged;
         if is_same_drag {
             self.changes.revisions.pop();
         } else if let Some(revision) = self.changes.revisions.last_mut() {
             revision.baseline = baseline;
+            revision.omissions = omissions;
         }
-        Ok(())
     }
 
     /// Makes the last intervention a change with this description. During a drag, it joins the previous ones.
@@ -121,6 +137,7 @@ impl Player {
 
     /// Undoes the interventions of the last click, or the last revision if no intervention has followed it.
     pub fn undo(&mut self) {
+        self.finish_replay();
         self.changes.dragged = None;
         match self.last_change() {
             Some(LastChange::Revision(revision)) => {
@@ -161,6 +178,12 @@ impl Player {
         self.changes.revisions.first().map_or(self.session.scenario(), |revision| &revision.replaced.scenario)
     }
 
+    /// Returns the scenario of the run, and then those that revisions have replaced, the newest first.
+    pub(super) fn recent_scenarios(&self) -> impl Iterator<Item = &Scenario> {
+        let replaced = self.changes.revisions.iter().rev().map(|revision| &revision.replaced.scenario);
+        std::iter::once(self.session.scenario()).chain(replaced)
+    }
+
     /// Starts a run, and skips its uneventful beginning unless the scenario sets its own opening time.
     fn start_at_opening(&mut self, scenario: &Scenario) -> Result<(), StartError> {
         self.try_start(scenario)?;
@@ -184,6 +207,7 @@ pub enum Outcome {
 
 /// Executes interventions at the cursor as one change, as far as the current challenge allows.
 pub fn act_together(player: &mut Player, actions: &[Action]) -> Outcome {
+    player.finish_replay();
     let before = player.session.world().interventions().len();
     let mut outcome = Outcome::NoEffect;
     for action in actions {
@@ -208,7 +232,10 @@ pub fn undo_label(player: &Player) -> Option<String> {
         LastChange::Revision(revision) => revision.description.to_owned(),
         LastChange::Interventions(group) => match player.last_group().and_then(|group| group.description) {
             Some(description) => description.to_owned(),
-            None => words::change(&group.iter().map(|intervention| intervention.action.clone()).collect::<Vec<_>>()),
+            None => words::change(
+                player.session.scenario(),
+                &group.iter().map(|intervention| intervention.action.clone()).collect::<Vec<_>>(),
+            ),
         },
     };
     Some(words::undo(&description))
@@ -229,53 +256,72 @@ pub fn start_again(player: &mut Player) -> Result<(), StartError> {
 
 /// Applies `change` to the current scenario and starts the result without faults, saving them for [`replay_faults`].
 pub fn start_changed(player: &mut Player, change: impl FnOnce(&Scenario) -> Scenario) -> Result<(), StartError> {
+    player.finish_replay();
     let next = change(&restart::without_faults(player.original_scenario()));
-    let current_faults = FaultSchedule::of(player.session.recording());
     // A visitor can change the protocol and then the network, and still replay the faults from before both.
-    let earlier_faults = match player.last_change() {
-        None => current_faults.or_else(|| player.changes.earlier_faults.clone()),
-        Some(_) => current_faults,
+    let faults = match &player.changes.earlier_faults {
+        Some(earlier) if player.last_change().is_none() => Some(earlier.clone()),
+        _ if player.last_change().is_some() || restart::has_own_faults(player.session.scenario()) => {
+            Some(Rc::new(FaultSchedule::of(player.session.head())))
+        }
+        _ => None,
     };
     player.start_at_opening(&next)?;
-    player.changes.replay = earlier_faults.as_ref().and_then(|faults| faults.applied_to(&next));
-    player.changes.earlier_faults = earlier_faults;
+    player.changes.replay = faults.as_ref().and_then(|faults| {
+        let mut replay = restart::with_earlier_faults(faults, &next)?;
+        timeout::equalize(&mut replay.scenario, faults.source());
+        Some(replay)
+    });
+    player.changes.earlier_faults = faults;
     Ok(())
+}
+
+/// Lists the faults that the replays of this run have left out or skipped so far, if there are any.
+pub fn unrepeated_faults(player: &Player) -> Option<String> {
+    if !player.is_revised() && restart::is_authored(player.session.scenario()) {
+        return None;
+    }
+    let omitted = player.changes.revisions.iter().flat_map(|revision| revision.omissions.clone());
+    omissions::describe(player.session.scenario(), omitted.chain(replay::skipped(player.session.world())))
+}
+
+/// Goes back to before `event` and takes it out of the run, if it is a crash. Returns false for any other event.
+pub fn take_back_crash(player: &mut Player, event: u32) -> Result<bool, SettingsError> {
+    if player.session.head().trace().events.get(event as usize).is_none_or(|event| event.kind != EventKind::Crash) {
+        return Ok(false);
+    }
+    let has_intervention = |player: &Player| {
+        player.session.interventions().iter().any(|intervention| intervention.event == u64::from(event))
+    };
+    if has_intervention(player) {
+        while has_intervention(player) {
+            player.navigate(Session::undo);
+        }
+        return Ok(true);
+    }
+
+    let mut recording = Recording { cursor: Some(event.into()), left_at_us: None, ..player.session.recording() };
+    recording.interventions.retain(|intervention| intervention.event < event.into());
+    let crash = player.session.at(event + 1).next_step().saturating_sub(1);
+    let later = setup::steps_with_times(&player.session.scenario().script).skip(crash + 1);
+    let later = later.filter(|(_, step)| !matches!(step.verb, Verb::Expect { .. }));
+    let scenario = &mut recording.scenario;
+    scenario.script.truncate(crash);
+    scenario.script.extend(later.map(|(at_us, step)| Step {
+        at_us: Some(at_us),
+        verb: step.verb.clone(),
+        optional: true,
+    }));
+    // The author's texts describe the run with the crash.
+    scenario.title.clear();
+    scenario.watch.clear();
+    player.revise_by(words::REMOVED_CRASH, |player| player.try_open(recording))?;
+    Ok(true)
 }
 
 /// Returns the result of the run before its last replay.
 pub fn baseline(player: &Player) -> Option<Rc<Baseline>> {
     player.changes.revisions.last()?.baseline.clone()
-}
-
-/// A replay that has ended the present stall in an experiment.
-#[derive(Clone, Debug)]
-pub struct StallReplay {
-    pub label: &'static str,
-    pub scenario: Arc<Scenario>,
-}
-
-/// Returns the replays to offer below the headline. Unlike its suggestions, they can change several settings at once.
-pub fn stall_replays(player: &Player) -> Vec<StallReplay> {
-    let world = player.session.world();
-    if player.perspective().is_some() || player.narrator.is_some() || world.monitor().violated().is_some() {
-        return Vec::new();
-    }
-    let watch = stall::watch(&player.session);
-    let replays = watch.known_repairs(world).iter().filter_map(|repair| repair.replay.as_ref());
-    replays
-        .map(|replay| StallReplay { label: interventions::replay(&replay.settings), scenario: replay.scenario.clone() })
-        .collect()
-}
-
-/// Opens one of the [`stall_replays`].
-pub fn open_stall_replay(player: &mut Player, replay: &StallReplay) -> Result<(), StartError> {
-    player.open_replay(words::REPLAYED_FAULTS, &replay.scenario)
-}
-
-/// Follows [`Try::RestartWith`](crate::headline::Try::RestartWith).
-pub fn restart_with(player: &mut Player, setting: (&'static str, SettingValue)) -> Result<(), StartError> {
-    let scenario = restart::with_longer_timeouts(player.session.scenario(), setting);
-    player.open_replay(words::REPLAYED_FAULTS, &scenario)
 }
 
 /// Returns whether the faults of the previous run can be replayed. The offer ends with the visitor's next change.
@@ -285,6 +331,10 @@ pub fn can_replay_faults(player: &Player) -> bool {
 
 /// Restarts the current run with the faults of the previous one, if there are any.
 pub fn replay_faults(player: &mut Player) -> Result<(), StartError> {
-    let Some(scenario) = player.changes.replay.clone() else { return Ok(()) };
-    player.revise_by(words::REPLAYED_FAULTS, |player| player.try_start(&scenario))
+    let Some(FaultReplay { scenario, omissions }) = player.changes.replay.clone() else { return Ok(()) };
+    player.revise_by(words::REPLAYED_FAULTS, |player| player.try_start(&scenario))?;
+    if let Some(revision) = player.changes.revisions.last_mut() {
+        revision.omissions = omissions;
+    }
+    Ok(())
 }

@@ -19,6 +19,7 @@ mod navigate;
 pub mod pace;
 mod picture;
 mod planning;
+mod replay;
 pub mod scene;
 mod stall;
 mod stops;
@@ -32,7 +33,7 @@ pub use error::StartError;
 #[doc(hidden)]
 pub mod internal {
     pub use super::announcer::{Announcement, Announcer};
-    pub use super::dials::{dials, end_drag, turn_dial};
+    pub use super::dials::{begin_turn, dials, end_drag, turn_dial};
     pub use super::narrator::BeatBookmark;
     pub use super::planning::Planning;
     pub use super::stall::{continue_examining_stall, is_examining_stall};

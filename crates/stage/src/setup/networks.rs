@@ -54,6 +54,14 @@ impl LateMessages {
         }
     }
 
+    /// Adds the steps that begin and end this period to the scenario's script.
+    pub(crate) fn add_to(self, scenario: &mut Scenario) {
+        insert_step(scenario, self.from_us, Verb::Destabilize(self.lateness));
+        if let Some(for_us) = self.for_us {
+            insert_step(scenario, self.from_us.saturating_add(for_us), Verb::Stabilize);
+        }
+    }
+
     /// Returns the first period of late messages in the scenario's script.
     pub fn of(scenario: &Scenario) -> Option<LateMessages> {
         let mut steps = steps_with_times(&scenario.script);
@@ -70,10 +78,8 @@ impl LateMessages {
 /// times.
 pub fn set_late_messages(scenario: &mut Scenario, late: Option<LateMessages>) {
     scenario.script = faults(&scenario.script);
-    let Some(LateMessages { from_us, for_us, lateness }) = late else { return };
-    insert_step(scenario, from_us, Verb::Destabilize(lateness));
-    if let Some(for_us) = for_us {
-        insert_step(scenario, from_us.saturating_add(for_us), Verb::Stabilize);
+    if let Some(late) = late {
+        late.add_to(scenario);
     }
 }
 

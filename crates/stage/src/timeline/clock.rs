@@ -78,7 +78,10 @@ fn summarize(branch: &Branch, branches: &[Branch]) -> BranchLine {
     let last_action = if is_undo {
         timeline::words::TAKEN_BACK.to_owned()
     } else {
-        branch.interventions().last().map_or_else(String::new, |last| interventions::action(&last.action))
+        branch
+            .interventions()
+            .last()
+            .map_or_else(String::new, |last| interventions::action_in(branch.head().scenario(), &last.action))
     };
     BranchLine { left: fork_point(branch, branches), until: branch.head().now(), last_action }
 }

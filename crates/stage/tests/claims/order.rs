@@ -45,7 +45,7 @@ pub fn check(claim: &OrderClaim, moment: &Moment<'_>) -> Checked {
         OrderClaim::Voting => ensure!(world.scenario().protocol.id == "ben-or-log"),
         OrderClaim::GoesOn { nodes, held_up } => {
             let (mut future, node) = (Future::of(moment), nodes.iter().next().ok_or("no node")?);
-            ensure!(held_up == world.has_active_adversary());
+            ensure!(held_up == world.has_unbounded_adversary());
             if future.perform(Verb::Propose { node, value: "probe".to_owned() }) {
                 let probe = future.session.world().clients().history().last().ok_or("no command")?.command;
                 ensure!(future.eventually(|future| nodes.is_subset(deliverers(future, probe))), "{claim:?}");

@@ -13,6 +13,14 @@ use consensus_presentation::internal::StallClaim;
 pub fn check(claim: &StallClaim, moment: &Moment<'_>) -> Checked {
     match claim {
         StallClaim::Stalled { cause, .. } => root_cause(cause, moment).and_then(|()| progress(moment)),
+        StallClaim::BoundedAdversary(delta) => {
+            let world = moment.world;
+            let mut withheld = world.in_flight().filter(|(_, flight)| world.is_withheld(flight.id));
+            let is_disturbed = world.lapse_cause(world.now()).is_some();
+            ensure!(world.adversary_periods().last().is_some_and(|period| period.to.is_none()));
+            ensure!(is_disturbed || withheld.all(|(_, flight)| flight.arrives_at <= world.now() + delta));
+            Ok(())
+        }
         StallClaim::AwaitQuorum(waiting) => {
             ensure!(*waiting == moment.witness.taking_part(moment.world) && available(moment).is_empty());
             Ok(())

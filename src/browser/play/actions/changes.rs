@@ -13,6 +13,7 @@ use consensus_presentation::internal::dials::{self, Turn};
 use consensus_presentation::labels;
 use consensus_presentation::player::{Player, StartError};
 use std::rc::Rc;
+use std::time::Duration;
 
 /// Undoes the last change to the run.
 pub fn undo_change(cx: &AppContext) {
@@ -21,17 +22,41 @@ pub fn undo_change(cx: &AppContext) {
     show_revision(cx);
 }
 
-/// Replaces the run by the replay that `open` starts, and stays on the screen.
+/// Replaces the run by the replay that `open` begins, and stays on the screen. A long replay continues between frames.
 pub fn replay(cx: &AppContext, open: impl FnOnce(&mut Player) -> Result<(), StartError>) {
-    match Playback::of(cx).change(open) {
-        Ok(()) => show_revision(cx),
+    let was_replaying = Playback::of(cx).query(changes::is_replaying);
+    if let Err(error) = Playback::of(cx).change(open) {
+        return show_error(cx, error);
+    }
+    if was_replaying {
+        // The task of the earlier replay continues this one.
+        return;
+    }
+    if !Playback::of(cx).change(changes::continue_replay) {
+        return show_revision(cx);
+    }
+    let cx = cx.clone();
+    yew::platform::spawn_local(async move {
+        while Playback::of(&cx).query(changes::is_replaying) {
+            yew::platform::time::sleep(Duration::ZERO).await;
+            Playback::of(&cx).change(changes::continue_replay);
+        }
+        show_revision(&cx);
+    });
+}
+
+/// Goes to before `event`. If that is a crash, takes it out of the run, so that playing on does not repeat it.
+pub fn go_back(cx: &AppContext, event: u32) {
+    match Playback::of(cx).change(|player| changes::take_back_crash(player, event)) {
+        Ok(true) => show_revision(cx),
+        Ok(false) => Playback::of(cx).seek(event),
         Err(error) => show_error(cx, error),
     }
 }
 
 /// Turns a dial of the Network panel. A new delay shows only as time passes, so it resumes playback.
 pub fn turn_dial(cx: &AppContext, turn: Turn) {
-    replay(cx, |player| dials::turn_dial(player, turn));
+    replay(cx, |player| dials::begin_turn(player, turn));
     if matches!(turn, Turn::Delay(_)) {
         resume_playback(cx);
     }
@@ -77,6 +102,8 @@ pub fn replay_faults(cx: &AppContext) {
         return defer(cx, planning, replay_faults);
     }
     match start_with(cx, changes::replay_faults) {
+        // The list of the missing faults takes the place of the notice.
+        Ok(()) if Playback::of(cx).query(changes::unrepeated_faults).is_some() => {}
         Ok(()) => notify(cx, labels::FAULTS_STAY.to_owned()),
         Err(error) => show_error(cx, error),
     }

@@ -1,6 +1,6 @@
 //! Actions that start a run and intervene in it. The *cursor* is the event that is shown.
 
-use super::changes::{replay, start_changed};
+use super::changes::{go_back, replay, start_changed};
 use super::layout::{explain_event, see_as, select_tool};
 use super::planning::change_when_planned;
 use super::screens::{resume_playback, show_run, start_or_report};
@@ -88,7 +88,7 @@ pub fn follow_suggestion(cx: &AppContext, suggestion: &Try) {
             intervene_together(cx, steps);
         }
         Try::RestartWith(setting) => replay(cx, |player| restart_with(player, *setting)),
-        Try::Seek(event) => Playback::of(cx).seek(*event),
+        Try::Seek(event) => go_back(cx, *event),
         Try::Scenarios => navigate(cx, Page::Scenarios(Filter::default())),
         Try::Lesson(id) => navigate(cx, Destination::Lesson((*id).to_owned(), 0)),
         Try::Play => Playback::of(cx).play(),

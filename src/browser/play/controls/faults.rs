@@ -14,7 +14,7 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Action as Intervention, Verb};
 use consensus_presentation::details::words;
 use consensus_presentation::internal::command::input::target_among;
-use consensus_presentation::internal::controls::{disturbance, words as labels};
+use consensus_presentation::internal::controls::{timing_faults, words as labels};
 use consensus_presentation::internal::dials::{self, Turn};
 use consensus_presentation::interventions;
 use consensus_presentation::network::{self, cuts};
@@ -94,7 +94,7 @@ pub fn action_button(cx: &AppContext, (label, verbs): (String, Vec<Verb>), after
 fn network_actions(run: &Run, node: NodeId) -> Vec<(String, Vec<Verb>)> {
     let node_count = run.view.cluster.nodes.len();
     let mut actions = Vec::new();
-    let mut verbs = Vec::from_iter(disturbance(run.world()));
+    let mut verbs = timing_faults(run.world());
     if node_count > 1 {
         let groups = partition::node_sets(&partition::minority_around(node, node_count));
         actions.push((labels::partition(groups[0]), vec![Verb::Partition { groups }]));

@@ -10,6 +10,7 @@ use crate::browser::platform::context::use_app_context;
 use crate::browser::play::run::use_run;
 use crate::browser::widgets::glossary::Explained;
 use consensus_engine::scenario::Scenario;
+use consensus_presentation::internal::changes::unrepeated_faults;
 use consensus_presentation::internal::{is_about_clocks, is_about_delays};
 use consensus_presentation::network::{NetworkStatus, Outlook, Timing, words as network_words};
 use consensus_presentation::setup::words;
@@ -105,6 +106,10 @@ pub fn RunSentence(RunSentenceProps { overlay, shows_global_state, network_panel
                     }
                     <span>{ note }</span>
                 </p>
+            }
+            // An open Network panel lists them beside its dials.
+            if *network_panel != Some(true) && let Some(faults) = unrepeated_faults(&run) {
+                <p class="outside" id="unrepeated" role="status">{ faults }</p>
             }
             {
                 match overlay {

@@ -12,7 +12,7 @@ use crate::browser::play::controls::playback_bar::play_button;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::{Run, use_run};
 use crate::route::Pane;
-use consensus_engine::protocol::Problem;
+use consensus_engine::protocol::{Problem, growing_timeouts};
 use consensus_engine::scenario::{Action, Verb};
 use consensus_presentation::headline::Try;
 use consensus_presentation::internal::changes;
@@ -132,19 +132,23 @@ fn outcome(cx: &AppContext, run: &Run, remark: Option<String>, embed: bool) -> H
     let protocol = run.scenario.protocol;
     let has_failovers = protocol.problem == Problem::Replication && !protocol.is_leaderless_log();
     let baseline = changes::baseline(run);
+    let with_same_crash = baseline.as_deref().filter(|baseline| baseline.has_same_crash(run.world()));
     let leader = run.view.cluster.leaders().first().map(|leader| leader.id);
     let crash = leader.map(|node| {
         cx.on_with(Try::Act(vec![Action::Step(Verb::Crash { node })]), |cx, crash| follow_suggestion(cx, &crash))
     });
     html! {
-        <div class="network-outcome">
+        <div class="network-outcome" aria-busy={changes::is_replaying(run).to_string()}>
+            if let Some(faults) = changes::unrepeated_faults(run) {
+                <p role="status"><b>{ faults }</b></p>
+            }
             <p id="dial-progress">{ words::progress(run.world(), &run.view.story) }</p>
             if has_failovers {
                 <p class="crash-trial">
                     <button type="button" class="tool" id="dial-crash" aria-disabled={leader.is_none().to_string()}
                         onclick={crash}>{ interventions::crash_the(protocol.leader_word()) }</button>
                     if let Some(failover) = Failover::of(run.world()) {
-                        <span id="failover">{ words::failover(failover, run.shown(), baseline.as_deref()) }</span>
+                        <span id="failover">{ words::failover(failover, run.shown(), with_same_crash) }</span>
                     }
                 </p>
             }
@@ -153,6 +157,9 @@ fn outcome(cx: &AppContext, run: &Run, remark: Option<String>, embed: bool) -> H
             }
             for sentence in remark.into_iter().chain(words::recovery(run.world())) {
                 <p>{ sentence }</p>
+            }
+            if run.scenario.settings.contains(&growing_timeouts::ENABLED) {
+                <p>{ words::GROWTH_IN_PRACTICE }</p>
             }
             if !embed {
                 <button type="button" class="link" id="how-slow" onclick={cx.on_with(Pane::Delays, show_pane)}>

@@ -96,7 +96,13 @@ pub fn attempts_left_out(world: &World, attempts: &[(&str, NodeId)], are_failed_
     let names = Vec::from_iter(attempts.iter().map(name).collect::<IndexSet<_>>());
     let (one, many) = succession(world).attempt();
     match (are_failed_elections, attempts.len()) {
-        (true, number) => format!("Not drawn: {} without success ({}).", count(number, one, many), short_list(&names)),
+        (true, number) => {
+            // Several attempts can share a name, so a count of the other names would not add up.
+            let is_complete = names.len() <= MAX_LISTED + 1;
+            let examples =
+                if is_complete { joined(&names) } else { format!("such as {}", joined(&names[..MAX_LISTED])) };
+            format!("Not drawn: {} without success ({examples}).", count(number, one, many))
+        }
         _ => format!("Not drawn: the messages of {}.", short_list(&names)),
     }
 }

@@ -11,6 +11,10 @@ use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet, TimerPurpose};
 const MIN_OBSERVED_TIMEOUTS: u64 = 4;
 /// Requests count as rejected if at least this percentage of the replies are rejections.
 const MIN_REJECTED_PERCENT: usize = 90;
+/// A timeout of this many round trips cannot be too short.
+const AMPLE_ROUND_TRIPS: u64 = 10;
+/// Winners are rare if there are more epochs than this for each.
+const MAX_EPOCHS_PER_WINNER: u64 = 20;
 
 /// What was measured while a run continued unchanged. Durations are in µs.
 #[derive(Clone, Debug, Default)]
@@ -60,6 +64,13 @@ impl Evidence {
             }
         }
     }
+}
+
+/// Returns whether growing timeouts have become far longer than the present round trips need.
+pub(super) fn has_overgrown_timeouts(world: &World, evidence: &Evidence) -> bool {
+    let Some((min_us, max_us)) = evidence.timeout.map(|timeout| timeout.measured_us) else { return false };
+    let has_grown = world.max_timeout_growth() > 1 && max_us > timeouts::longest_us(world);
+    has_grown && evidence.round_trip_us.is_some_and(|us| min_us > AMPLE_ROUND_TRIPS * us)
 }
 
 fn is_idle(world: &World, leader: NodeId) -> bool {
@@ -153,8 +164,10 @@ pub(super) enum Elections {
     NoNewEpoch,
     /// Higher epochs have begun, but no node was elected.
     NoWinner,
-    /// At least one node was elected, and has lost office again.
-    LeadersDeposed,
+    /// A node was elected, but nearly all epochs have had no leader.
+    RareWinners,
+    /// This many nodes were elected, and have lost office again.
+    LeadersDeposed(u64),
 }
 
 impl Elections {
@@ -166,9 +179,11 @@ impl Elections {
         if !elects || world.now() < since + MIN_OBSERVED_TIMEOUTS * timeouts::longest_us(world) {
             return None;
         }
-        let mut elected = world.leaderships().iter().rev().take_while(|leadership| leadership.from > since);
-        if elected.any(|leadership| leadership.to.is_some()) {
-            return Some(Elections::LeadersDeposed);
+        let elected = world.leaderships().iter().rev().take_while(|leadership| leadership.from > since);
+        let deposed = elected.filter(|leadership| leadership.to.is_some()).count() as u64;
+        if deposed > 0 {
+            let are_rare = world.epochs_without_delivery() > MAX_EPOCHS_PER_WINNER * deposed;
+            return Some(if are_rare { Elections::RareWinners } else { Elections::LeadersDeposed(deposed) });
         }
         if newest_leader(world).is_some() {
             return None;

@@ -63,12 +63,18 @@ impl Explanation {
         let reason = match observations::obstacle(world, cause) {
             Some(obstacle) if blamed.iter().all(|fault| *fault == Fault::Cuts) => obstacle,
             Some(obstacle) => sentences([faults::describe(world, &blamed), obstacle]),
+            None if finding.progress == Progress::Recovering
+                && blamed.iter().all(|fault| matches!(fault, Fault::Crashed(_))) =>
+            {
+                let late_election = observations::late_election(world, &finding.evidence);
+                sentences([faults::describe(world, &blamed), late_election.unwrap_or_default()])
+            }
             None if !blamed.is_empty() => faults::describe(world, &blamed),
-            None if finding.progress == Progress::Recovering || is_paced_by_rounds => String::new(),
+            None if is_paced_by_rounds => String::new(),
             None if finding.evidence.latency_us.is_some() => {
                 "No repair was found that makes it much faster.".to_owned()
             }
-            None if world.scenario().variant == "correct" => "The cause was not found.".to_owned(),
+            None if world.scenario().variant == "correct" => unconfirmed_cause(world),
             None => "No repair was found. This variant skips one of the protocol’s rules.".to_owned(),
         };
         // A long standstill matters more than the speed after it.
@@ -110,6 +116,17 @@ impl Explanation {
     }
 }
 
+/// Names the run's only fault, for a stall that no experiment has explained.
+fn unconfirmed_cause(world: &World) -> String {
+    match &Fault::active(world)[..] {
+        only @ [_] => format!(
+            "{} That is the only fault, but no experiment has confirmed it as the cause.",
+            faults::describe(world, only)
+        ),
+        _ => "The cause was not found.".to_owned(),
+    }
+}
+
 /// Returns the noun phrase for what is held up.
 fn subject(world: &World) -> &'static str {
     match world.scenario().protocol.problem {
@@ -143,7 +160,7 @@ fn outlook(world: &World, finding: &Finding) -> String {
     // The experiments leave out a GST that is still to come.
     if let Some(gst) = world.stabilizes_at()
         && gst <= world.now() + horizon_us(world)
-        && finding.blamed().iter().any(|fault| matches!(fault, Fault::Lateness | Fault::Loss))
+        && finding.blamed().iter().any(|fault| matches!(fault, Fault::Lateness | Fault::Loss | Fault::Adversary))
     {
         return format!("GST comes at {}.", time(gst));
     }
@@ -219,6 +236,11 @@ fn time(at_us: u64) -> String {
 
 fn duration(us: u64) -> String {
     range(us, us)
+}
+
+/// Formats a range of durations for use after "to", as in "between 1 and 2 s".
+fn between(min_us: u64, max_us: u64) -> String {
+    if min_us == max_us { duration(max_us) } else { format!("between {}", range(min_us, max_us).replace("to", "and")) }
 }
 
 /// Formats a range of durations, as in "150 to 300 ms" or "1 to 1.6 s".

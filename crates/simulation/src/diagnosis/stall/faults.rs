@@ -4,6 +4,7 @@ use crate::diagnosis::crashed_nodes;
 use crate::scenario::{Action, Model, Scenario, Verb};
 use crate::simulation::{MessageRule, World};
 use consensus_protocols::protocol::{NodeId, SettingKind, SettingValue, SettingsError};
+use consensus_protocols::protocols::flooding;
 
 /// A disk is suspected if a write can take this long, µs.
 const SLOW_WRITE_US: u64 = 10_000;
@@ -33,6 +34,8 @@ pub(super) enum Fault {
     Crashed(NodeId),
     /// Holds the settings to try: longer timeouts, or growing ones.
     ShortTimeouts(Settings),
+    /// Holds the length of a synchronous round that is enough for Δ.
+    LongRounds(Settings),
 }
 
 impl Fault {
@@ -66,7 +69,7 @@ impl Fault {
     pub fn actions(&self, world: &World) -> Vec<Action> {
         let verb = match *self {
             Fault::Adversary => Verb::StopAdversary,
-            Fault::Lateness => Verb::Stabilize,
+            Fault::Lateness => return Vec::from_iter(world.step_to_usual_delays().map(Action::Step)),
             Fault::Loss if world.is_unstable() => Verb::Stabilize,
             Fault::SlowNode(node) => Verb::Slow { node, by_us: 0 },
             Fault::SlowLink(from, to) => Verb::SlowLink { from, to, by_us: 0 },
@@ -75,7 +78,9 @@ impl Fault {
             Fault::Paused(node) => Verb::Resume { node },
             Fault::Crashed(node) => Verb::Restart { node, disk_lost: false },
             Fault::HeldMessages(ref ids) => return ids.iter().map(|&id| Action::ReleaseMessage { id }).collect(),
-            Fault::Loss | Fault::Rule(_) | Fault::SlowDisks | Fault::ShortTimeouts(_) => return Vec::new(),
+            Fault::Loss | Fault::Rule(_) | Fault::SlowDisks | Fault::ShortTimeouts(_) | Fault::LongRounds(_) => {
+                return Vec::new();
+            }
         };
         vec![Action::Step(verb)]
     }
@@ -108,13 +113,32 @@ impl Fault {
     pub fn is_delay(&self) -> bool {
         matches!(
             self,
-            Fault::Lateness | Fault::SlowNode(_) | Fault::SlowLink(..) | Fault::SlowDisks | Fault::ShortTimeouts(_)
+            Fault::Lateness
+                | Fault::SlowNode(_)
+                | Fault::SlowLink(..)
+                | Fault::SlowDisks
+                | Fault::ShortTimeouts(_)
+                | Fault::LongRounds(_)
         )
     }
 
     pub fn is_timeout(&self) -> bool {
         matches!(self, Fault::ShortTimeouts(_))
     }
+}
+
+/// Returns the fault of rounds that are longer than their default, if Δ has held throughout.
+pub(super) fn long_rounds(world: &World) -> Option<Fault> {
+    let scenario = world.scenario();
+    let is_timely = scenario.network.model != Model::Asynchronous
+        && world.unstable_periods().next().is_none()
+        && world.lapses(world.now()).is_empty();
+    if !is_timely || !scenario.protocol.settings.contains(&flooding::ROUND_MS) {
+        return None;
+    }
+    let default_us = flooding::round_us(&Scenario { settings: Vec::new(), ..Scenario::clone(scenario) }.setup());
+    let shorter = (flooding::ROUND_MS.name, SettingValue::Integer(default_us.div_ceil(1000)));
+    (flooding::round_us(&scenario.setup()) > default_us).then(|| Fault::LongRounds(vec![shorter]))
 }
 
 pub(super) fn set_all(scenario: &mut Scenario, settings: &Settings) {

@@ -1,6 +1,6 @@
 //! Decides by experiment whether a run is stalled, slow or recovering, and what would help. All times are in µs.
 
-use super::evidence::Evidence;
+use super::evidence::{Evidence, has_overgrown_timeouts};
 use super::faults::{Fault, longer_timeouts};
 use super::repair::Repair;
 use super::root_cause::RootCause;
@@ -80,8 +80,9 @@ impl Finding {
             finding.evidence.round_trip_us = earlier.evidence.round_trip_us;
         } else if let Some(goal) = goal {
             // An adversary could always delay messages for longer still.
-            let may_timeouts_help =
-                world.scenario().protocol.timing == TimingModel::PartiallySynchronous && !world.has_active_adversary();
+            let may_timeouts_help = world.scenario().protocol.timing == TimingModel::PartiallySynchronous
+                && !world.has_unbounded_adversary()
+                && !has_overgrown_timeouts(&world, &finding.evidence);
             let delay_us = finding.evidence.round_trip_us.map_or(0, |round_trip_us| round_trip_us / 2);
             let delay_us = delay_us.max(world.network().max_timely_delay_us());
             let timeouts = may_timeouts_help.then(|| longer_timeouts(&world, delay_us));
@@ -101,7 +102,10 @@ impl Finding {
     /// Judges the unchanged continuation of `world`. Returns what a repair has to achieve, if one is needed.
     fn classify(&mut self, world: &World, forecast: &Trial) -> Option<Goal> {
         let Some(first_commit_at) = forecast.first_commit_at else {
-            if forecast.end == TrialEnd::Silent {
+            // Retransmissions can use up a trial's events, but no amount of time helps against such an adversary.
+            let is_outwaited = world.has_unbounded_adversary()
+                && world.scenario().protocol.timing == TimingModel::PartiallySynchronous;
+            if forecast.end == TrialEnd::Silent || is_outwaited {
                 return Some(Goal::Commits);
             }
             self.progress = Progress::Unknown;
@@ -151,6 +155,11 @@ impl Finding {
     pub fn next_commit_at(&self, world: &World) -> Option<u64> {
         let (at, _) = self.next_commit?;
         (world.new_deliveries() == self.commits).then_some(at)
+    }
+
+    /// Returns whether commands commit only now and then, or each takes longer than any run should.
+    pub fn is_very_slow(&self) -> bool {
+        self.progress == Progress::Slow && self.evidence.latency_us.is_none_or(|us| us > MAX_UNEXPLAINED_US)
     }
 
     pub fn is_long_wait(&self) -> bool {
@@ -210,6 +219,7 @@ impl Finding {
             Some(Fault::Rule(rule)) if rule.delay_us.is_some() => other(Cause::LateMessages),
             Some(Fault::Loss | Fault::Rule(_)) => other(Cause::LostMessages),
             Some(Fault::HeldMessages(_)) => other(Cause::HeldMessage),
+            Some(Fault::LongRounds(_)) => other(Cause::SlowProgress),
             Some(Fault::SlowDisks) => other(Cause::SlowDisks),
             Some(Fault::Drift(_) | Fault::ShortTimeouts(_)) => other(Cause::ShortTimeouts),
             Some(Fault::Crashed(_) | Fault::Paused(_)) => other(Cause::SilentQuorum),
@@ -226,6 +236,10 @@ impl Finding {
             faults.truncate(1);
         } else if self.repairs.len() > 1 {
             faults.retain(|fault| !fault.is_timeout());
+            // GST ends such a stall only because it binds the adversary.
+            if faults.contains(&Fault::Adversary) {
+                faults.retain(|fault| *fault != Fault::Lateness);
+            }
         }
         faults
     }

@@ -66,6 +66,8 @@ pub struct Stall {
     pub diagnosis: Diagnosis,
     /// The smallest changes that have worked in a copy of the run. Each one is enough.
     pub repairs: Vec<Repair>,
+    /// See [`Finding::is_very_slow`].
+    is_very_slow: bool,
 }
 
 impl Stall {
@@ -97,6 +99,7 @@ impl Stall {
             diagnosis: if repairs.is_empty() { proof.clone() } else { with_remedy(proof.clone(), &repairs) },
             cause: RootCause::Blocked(proof),
             repairs,
+            is_very_slow: false,
         }
     }
 
@@ -112,7 +115,14 @@ impl Stall {
         let faulty: NodeSet = blamed.iter().filter_map(Fault::node).collect();
         let nodes = if faulty.is_empty() { cause.nodes(world) } else { faulty };
         let diagnosis = with_remedy(Diagnosis::pending(kind, explanation.text(), nodes), &finding.repairs);
-        Stall { progress: finding.progress, cause, explanation, diagnosis, repairs: finding.repairs.clone() }
+        Stall {
+            progress: finding.progress,
+            cause,
+            explanation,
+            diagnosis,
+            repairs: finding.repairs.clone(),
+            is_very_slow: finding.is_very_slow(),
+        }
     }
 
     /// Explains without an experiment how the FLP scheduler stalls a run, or late messages slow a broadcast down.
@@ -124,7 +134,7 @@ impl Stall {
             && (!world.clients().all_answered() || world.in_flight().next().is_some());
         let (progress, cause, change) = if network.adversarial() && has_long_standstill(world) {
             (Progress::Stalled, RootCause::Adversary, Vec::new())
-        } else if is_broadcasting && world.has_active_adversary() {
+        } else if is_broadcasting && world.has_unbounded_adversary() {
             (Progress::Slow, RootCause::Adversary, vec![Verb::StopAdversary])
         } else if is_broadcasting && world.is_unstable() {
             (Progress::Slow, RootCause::Unstable, vec![Verb::Stabilize])
@@ -133,7 +143,7 @@ impl Stall {
         };
         let explanation = Explanation::untested(world, progress, &cause);
         let diagnosis = Diagnosis { change, ..Diagnosis::pending(cause.kind(), explanation.text(), world.running()) };
-        Some(Stall { progress, cause, explanation, diagnosis, repairs: Vec::new() })
+        Some(Stall { progress, cause, explanation, diagnosis, repairs: Vec::new(), is_very_slow: false })
     }
 }
 
@@ -152,7 +162,7 @@ fn with_remedy(mut diagnosis: Diagnosis, repairs: &[Repair]) -> Diagnosis {
     diagnosis
 }
 
-/// Returns the diagnosis to print in a report. A run that is only slow or recovering gets one after a long standstill.
+/// Returns the diagnosis to print in a report. A run that is slightly slow, or recovers, needs a long standstill.
 /// `diagnosis` is the result of [`diagnose`](super::diagnose) for `world`.
 pub fn reported(world: &World, diagnosis: Option<Diagnosis>) -> Option<Diagnosis> {
     let is_user_program = world.scenario().protocol.source().is_some();
@@ -160,7 +170,9 @@ pub fn reported(world: &World, diagnosis: Option<Diagnosis>) -> Option<Diagnosis
         return diagnosis;
     }
     match Stall::of(world, diagnosis.as_ref()) {
-        Some(stall) if stall.progress == Progress::Stalled || has_long_standstill(world) => Some(stall.diagnosis),
+        Some(stall) if stall.progress == Progress::Stalled || stall.is_very_slow || has_long_standstill(world) => {
+            Some(stall.diagnosis)
+        }
         _ => diagnosis.filter(|diagnosis| is_beyond_experiments(world, diagnosis)),
     }
 }

@@ -2,7 +2,8 @@
 
 use super::faults::{Fault, set_all};
 use super::trial::horizon_us;
-use crate::scenario::{Action, Scenario, Step, bounds};
+use crate::replay::FaultReplay;
+use crate::scenario::{Action, Scenario, Step};
 use crate::simulation::World;
 use consensus_protocols::protocol::SettingValue;
 use std::sync::Arc;
@@ -17,7 +18,7 @@ pub struct Repair {
     pub replay: Option<Replay>,
 }
 
-/// A new run with the same faults at the same times, but with longer or growing timeouts, or without loss.
+/// A new run with the same faults at the same times, but with other timeouts or rounds, or without loss.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Replay {
@@ -51,29 +52,20 @@ impl Replay {
             return None;
         }
         let now = world.now();
-        let mut scenario = Scenario::clone(world.scenario());
+        let FaultReplay { mut scenario, .. } = FaultReplay::until(world, now, horizon_us(world));
         let mut changed = Vec::new();
-        scenario.script = world.performed_steps().collect();
         for fault in faults {
             match (fault, fault.actions(world).pop()) {
                 (_, Some(Action::Step(verb))) => scenario.script.push(Step { at_us: Some(now), verb, optional: true }),
                 (Fault::Loss, _) => scenario.network.loss_ppm = 0,
-                (Fault::ShortTimeouts(settings), _) => {
+                (Fault::ShortTimeouts(settings) | Fault::LongRounds(settings), _) => {
                     set_all(&mut scenario, settings);
                     changed.clone_from(settings);
                 }
                 _ => return None,
             }
         }
-        scenario.script.extend(world.remaining_steps());
-        // The author's texts describe the original run.
-        scenario.title.clear();
-        scenario.watch.clear();
-        // Scenario files hold these times in whole milliseconds.
-        scenario.opens_at_us = Some(now.next_multiple_of(1000));
-        let min_end_us = (now + horizon_us(world)).next_multiple_of(1000).min(bounds::AT_MS * 1000);
-        scenario.stop.at_us = Some(scenario.stop.at_us.unwrap_or(0).max(min_end_us));
-        scenario.stop.events = None;
+        scenario.script.sort_by_key(|step| step.at_us);
         Some(Replay { scenario: Arc::new(scenario.try_checked().ok()?), settings: changed })
     }
 }

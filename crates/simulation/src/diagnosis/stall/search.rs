@@ -1,6 +1,6 @@
 //! Finds the smallest sets of faults whose removal makes a run commit, by trying them on copies.
 
-use super::faults::{Fault, Settings};
+use super::faults::{Fault, Settings, long_rounds};
 use super::repair::{Repair, Replay};
 use super::trial::{Budget, Trial, horizon_us};
 use crate::diagnosis::unavailable_nodes;
@@ -11,6 +11,8 @@ use std::sync::Arc;
 
 /// A repair must work with this many different random choices, since any change can end a stall by luck.
 const SEEDS: u64 = 3;
+/// A smaller repair is preferred if its trial takes at most this many times as long.
+const MAX_SLOWDOWN: u64 = 2;
 
 /// With more faults than this, pairs are not tried.
 const MAX_FAULTS_FOR_PAIRS: usize = 5;
@@ -52,6 +54,13 @@ impl Search<'_> {
         // If other random choices are enough, every change would seem to help.
         if self.works(&[]).await {
             return Vec::new();
+        }
+
+        // Rounds cannot change in the middle of a run, so only a replay can try shorter ones.
+        if let Some(rounds) = long_rounds(self.world).map(|fault| vec![fault])
+            && let Some(replay) = self.working_replay(&rounds).await
+        {
+            return vec![Repair { replay: Some(replay), ..Repair::new(self.world, rounds) }];
         }
 
         let mut sets = self.smallest_sets(&faults).await;
@@ -130,16 +139,21 @@ impl Search<'_> {
         (!self.budget.is_exhausted()).then_some(faults)
     }
 
-    /// Turns a set of faults into a repair. Raises a single timeout if that is enough, and verifies the replay.
+    /// Turns a set of faults into a repair. Raises a single timeout if that works nearly as well as raising all, and
+    /// verifies the replay.
     async fn complete(&mut self, faults: Vec<Fault>) -> Repair {
         if let [others @ .., Fault::ShortTimeouts(settings)] = &faults[..]
             && settings.len() > 1
         {
-            for setting in settings.iter().rev() {
+            let max_us = self.time_to_goal(&faults).await.map_or(u64::MAX, |us| MAX_SLOWDOWN * us);
+            let mut candidates = Vec::new();
+            for setting in settings {
                 let smaller = [others, &[Fault::ShortTimeouts(vec![*setting])]].concat();
-                if self.works(&smaller).await
-                    && let Some(replay) = self.working_replay(&smaller).await
-                {
+                candidates.extend(self.time_to_goal(&smaller).await.filter(|us| *us <= max_us).map(|us| (us, smaller)));
+            }
+            candidates.sort_by_key(|(us, _)| *us);
+            for (_, smaller) in candidates {
+                if let Some(replay) = self.working_replay(&smaller).await {
                     return Repair { replay: Some(replay), ..Repair::new(self.world, smaller) };
                 }
             }
@@ -158,41 +172,48 @@ impl Search<'_> {
             }
             self.budget.spend().await;
         }
-        (super::has_decided(&world) || self.reaches_goal(world.fork()).await).then_some(replay)
+        (super::has_decided(&world) || self.run_trial(world.fork()).await.is_some()).then_some(replay)
     }
 
     /// Returns whether the run reliably reaches the goal without `faults`.
     async fn works(&mut self, faults: &[Fault]) -> bool {
+        self.time_to_goal(faults).await.is_some()
+    }
+
+    /// Returns the longest time that a trial without `faults` takes, in µs, or `None` if one misses the goal.
+    async fn time_to_goal(&mut self, faults: &[Fault]) -> Option<u64> {
         let mut repaired = self.fork.clone();
         if faults.iter().any(|fault| fault.remove(&mut repaired).is_err()) || unavailable_nodes(&repaired).is_some() {
-            return false;
+            return None;
         }
         // Trials with long timeouts are expensive, and their replay is another trial.
         let is_replayed = matches!(self.goal, Goal::Commits) && faults.iter().any(Fault::is_timeout);
         let seeds = if is_replayed { 1 } else { SEEDS };
+        let mut longest_us = 0;
         for seed in 0..seeds {
             let mut copy = repaired.clone();
             // The first copy takes exactly the course that the repaired run will. Without a repair, that is known.
             if seed > 0 || faults.is_empty() {
                 copy.reseed(seed);
             }
-            if !self.reaches_goal(copy).await {
-                return false;
-            }
+            longest_us = longest_us.max(self.run_trial(copy).await?);
         }
-        true
+        Some(longest_us)
     }
 
-    async fn reaches_goal(&mut self, copy: World) -> bool {
+    /// Continues `copy`. Returns the virtual duration of the trial, in µs, if it reaches the goal.
+    async fn run_trial(&mut self, copy: World) -> Option<u64> {
         if self.budget.is_exhausted() {
-            return false;
+            return None;
         }
+        let started_at = copy.now();
         let horizon_us = horizon_us(self.world).max(horizon_us(&copy));
         let trial = Trial::run(copy, horizon_us, &mut self.budget).await;
-        match self.goal {
+        let reaches_goal = match self.goal {
             Goal::Commits => trial.keeps_committing(),
             Goal::Latency(max_us) => trial.latency_us().is_some_and(|latency_us| latency_us <= max_us),
             Goal::Wait(max_us) => trial.keeps_committing() && trial.wait_us() <= max_us,
-        }
+        };
+        reaches_goal.then(|| trial.world.now() - started_at)
     }
 }

@@ -196,7 +196,7 @@ fn longest_step_us(world: &World) -> u64 {
         running.iter().flat_map(|from| running.without(from).iter().map(move |to| network.slowness(from, to)));
     let added_us = slowdowns.chain(world.message_rules().filter_map(|rule| rule.delay_us)).max().unwrap_or(0);
     let late_us = network.lateness().map_or(0, |lateness| lateness.max_us);
-    let withheld_us = if world.has_active_adversary() { WITHHELD_US } else { 0 };
+    let withheld_us = if world.has_unbounded_adversary() { WITHHELD_US } else { 0 };
     network.max_timely_delay_us().max(late_us).max(withheld_us) + added_us + world.scenario().disk.max_us
 }
 

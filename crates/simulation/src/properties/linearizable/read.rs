@@ -72,6 +72,9 @@ pub fn try_parse_with(text: &str, options: &Options) -> Result<History, HistoryE
     if features.flat_cas {
         history.conventions.push("a cas with three values is read as [key old new]");
     }
+    if features.marker {
+        history.conventions.push("an info entry without a process is skipped");
+    }
     if features.unreadable_time {
         history.conventions.push("not every time can be read, so the order of the file counts");
     }
@@ -161,6 +164,11 @@ impl Fields {
     /// Returns whether the value is irrelevant, as it is for failures, unknown outcomes and Jepsen's fault injector.
     fn ignores_value(&self) -> bool {
         matches!(keyword(&self.kind).as_deref(), Some("fail" | "info")) || self.is_nemesis()
+    }
+
+    /// Returns whether the entry is a remark that belongs to no operation.
+    fn is_marker(&self) -> bool {
+        keyword(&self.kind).as_deref() == Some("info") && self.process.is_null() && self.f.is_null()
     }
 
     /// Returns whether the entry comes from Jepsen's fault injector, the *nemesis*.

@@ -4,7 +4,7 @@ use super::World;
 use super::stability::UNKNOWN_TIME;
 use crate::scenario::{Action, Disk, Pattern, Scenario, Step, Stop, Verb};
 use crate::simulation::disks::Disks;
-use crate::simulation::script::{Interventions, MessageFault};
+use crate::simulation::script::{Attempt, Interventions, MessageFault};
 use crate::simulation::types::{Options, Stream};
 use consensus_protocols::protocol::{NodeId, SettingsError, TimerPurpose};
 use std::sync::Arc;
@@ -74,9 +74,9 @@ impl World {
         steps
     }
 
-    /// Returns what the script and the user have done so far as optional steps, with node ids in place of roles.
-    pub(crate) fn performed_steps(&self) -> impl Iterator<Item = Step> {
-        self.script.performed.iter().map(|(at, verb)| Step { at_us: Some(*at), verb: verb.clone(), optional: true })
+    /// Returns what the script and the user have tried to do so far.
+    pub(crate) fn attempts(&self) -> impl Iterator<Item = &Attempt> {
+        self.script.attempts.iter()
     }
 
     /// Returns when a fault last began or ended, in µs. What happens to single messages does not count.
@@ -116,7 +116,12 @@ impl World {
     /// Makes messages timely. Unlike a `stabilize` step, this does not end their loss.
     pub(crate) fn remove_lateness(&mut self) {
         self.network.loses_after_gst = self.is_unstable();
-        self.stabilize();
+        if let Some(verb) = self.step_to_usual_delays() {
+            self.apply(&Action::Step(verb));
+        } else if let Some(usual) = &mut self.network.lateness {
+            // Removing it altogether would also make the timers inexact.
+            usual.share_ppm = 0;
+        }
     }
 
     pub(crate) fn remove_loss(&mut self) {

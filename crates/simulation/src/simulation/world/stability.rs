@@ -29,6 +29,11 @@ impl World {
             return;
         }
         self.record_network_fault(EventKind::Destabilize, lateness.share_ppm);
+        self.postpone_gst();
+    }
+
+    /// Makes GST unknown. Begins an unstable period, unless one is in progress.
+    pub(super) fn postpone_gst(&mut self) {
         if !self.is_unstable() {
             self.network.unstable.push((self.now, UNKNOWN_TIME));
         }
@@ -44,6 +49,7 @@ impl World {
         self.record_network_fault(EventKind::Stabilize, 0);
         if self.is_unstable() {
             self.set_gst(self.now);
+            self.withholding.limit_to(self.now + self.network.config.delta_us);
         }
         self.reschedule_arrivals(None);
     }
@@ -58,10 +64,21 @@ impl World {
     /// Reschedules the messages in flight, or only those to `receiver`, to arrive within the usual delay. Messages that
     /// the adversary withholds keep their release time, and FIFO links keep their order.
     pub(super) fn reschedule_arrivals(&mut self, receiver: Option<NodeId>) {
+        self.reschedule(receiver, self.now + 1, World::draw_timely_arrival);
+    }
+
+    /// Reschedules the messages that are due at `due_from` or later. `arrival` gives the time of one that is not
+    /// withheld.
+    pub(super) fn reschedule(
+        &mut self,
+        receiver: Option<NodeId>,
+        due_from: u64,
+        arrival: fn(&mut World, &InFlight) -> u64,
+    ) {
         let now = self.now;
         let is_under_way = |flight: &InFlight| {
             let waits = flight.held || self.network.breaks_at(flight.from, flight.to).is_some();
-            !waits && flight.arrives_at > now && receiver.is_none_or(|receiver| receiver == flight.to)
+            !waits && flight.arrives_at >= due_from && receiver.is_none_or(|receiver| receiver == flight.to)
         };
         let messages: Vec<(u32, InFlight)> =
             self.oldest_first(is_under_way).map(|(slot, flight)| (slot, *flight)).collect();
@@ -77,7 +94,7 @@ impl World {
         for (slot, flight) in messages {
             let at = match self.withholding.until(flight.id, now) {
                 Some(release_at) => release_at,
-                None => self.draw_timely_arrival(&flight),
+                None => arrival(self, &flight),
             };
             let at = self.network.enforce_fifo(flight.from, flight.to, at);
             self.schedule_arrival(slot, at);
@@ -99,6 +116,14 @@ impl World {
         let at_start = self.script.next == 0
             && matches!(first, Some(Step { at_us: None | Some(0), verb: Verb::Destabilize(_), .. }));
         at_start || self.network.lateness.is_some()
+    }
+
+    /// Returns the step that ends the late messages, or `None` if the network has its usual delays.
+    #[doc(hidden)]
+    pub fn step_to_usual_delays(&self) -> Option<Verb> {
+        let usual = self.scenario.usual_delays();
+        let present = self.network.lateness.map_or(Verb::Stabilize, Verb::Destabilize);
+        (!self.network.manual() && (self.is_unstable() || present != usual)).then_some(usual)
     }
 
     /// Returns whether Δ does not bound delays at present: before GST, or after a `destabilize` step. The asynchronous
@@ -125,12 +150,18 @@ impl World {
         }
         let mut gst = self.network.config.gst_us;
         let mut at = self.now;
+        let mut ends_with_adversary = self.withholding.has_moved_gst && self.network.lateness.is_none();
         for step in &self.scenario.script[self.script.next..] {
             at = step.at_us.unwrap_or(at).max(at);
             match step.verb {
                 _ if at > gst => break,
-                Verb::Destabilize(_) if !self.is_overridden(&step.verb) => gst = UNKNOWN_TIME,
-                Verb::Stabilize if !self.is_overridden(&step.verb) => return Some(at),
+                _ if self.is_overridden(&step.verb) => {}
+                Verb::Destabilize(_) => {
+                    gst = UNKNOWN_TIME;
+                    ends_with_adversary = false;
+                }
+                Verb::Stabilize => return Some(at),
+                Verb::StopAdversary if ends_with_adversary => return Some(at),
                 _ => {}
             }
         }

@@ -71,6 +71,14 @@ impl World {
         Some(self.nodes[node].timers[usize::from(timer)].range).filter(|(_, max)| *max > 0)
     }
 
+    /// Returns the longest time that any timer could have run for when it was last armed.
+    pub(super) fn longest_timer_us(&self) -> u64 {
+        let timers = NodeId::all(self.nodes.len()).flat_map(|node| &self.nodes[node].timers);
+        let requested_us = timers.map(|timer| timer.range.1).max().unwrap_or(0);
+        let is_scaled = self.network.config().model == Model::Asynchronous && !self.has_exact_timers();
+        if is_scaled { requested_us.saturating_mul(1 << MAX_TIMEOUT_DOUBLINGS) } else { requested_us }
+    }
+
     /// Scales `duration` by a random factor from 1/8 to 16, because timeouts carry no information in the asynchronous
     /// model.
     fn draw_asynchronous_timeout(&mut self, duration: u64) -> u64 {

@@ -6,7 +6,8 @@
 
 use super::World;
 use crate::properties::Assumption;
-use crate::scenario::{Action, Model, Pattern, Verb};
+use crate::scenario::condition::NodeState;
+use crate::scenario::{Action, LEADER, Model, Pattern, Verb};
 use crate::simulation::clients::RetryPolicy;
 use crate::simulation::queue::Due;
 use crate::simulation::script::*;
@@ -72,6 +73,7 @@ impl World {
         if self.is_overridden(&step.verb) {
             return;
         }
+        self.note_attempt(Action::Step(step.verb.clone()), StepOrigin::Script);
         if let Err(error) = self.perform(&step.verb)
             && !step.optional
         {
@@ -101,6 +103,7 @@ impl World {
     pub(super) fn intervene(&mut self, action: &Action) {
         self.script.retries = None;
         self.scheduler.discard_plan();
+        self.note_attempt(action.clone(), StepOrigin::User);
         match *action {
             Action::Step(Verb::Settle) if self.traffic.oldest_held().is_none() => {}
             Action::Step(ref verb) => drop(self.perform(verb)),
@@ -128,13 +131,33 @@ impl World {
         }
     }
 
+    /// Records an action that is about to be executed, so that a replay can repeat it.
+    fn note_attempt(&mut self, action: Action, origin: StepOrigin) {
+        if self.network.manual() {
+            return;
+        }
+        let verb = action.as_verb(self);
+        let resolved = verb.as_ref().and_then(|verb| self.resolve_roles(verb).ok()).filter(|verb| self.applies(verb));
+        let leader = self.try_node_named(LEADER, NodeState::Up).ok();
+        let action = verb.map_or(action, Action::Step);
+        self.script.attempts.push(Attempt { at_us: self.now, action, origin, resolved, leader });
+    }
+
+    /// Returns false for a crash, restart, pause or resumption of a node that is already in that state.
+    fn applies(&self, verb: &Verb) -> bool {
+        match *verb {
+            Verb::Crash { node } => self.up().contains(node),
+            Verb::Restart { node, .. } => !self.up().contains(node),
+            Verb::Pause { node } => self.running().contains(node),
+            Verb::Resume { node } => self.up().difference(self.running()).contains(node),
+            _ => true,
+        }
+    }
+
     /// Executes an instruction, or returns why it is impossible.
     fn perform(&mut self, verb: &Verb) -> Result<(), VerbError> {
         self.check_network_allows(verb)?;
         let verb = self.resolve_roles(verb)?;
-        if !self.network.manual() {
-            self.script.performed.push((self.now, verb.clone()));
-        }
         if !matches!(verb, Verb::Propose { .. } | Verb::ProposeOnce { .. }) {
             self.disturbances.changed_at = self.now;
         }
@@ -210,9 +233,6 @@ impl World {
         }
         if (verb.changes_stability() || verb.changes_adversary()) && self.network.manual() {
             return Err(VerbError::NeedsRandomScheduler);
-        }
-        if verb.changes_adversary() && self.network.config().model != Model::Asynchronous {
-            return Err(VerbError::NeedsAsynchronousModel);
         }
         Ok(())
     }

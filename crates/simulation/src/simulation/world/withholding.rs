@@ -1,23 +1,32 @@
-//! An adversary that prevents progress only by delaying messages, as the asynchronous model allows. It loses no message
-//! and crashes no node. The script steps `start-adversary` and `stop-adversary` control it.
+//! An adversary that prevents progress only by delaying messages, as far as the network model allows. It loses no
+//! message and crashes no node. The script steps `start-adversary` and `stop-adversary` control it.
 //!
 //! - If the protocol needs timeouts for progress, the adversary withholds all messages from a leader, all requests to
 //!   store a value, and their acknowledgements, until the receiver has entered a later epoch (term, ballot or view).
 //!   The messages are then stale, so every leader appears to have crashed and every ballot is superseded.
 //! - Other protocols have no epoch change to wait for, so all their messages get the same fixed delay.
 //!
-//! Every delay is finite: a node that stays in its epoch eventually receives the message. Unlike the `adversary`
-//! scheduler, this adversary does not search future states, so it can start and stop at any point of a run with
-//! clients.
+//! | model | a withheld message arrives at the latest |
+//! |---|---|
+//! | synchronous | Δ after it was sent |
+//! | partially synchronous | Δ after it was sent or after GST, whichever is later |
+//! | asynchronous | after many times the longest timeout, so that every delay is finite |
+//!
+//! Unlike the `adversary` scheduler, this adversary does not search future states, so it can start and stop at any
+//! point of a run with clients.
 
 use super::World;
+use crate::scenario::Model;
 use crate::simulation::network::InFlight;
 use crate::simulation::trace::EventKind;
 use crate::simulation::types::Period;
-use consensus_protocols::protocol::{NodeId, Purpose, TimingModel};
+use consensus_protocols::protocol::{MAX_NODES, NodeId, Purpose, TimingModel};
+use std::collections::VecDeque;
 
-/// The longest time for which a message waits for a later epoch, in µs. It exceeds every default timeout and backoff.
-const MAX_WITHHOLD_US: u64 = 10_000_000;
+/// The shortest time after which the adversary decides whether to go on withholding a message, in µs.
+const REVIEW_US: u64 = 10_000_000;
+/// The number of timeouts after which the adversary stops waiting for a receiver to change its epoch.
+const MAX_AWAITED_TIMEOUTS: u64 = 8;
 /// The delay of every message of a protocol without such epochs, in µs.
 const FIXED_DELAY_US: u64 = 1_000_000;
 /// The fixed delay for a leaderless log, which needs several steps per command, in µs. It exceeds every default
@@ -30,10 +39,11 @@ const FINAL_EPOCH: u64 = u64::MAX;
 #[derive(Clone, Copy, Debug)]
 struct Withheld {
     id: u32,
+    slot: u32,
     to: NodeId,
     /// It is released when its receiver is in a later epoch than this one.
     epoch: u64,
-    /// The time at which it arrives in any case, in µs.
+    /// The time at which it arrives unless the adversary extends its delay, in µs.
     until: u64,
 }
 
@@ -43,7 +53,13 @@ pub(super) struct Withholding {
     active: bool,
     periods: Vec<Period>,
     /// The withheld messages, sorted by id.
-    messages: Vec<Withheld>,
+    messages: VecDeque<Withheld>,
+    /// By receiver: a lower bound on the epochs of its withheld messages. It spares most events a search of them.
+    min_epochs: [u64; MAX_NODES],
+    /// The time until which the delays were last extended, in µs.
+    next_review_at: u64,
+    /// Whether the adversary has moved GST, which then comes when the adversary stops.
+    pub has_moved_gst: bool,
 }
 
 impl Withholding {
@@ -52,12 +68,17 @@ impl Withholding {
     }
 
     fn start(&mut self, now: u64) {
+        if !self.active {
+            self.periods.push(Period { from: now, to: None });
+        }
         self.active = true;
-        self.periods.push(Period { from: now, to: None });
+        self.next_review_at = 0;
+        self.messages.clear();
     }
 
     pub fn stop(&mut self, now: u64) {
         self.active = false;
+        self.has_moved_gst = false;
         self.messages.clear();
         if let Some(period) = self.periods.last_mut() {
             period.to.get_or_insert(now);
@@ -66,13 +87,37 @@ impl Withholding {
 
     /// Returns the time until which message `id` is withheld, in µs, or `None` if it is not withheld at `now`.
     pub fn until(&self, id: u32, now: u64) -> Option<u64> {
+        Some(self.find(id)?.until).filter(|until| *until > now)
+    }
+
+    fn find(&self, id: u32) -> Option<Withheld> {
         let index = self.messages.binary_search_by_key(&id, |message| message.id).ok()?;
-        Some(self.messages[index].until).filter(|until| *until > now)
+        Some(self.messages[index])
+    }
+
+    fn add(&mut self, message: Withheld, now: u64) {
+        while self.messages.front().is_some_and(|oldest| oldest.until < now) {
+            self.messages.pop_front();
+        }
+        let min_epoch = &mut self.min_epochs[message.to.index()];
+        *min_epoch = message.epoch.min(*min_epoch);
+        self.messages.push_back(message);
+    }
+
+    /// Withholds no message beyond `deadline`, in µs.
+    pub fn limit_to(&mut self, deadline: u64) {
+        for message in &mut self.messages {
+            message.until = message.until.min(deadline);
+        }
     }
 
     /// Releases the messages to `node` from before `epoch`, and returns whether there were any.
     fn release(&mut self, node: NodeId, epoch: u64, now: u64) -> bool {
-        self.messages.retain(|message| message.until > now);
+        if epoch <= self.min_epochs[node.index()] {
+            return false;
+        }
+        self.min_epochs[node.index()] = epoch;
+        self.messages.retain(|message| message.until >= now);
         let before = self.messages.len();
         self.messages.retain(|message| message.to != node || message.epoch >= epoch);
         self.messages.len() < before
@@ -83,6 +128,12 @@ impl World {
     /// Returns whether an adversary is active, either from a `start-adversary` step or as the scheduler.
     pub fn has_active_adversary(&self) -> bool {
         self.withholding.active || self.network.adversarial()
+    }
+
+    /// Returns whether an adversary is active and Δ does not limit it: in the asynchronous model, or before GST.
+    #[doc(hidden)]
+    pub fn has_unbounded_adversary(&self) -> bool {
+        self.has_active_adversary() && (self.network.config.model == Model::Asynchronous || self.is_before_gst())
     }
 
     /// Returns the periods between `start-adversary` and `stop-adversary`, oldest first.
@@ -97,10 +148,15 @@ impl World {
 
     /// Executes a `start-adversary` step.
     pub(super) fn start_adversary(&mut self) {
-        if self.withholding.active {
+        let moves_gst = self.network.config.model == Model::PartiallySynchronous && !self.is_unstable();
+        if self.withholding.active && !moves_gst {
             return;
         }
         self.record_network_fault(EventKind::StartAdversary, 0);
+        if moves_gst {
+            self.postpone_gst();
+        }
+        self.withholding.has_moved_gst = moves_gst;
         self.withholding.start(self.now);
         let slots: Vec<u32> = self.oldest_first(|flight| !flight.held).map(|(slot, _)| slot).collect();
         for slot in slots {
@@ -113,6 +169,9 @@ impl World {
     pub(super) fn stop_adversary(&mut self) {
         if self.withholding.active {
             self.record_network_fault(EventKind::StopAdversary, 0);
+            if self.withholding.has_moved_gst && self.is_unstable() && self.network.lateness.is_none() {
+                self.set_gst(self.now);
+            }
             self.withholding.stop(self.now);
             self.reschedule_arrivals(None);
         }
@@ -127,20 +186,74 @@ impl World {
         }
     }
 
-    /// Adds a message to the withheld ones if it could lead to progress. Returns when it arrives at the latest.
+    /// Adds a message to the withheld ones if it could lead to progress. Returns when it is due.
     fn try_withhold(&mut self, slot: u32) -> Option<u64> {
-        let InFlight { id, from, to, .. } = self.traffic[slot];
+        let flight @ InFlight { id, from, to, .. } = self.traffic[slot];
         if from == to || self.network.blocked(from, to) {
             return None;
         }
         let (epoch, delay) = match self.scenario.protocol.timing {
-            TimingModel::PartiallySynchronous => (self.epoch_to_outlast(slot)?, MAX_WITHHOLD_US),
+            TimingModel::PartiallySynchronous => {
+                (self.epoch_to_outlast(slot)?, REVIEW_US.max(self.withholding.next_review_at.saturating_sub(self.now)))
+            }
             _ if self.scenario.protocol.is_leaderless_log() => (FINAL_EPOCH, LOG_DELAY_US),
             TimingModel::Synchronous | TimingModel::Asynchronous => (FINAL_EPOCH, FIXED_DELAY_US),
         };
-        let until = self.now + delay;
-        self.withholding.messages.push(Withheld { id, to, epoch, until });
+        let deadline = self.model_deadline(&flight);
+        // Another fault has already delayed the message for longer than the adversary may.
+        if flight.arrives_at > deadline {
+            return None;
+        }
+        let until = deadline.min(self.now + delay);
+        self.withholding.add(Withheld { id, slot, to, epoch, until }, self.now);
         Some(until)
+    }
+
+    /// Returns the latest arrival that the network model allows for a message, in µs.
+    fn model_deadline(&self, flight: &InFlight) -> u64 {
+        let config = &self.network.config;
+        match config.model {
+            Model::Synchronous => flight.sent_at + config.delta_us,
+            Model::PartiallySynchronous => flight.sent_at.max(config.gst_us) + config.delta_us,
+            Model::Asynchronous => u64::MAX,
+        }
+    }
+
+    /// Returns whether the adversary goes on withholding the message in `slot`, which is due now. If so, extends the
+    /// delays of all withheld messages, by more the older this one is, so that reviews become rarer as messages pile up.
+    pub(super) fn extend_withholding(&mut self, slot: u32) -> bool {
+        let Some(due) = self.withholding.find(self.traffic[slot].id) else { return false };
+        let max_delay_us = MAX_AWAITED_TIMEOUTS.saturating_mul(self.longest_wait_us());
+        let next_review_at = self.now + REVIEW_US.max((self.now - self.traffic[slot].sent_at) / 2);
+        if self.extended_delay(due, max_delay_us, next_review_at).is_none() {
+            return false;
+        }
+        self.withholding.next_review_at = next_review_at;
+        for index in 0..self.withholding.messages.len() {
+            if let Some(until) = self.extended_delay(self.withholding.messages[index], max_delay_us, next_review_at) {
+                self.withholding.messages[index].until = until;
+            }
+        }
+        self.reschedule(None, self.now, |_, flight| flight.arrives_at);
+        true
+    }
+
+    /// Returns the time until which `message` can be withheld next, or `None` if it has to arrive when it is due.
+    fn extended_delay(&self, message: Withheld, max_delay_us: u64, next_review_at: u64) -> Option<u64> {
+        if message.epoch == FINAL_EPOCH || message.until < self.now || !self.traffic.contains(message.id, message.slot)
+        {
+            return None;
+        }
+        let flight = &self.traffic[message.slot];
+        let can_arrive = self.nodes[flight.to].up && !self.network.blocked(flight.from, flight.to);
+        let until = self.model_deadline(flight).min(next_review_at);
+        (can_arrive && self.now - flight.sent_at < max_delay_us && until > self.now).then_some(until)
+    }
+
+    /// Returns the longest time for which a node or a client may wait before it tries again, in µs.
+    fn longest_wait_us(&self) -> u64 {
+        let client_us = self.scenario.clients.map_or(0, |clients| clients.timeout_us);
+        self.longest_timer_us().max(client_us)
     }
 
     /// Returns the epoch that the receiver must leave before it gets the message in `slot`, or `None` if the message

@@ -50,7 +50,7 @@ const PAGE_LEGEND: &str = "Each node floods the commands after the line, and app
 fn claims(world: &World) -> Vec<OrderClaim> {
     let assumptions_hold =
         world.ledger().is_clean() && world.network().is_fully_connected() && world.lapses(world.now()).is_empty();
-    let is_live = assumptions_hold && !world.has_active_adversary();
+    let is_live = assumptions_hold && !world.has_unbounded_adversary();
     let rounds_per_epoch = world.tolerated_faults().unwrap_or(0) + 1;
     OrderClaim::of_log(world, OrderClaim::Flooding(rounds_per_epoch), is_live)
 }

@@ -1,6 +1,6 @@
 //! Describes faults, and their removal.
 
-use super::{duration, range, sentence};
+use super::{between, duration, range, sentence};
 use crate::diagnosis::stall::faults::Fault;
 use crate::diagnosis::stall::leaders;
 use crate::diagnosis::{is_or_are, names};
@@ -8,7 +8,7 @@ use crate::english;
 use crate::scenario::bounds;
 use crate::simulation::{MessageRule, TimingAssumption, World};
 use consensus_protocols::protocol::growing_timeouts;
-use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue};
 
 /// Returns a sentence that names all of `faults`.
 pub fn describe(world: &World, faults: &[Fault]) -> String {
@@ -36,6 +36,8 @@ pub fn removal(world: &World, faults: &[Fault], conjunction: &str) -> String {
         match &group[0] {
             Fault::Adversary => "stopping the adversary".to_owned(),
             Fault::Loss if !world.is_unstable() => "running without loss".to_owned(),
+            Fault::Lateness if world.step_to_usual_delays().is_none() => "running without late messages".to_owned(),
+            Fault::Lateness if !world.is_unstable() => "restoring the usual delays".to_owned(),
             Fault::Loss | Fault::Lateness => "stabilising the network".to_owned(),
             Fault::SlowNode(_) => format!("removing the slowdown of {nodes}"),
             Fault::SlowLink(..) => format!("removing the slowdown {}", join(links(group))),
@@ -49,15 +51,24 @@ pub fn removal(world: &World, faults: &[Fault], conjunction: &str) -> String {
             Fault::ShortTimeouts(settings) if *settings == [growing_timeouts::ENABLED] => {
                 "letting timeouts grow".to_owned()
             }
-            Fault::ShortTimeouts(settings) if settings.len() > 2 => "raising all timeouts".to_owned(),
-            Fault::ShortTimeouts(settings) => {
-                format!("raising {}", english::and(settings.iter().map(|(name, _)| name)))
+            Fault::ShortTimeouts(settings) | Fault::LongRounds(settings) => {
+                format!("setting {}", english::and(settings.iter().map(assignment)))
             }
         }
     };
     let mut phrases: Vec<String> = by_kind(faults).map(phrase).collect();
     phrases.dedup();
     join(phrases)
+}
+
+/// Names a timeout with the value that was tried, as in "election_timeout_ms to between 3 and 6 s".
+fn assignment(&(name, value): &(&str, SettingValue)) -> String {
+    let value = match value {
+        SettingValue::Range(min_ms, max_ms) => between(min_ms * 1000, max_ms * 1000),
+        SettingValue::Integer(ms) => duration(ms * 1000),
+        SettingValue::Flag(flag) => flag.to_string(),
+    };
+    format!("{name} to {value}")
 }
 
 fn by_kind(faults: &[Fault]) -> impl Iterator<Item = &[Fault]> {
@@ -80,11 +91,21 @@ fn clause(world: &World, group: &[Fault]) -> String {
     let nodes = nodes_of(group);
     let nodes_are = format!("{} {}", names(nodes), is_or_are(nodes));
     match &group[0] {
+        Fault::Adversary if !world.has_unbounded_adversary() => {
+            format!("the adversary delays messages by all of Δ = {}", duration(network.config().delta_us))
+        }
+        Fault::Adversary if world.is_unstable() => {
+            "the adversary holds messages back, which Δ does not limit before GST".to_owned()
+        }
         Fault::Adversary => "the adversary holds messages back, although it must deliver them in the end".to_owned(),
         Fault::Loss if network.in_order() => {
             format!("{} of all packets are lost and have to be sent again", percent(network.config().loss_ppm))
         }
-        Fault::Loss => format!("{} of all messages are lost", percent(network.config().loss_ppm)),
+        Fault::Loss => {
+            let protocol = world.scenario().protocol;
+            let lost = format!("{} of all messages are lost", percent(network.config().loss_ppm));
+            if protocol.fifo_channels { format!("{lost}, whereas {} assumes TCP", protocol.title) } else { lost }
+        }
         Fault::Lateness => match network.lateness() {
             Some(late) if late.share_ppm == bounds::MILLION => {
                 format!("messages take {}", range(late.min_us, late.max_us))
@@ -104,6 +125,7 @@ fn clause(world: &World, group: &[Fault]) -> String {
         Fault::SlowDisks => format!("the disks take up to {} for a write", duration(world.scenario().disk.max_us)),
         Fault::Paused(_) => format!("{nodes_are} paused"),
         Fault::Crashed(_) => format!("{nodes_are} down"),
+        Fault::LongRounds(_) => "the rounds are much longer than the delays".to_owned(),
         Fault::ShortTimeouts(_) => {
             let assumption = world.timing_breaches().first().map(|breach| breach.assumption);
             assumption.unwrap_or(TimingAssumption::LongTimeouts).breach().to_owned()

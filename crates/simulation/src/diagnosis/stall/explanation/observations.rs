@@ -1,16 +1,16 @@
 //! Describes what was measured in a run, and what the state of its nodes shows.
 
-use super::{duration, range, rounded, sentence, sentences};
-use crate::diagnosis::stall::evidence::{Elections, Evidence, Timeout, setting_of};
+use super::{between, duration, range, rounded, sentence, sentences};
+use crate::diagnosis::stall::evidence::{Elections, Evidence, Timeout, has_overgrown_timeouts, setting_of};
 use crate::diagnosis::stall::faults::Fault;
 use crate::diagnosis::stall::finding::Finding;
 use crate::diagnosis::stall::root_cause::{RootCause, UnavailablePrimaries};
 use crate::diagnosis::stall::{Progress, leaders};
-use crate::diagnosis::{byzantine, has_or_have, names, timeouts};
+use crate::diagnosis::{byzantine, has_or_have, names, newest_leader, timeouts};
 use crate::english::{self, form};
 use crate::scenario::Model;
-use crate::simulation::{TimingAssumption, World};
-use consensus_protocols::protocol::known_settings::CHECK_QUORUM;
+use crate::simulation::{EventKind, Lapse, LapseCause, TimingAssumption, World};
+use consensus_protocols::protocol::known_settings::{CHECK_QUORUM, PRE_VOTE};
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
 
 /// Returns up to two sentences: the round trip beside the timeout, and what becomes of the leaders.
@@ -30,9 +30,15 @@ pub fn describe(world: &World, finding: &Finding, cause: &RootCause) -> String {
         if evidence.timeout.is_some() {
             timing.extend(breach.map(|breach| breach.why));
         }
-    } else if is_about_time && !world.has_active_adversary() {
+    } else if is_about_time && !world.has_unbounded_adversary() {
         // An adversary delays only the messages that matter, so its typical round trip would say nothing.
-        timing.extend(evidence.round_trip_us.map(|us| format!("a round trip takes about {}", rounded(us))));
+        // Nor is any round trip typical if only the heavy tail of asynchronous delays holds the run up.
+        let is_erratic = world.network().config().model == Model::Asynchronous
+            && !world.network().in_order()
+            && blamed.iter().all(Fault::is_timeout);
+        if !is_erratic {
+            timing.extend(evidence.round_trip_us.map(|us| format!("a round trip takes about {}", rounded(us))));
+        }
         timing.extend(evidence.timeout.map(|timeout| describe_timeout(world, timeout)));
     }
     let is_log = world.scenario().protocol.problem == Problem::Replication;
@@ -53,8 +59,7 @@ fn describe_timeout(world: &World, timeout: Timeout) -> String {
         return format!("{name} is {}{caveat}", range(min_us, max_us));
     }
     let verb = if max_us > timeouts::longest_us(world) { "has grown to" } else { "is" };
-    let between = if min_us < max_us { "between " } else { "" };
-    format!("the timeout {verb} {between}{}{caveat}", range(min_us, max_us).replace("to", "and"))
+    format!("the timeout {verb} {}{caveat}", between(min_us, max_us))
 }
 
 fn leadership(world: &World, progress: Progress, evidence: &Evidence) -> Option<String> {
@@ -79,17 +84,54 @@ fn leadership(world: &World, progress: Progress, evidence: &Evidence) -> Option<
             _ => format!("{node} stays the {leader}."),
         });
     }
+    let max_timeout_us = evidence.timeout.map(|timeout| timeout.in_force_us(world).1);
+    let are_answers_too_late =
+        evidence.round_trip_us.zip(max_timeout_us).is_some_and(|(round_trip, timeout)| round_trip > timeout);
     Some(match Elections::of(world)? {
         Elections::NoNewEpoch => format!("No {leader} has taken office, and no new {epoch} has begun."),
         Elections::NoWinner if evidence.are_requests_rejected => {
             format!("No new {epoch} has produced a {leader}: nearly all answers are rejections.")
         }
         Elections::NoWinner => format!("No new {epoch} has produced a working {leader}."),
-        Elections::LeadersDeposed if progress == Progress::Stalled && evidence.has_leader_changes => {
+        Elections::RareWinners if are_answers_too_late => {
+            "Most candidates time out before their votes return.".to_owned()
+        }
+        Elections::RareWinners => format!("Hardly any {epoch} has produced a {leader}."),
+        Elections::LeadersDeposed(2..) if progress == Progress::Stalled && evidence.has_leader_changes => {
             format!("One {leader} after another loses office before it commits a command.")
         }
-        Elections::LeadersDeposed => format!("A new {leader} has lost office before it could commit a command."),
+        Elections::LeadersDeposed(_) => format!("A new {leader} has lost office before it could commit a command."),
     })
+}
+
+/// Says why a log that no present fault holds up is without a leader for so long, if the run shows that.
+pub fn late_election(world: &World, evidence: &Evidence) -> Option<String> {
+    if newest_leader(world).is_some() {
+        return None;
+    }
+    let leader_word = world.scenario().protocol.leader_word();
+    if has_overgrown_timeouts(world, evidence) {
+        return Some(format!("The timeouts grew earlier and never shrink, so a lost {leader_word} is replaced late."));
+    }
+    let leadership = world.leaderships().last()?;
+    let ended_at = leadership.to?;
+    let events = &world.trace().events;
+    let mut at_end =
+        events.from(events.partition_point(|event| event.at < ended_at)).take_while(|event| event.at == ended_at);
+    let message = at_end.find(|event| event.node == leadership.node).filter(|event| event.kind == EventKind::Arrive)?;
+    if world.cluster().summary(leadership.node)?.epoch <= leadership.epoch {
+        return None;
+    }
+    let epoch = world.scenario().protocol.epoch_word();
+    let mut text = format!(
+        "There is no {leader_word}: a higher {epoch} from {} made {} step down.",
+        message.peer, leadership.node
+    );
+    let was_cut = |lapse: &Lapse| lapse.cause == LapseCause::Cut && lapse.to.is_some_and(|to| to > leadership.from);
+    if world.flag(PRE_VOTE) == Some(false) && world.lapses(world.now()).iter().any(was_cut) {
+        text += &format!(" With {PRE_VOTE}, a node would not raise its {epoch} while it is cut off.");
+    }
+    Some(text)
 }
 
 /// Describes an obstacle that can be read off the state of the nodes.

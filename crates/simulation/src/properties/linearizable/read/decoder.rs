@@ -21,6 +21,8 @@ pub(super) struct FileFeatures {
     pub keyless: bool,
     /// A time that is neither a number nor a date.
     pub unreadable_time: bool,
+    /// An `info` entry with neither a process nor a function, such as the marker of a test's phase.
+    pub marker: bool,
     pub other_fields: OtherFields,
 }
 
@@ -69,8 +71,12 @@ impl EntryDecoder {
         time
     }
 
-    /// Converts `fields` into an entry. Returns `None` if they describe an injected fault.
+    /// Converts `fields` into an entry. Returns `None` for a marker or an injected fault.
     fn entry(&mut self, fields: Fields) -> Result<Option<Entry>, EntryError> {
+        if fields.is_marker() {
+            self.features.marker = true;
+            return Ok(None);
+        }
         let Some(process) = parse_process(&fields).transpose() else { return Ok(None) };
         // Skip the data type check for completions, whose value can be an error of any shape.
         let is_open = process.as_ref().is_ok_and(|process| self.open.contains_key(process));

@@ -30,7 +30,7 @@ pub(super) fn read(
         if begins_with_record(rest) {
             let (mut fields, length) = parse_record(rest, notation, line)?;
             let record = &rest[..length];
-            if !fields.is_nemesis() {
+            if !fields.is_nemesis() && !fields.is_marker() {
                 other_fields.add(record, notation, &mut fields);
             }
             emit(record, fields, line, on_fields)?;
