@@ -140,8 +140,10 @@ test("another protocol starts without the faults, and replays them on request", 
   await playUntil(page, "10 more commands are committed");
   assert.equal(await nodes(page, /crashed/).count(), 0);
   await replay.click();
+  await button(page, "Undo: replay the faults").waitFor();
+  const leader = await nodes(page, /^n\d, leader/).getAttribute("id");
   await playUntil(page, "a node is elected");
-  await nodes(page, /^n2, crashed/).waitFor();
+  assert.equal(await nodes(page, /^n\d, crashed/).getAttribute("id"), leader);
   await button(page, "Undo: replay the faults").click();
   await replay.waitFor();
   assertQuiet(page);

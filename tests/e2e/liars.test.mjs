@@ -26,7 +26,7 @@ async function lie(t, protocol) {
 
 test("a lying leader forks Raft, and the visitor can give its second face to one node only", async (t) => {
   const page = await lie(t, "raft");
-  await says(page.locator(".lead"), /are a quorum, and so are .* They share no honest node/);
+  await says(page.locator(".lead"), /are a quorum, and so are .*\sThey share no honest node/);
   // At the fork, each face stands with the nodes that hear it, and has their command.
   await page.locator(".unequal").waitFor();
   const rows = await page.locator(".lane").evaluateAll((lanes) =>

@@ -155,6 +155,23 @@ fn another_protocol_gets_the_same_delay_timeout_and_loss() {
 }
 
 #[test]
+fn a_replay_in_another_model_adds_no_fault_and_lists_the_loss() {
+    let mut player = opening();
+    drag(&mut player, &[Turn::Loss(5)]);
+    perform(&mut player, [Verb::StartAdversary]);
+    let faults = fault_events(&player);
+    for (model, listed) in
+        [(Model::Synchronous, Some("Not repeated here: lost messages.")), (Model::PartiallySynchronous, None)]
+    {
+        changes::start_changed(&mut player, |scenario| setup::with_model(scenario, model)).unwrap();
+        changes::replay_faults(&mut player).unwrap();
+        wait(&mut player, 5000);
+        assert_eq!(fault_events(&player), faults);
+        assert_eq!(changes::unrepeated_faults(&player).as_deref(), listed);
+    }
+}
+
+#[test]
 fn a_restart_follows_its_crash() {
     let mut player = opening();
     for _ in 0..2 {

@@ -23,9 +23,13 @@ pub(super) fn of_network(scenario: &Scenario, end: u64) -> Vec<Fault> {
     for (at, Step { verb, .. }) in steps_with_times(&scenario.script) {
         match verb {
             Verb::Destabilize(_) | Verb::Stabilize if !has_delay_bound => {}
+            // The configured GST also ends the adversary's freedom.
+            Verb::StartAdversary if at < gst_us && ongoing.is_none() => {}
             Verb::Destabilize(_) | Verb::StartAdversary if ongoing.is_none() => {
                 ongoing = Some(Fault { from: at.min(end), to: end, verb: verb.clone() });
             }
+            // Late messages outlast an adversary that began during them.
+            Verb::StopAdversary if ongoing.as_ref().is_some_and(|fault| fault.verb != Verb::StartAdversary) => {}
             Verb::Stabilize | Verb::StopAdversary => {
                 if let Some(fault) = ongoing.take() {
                     faults.push(Fault { to: at.min(end), ..fault });

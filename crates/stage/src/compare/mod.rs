@@ -33,7 +33,12 @@ pub mod internal {
     pub fn conditions(comparing: &Comparing, bar: usize) -> String {
         let scenario = &comparing.comparison.bars[bar].scenario;
         let omitted = crate::controls::omissions::describe(scenario, comparing.omissions[bar].clone());
-        let sentences = [super::words::timeout(scenario), crate::dials::words::assumes_tcp(scenario), omitted];
+        let sentences = [
+            super::words::timeout(scenario),
+            super::words::missing_gst(&comparing.comparison, bar),
+            crate::dials::words::assumes_tcp(scenario),
+            omitted,
+        ];
         sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
 

@@ -27,7 +27,7 @@ pub const DOTS: &str = "each dot is a run with different random delays. The ring
 // Captions and status messages.
 pub const FAULTS: &str = "The faults, scheduled in every run";
 pub const WAIT: &str = "One moment …";
-pub const WATCH: &str = "Click a name to watch that run.";
+pub const WATCH: &str = "Click a name to watch that run. Its clients hardly pause.";
 /// The note of a protocol that has no run.
 pub const LEFT_OUT: &str = "Not run: Byzantine nodes are not modelled for this protocol, which assumes honest nodes.";
 /// The label of the moment at which a run violates a guarantee.
@@ -79,6 +79,15 @@ pub(super) fn timeout(scenario: &Scenario) -> Option<String> {
         dials::words::timeout(scenario.protocol),
         dials::words::range(min_ms * 1000, max_ms * 1000)
     ))
+}
+
+/// Says that a partially synchronous run ends before GST, if it does.
+pub(super) fn missing_gst(comparison: &Comparison, bar: usize) -> Option<String> {
+    let bar = &comparison.bars[bar];
+    let is_unstable_at_end =
+        bar.network_faults(comparison.span).iter().any(|fault| fault.from < fault.to && fault.to == comparison.span);
+    (bar.scenario.network.model == Model::PartiallySynchronous && is_unstable_at_end)
+        .then(|| "This run ends before GST.".to_owned())
 }
 
 fn bar_name(bar: &Bar, kind: Kind) -> String {

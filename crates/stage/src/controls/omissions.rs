@@ -18,7 +18,7 @@ pub(crate) fn describe(scenario: &Scenario, omissions: impl IntoIterator<Item = 
     let with_times = |(name, times): (String, Vec<u64>)| match times[..] {
         [] => name,
         [at_us] => format!("{name} (at {})", short_seconds(at_us)),
-        [first_us, ..] => format!("{name} ({} times from {})", times.len(), short_seconds(first_us)),
+        [first_us, ..] => format!("{name} (from {} on)", short_seconds(first_us)),
     };
     let items: Vec<String> = times_by_name.into_iter().map(with_times).collect();
     (!items.is_empty()).then(|| format!("Not repeated here: {}.", joined(&items)))
@@ -26,9 +26,8 @@ pub(crate) fn describe(scenario: &Scenario, omissions: impl IntoIterator<Item = 
 
 fn name(scenario: &Scenario, omission: &Omission) -> String {
     match omission {
-        Omission::Action { action: Action::Step(Verb::Destabilize(_) | Verb::Stabilize), .. } => {
-            "change the delays".to_owned()
-        }
+        Omission::Action { action: Action::Step(Verb::Stabilize), .. } => "return to the usual delays".to_owned(),
+        Omission::Action { action: Action::Step(Verb::Destabilize(_)), .. } => "change the delays".to_owned(),
         Omission::Action { action, .. } => describe_action(scenario, action)
             .replace(&LEADER.to_string(), "the leader")
             .replace(&FOLLOWER.to_string(), "a follower"),

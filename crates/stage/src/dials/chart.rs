@@ -3,7 +3,7 @@
 use super::timeout;
 use crate::state::run;
 use consensus_engine::protocol::{NodeSet, TimingModel};
-use consensus_engine::simulation::{Event, EventKind, World};
+use consensus_engine::simulation::{Event, EventKind, MessageRecord, MessageStatus, World};
 
 /// The time axis has this many intervals, and each gets at most one sample.
 const INTERVALS: u64 = 240;
@@ -21,7 +21,7 @@ pub enum Measure {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sample {
-    /// The time of the arrival.
+    /// The time of the arrival, or the present time for a message that an adversary still withholds.
     pub at: u64,
     pub duration: u64,
     /// Whether it took longer than the upper end of the timeout at that time.
@@ -56,16 +56,37 @@ impl TimingChart {
         let sample = |interval: u64| {
             let [from, to] = [interval, interval + 1].map(|interval| span * interval / INTERVALS);
             let first = events.partition_point(|event| event.at < from);
-            let candidates = events.from(first).take(MAX_SEARCHED_EVENTS).take_while(|event| event.at < to);
-            let mut durations = candidates.filter_map(|event| Some((event.at, duration(world, event, measure)?)));
-            // An adversary delays only the messages that matter, so a typical one would hide it.
-            let (at, duration) = if has_adversary { durations.max_by_key(|(_, us)| *us)? } else { durations.next()? };
+            let mut candidates = events.from(first).take(MAX_SEARCHED_EVENTS).take_while(|event| event.at < to);
+            let (at, duration) = if has_adversary {
+                longest_delay(world, first as u32, to)?
+            } else {
+                candidates.find_map(|event| Some((event.at, duration(world, event, measure)?)))?
+            };
             let timeout = timeouts[..timeouts.partition_point(|timeout| timeout.from <= at)].last();
             Some(Sample { at, duration, exceeds_timeout: timeout.is_some_and(|timeout| duration > timeout.max) })
         };
-        let samples = (0..INTERVALS).filter_map(sample).collect();
+        let mut samples: Vec<Sample> = (0..INTERVALS).filter_map(sample).collect();
+        samples.sort_by_key(|sample| (sample.at, sample.duration));
         TimingChart { measure, samples, timeouts }
     }
+}
+
+/// Returns the end and the length of the longest delay among the messages sent from `first_event` until the time `to`.
+/// An adversary delays only the messages that matter, so a typical one would hide it.
+fn longest_delay(world: &World, first_event: u32, to: u64) -> Option<(u64, u64)> {
+    let trace = world.trace();
+    let time = |event: u32| trace.events[event as usize].at;
+    let first = trace.messages.partition_point(|message| message.sent < first_event);
+    let delay = |(id, message): (u32, &MessageRecord)| {
+        let end = match message.status {
+            MessageStatus::Arrived if message.from != message.to => time(message.ended),
+            MessageStatus::InFlight if world.is_withheld(id) && world.was_late(id) => world.now(),
+            _ => return None,
+        };
+        Some((end, end - time(message.sent)))
+    };
+    let sent = trace.messages.from(first).take(MAX_SEARCHED_EVENTS).take_while(|message| time(message.sent) < to);
+    (first as u32..).zip(sent).filter_map(delay).max_by_key(|(_, delay_us)| *delay_us)
 }
 
 /// Returns how long the message or the round trip took that ends with `arrival`, if one does.

@@ -11,8 +11,8 @@ pub const HINT: &str = "Change the delay, the timeout and the loss of messages";
 pub const DELAY: &str = "Delay, from now on";
 pub const REPLAYS: &str = "These replay the run with the same faults:";
 pub const GROWTH: &str = "Growing timeouts";
-pub const GROWTH_NOTE: &str = "double on expiry, and never shrink";
-pub const GROWTH_IN_PRACTICE: &str = "Grown timeouts make every later failover slow. Real systems avoid that: Raft’s paper keeps \
+pub const GROWTH_NOTE: &str = "double on expiry";
+pub const GROWTH_IN_PRACTICE: &str = "These timeouts never shrink, which slows every later failover. Raft’s paper keeps \
     its timeouts fixed, and Tendermint and HotStuff reset theirs after a decision.";
 pub const SWEEP_LINK: &str = "How slow is too slow? Compare the protocols";
 pub const MESSAGES_LOST: &str = "Messages lost";

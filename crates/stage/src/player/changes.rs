@@ -9,10 +9,8 @@ pub use super::replay::{
 use super::replay::PendingReplay;
 use super::{Player, StartError};
 use crate::controls::{omissions, words};
-use crate::dials::Baseline;
-use crate::dials::timeout;
-use crate::setup::restart;
-use crate::setup::{self, OPENING_US};
+use crate::dials::{Baseline, timeout};
+use crate::setup::{self, OPENING_US, restart};
 use consensus_engine::internal::replay::{self, FaultReplay, FaultSchedule, Omission};
 use consensus_engine::protocol::SettingsError;
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Step, Verb};
@@ -278,11 +276,13 @@ pub fn start_changed(player: &mut Player, change: impl FnOnce(&Scenario) -> Scen
 
 /// Lists the faults that the replays of this run have left out or skipped so far, if there are any.
 pub fn unrepeated_faults(player: &Player) -> Option<String> {
-    if !player.is_revised() && restart::is_authored(player.session.scenario()) {
+    let scenario = player.session.scenario();
+    let is_linked_replay = !restart::is_authored(scenario) && scenario.script.iter().any(|step| step.optional);
+    if !player.is_revised() && !is_linked_replay {
         return None;
     }
     let omitted = player.changes.revisions.iter().flat_map(|revision| revision.omissions.clone());
-    omissions::describe(player.session.scenario(), omitted.chain(replay::skipped(player.session.world())))
+    omissions::describe(scenario, omitted.chain(replay::skipped(player.session.world())))
 }
 
 /// Goes back to before `event` and takes it out of the run, if it is a crash. Returns false for any other event.

@@ -15,7 +15,7 @@ use crate::colour::Names;
 use crate::english::short_seconds;
 use crate::network;
 use crate::protocols::payload;
-use crate::state::flights::{Flight, News, flights, is_answer, is_delivered, matters};
+use crate::state::flights::{Flight, News, flights, is_answer, is_delivered, is_sampled, matters};
 use crate::state::run;
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
 use consensus_engine::simulation::{ClientOperation, InFlight, MessageRecord, MessageStatus, World};
@@ -222,8 +222,7 @@ impl Traffic {
             let late = is_late(flight);
             let progress = flight_progress(scene, flight);
             if !self.waits_in_inbox(world, flight, progress) {
-                // Consecutive messages belong to one broadcast, so a sample by ID alone could miss a receiver.
-                if !late || (flight.sent + u32::from(flight.to.0)).is_multiple_of(late_stride) {
+                if !late || is_sampled(flight, late_stride) {
                     moving.push((message, progress));
                 }
             } else if by_hand || !is_in_beat(flight.id) {

@@ -11,6 +11,8 @@ use consensus_engine::simulation::{InFlight, World};
 
 /// The maximum simulated time for which [`next`] searches for an interesting message, in µs.
 const MAX_LOOKAHEAD_US: u64 = 1_000_000;
+/// The number of messages beyond which those that an adversary has piled up are only sampled.
+const MAX_PILED_UP: usize = 2000;
 
 /// An in-flight message with its contents and its classification.
 pub struct Flight<'a> {
@@ -37,9 +39,16 @@ struct LinkProgress {
     commit_index: u64,
 }
 
-/// Returns the in-flight messages, oldest first, except for loopback messages and those on a cut link.
+/// Returns the in-flight messages, oldest first, except for loopback messages and those on a cut link. If an adversary
+/// has piled up thousands of retransmissions, returns only a sample.
 pub fn flights<'a>(world: &'a World) -> impl Iterator<Item = Flight<'a>> {
-    let travels = |flight: &InFlight| flight.from != flight.to && !world.network().blocked(flight.from, flight.to);
+    let piled_up = if world.adversary_periods().is_empty() { 0 } else { world.in_flight().count() };
+    let stride = piled_up.div_ceil(MAX_PILED_UP).next_power_of_two() as u32;
+    let travels = move |flight: &InFlight| {
+        (flight.held || is_sampled(flight, stride))
+            && flight.from != flight.to
+            && !world.network().blocked(flight.from, flight.to)
+    };
     let node_count = usize::from(world.scenario().nodes);
     let mut links = vec![LinkProgress::default(); node_count * node_count];
     // No commit index is new to a node that is down.
@@ -65,6 +74,12 @@ pub fn flights<'a>(world: &'a World) -> impl Iterator<Item = Flight<'a>> {
         Flight { flight, contents, news }
     };
     world.oldest_first(travels).map(classify)
+}
+
+/// Returns whether a message belongs to a sample of one in `stride`, a power of two.
+pub(crate) fn is_sampled(flight: &InFlight, stride: u32) -> bool {
+    // Consecutive messages belong to one broadcast, so a sample by ID alone could miss a receiver.
+    (flight.sent + u32::from(flight.to.0)).is_multiple_of(stride)
 }
 
 /// Returns whether the receiver of `flight` already has the sender's command at `index`.

@@ -6,7 +6,8 @@ use consensus_presentation::internal::command::{CommandView, words};
 use consensus_presentation::stage::layout::{Board, ClientBox, StateBox};
 use yew::prelude::*;
 
-/// Renders the states and the clients. A state may be abbreviated or omitted on screen, but screen readers get its full text.
+/// Renders the states and the clients. A state may be abbreviated or omitted on screen, but screen readers get its
+/// full text.
 pub fn render(board: &Board, commands: &CommandView) -> Html {
     let colour = commands.cost.as_ref().map(|(client, _)| format!("own-{}", client.colour));
     let render_state = |layout: &StateBox| {

@@ -223,6 +223,10 @@ impl World {
     /// delays of all withheld messages, by more the older this one is, so that reviews become rarer as messages pile up.
     pub(super) fn extend_withholding(&mut self, slot: u32) -> bool {
         let Some(due) = self.withholding.find(self.traffic[slot].id) else { return false };
+        // The user, or a connection that resumes, has brought the message forward.
+        if due.until != self.now {
+            return false;
+        }
         let max_delay_us = MAX_AWAITED_TIMEOUTS.saturating_mul(self.longest_wait_us());
         let next_review_at = self.now + REVIEW_US.max((self.now - self.traffic[slot].sent_at) / 2);
         if self.extended_delay(due, max_delay_us, next_review_at).is_none() {
