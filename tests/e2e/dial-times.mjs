@@ -9,7 +9,7 @@ async function turn(slider) {
   slider.stepUp();
   slider.dispatchEvent(new Event("input", { bubbles: true }));
   do await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-  while (slider.ariaValueText === before);
+  while (slider.ariaValueText === before || document.querySelector(".network-outcome[aria-busy=true]"));
   return Math.round(performance.now() - started);
 }
 
