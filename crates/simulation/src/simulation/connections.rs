@@ -22,7 +22,7 @@ impl Network {
         let mut first_success = None;
         while sent_at < earliest_arrival && sent_at < now + TIMEOUT_US {
             let lossy = self.lossy(sent_at);
-            if !lossy || !self.random.chance(self.config.loss_ppm) {
+            if !lossy || !self.draw_loss() {
                 first_success.get_or_insert(sent_at);
                 earliest_arrival = earliest_arrival.min(self.draw_arrival(sent_at));
             }

@@ -79,6 +79,8 @@ pub struct Network {
     pub(super) unstable: Vec<(u64, u64)>,
     /// Whether messages are lost even after GST. An experiment sets this to tell lateness from loss.
     pub(super) loses_after_gst: bool,
+    /// Whether the packets that are drawn to be lost arrive nevertheless. Only an experiment sets this.
+    pub(super) suppresses_loss: bool,
 }
 
 /// A TCP-like connection that a partition or a cut is blocking.
@@ -105,6 +107,7 @@ impl Network {
             stalled: Vec::new(),
             lateness: None,
             loses_after_gst: false,
+            suppresses_loss: false,
             unstable: if config.gst_us > 0 { vec![(0, config.gst_us)] } else { Vec::new() },
         }
     }
@@ -244,7 +247,7 @@ impl Network {
             return Transmission::Arrives(self.enforce_fifo(from, to, arrival));
         }
         let lossy = self.lossy(now);
-        if lossy && self.random.chance(self.config.loss_ppm) {
+        if lossy && self.draw_loss() {
             return Transmission::Lost;
         }
         let arrival = self.arrival(now, from, to);
@@ -252,6 +255,11 @@ impl Network {
             return Transmission::Twice(arrival, self.arrival(now, from, to));
         }
         Transmission::Arrives(arrival)
+    }
+
+    /// Draws whether a packet is lost, at a time when the model allows that.
+    pub(super) fn draw_loss(&mut self) -> bool {
+        self.random.chance(self.config.loss_ppm) && !self.suppresses_loss
     }
 
     /// Returns whether the model allows the loss of a message that is sent now.

@@ -28,6 +28,7 @@ fn each_explanation_has_the_true_cause_and_no_other() {
         ("slow-blame", Slow, &["the slow n0"], &["n2", "n3", "n4"]),
         ("loss-called-lateness", Stalled, &["85 % of all messages are lost", "without loss"], &["late"]),
         ("adversary-after-loss", Stalled, &["50 % of all messages are lost", "adversary will hold back"], &[]),
+        ("harmless-loss", Stalled, &["adversary"], &["lost"]),
         ("loss-only", Slow, &["70 % of all messages are lost"], &["late", "12 to 36"]),
         (
             "zab-init-timeout",

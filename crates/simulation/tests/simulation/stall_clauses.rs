@@ -155,7 +155,12 @@ impl Reading<'_> {
             _ if says("links are cut") => happened(EventKind::Cut),
             _ if says("only one direction") => happened(EventKind::Cut) && !self.world.network().in_order(),
             _ if says("wrong speed") => all_had(EventKind::Skew),
-            _ if says("are lost") => clause.starts_with(&format!("{} %", scenario.network.loss_ppm / 10_000)),
+            _ if says("are lost") => {
+                // The trace does not record the packets that an ordered link sends again.
+                let has_lost = self.world.network().in_order()
+                    || self.later.trace().messages.iter().any(|message| message.status == MessageStatus::LostAtOnce);
+                has_lost && clause.starts_with(&format!("{} %", scenario.network.loss_ppm / 10_000))
+            }
             _ if says("assumes tcp") => scenario.protocol.fifo_channels && !self.world.network().in_order(),
             _ if says("by all of δ") => {
                 happened(EventKind::StartAdversary) && range_us(clause).0 == scenario.network.delta_us

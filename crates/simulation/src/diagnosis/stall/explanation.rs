@@ -57,19 +57,19 @@ impl Explanation {
 
     /// Explains the result of the experiments.
     pub(super) fn found(world: &World, finding: &Finding, cause: &RootCause) -> Explanation {
-        let blamed = finding.blamed(world);
+        let blamed = &finding.blamed;
         let is_paced_by_rounds =
             finding.progress == Progress::Slow && world.scenario().protocol.timing == TimingModel::Synchronous;
         let reason = match observations::obstacle(world, cause) {
             Some(obstacle) if blamed.iter().all(|fault| *fault == Fault::Cuts) => obstacle,
-            Some(obstacle) => sentences([faults::describe(world, &blamed), obstacle]),
+            Some(obstacle) => sentences([faults::describe(world, blamed), obstacle]),
             None if finding.progress == Progress::Recovering
                 && blamed.iter().all(|fault| matches!(fault, Fault::Crashed(_))) =>
             {
                 let late_election = observations::late_election(world, &finding.evidence);
-                sentences([faults::describe(world, &blamed), late_election.unwrap_or_default()])
+                sentences([faults::describe(world, blamed), late_election.unwrap_or_default()])
             }
-            None if !blamed.is_empty() => faults::describe(world, &blamed),
+            None if !blamed.is_empty() => faults::describe(world, blamed),
             None if is_paced_by_rounds => String::new(),
             None if finding.evidence.latency_us.is_some() => {
                 "No repair was found that makes it much faster.".to_owned()
@@ -160,7 +160,7 @@ fn outlook(world: &World, finding: &Finding) -> String {
     // The experiments leave out a GST that is still to come.
     if let Some(gst) = world.stabilizes_at()
         && gst <= world.now() + horizon_us(world)
-        && finding.blamed(world).iter().any(|fault| matches!(fault, Fault::Lateness | Fault::Loss | Fault::Adversary))
+        && finding.blamed.iter().any(|fault| matches!(fault, Fault::Lateness | Fault::Loss | Fault::Adversary))
     {
         return format!("GST comes at {}.", time(gst));
     }

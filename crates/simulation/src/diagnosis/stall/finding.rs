@@ -7,8 +7,7 @@ use super::root_cause::RootCause;
 use super::search::{Goal, Search};
 use super::trial::{Budget, FORECAST_HORIZONS, Trial, TrialEnd, horizon_us};
 use super::{
-    FAILOVER_STEPS, MAX_UNEXPLAINED_US, Progress, failover_us, has_clients, is_overdue, leaders, standstill_us,
-    timely_step_us,
+    MAX_UNEXPLAINED_US, Progress, blame, failover_us, has_clients, is_overdue, leaders, standstill_us, timely_step_us,
 };
 use crate::diagnosis::{Cause, Diagnosis, long_wait, unavailable_nodes};
 use crate::properties::{Name, Status};
@@ -29,11 +28,11 @@ pub(super) struct Finding {
     /// A healthy run counts as recovering, with its next commit close at hand.
     pub progress: Progress,
     pub repairs: Vec<Repair>,
+    /// The faults that explain the wait, the main one first.
+    pub blamed: Vec<Fault>,
     pub evidence: Evidence,
     /// Whether the properties confirm that all nodes have delivered their commands in one order.
     pub logs_agree: bool,
-    /// The faults that an earlier finding has blamed, if they still explain the stall.
-    earlier_blame: Option<Vec<Fault>>,
     /// The time of the next commit, and whether the wait for it is [long](LONG_WAIT_FACTOR).
     next_commit: Option<(u64, bool)>,
     /// The number of commits before the experiments.
@@ -50,9 +49,9 @@ impl Finding {
         let mut finding = Finding {
             progress: Progress::Stalled,
             repairs: Vec::new(),
+            blamed: Vec::new(),
             evidence: Evidence::default(),
             logs_agree: false,
-            earlier_blame: None,
             next_commit: None,
             commits: world.new_deliveries(),
             // Timeouts can grow, so look again each time that the faults have become twice as old.
@@ -62,6 +61,7 @@ impl Finding {
         if let Some(proof) = unavailable_nodes(&world) {
             let timeouts = longer_timeouts(&world, world.network().max_timely_delay_us());
             finding.repairs = Search::new(&world, Goal::Commits, budget).repairs(&proof.change, Some(timeouts)).await;
+            finding.blamed = blame::repaired_faults(&world, &finding.repairs);
             return finding;
         }
 
@@ -94,8 +94,13 @@ impl Finding {
         if finding.progress == Progress::Slow && finding.repairs.is_empty() && is_bearable {
             finding.progress = Progress::Recovering;
         }
-        finding.earlier_blame =
-            earlier.filter(|earlier| earlier.has_same_cause(&finding)).map(|earlier| earlier.repaired_faults());
+        finding.blamed = match earlier {
+            Some(earlier) if earlier.has_same_cause(&finding) => earlier.blamed.clone(),
+            _ => blame::repaired_faults(&world, &finding.repairs),
+        };
+        if finding.progress == Progress::Stalled {
+            blame::add_earlier_loss(&world, &mut finding.blamed).await;
+        }
         finding.logs_agree = finding.progress != Progress::Recovering && logs_agree(&world);
         finding
     }
@@ -178,7 +183,7 @@ impl Finding {
     pub fn is_notable(&self, world: &World) -> bool {
         // Without a fault to name, what the proposers do says more about a single decision.
         let is_decision = world.scenario().protocol.problem == Problem::Consensus;
-        if is_decision && self.blamed(world).iter().all(Fault::is_timeout) && world.timing_breaches().is_empty() {
+        if is_decision && self.blamed.iter().all(Fault::is_timeout) && world.timing_breaches().is_empty() {
             return false;
         }
         match self.progress {
@@ -194,7 +199,7 @@ impl Finding {
 
     /// Returns the category of the first blamed fault.
     pub fn root_cause(&self, world: &World) -> RootCause {
-        let blamed = self.blamed(world);
+        let blamed = &self.blamed;
         let other = |kind| RootCause::Diagnosed(Diagnosis::pending(kind, String::new(), world.running()));
         let lacks_honest_quorum = world.byzantine_liveness_caveat().is_some();
         match blamed.first() {
@@ -226,56 +231,6 @@ impl Finding {
             Some(Fault::Crashed(_) | Fault::Paused(_)) => other(Cause::SilentQuorum),
         }
     }
-
-    /// Returns the faults that explain the wait in `world`.
-    pub fn blamed(&self, world: &World) -> Vec<Fault> {
-        let mut faults = self.repaired_faults();
-        // If no message is late by itself, GST has helped only by binding the adversary, or else by ending the loss.
-        if faults.contains(&Fault::Lateness)
-            && is_timely_before_gst(world)
-            && let Some(ended) =
-                Fault::active(world).into_iter().find(|fault| matches!(fault, Fault::Adversary | Fault::Loss))
-        {
-            faults.retain(|fault| *fault != Fault::Lateness && *fault != ended);
-            faults.insert(0, ended);
-        }
-        // The experiments look only ahead, so they cannot see the harm that lost messages have already done.
-        if faults.contains(&Fault::Adversary) && is_waiting_since_loss(world) {
-            faults.retain(|fault| *fault != Fault::Loss);
-            faults.insert(0, Fault::Loss);
-        }
-        faults
-    }
-
-    /// Returns the faults whose removal has helped. Timeouts count only if no repair works without them.
-    fn repaired_faults(&self) -> Vec<Fault> {
-        if let Some(faults) = &self.earlier_blame {
-            return faults.clone();
-        }
-        let mut faults: Vec<Fault> = self.repairs.iter().flat_map(|repair| repair.faults.clone()).collect();
-        if faults.iter().all(Fault::is_timeout) {
-            faults.truncate(1);
-        } else if self.repairs.len() > 1 {
-            faults.retain(|fault| !fault.is_timeout());
-            // GST ends such a stall only because it binds the adversary.
-            if faults.contains(&Fault::Adversary) {
-                faults.retain(|fault| *fault != Fault::Lateness);
-            }
-        }
-        faults
-    }
-}
-
-fn is_timely_before_gst(world: &World) -> bool {
-    let network = world.network();
-    world.is_unstable() && network.lateness().is_some_and(|late| late.max_us <= network.max_timely_delay_us())
-}
-
-/// Returns whether messages are being lost, and a commit was overdue before the adversary had withheld any.
-fn is_waiting_since_loss(world: &World) -> bool {
-    let Some(asked_at) = world.clients().waiting_since() else { return false };
-    let overdue_at = asked_at.max(world.last_new_delivery_at()) + FAILOVER_STEPS * timely_step_us(world);
-    overdue_at < world.first_withheld_at().unwrap_or(world.now()) && Fault::active(world).contains(&Fault::Loss)
 }
 
 fn logs_agree(world: &World) -> bool {

@@ -2,11 +2,12 @@
 //!
 //! 1. `trial` continues a copy of the run without its future faults and repairs, and `finding` judges the outcome.
 //! 2. `search` removes `faults` from further copies, to find the smallest [`Repair`]s.
-//! 3. `evidence` measures the run, and `explanation` writes the text.
+//! 3. `blame` chooses the faults to name, `evidence` measures the run, and `explanation` writes the text.
 //!
 //! The experiments have a budget in events, and never change the run. A run that is provably stuck, as without a quorum,
 //! keeps the proof of its [`Diagnosis`], and only its repairs are tried.
 
+mod blame;
 mod conditions;
 mod evidence;
 mod explanation;
@@ -104,7 +105,6 @@ impl Stall {
     }
 
     fn found(world: &World, finding: &Finding) -> Stall {
-        let blamed = finding.blamed(world);
         let cause = finding.root_cause(world);
         let explanation = Explanation::found(world, finding, &cause);
         let kind = match (finding.progress, cause.kind()) {
@@ -112,7 +112,7 @@ impl Stall {
             (Progress::Recovering, kind) if kind != Cause::UnavailablePrimary => Cause::Recovering,
             (_, kind) => kind,
         };
-        let faulty: NodeSet = blamed.iter().filter_map(Fault::node).collect();
+        let faulty: NodeSet = finding.blamed.iter().filter_map(Fault::node).collect();
         let nodes = if faulty.is_empty() { cause.nodes(world) } else { faulty };
         let diagnosis = with_remedy(Diagnosis::pending(kind, explanation.text(), nodes), &finding.repairs);
         Stall {

@@ -2,12 +2,11 @@
 
 use super::faults::{Fault, Settings, long_rounds};
 use super::repair::{Repair, Replay};
-use super::trial::{Budget, Trial, horizon_us};
+use super::trial::{Budget, Rerun, Trial, horizon_us};
 use crate::diagnosis::unavailable_nodes;
 use crate::scenario::{Action, Verb};
-use crate::simulation::{Options, World};
+use crate::simulation::World;
 use consensus_protocols::protocol::growing_timeouts;
-use std::sync::Arc;
 
 /// A repair must work with this many different random choices, since any change can end a stall by luck.
 const SEEDS: u64 = 3;
@@ -16,8 +15,6 @@ const MAX_SLOWDOWN: u64 = 2;
 
 /// With more faults than this, pairs are not tried.
 const MAX_FAULTS_FOR_PAIRS: usize = 5;
-/// A longer run is not replayed, because the page would take too long to open the replay.
-const MAX_REPLAYED_EVENTS: u32 = 200_000;
 
 /// What a repair has to achieve, beyond making commands commit.
 #[derive(Clone, Copy)]
@@ -164,15 +161,9 @@ impl Search<'_> {
     /// Returns a replay without `faults`, if they need one and it reaches the goal from the present time on.
     async fn working_replay(&mut self, faults: &[Fault]) -> Option<Replay> {
         let replay = Replay::without(self.world, faults)?;
-        let options = Options { trace: false, properties: false };
-        let mut world = World::try_new(replay.scenario.clone(), Arc::default(), options).ok()?;
-        while world.next_at().is_some_and(|at| at <= self.world.now()) && world.step() {
-            if world.events() > MAX_REPLAYED_EVENTS {
-                return None;
-            }
-            self.budget.spend().await;
-        }
-        (super::has_decided(&world) || self.run_trial(world.fork()).await.is_some()).then_some(replay)
+        let mut rerun = Rerun::new(replay.scenario.clone())?;
+        rerun.advance(&mut self.budget, self.world.now(), |_| false).await?;
+        (super::has_decided(&rerun.world) || self.run_trial(rerun.world.fork()).await.is_some()).then_some(replay)
     }
 
     /// Returns whether the run reliably reaches the goal without `faults`.

@@ -4,11 +4,12 @@
 
 use super::leaders;
 use crate::diagnosis::{long_wait, newest_leader, timeouts};
-use crate::scenario::{Action, Verb};
-use crate::simulation::World;
+use crate::scenario::{Action, Scenario, Verb};
+use crate::simulation::{Options, World};
 use consensus_protocols::protocol::{NodeId, Problem};
 use std::future::poll_fn;
 use std::pin::pin;
+use std::sync::Arc;
 use std::task::{Context, Poll, Waker};
 
 /// The number of events that all trials for one answer may execute.
@@ -33,6 +34,8 @@ const WITHHELD_US: u64 = 1_000_000;
 /// A trial ends after this many events without a commit, if it has covered one part in [`MIN_SILENT_PARTS`] of its time.
 const SILENT_EVENTS: u32 = 40_000;
 const MIN_SILENT_PARTS: u64 = 12;
+/// A longer run is not replayed, because the page would take too long to open the replay.
+const MAX_REPLAYED_EVENTS: u32 = 200_000;
 
 /// Counts the events of all trials for one answer.
 #[derive(Default)]
@@ -50,6 +53,30 @@ impl Budget {
         self.spent += 1;
         let mut must_yield = self.spent.is_multiple_of(SLICE_EVENTS);
         poll_fn(|_| if std::mem::take(&mut must_yield) { Poll::Pending } else { Poll::Ready(()) }).await;
+    }
+}
+
+/// A run that an experiment repeats from its start.
+pub(super) struct Rerun {
+    pub world: World,
+}
+
+impl Rerun {
+    pub fn new(scenario: Arc<Scenario>) -> Option<Rerun> {
+        let options = Options { trace: false, properties: false };
+        Some(Rerun { world: World::try_new(scenario, Arc::default(), options).ok()? })
+    }
+
+    /// Executes the events up to the time `until`, or until `is_done`. Returns `None` if there are too many.
+    pub async fn advance(&mut self, budget: &mut Budget, until: u64, is_done: impl Fn(&World) -> bool) -> Option<()> {
+        let world = &mut self.world;
+        while !is_done(world) && world.next_at().is_some_and(|at| at <= until) && world.step() {
+            if world.events() > MAX_REPLAYED_EVENTS {
+                return None;
+            }
+            budget.spend().await;
+        }
+        Some(())
     }
 }
 

@@ -128,6 +128,12 @@ impl World {
         self.network.config.loss_ppm = 0;
     }
 
+    /// Ends the loss without changing the random draws, so that the copy takes the same course as the original until
+    /// the original loses a packet.
+    pub(crate) fn suppress_loss(&mut self) {
+        self.network.suppresses_loss = true;
+    }
+
     pub(crate) fn use_default_disks(&mut self) {
         let wiped = self.wiped();
         Arc::make_mut(&mut self.scenario).disk = Disk::default();

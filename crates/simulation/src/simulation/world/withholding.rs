@@ -58,8 +58,8 @@ pub(super) struct Withholding {
     min_epochs: [u64; MAX_NODES],
     /// The time until which the delays were last extended, in µs.
     next_review_at: u64,
-    /// The time at which the adversary first withheld a message since it was started, in µs.
-    first_withheld_at: Option<u64>,
+    /// Whether the adversary has withheld a message since it was started.
+    has_withheld: bool,
     /// Whether the adversary has moved GST, which then comes when the adversary stops.
     pub has_moved_gst: bool,
 }
@@ -72,7 +72,7 @@ impl Withholding {
     fn start(&mut self, now: u64) {
         if !self.active {
             self.periods.push(Period { from: now, to: None });
-            self.first_withheld_at = None;
+            self.has_withheld = false;
         }
         self.active = true;
         self.next_review_at = 0;
@@ -104,7 +104,7 @@ impl Withholding {
         }
         let min_epoch = &mut self.min_epochs[message.to.index()];
         *min_epoch = message.epoch.min(*min_epoch);
-        self.first_withheld_at.get_or_insert(now);
+        self.has_withheld = true;
         self.messages.push_back(message);
     }
 
@@ -145,9 +145,9 @@ impl World {
         &self.withholding.periods
     }
 
-    /// Returns when the present adversary first withheld a message, in µs, or `None` if it has had none to withhold.
-    pub(crate) fn first_withheld_at(&self) -> Option<u64> {
-        self.withholding.first_withheld_at
+    /// Returns whether the present adversary has withheld a message yet.
+    pub(crate) fn has_withheld(&self) -> bool {
+        self.withholding.has_withheld
     }
 
     /// Returns whether the adversary withholds message `id` at present.

@@ -91,7 +91,7 @@ fn clause(world: &World, group: &[Fault]) -> String {
     let nodes = nodes_of(group);
     let nodes_are = format!("{} {}", names(nodes), is_or_are(nodes));
     match &group[0] {
-        Fault::Adversary if world.first_withheld_at().is_none() => {
+        Fault::Adversary if !world.has_withheld() => {
             "the adversary will hold back any message that could lead to progress".to_owned()
         }
         Fault::Adversary if !world.has_unbounded_adversary() => {

@@ -19,7 +19,7 @@ pub fn describe(world: &World, finding: &Finding, cause: &RootCause) -> String {
         return String::new();
     }
     let evidence = &finding.evidence;
-    let blamed = finding.blamed(world);
+    let blamed = &finding.blamed[..];
     let has_retransmissions = world.network().in_order() && blamed.contains(&Fault::Loss);
     let is_about_time = blamed.is_empty() || blamed.iter().any(Fault::is_delay) || has_retransmissions;
     let mut timing = Vec::new();

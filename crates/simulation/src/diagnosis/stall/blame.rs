@@ -1,0 +1,65 @@
+//! Chooses the faults that an explanation names as the cause.
+
+use super::faults::Fault;
+use super::repair::Repair;
+use super::trial::{Budget, Rerun};
+use super::{FAILOVER_STEPS, timely_step_us};
+use crate::replay::FaultReplay;
+use crate::simulation::World;
+
+/// Returns the faults whose removal has helped. Timeouts count only if no repair works without them.
+pub(super) fn repaired_faults(world: &World, repairs: &[Repair]) -> Vec<Fault> {
+    let mut faults: Vec<Fault> = repairs.iter().flat_map(|repair| repair.faults.clone()).collect();
+    if faults.iter().all(Fault::is_timeout) {
+        faults.truncate(1);
+    } else if repairs.len() > 1 {
+        faults.retain(|fault| !fault.is_timeout());
+    }
+    // GST also binds the adversary and ends the loss. If the delays are harmless, that is why it has helped.
+    if faults.contains(&Fault::Lateness)
+        && are_delays_harmless(world, repairs)
+        && let Some(ended) =
+            Fault::active(world).into_iter().find(|fault| matches!(fault, Fault::Adversary | Fault::Loss))
+    {
+        faults.retain(|fault| *fault != Fault::Lateness);
+        put_first(&mut faults, ended);
+    }
+    faults
+}
+
+/// Returns whether no message is late by itself, or stopping the adversary is enough although some are.
+fn are_delays_harmless(world: &World, repairs: &[Repair]) -> bool {
+    let network = world.network();
+    let are_timely = network.lateness().is_some_and(|late| late.max_us <= network.max_timely_delay_us());
+    (world.is_unstable() && are_timely) || repairs.iter().any(|repair| repair.faults == [Fault::Adversary])
+}
+
+/// Adds the loss of messages to the `blamed` faults of a stalled run, if an adversary only continues a stall that the
+/// loss has begun. The search for repairs looks only ahead, and so cannot see that.
+pub(super) async fn add_earlier_loss(world: &World, blamed: &mut Vec<Fault>) {
+    let is_possible = blamed.first() == Some(&Fault::Adversary) && Fault::active(world).contains(&Fault::Loss);
+    if is_possible && commits_without_loss(world).await == Some(true) {
+        put_first(blamed, Fault::Loss);
+    }
+}
+
+/// Repeats the run, but loses no message after its last commit. Returns whether it then commits later than the commands
+/// under way could, or `None` if no client waits or the run is too long to repeat.
+async fn commits_without_loss(world: &World) -> Option<bool> {
+    let last_commit_at = world.last_new_delivery_at();
+    let waiting_since = world.clients().waiting_since()?.max(last_commit_at);
+    let settled_at = waiting_since + FAILOVER_STEPS * timely_step_us(world);
+
+    let mut budget = Budget::default();
+    let mut rerun = Rerun::new(FaultReplay::until(world, world.now(), 0).scenario.into())?;
+    rerun.advance(&mut budget, last_commit_at, |_| false).await?;
+    rerun.world.suppress_loss();
+    let has_committed = |copy: &World| copy.last_new_delivery_at() > settled_at;
+    rerun.advance(&mut budget, world.now(), has_committed).await?;
+    Some(has_committed(&rerun.world))
+}
+
+fn put_first(faults: &mut Vec<Fault>, first: Fault) {
+    faults.retain(|fault| *fault != first);
+    faults.insert(0, first);
+}
