@@ -1,14 +1,14 @@
 //! Checks what is said about random faulty runs by running their scripts again: for longer, with a repair, or without
-//! a fault. `STALLS` sets the number of runs, and `FIRST_STALL` the first seed.
+//! a fault. `STALLS` sets the number of seeds, and `FIRST_STALL` the first one.
 
 use super::stall_clauses;
+use crate::cases::{Case, cases};
 use crate::effort::TestEffort;
 use consensus_protocols::protocol::{Problem, growing_timeouts};
-use consensus_protocols::protocols::registry;
 use consensus_simulation::diagnosis::diagnose;
 use consensus_simulation::diagnosis::stall::{Progress, Stall};
 use consensus_simulation::report::Report;
-use consensus_simulation::scenario::{Action, Scenario, Step};
+use consensus_simulation::scenario::{Action, Model, Scenario, Step};
 use consensus_simulation::simulation::{Options, Random, World};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -57,13 +57,15 @@ fn fault(kind: u64, random: &mut Random, network: &mut Value, nodes: u64) -> Fau
 }
 
 /// Returns a run with one to three faults, and the phrases that would name the harmless ones.
-fn generate(seed: u64) -> (Scenario, Vec<&'static str>) {
+fn generate(Case { protocol, model, seed }: Case) -> (Scenario, Vec<&'static str>) {
     let mut random = Random::stream(seed, 89);
-    let logs: Vec<_> = registry::ALL.iter().filter(|protocol| protocol.problem == Problem::Replication).collect();
-    let protocol = logs[(seed / 3) as usize % logs.len()];
-    let model = ["synchronous", "partially-synchronous", "asynchronous"][seed as usize % 3];
-    let mut network = json!({"model": model, "min_ms": 12, "links": random.one_of(&["in-order", "any-order"])});
-    if model != "asynchronous" {
+    let model_name = match model {
+        Model::Synchronous => "synchronous",
+        Model::PartiallySynchronous => "partially-synchronous",
+        Model::Asynchronous => "asynchronous",
+    };
+    let mut network = json!({"model": model_name, "min_ms": 12, "links": random.one_of(&["in-order", "any-order"])});
+    if model != Model::Asynchronous {
         network["delta_ms"] = json!(36);
     }
     let nodes = random.within(3, 5);
@@ -147,12 +149,13 @@ fn check(world: &World, stall: Option<&Stall>, harmless: &[&str]) -> Result<(), 
 
 #[test]
 fn verdicts_repairs_and_causes_hold_when_the_script_runs_again() {
-    let effort = TestEffort::new(105, 1000).overridden_by("STALLS");
+    let effort = TestEffort::new(240, 2304).overridden_by("STALLS");
     let mut verdicts: BTreeMap<String, u64> = BTreeMap::new();
     let mut exceptions = 0;
     let mut false_clauses = Vec::new();
-    for seed in effort.seeds_from("FIRST_STALL", 0) {
-        let (scenario, harmless) = generate(seed);
+    let all_cases = cases(effort.seeds_from("FIRST_STALL", 0));
+    for case @ Case { seed, .. } in all_cases.filter(|case| case.protocol.problem == Problem::Replication) {
+        let (scenario, harmless) = generate(case);
         let mut world = World::new(Arc::new(scenario), Arc::default(), Options::default()).unwrap();
         while world.step() {}
         let stall = Stall::of(&world, diagnose(&world).as_ref());
@@ -170,7 +173,8 @@ fn verdicts_repairs_and_causes_hold_when_the_script_runs_again() {
     }
     println!("{exceptions} exceptions; verdicts, and whether they have a repair: {verdicts:?}");
     assert!(false_clauses.is_empty(), "{false_clauses:#?}");
+    let runs: u64 = verdicts.values().sum();
     // A stall can end by luck at any time, so no finite experiment is always right.
-    assert!(exceptions <= effort.count.div_ceil(100));
-    assert!(verdicts["Some((Stalled, true))"] > effort.count / 10 && verdicts.contains_key("Some((Slow, true))"));
+    assert!(exceptions <= runs.div_ceil(100));
+    assert!(verdicts["Some((Stalled, true))"] > runs / 10 && verdicts.contains_key("Some((Slow, true))"));
 }
