@@ -50,5 +50,9 @@ fn shared_code_never_tests_the_name_of_a_protocol() {
             }
         }
     }
-    assert!(found.is_empty(), "{found:#?}");
+    assert!(
+        found.is_empty(),
+        "only a protocol’s own folders, src/protocols/NAME/, may use its name; other code asks its model or view: \
+         {found:#?}"
+    );
 }
