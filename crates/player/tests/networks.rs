@@ -306,7 +306,7 @@ fn each_square_of_the_map_shows_what_theory_predicts() {
         ("paxos", "++?=. ++?=."),
         ("best-effort reliable fifo causal", "++++. ++++."),
     ];
-    assert!(Row::all().count() >= wanted.len());
+    let mut found = Vec::new();
     for row in Row::all() {
         let sign = |column, crash| match row.square(column, crash).map(|square| square.outcome().unwrap().verdict) {
             Some(Verdict::Promised) => '+',
@@ -319,9 +319,12 @@ fn each_square_of_the_map_shows_what_theory_predicts() {
         // A new protocol joins the end of a row, or begins a row of its own.
         let ids: Vec<&str> = row.protocols().map(|protocol| protocol.id).collect();
         let known = wanted.iter().find(|(names, _)| ids.starts_with(&Vec::from_iter(names.split(' '))));
-        let (_, predicted) = known.unwrap_or_else(|| panic!("add the map's row {ids:?} to `wanted` in {}", file!()));
+        let (names, predicted) =
+            known.unwrap_or_else(|| panic!("add the map's row {ids:?} to `wanted` in {}", file!()));
         assert_eq!(signs.join(" "), *predicted, "{ids:?}");
+        found.push(*names);
     }
+    assert_eq!(found, wanted.map(|(names, _)| names), "list `wanted` in the order of the map’s rows, in {}", file!());
 }
 
 #[test]

@@ -98,11 +98,13 @@ fn every_handled_event_reports_a_rule_and_every_line_is_reached() {
             .for_each(|scenario| check_reports(&scenario, &mut reached));
         let is_reached = |line: &Line| line.rules.iter().any(|rule| reached.contains(rule.name));
         let lines = pseudocode(protocol).lines().filter(|(_, line)| !is_reached(line));
-        missed.extend(lines.map(|(_, line)| {
-            format!("{protocol:?}: a row of `pseudocode!` has at most 56 characters, and no final stop: {}", line.text)
-        }));
+        missed.extend(lines.map(|(_, line)| format!("{protocol:?}: {}", line.text)));
     }
-    assert!(missed.is_empty(), "no run reaches {missed:#?}");
+    assert!(
+        missed.is_empty(),
+        "no run reaches {missed:#?}; report a rule of each line, or add a scenario that reaches it to \
+         crates/engine/tests/testdata/rare-rules.jsonl"
+    );
 }
 
 #[test]
@@ -157,7 +159,12 @@ fn the_core_is_short_and_names_its_sections_and_only_variants_that_exist() {
             );
             // A row fits the panel, and is a statement rather than the start of a sentence.
             let is_code = |row: &str| row.chars().count() <= 56 && !row.ends_with([';', '.']);
-            assert!(line.text.lines().all(is_code) && !line.text.starts_with("   "), "{protocol:?}: {}", line.text);
+            assert!(
+                line.text.lines().all(is_code) && !line.text.starts_with("   "),
+                "{protocol:?}: a row of `pseudocode!` has at most 56 characters, no final stop, and an indent of at most \
+                 two spaces: {}",
+                line.text
+            );
         }
         let own_lines = code.lines().filter(|(block, _)| code.blocks.contains(block));
         for id in own_lines.flat_map(|(_, line)| line.variants()) {

@@ -201,8 +201,7 @@ fn next_follows_the_command_of_the_visitor() {
                 player.pause();
                 let beat = player.beat().unwrap();
                 // Without a view, only a beat's sentence names the command.
-                let has_view = consensus_presentation::protocols::find(protocol).id == protocol.id;
-                beat_names.push(if has_view { &beat.name } else { &beat.sentence }.clone());
+                beat_names.push(if crate::has_view(protocol) { &beat.name } else { &beat.sentence }.clone());
             }
             // A log without a leader sends all commands together, epoch by epoch.
             if !beat_names.last().is_some_and(completes_command)

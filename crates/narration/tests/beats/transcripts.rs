@@ -108,12 +108,11 @@ fn no_beat_of_a_fault_free_log_narrates_a_heartbeat() {
 #[test]
 fn the_protocol_of_the_guide_is_narrated_in_generic_terms_until_it_has_a_view() {
     let mut session = primary_backup::run().unwrap();
-    let has_view = consensus_presentation::protocols::find(session.scenario().protocol).id == "primary-backup";
     session.seek(session.scenario().nodes.into());
     assert_eq!(examine("primary-backup", &session, &mut Default::default()), [""; 0]);
     let beats = narrate(&session, 2000);
     // The stage `guide` registers the view.
-    let expected = if has_view {
+    let expected = if crate::has_view(session.scenario().protocol) {
         [
             "n0 sends C1 to all others. It has position 1.",
             "n1 and n2 store C1. With n0 itself, that makes three once the answers arrive; a quorum is three.",

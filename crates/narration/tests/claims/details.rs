@@ -80,10 +80,8 @@ pub fn node(moment: &Moment<'_>) -> Checked {
     let detail = NodeDetail::of(moment.session, node, &mut WorldBefore::default());
     for variable in detail.durable.iter().chain(&detail.volatile) {
         let Some(sentence) = &variable.sentence else {
-            let protocol = world.scenario().protocol;
-            let has_view = consensus_presentation::protocols::find(protocol).id == protocol.id;
             ensure!(
-                !has_view,
+                !crate::has_view(world.scenario().protocol),
                 "add {} to `meanings` in the protocol’s view, in crates/views/src/protocols",
                 variable.name
             );
