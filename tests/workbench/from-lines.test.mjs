@@ -1,5 +1,6 @@
 // The displayed algorithms are safe as they are written: programs that follow their lines pass the random walks.
-// `WALKS=2000 node --test tests/workbench/from-lines.test.mjs` takes more walks.
+// By default, they take a quarter of the walks. `RANDOM_TESTS=full` takes all, and
+// `WALKS=2000 node --test tests/workbench/from-lines.test.mjs` takes more.
 //
 // A language model wrote the programs from the pseudocode. For all but PBFT, it saw only the lines, in a longer wording
 // of the same rules. For PBFT, it had also read the Rust code. Each program shows no violation of safety in 100 random
@@ -10,12 +11,15 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, test } from "node:test";
+import { IS_QUICK } from "../e2e/effort.mjs";
 import { engine, verdictOf } from "./engine.mjs";
 
-const WALKS = Number(process.env.WALKS ?? 100);
+const FULL_WALKS = Number(process.env.WALKS ?? 100);
+/** The number of walks for a correct program. A broken one gets all, because its first violation ends them. */
+const WALKS = IS_QUICK && !process.env.WALKS ? FULL_WALKS / 4 : FULL_WALKS;
 
 /** Returns an exercise with the program's own promises: a run without faults that must get on, and the walks. */
-function exerciseFor(code, links) {
+function exerciseFor(code, links, count) {
   const { problem, promises } = engine.describeCode(code);
   const decides = problem === "consensus";
   const goal = decides ? { node: "any", decided: "x" } : { commands_delivered: { at_least: 1 } };
@@ -27,7 +31,7 @@ function exerciseFor(code, links) {
     contract: { problem, promises },
     scenario,
     runs: [{ script: [...requests, { at_ms: 7000, do: "expect", that: goal }] }],
-    walks: { count: WALKS, steps: 400, nodes: [3, 5] },
+    walks: { count, steps: 400, nodes: [3, 5] },
   });
 }
 
@@ -40,14 +44,14 @@ for (const [id, links] of [
     const code = readFileSync(new URL(`from-lines/${id}.js`, import.meta.url), "utf8");
 
     test("no walk violates safety", () => {
-      const { passed, sentence, walks } = verdictOf(code, { exercise: exerciseFor(code, links) });
+      const { passed, sentence, walks } = verdictOf(code, { exercise: exerciseFor(code, links, WALKS) });
       assert.ok(passed, sentence);
       assert.equal(walks, WALKS, sentence);
     });
 
     test("the walks get far enough to show that two nodes are too few for a quorum", () => {
       const broken = code.replaceAll(/ctx\.majority|quorum\(ctx\)/g, "2");
-      const { stage, sentence } = verdictOf(broken, { exercise: exerciseFor(code, links) });
+      const { stage, sentence } = verdictOf(broken, { exercise: exerciseFor(code, links, FULL_WALKS) });
       assert.equal(stage, "walks", sentence);
     });
   });
@@ -62,8 +66,8 @@ describe("pbft with a primary that lies", () => {
     }`;
   const honest = readFileSync(new URL("from-lines/pbft.js", import.meta.url), "utf8");
   const code = honest.replace(/^function vote\(.*?^}/ms, lie);
-  const verdict = (program) => {
-    const exercise = JSON.parse(exerciseFor(program, "any-order"));
+  const verdict = (program, count) => {
+    const exercise = JSON.parse(exerciseFor(program, "any-order", count));
     exercise.scenario.nodes = 4;
     exercise.walks.nodes = [4, 5];
     return verdictOf(program, { exercise: JSON.stringify(exercise) });
@@ -71,13 +75,13 @@ describe("pbft with a primary that lies", () => {
 
   test("no walk violates safety", () => {
     assert.notEqual(code, honest);
-    const { passed, sentence } = verdict(code);
+    const { passed, sentence } = verdict(code, WALKS);
     assert.ok(passed, sentence);
   });
 
   test("the lie forks the logs if a replica executes what the primary proposes", () => {
     const trusting = code.replace(".size >= quorum(ctx)", ".size >= 1");
-    const { passed, sentence } = verdict(trusting);
+    const { passed, sentence } = verdict(trusting, FULL_WALKS);
     assert.ok(!passed && /Total order|State Machine Safety/.test(sentence), sentence);
   });
 });

@@ -13,6 +13,9 @@ const BROWSER_VARIABLE: &str = "PLAYGROUND_BROWSER";
 /// Chromium's headless build. It renders like the full browser, and opens a page in half the time.
 pub const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
+/// The file of the [`tour`], among the end-to-end tests.
+pub const TOUR_FILE: &str = "tour.test.mjs";
+
 /// Returns the browser in [`BROWSER_VARIABLE`], or else an installed Chromium or Chrome.
 pub fn locate() -> Option<PathBuf> {
     let on_path = ["chromium", "chromium-browser", "google-chrome"].into_iter().filter_map(find);
@@ -134,7 +137,7 @@ pub fn tests(files: &[PathBuf]) -> Command {
 
 /// Returns the command that runs the tour, a short end-to-end smoke test, on the built site in the folder `site`.
 pub fn tour(site: &Path) -> Command {
-    let mut tour = tests(&[project::end_to_end().join("tour.test.mjs")]);
+    let mut tour = tests(&[project::end_to_end().join(TOUR_FILE)]);
     tour.env("PLAYGROUND_SITE", site);
     tour
 }

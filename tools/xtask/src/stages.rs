@@ -173,8 +173,12 @@ fn javascript() -> Result<()> {
 
 /// Tests the workbench, which runs protocols that users write in JavaScript. Needs the built site.
 fn workbench(totals: &mut Totals) -> Result<()> {
-    let tests = test_files(&project::root().join("tests/workbench"))?;
-    totals.run(command("node").args(["--test", "--test-reporter=spec", "--test-concurrency=2"]).args(tests))
+    totals
+        .run(command("node").args(["--test", "--test-reporter=spec", "--test-concurrency=2"]).args(workbench_tests()?))
+}
+
+fn workbench_tests() -> Result<Vec<PathBuf>> {
+    test_files(&project::root().join("tests/workbench"))
 }
 
 /// Runs the native tests with a new random seed, and fuzzes each file parser with a million inputs.
@@ -238,18 +242,20 @@ fn other_browsers(totals: &mut Totals) -> Result<()> {
     totals.run(node.args(test_files(&project::end_to_end().join("other-browsers"))?))
 }
 
-/// Runs the native tests with their full counts, and the end-to-end tests that otherwise try only a sample.
+/// Runs the native tests with their full counts, and the JavaScript tests that otherwise try only a sample.
 fn full_counts(totals: &mut Totals) -> Result<()> {
     totals.run(&mut with_full_counts())?;
     build_page_if_missing()?;
-    let mut tests = test_files(&project::end_to_end())?;
-    tests.retain(|file| std::fs::read_to_string(file).is_ok_and(|source| source.contains("./effort.mjs")));
+    let mut tests = [test_files(&project::end_to_end())?, workbench_tests()?].concat();
+    tests.retain(|file| std::fs::read_to_string(file).is_ok_and(|source| source.contains("/effort.mjs")));
     totals.run(end_to_end_command(&tests)?.env("RANDOM_TESTS", "full"))
 }
 
-/// Runs the end-to-end tests, which drive the built page in a browser.
+/// Runs the end-to-end tests, which drive the built page in a browser. The tour has its own stage.
 fn end_to_end(totals: &mut Totals) -> Result<()> {
-    totals.run(&mut end_to_end_command(&test_files(&project::end_to_end())?)?)
+    let mut tests = test_files(&project::end_to_end())?;
+    tests.retain(|file| !file.ends_with(browser::TOUR_FILE));
+    totals.run(&mut end_to_end_command(&tests)?)
 }
 
 /// Builds the command line, which the end-to-end tests call, and returns the command that runs these files.
