@@ -27,7 +27,7 @@ fn each_explanation_has_the_true_cause_and_no_other() {
         ("harmless-fault", Stalled, &["Every quorum needs the slow n3", "n0 and n1 are down"], &["40 ms", "network"]),
         ("slow-blame", Slow, &["the slow n0"], &["n2", "n3", "n4"]),
         ("loss-called-lateness", Stalled, &["85 % of all messages are lost", "without loss"], &["late"]),
-        ("adversary-after-loss", Stalled, &["50 % of all messages are lost", "adversary will hold back"], &[]),
+        ("adversary-after-loss", Stalled, &["50 % of all messages are lost", "adversary holds back any"], &[]),
         ("harmless-loss", Stalled, &["adversary"], &["lost"]),
         ("loss-only", Slow, &["70 % of all messages are lost"], &["late", "12 to 36"]),
         (

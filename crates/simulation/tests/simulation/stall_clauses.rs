@@ -91,21 +91,10 @@ struct Reading<'a> {
     since: u64,
     /// The highest epoch at that time.
     epoch_since: u64,
-    /// Whether a message has been withheld by the time of `world`.
-    has_withheld: bool,
 }
 
 fn max_epoch(world: &World) -> u64 {
     world.up().iter().filter_map(|node| world.cluster().summary(node)).map(|summary| summary.epoch).max().unwrap_or(0)
-}
-
-fn has_withheld(mut replay: World, max_events: u32) -> bool {
-    while replay.events() < max_events && replay.step() {
-        if replay.has_active_adversary() && replay.in_flight().any(|(_, flight)| replay.is_withheld(flight.id)) {
-            return true;
-        }
-    }
-    false
 }
 
 impl Reading<'_> {
@@ -115,7 +104,6 @@ impl Reading<'_> {
         let since = scenario.script.iter().filter_map(|step| step.at_us).fold(world.last_new_delivery_at(), u64::max);
         let mut later =
             World::new(Arc::new(scenario), Arc::default(), Options { trace: true, properties: false }).unwrap();
-        let has_withheld = has_withheld(later.clone(), world.events());
         while later.next_at().is_some_and(|at| at <= since) && later.step() {}
         let epoch_since = max_epoch(&later);
         let mut commits = Vec::new();
@@ -126,7 +114,7 @@ impl Reading<'_> {
                 commits.push(last);
             }
         }
-        Reading { world, later, commits, since, epoch_since, has_withheld }
+        Reading { world, later, commits, since, epoch_since }
     }
 
     fn confirms(&self, clause: &str) -> bool {
@@ -165,10 +153,10 @@ impl Reading<'_> {
             _ if says("by all of δ") => {
                 happened(EventKind::StartAdversary) && range_us(clause).0 == scenario.network.delta_us
             }
-            _ if says("holds messages back") || says("deliver them in the end") => {
-                self.has_withheld && scenario.network.model != Model::Synchronous
+            _ if says("holds back any message") => {
+                happened(EventKind::StartAdversary) && (self.withholds_a_message() || self.commits.is_empty())
             }
-            _ if says("will hold back") => happened(EventKind::StartAdversary) && !self.has_withheld,
+            _ if says("deliver it in the end") => scenario.network.model == Model::Asynchronous,
             _ if says("before gst") => {
                 scenario.network.model == Model::PartiallySynchronous && !happened(EventKind::Stabilize)
             }
@@ -180,6 +168,18 @@ impl Reading<'_> {
             _ if ["was found", "not found", "no experiment", "if nothing changes"].into_iter().any(says) => true,
             _ => return None,
         })
+    }
+
+    /// Returns whether the adversary withholds a message now or in the continuation.
+    fn withholds_a_message(&self) -> bool {
+        let mut replay = World::new(self.later.scenario().clone(), Arc::default(), Options::default()).unwrap();
+        while replay.events() < self.later.events() && replay.step() {
+            let is_present = replay.events() >= self.world.events();
+            if is_present && replay.in_flight().any(|(_, flight)| replay.is_withheld(flight.id)) {
+                return true;
+            }
+        }
+        false
     }
 
     /// Checks a clause that gives a time or a duration.

@@ -63,13 +63,7 @@ impl Explanation {
         let reason = match observations::obstacle(world, cause) {
             Some(obstacle) if blamed.iter().all(|fault| *fault == Fault::Cuts) => obstacle,
             Some(obstacle) => sentences([faults::describe(world, blamed), obstacle]),
-            None if finding.progress == Progress::Recovering
-                && blamed.iter().all(|fault| matches!(fault, Fault::Crashed(_))) =>
-            {
-                let late_election = observations::late_election(world, &finding.evidence);
-                sentences([faults::describe(world, blamed), late_election.unwrap_or_default()])
-            }
-            None if !blamed.is_empty() => faults::describe(world, blamed),
+            None if !blamed.is_empty() || finding.progress == Progress::Recovering => faults::describe(world, blamed),
             None if is_paced_by_rounds => String::new(),
             None if finding.evidence.latency_us.is_some() => {
                 "No repair was found that makes it much faster.".to_owned()

@@ -58,8 +58,6 @@ pub(super) struct Withholding {
     min_epochs: [u64; MAX_NODES],
     /// The time until which the delays were last extended, in µs.
     next_review_at: u64,
-    /// Whether the adversary has withheld a message since it was started.
-    has_withheld: bool,
     /// Whether the adversary has moved GST, which then comes when the adversary stops.
     pub has_moved_gst: bool,
 }
@@ -72,7 +70,6 @@ impl Withholding {
     fn start(&mut self, now: u64) {
         if !self.active {
             self.periods.push(Period { from: now, to: None });
-            self.has_withheld = false;
         }
         self.active = true;
         self.next_review_at = 0;
@@ -104,7 +101,6 @@ impl Withholding {
         }
         let min_epoch = &mut self.min_epochs[message.to.index()];
         *min_epoch = message.epoch.min(*min_epoch);
-        self.has_withheld = true;
         self.messages.push_back(message);
     }
 
@@ -143,11 +139,6 @@ impl World {
     /// Returns the periods between `start-adversary` and `stop-adversary`, oldest first.
     pub fn adversary_periods(&self) -> &[Period] {
         &self.withholding.periods
-    }
-
-    /// Returns whether the present adversary has withheld a message yet.
-    pub(crate) fn has_withheld(&self) -> bool {
-        self.withholding.has_withheld
     }
 
     /// Returns whether the adversary withholds message `id` at present.

@@ -91,16 +91,15 @@ fn clause(world: &World, group: &[Fault]) -> String {
     let nodes = nodes_of(group);
     let nodes_are = format!("{} {}", names(nodes), is_or_are(nodes));
     match &group[0] {
-        Fault::Adversary if !world.has_withheld() => {
-            "the adversary will hold back any message that could lead to progress".to_owned()
-        }
         Fault::Adversary if !world.has_unbounded_adversary() => {
             format!("the adversary delays messages by all of Δ = {}", duration(network.config().delta_us))
         }
-        Fault::Adversary if world.is_unstable() => {
-            "the adversary holds messages back, which Δ does not limit before GST".to_owned()
+        // This states the adversary's rule, because it may not have had a message to withhold yet.
+        Fault::Adversary => {
+            let limit =
+                if world.is_unstable() { "and need not meet Δ before GST" } else { "but must deliver it in the end" };
+            format!("the adversary holds back any message that could bring progress, {limit}")
         }
-        Fault::Adversary => "the adversary holds messages back, although it must deliver them in the end".to_owned(),
         Fault::Loss if network.in_order() => {
             format!("{} of all packets are lost and have to be sent again", percent(network.config().loss_ppm))
         }

@@ -13,7 +13,7 @@ use crate::simulation::{EventKind, Lapse, LapseCause, TimingAssumption, World};
 use consensus_protocols::protocol::known_settings::{CHECK_QUORUM, PRE_VOTE};
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
 
-/// Returns up to two sentences: the round trip beside the timeout, and what becomes of the leaders.
+/// Describes the round trip beside the timeout, and what becomes of the leaders.
 pub fn describe(world: &World, finding: &Finding, cause: &RootCause) -> String {
     if obstacle(world, cause).is_some() {
         return String::new();
@@ -40,6 +40,11 @@ pub fn describe(world: &World, finding: &Finding, cause: &RootCause) -> String {
             timing.extend(evidence.round_trip_us.map(|us| format!("a round trip takes about {}", rounded(us))));
         }
         timing.extend(evidence.timeout.map(|timeout| describe_timeout(world, timeout)));
+    }
+    let awaits_election =
+        finding.progress == Progress::Recovering && blamed.iter().all(|fault| matches!(fault, Fault::Crashed(_)));
+    if awaits_election && let Some(late_election) = late_election(world, evidence) {
+        return sentences([late_election, sentence(timing)]);
     }
     let is_log = world.scenario().protocol.problem == Problem::Replication;
     let leadership = if is_log { leadership(world, finding.progress, evidence) } else { None };
@@ -105,7 +110,7 @@ fn leadership(world: &World, progress: Progress, evidence: &Evidence) -> Option<
 }
 
 /// Says why a log that no present fault holds up is without a leader for so long, if the run shows that.
-pub fn late_election(world: &World, evidence: &Evidence) -> Option<String> {
+fn late_election(world: &World, evidence: &Evidence) -> Option<String> {
     if newest_leader(world).is_some() {
         return None;
     }
