@@ -165,7 +165,7 @@ impl Inbox {
         if are_buttons && cards.len() < waiting.len() && cards.len() <= 2 {
             let narrow_builder = CardBuilder { min_width: MIN_CARD_SIZE, ..builder };
             let narrow = narrow_builder.fit(&waiting, max_cards, max_width, prefer_separate);
-            if narrow.len() == waiting.len() {
+            if narrow.iter().all(|card| card.face.sign.is_some()) {
                 cards = narrow;
             }
         }
