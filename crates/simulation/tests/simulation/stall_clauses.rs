@@ -2,7 +2,7 @@
 //! continuation. A clause without a check counts as false.
 
 use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue};
-use consensus_simulation::diagnosis::stall::{RootCause, Stall};
+use consensus_simulation::diagnosis::stall::{Progress, RootCause, Stall};
 use consensus_simulation::scenario::{Model, Scenario, Verb};
 use consensus_simulation::simulation::{EventKind, LeadershipInterval, MessageStatus, Options, World};
 use std::sync::Arc;
@@ -10,6 +10,8 @@ use std::sync::Arc;
 /// The continuation ends after this many further commits, or after this time without one.
 const SAMPLE_COMMITS: usize = 12;
 const MAX_SILENCE_US: u64 = 200_000_000;
+/// It waits longer if the explanation predicts a commit, because the experiments can look that far ahead.
+const MAX_PREDICTED_SILENCE_US: u64 = 3_000_000_000;
 
 /// Returns the clauses that the run does not confirm. Proofs and repairs have tests of their own.
 pub fn unconfirmed(world: &World, stall: &Stall) -> Vec<String> {
@@ -22,7 +24,8 @@ pub fn unconfirmed(world: &World, stall: &Stall) -> Vec<String> {
         RootCause::Diagnosed(diagnosis) if !diagnosis.why.is_empty() => {}
         _ => parts.push(&explanation.reason),
     }
-    let reading = Reading::of(world);
+    let max_silence_us = if stall.progress == Progress::Stalled { MAX_SILENCE_US } else { MAX_PREDICTED_SILENCE_US };
+    let reading = Reading::of(world, max_silence_us);
     let clauses = parts.into_iter().flat_map(|part| clauses(part));
     clauses
         .filter(|clause| !reading.confirms(clause))
@@ -98,7 +101,7 @@ fn max_epoch(world: &World) -> u64 {
 }
 
 impl Reading<'_> {
-    fn of(world: &World) -> Reading<'_> {
+    fn of(world: &World, max_silence_us: u64) -> Reading<'_> {
         let mut scenario = Scenario::clone(world.scenario());
         scenario.stop.at_us = None;
         let since = scenario.script.iter().filter_map(|step| step.at_us).fold(world.last_new_delivery_at(), u64::max);
@@ -108,7 +111,7 @@ impl Reading<'_> {
         let epoch_since = max_epoch(&later);
         let mut commits = Vec::new();
         let mut last = world.now();
-        while commits.len() < SAMPLE_COMMITS && later.now() < last + MAX_SILENCE_US && later.step() {
+        while commits.len() < SAMPLE_COMMITS && later.now() < last + max_silence_us && later.step() {
             if later.last_new_delivery_at() > last {
                 last = later.now();
                 commits.push(last);

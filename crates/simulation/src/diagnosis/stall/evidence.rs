@@ -29,6 +29,7 @@ pub(super) struct Evidence {
     pub has_even_latency: bool,
     /// The node that leads throughout.
     pub steady_leader: Option<NodeId>,
+    /// Whether nothing commits, and nearly all replies are rejections.
     pub are_requests_rejected: bool,
     /// Whether several further leaders are elected.
     pub has_leader_changes: bool,
@@ -54,7 +55,8 @@ impl Evidence {
             steady_leader,
             has_leader_changes: elections > 1,
             has_idle_leader: elections <= 1 && last_leader.is_some_and(|leader| is_idle(&forecast.world, leader)),
-            are_requests_rejected: 100 * rejections > MIN_REJECTED_PERCENT * replies().count(),
+            are_requests_rejected: forecast.first_commit_at.is_none()
+                && 100 * rejections > MIN_REJECTED_PERCENT * replies().count(),
         }
     }
 
