@@ -1,4 +1,4 @@
-//! Checks the verdict on a log that arms no timer, and so depends on its clients' retries.
+//! Checks the verdicts on an asynchronous log that arms no timer, and so depends on its clients' retries.
 
 use crate::library::examples::skeleton::{Disk, Skeleton, SkeletonMessage, SkeletonTimer};
 use consensus_engine::erased::AnyProtocol;
@@ -17,8 +17,14 @@ impl Protocol for Redirector {
     type Timer = SkeletonTimer;
     type Stable = Disk;
 
-    const INFO: &'static ProtocolInfo =
-        &ProtocolInfo { leader_word: Some("primary"), promises: &["Validity"], ..*Skeleton::INFO };
+    const INFO: &'static ProtocolInfo = &ProtocolInfo {
+        leader_word: Some("primary"),
+        promises: &["Validity"],
+        timing: TimingModel::Asynchronous,
+        liveness_condition: LivenessCondition::Majority,
+        settings: &[Setting::timeout("repeat_ms", (1, 2), 1..=1000)],
+        ..*Skeleton::INFO
+    };
 
     fn configure(_: &Setup<'_>) -> Result<(), String> {
         Ok(())
@@ -57,4 +63,12 @@ fn a_redirected_command_violates_validity_only_after_the_liveness_bound() {
     };
     assert!(!is_violated_at(1500));
     assert!(is_violated_at(60_000_000));
+}
+
+#[test]
+fn a_short_retransmission_timeout_breaks_no_assumption() {
+    let scenario = default_scenario(AnyProtocol::of::<Redirector>(), Model::Synchronous, 3, 1);
+    let mut session = Session::try_new(scenario).unwrap();
+    session.advance(1000);
+    assert!(session.world().timing_breaches().is_empty());
 }

@@ -7,7 +7,7 @@ use crate::properties::{Name, Property, Status};
 use crate::scenario::Model;
 use consensus_protocols::protocol::growing_timeouts;
 use consensus_protocols::protocol::known_settings::BACKOFF_MAX_MS;
-use consensus_protocols::protocol::{Deadline, SettingKind, SettingValue};
+use consensus_protocols::protocol::{Deadline, SettingKind, SettingValue, TimingModel};
 
 /// A user-written protocol declares no timeouts. It must tolerate disk writes of up to this many µs, or up to Δ if that
 /// is longer.
@@ -133,10 +133,12 @@ impl World {
     }
 
     /// Returns the operations that must finish within each timeout. If a majority-based protocol declares none, each of
-    /// its timeouts must cover a round trip.
+    /// its timeouts must cover a round trip, unless the protocol is asynchronous and so only retransmits.
     pub(crate) fn deadlines(&self) -> Vec<Deadline> {
         let protocol = self.scenario.protocol;
-        if !protocol.model().deadlines.is_empty() || !protocol.liveness_condition.majority() {
+        let needs_timely_majority =
+            protocol.liveness_condition.majority() && protocol.timing != TimingModel::Asynchronous;
+        if !protocol.model().deadlines.is_empty() || !needs_timely_majority {
             return protocol.model().deadlines.to_vec();
         }
         let timeouts = protocol.settings.iter().filter(|setting| matches!(setting.kind, SettingKind::Timeout { .. }));
