@@ -170,10 +170,14 @@ mod tests {
             let min_lead_us = if session.scenario().network.scheduler == Scheduler::Random { 40_000 } else { 4_000 };
             while !broken(&session) && session.next_at().is_some() && session.step() {}
             if session.world().now() < opens_at + min_lead_us {
-                early.push(format!("{}: {} to {} µs", shipped.stem, opens_at, session.world().now()));
+                let lead_us = session.world().now().saturating_sub(opens_at);
+                early.push(format!("www/scenarios/bugs/{}.json: {lead_us} µs, not {min_lead_us}", shipped.stem));
             }
         }
-        assert!(early.is_empty(), "{early:#?}");
+        assert!(
+            early.is_empty(),
+            "these break a guarantee too soon after they open; raise `network.min_ms`, or lower `opens_at_ms`: {early:#?}"
+        );
     }
 
     #[test]

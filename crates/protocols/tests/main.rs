@@ -10,6 +10,7 @@ mod broadcast;
 mod floodset;
 mod floodset_log;
 mod lamport;
+mod models;
 mod multi_paxos;
 mod paxos;
 mod pbft;

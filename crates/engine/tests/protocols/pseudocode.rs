@@ -161,8 +161,8 @@ fn the_core_is_short_and_names_its_sections_and_only_variants_that_exist() {
             let is_code = |row: &str| row.chars().count() <= 56 && !row.ends_with([';', '.']);
             assert!(
                 line.text.lines().all(is_code) && !line.text.starts_with("   "),
-                "{protocol:?}: a row of `pseudocode!` has at most 56 characters, no final stop, and an indent of at most \
-                 two spaces: {}",
+                "{protocol:?}: a row of `pseudocode!` has at most 56 characters and no final stop, and a line begins \
+                 with at most two spaces: {}",
                 line.text
             );
         }

@@ -151,7 +151,11 @@ impl Findings {
     fn assert_none(&self) {
         let wrong: Vec<String> =
             self.wrong.iter().map(|(kind, (times, first))| format!("{kind}, {times}×: {first}")).collect();
-        assert!(wrong.is_empty(), "false statements:\n{}", wrong.join("\n"));
+        assert!(
+            wrong.is_empty(),
+            "false statements:\n{}\nFor a new protocol, first check its `INFO` and `MODEL`, from which the page infers what it can do.",
+            wrong.join("\n")
+        );
     }
 }
 

@@ -175,6 +175,9 @@ fn verdicts_repairs_and_causes_hold_when_the_script_runs_again() {
     assert!(false_clauses.is_empty(), "{false_clauses:#?}");
     let runs: u64 = verdicts.values().sum();
     // A stall can end by luck at any time, so no finite experiment is always right.
-    assert!(exceptions <= runs.div_ceil(100));
+    assert!(
+        exceptions <= runs.div_ceil(100),
+        "see the exceptions above; for a new protocol, first check that its `liveness_condition` is exact"
+    );
     assert!(verdicts["Some((Stalled, true))"] > runs / 10 && verdicts.contains_key("Some((Slow, true))"));
 }

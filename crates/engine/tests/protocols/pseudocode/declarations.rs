@@ -161,7 +161,12 @@ fn every_write_has_a_reported_line_and_the_declarations_match_the_inspector() {
         }
         mismatches.extend(findings.mismatches.iter().map(|mismatch| format!("{}: {mismatch}", protocol.id)));
     }
-    assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
+    assert!(
+        mismatches.is_empty(),
+        "{}\nThe declarations in `pseudocode!` must match `Inspect::variables` and `Message::data`. A line writes a \
+         variable with “name ← …”, “append … to name” or “remove … from name”.",
+        mismatches.join("\n")
+    );
 }
 
 #[test]
