@@ -223,7 +223,8 @@ fn the_crash_of_a_leader_stops_only_lamport_for_ever() {
     let comparison = comparing.comparison;
     assert_eq!(words::headline(&comparison, Kind::Protocols).0, "Still stalled at the end: Lamport’s total order.");
     let calm = compared(Recording::new(setup::opening()), Kind::Protocols).comparison;
-    assert_eq!(words::headline(&calm, Kind::Protocols).0, "All six run without stalling.");
+    let total = consensus_views::english::number(calm.bars.len());
+    assert_eq!(words::headline(&calm, Kind::Protocols).0, format!("All {total} run without stalling."));
 }
 
 #[test]
@@ -245,6 +246,8 @@ fn a_lying_leader_forks_the_four_logs_and_not_pbft() {
             assert_eq!(comparing.violated_at(index).is_some(), bar.violated.is_some());
             assert!(words::bar(bar, Kind::Protocols).1.contains(&format!("{liar} is Byzantine from")));
         }
-        assert_eq!(comparing.left_out().iter().map(|protocol| protocol.id).collect::<Vec<_>>(), ["lamport"]);
+        let left_out = comparing.left_out();
+        assert!(left_out.iter().any(|protocol| protocol.id == "lamport"));
+        assert!(left_out.iter().all(|protocol| !protocol.allows_byzantine_nodes()));
     }
 }

@@ -375,7 +375,11 @@ mod tests {
     #[test]
     fn four_protocols_stall_under_many_faults_and_recover() {
         let comparison = run_comparison("storm-raft", Kind::Protocols);
-        assert_eq!(comparison.bars.len(), 6);
+        assert_eq!(
+            comparison.bars.len(),
+            consensus_engine::comparison::protocols().count() + 2,
+            "with PBFT and Lamport"
+        );
         assert!(!comparison.faults.is_empty());
         for bar in &comparison.bars[..4] {
             assert_eq!(bar.still.len() as u64, SEEDS);

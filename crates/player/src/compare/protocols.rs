@@ -14,14 +14,14 @@ use consensus_views::setup::restart::is_authored;
 /// Returns the protocols to compare, without duplicates:
 ///
 /// 1. the logs that tolerate the crash of a minority;
-/// 2. the Byzantine-tolerant protocols and those that assume no crashes, except any with a fixed leader;
+/// 2. the first Byzantine-tolerant protocol, and the first that assumes no crashes and has no fixed leader;
 /// 3. the scenario's own protocol;
-/// 4. the randomised protocols, if the scenario has an adversary, because they still make progress against it.
+/// 4. the first randomised log, if the scenario has an adversary, because it still makes progress against it.
 fn candidates(scenario: &Scenario) -> Vec<&'static AnyProtocol> {
-    let members = |families: &'static [Family]| families.iter().flat_map(|family| family.protocols());
-    let other_fault_models = members(&[Family::Liars, Family::WithoutCrashes])
-        .filter(|protocol| protocol.model().leadership != LeaderModel::Fixed);
-    let randomised = members(if has_adversary(scenario) { &[Family::Coins] } else { &[] });
+    let example =
+        |family: Family| family.protocols().find(|protocol| protocol.model().leadership != LeaderModel::Fixed);
+    let other_fault_models = [Family::Liars, Family::WithoutCrashes].into_iter().filter_map(example);
+    let randomised = if has_adversary(scenario) { example(Family::Coins) } else { None };
     let mut protocols: Vec<_> = comparison::protocols().collect();
     for protocol in other_fault_models.chain([scenario.protocol]).chain(randomised) {
         if !protocols.contains(&protocol) {
