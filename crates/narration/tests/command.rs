@@ -2,7 +2,7 @@
 //! numbers in the lesson.
 
 use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::protocol::{LivenessCondition, NodeId, NodeSet};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Model, Verb, library, link};
 use consensus_engine::session::Session;
@@ -86,7 +86,8 @@ fn follow(player: &mut Player, label: &str) {
         .into_iter()
         .flatten()
         .find(|suggestion| suggestion.label.starts_with(label));
-    let actions = match &offer.expect(label).what {
+    let protocol = player.session().scenario().protocol.id;
+    let actions = match &offer.unwrap_or_else(|| panic!("{protocol}: the headline does not offer “{label}”")).what {
         Try::Act(actions) => actions,
         Try::ActAt(event, actions) => {
             player.seek(*event);
@@ -121,7 +122,9 @@ fn commands_are_applied_and_racing_ones_diverge_only_without_total_order() {
 
 #[test]
 fn after_a_crash_the_client_retries_and_the_command_takes_effect_once() {
-    for protocol in chart::protocols().filter(|protocol| protocol.has_failover() || protocol.is_leaderless_log()) {
+    let can_be_replaced = |protocol: &&AnyProtocol| protocol.has_failover() || protocol.is_leaderless_log();
+    let has_spare_nodes = |protocol: &&AnyProtocol| protocol.liveness_condition != LivenessCondition::AllNodes;
+    for protocol in chart::protocols().filter(can_be_replaced).filter(has_spare_nodes) {
         let mut player = player(protocol);
         send(&mut player, "x + 1");
         play(&mut player);

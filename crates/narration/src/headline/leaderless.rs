@@ -6,6 +6,7 @@ use super::suggestion::{Suggestion, Try};
 use super::summary::{Situation, Summary};
 use super::{network, words};
 use consensus_engine::properties::Assumption;
+use consensus_engine::protocol::LivenessCondition;
 use consensus_engine::scenario::{Model, Verb};
 use consensus_engine::simulation::World;
 use consensus_views::claims::{LogClaim, OrderClaim, Statement};
@@ -34,6 +35,7 @@ pub(super) fn summary(situation: Situation<'_>) -> Summary {
 }
 
 /// Suggests the first of these that applies: repair a cut or a pause, crash a spare node, or restart the crashed ones.
+/// A protocol that never has a spare node gets one crash, which stalls it.
 fn next_action(situation: Situation<'_>) -> Option<Suggestion> {
     let Situation { world, cluster } = situation;
     if let Some(repair) = Suggestion::heal(world).or(Suggestion::resume(world)) {
@@ -41,7 +43,9 @@ fn next_action(situation: Situation<'_>) -> Option<Suggestion> {
     }
     let running = run::running(world);
     let min_running = world.quorum().max(cluster.nodes.len() - world.tolerated_faults().unwrap_or(0));
-    if running.len() > min_running
+    let needs_all = world.scenario().protocol.liveness_condition == LivenessCondition::AllNodes;
+    let is_first_crash = cluster.nodes.len() > 1 && cluster.crashed().is_empty();
+    if (running.len() > min_running || (needs_all && is_first_crash))
         && let Some(node) = running.iter().last()
         && world.started(node)
     {

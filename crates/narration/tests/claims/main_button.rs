@@ -51,7 +51,7 @@ fn no_main_button_leaves_its_protocol() {
             }
         }
     }
-    assert!(wrong.is_empty(), "{wrong:#?}");
+    assert!(wrong.is_empty(), "crates/narration/src/headline/ chooses the button below the headline: {wrong:#?}");
 }
 
 fn demonstration(protocol: &str) -> Session {
