@@ -16,6 +16,8 @@ use consensus_presentation::player::Player;
 use consensus_presentation::setup::{self, Liveness, MODELS, Needs, Safety};
 use consensus_presentation::view::ViewOptions;
 
+const GUIDE: &str = "docs/adding-a-protocol.md";
+
 const DELTA_US: u64 = 36_000;
 
 fn events(world: &World, kind: EventKind) -> Vec<Event> {
@@ -94,7 +96,10 @@ fn fifteen_seconds_tell_the_three_networks_apart() {
                 let (from, gst) = (events(world, EventKind::Destabilize)[0].at, world.stabilized_at().expect(&name));
                 assert!(progress.iter().any(|at| *at > gst), "{name} resumes");
                 let waits = !progress.iter().any(|at| (from + 100_000..gst).contains(at));
-                assert!(waits, "{name} stalls");
+                assert!(
+                    waits,
+                    "{name} commits before GST, although the page says that it stalls then; see “Describe it” in {GUIDE}"
+                );
             }
             Model::Asynchronous if protocol.has_failover() => {
                 assert!(suspects_live_leader(&scenario, world.now()), "{name}");
@@ -212,7 +217,10 @@ fn the_run_of_each_cell_shows_its_point() {
                 decisions.iter().any(|value| *value != decisions[0])
             }
         };
-        assert!(shown, "{name}");
+        assert!(
+            shown,
+            "{name}: the map’s run does not show this point; for a new protocol, see “Describe it” in {GUIDE}"
+        );
     }
 }
 
@@ -376,7 +384,7 @@ fn a_comparison_opens_on_a_fault_and_each_choice_has_its_effect() {
     let (protocols, networks) = (titles(Kind::Protocols), titles(Kind::Networks));
     assert_eq!(protocols[0], "crash: Still stalled at the end: Lamport’s total order.");
     let unaffected: Vec<_> = protocols.iter().filter(|title| title.contains("without stalling")).collect();
-    assert_eq!(unaffected, ["none: All six run without stalling."]);
+    assert!(matches!(unaffected[..], [title] if title.starts_with("none: All ")), "{unaffected:?}");
     assert!(protocols.iter().any(|title| title.starts_with("liar: The logs diverge")), "{protocols:?}");
     assert!(
         networks[0].starts_with("none: Raft ") && networks[0].contains("the partially synchronous"),

@@ -308,7 +308,10 @@ fn check(svg: &str, moment: &Moment<'_>) -> Result<usize, String> {
 
 #[test]
 fn the_episodes_of_random_visitors_are_drawn_as_they_happened() {
-    let (mut findings, mut figures, mut tall, mut signs) = (Findings::default(), 0, 0, [0; 3]);
+    let mut findings = Findings::default();
+    let mut figures = 0;
+    let mut tall = Vec::new();
+    let mut signs = [0; 3];
     let request = Request { kind: Some(Kind::Spacetime), ..Request::default() };
     let effort = TestEffort::new(16, 32).overridden_by("DIAGRAMS");
     for case in cases(effort.seeds()) {
@@ -333,7 +336,10 @@ fn the_episodes_of_random_visitors_are_drawn_as_they_happened() {
                         .unwrap();
                 }
                 let outcome = check(&svg, moment);
-                (figures, tall) = (figures + 1, tall + u32::from(outcome.as_ref().is_ok_and(|strips| *strips > 2)));
+                figures += 1;
+                if outcome.as_ref().is_ok_and(|strips| *strips > 2) {
+                    tall.push(case.protocol.id);
+                }
                 for (count, sign) in signs.iter_mut().zip(["stopped by a cut", "messages left out", ">stalled<"]) {
                     *count += u32::from(svg.contains(sign));
                 }
@@ -347,8 +353,9 @@ fn the_episodes_of_random_visitors_are_drawn_as_they_happened() {
     }
     findings.assert_none();
     assert!(
-        figures > effort.scaled(80) && tall * 20 <= figures,
-        "{tall} of {figures} figures have more than two strips"
+        figures > effort.scaled(80) && tall.len() * 20 <= figures,
+        "of {figures} figures, those of {tall:?} have more than two strips. If a new protocol needs that many, raise the share in {}",
+        file!()
     );
     assert!(signs.iter().all(|count| *count >= effort.scaled(2)), "{signs:?}");
 }

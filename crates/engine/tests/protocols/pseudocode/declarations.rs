@@ -164,7 +164,8 @@ fn every_write_has_a_reported_line_and_the_declarations_match_the_inspector() {
     assert!(
         mismatches.is_empty(),
         "{}\nThe declarations in `pseudocode!` must match `Inspect::variables` and `Message::data`. A line writes a \
-         variable with “name ← …”, “append … to name” or “remove … from name”.",
+         variable with “name ← …”, “append … to name” or “remove … from name”. The start writes \
+         each variable that lacks its declared initial value, as in “log = []”.",
         mismatches.join("\n")
     );
 }
