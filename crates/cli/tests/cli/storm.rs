@@ -25,11 +25,12 @@ fn the_table_does_not_depend_on_the_protocol_of_the_file() {
 
 #[test]
 fn one_byzantine_node_breaks_safety_in_every_protocol_except_pbft() {
+    let compared = registry::ALL.iter().filter(|protocol| protocol.allows_byzantine_nodes()).count();
     for scenario in ["raft-lying-leader", "pbft-lying-primary"] {
         let (code, table, notices) = outcome(&["storm", scenario]);
         let safe: Vec<&str> = table.lines().filter(|row| row.ends_with("| none |")).collect();
         assert!(
-            code == 3 && table.lines().count() == 7 && matches!(safe[..], [row] if row.contains("PBFT")),
+            code == 3 && table.lines().count() == 2 + compared && matches!(safe[..], [row] if row.contains("PBFT")),
             "{table}"
         );
         assert!(

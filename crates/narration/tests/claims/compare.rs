@@ -236,7 +236,11 @@ fn a_lying_leader_forks_the_four_logs_and_not_pbft() {
     for recording in [visitor, shipped("raft-lying-leader"), shipped("pbft-lying-primary")] {
         let comparing = compared(recording, Kind::Protocols);
         let title = words::headline(&comparing.comparison, Kind::Protocols).0;
-        assert_eq!(title, "The logs diverge in Multi-Paxos, Raft, Zab and Viewstamped Replication, but not in PBFT.");
+        let protocols = comparing.comparison.bars.iter().map(|bar| bar.scenario.protocol);
+        let crash_tolerant = protocols.filter(|protocol| !protocol.tolerates_byzantine_faults());
+        let forked = consensus_engine::internal::english::and(crash_tolerant.map(|protocol| protocol.title));
+        assert!(forked.starts_with("Multi-Paxos, Raft, Zab") && forked.contains("Viewstamped Replication"), "{forked}");
+        assert_eq!(title, format!("The logs diverge in {forked}, but not in PBFT."));
         for (index, bar) in comparing.comparison.bars.iter().enumerate() {
             let mut session = Session::new((*bar.scenario).clone()).unwrap();
             session.start_nodes();

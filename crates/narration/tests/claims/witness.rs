@@ -1,7 +1,7 @@
 //! Records crashes, deliveries and node states after each event of a run, as the ground truth for checking what the
 //! page says.
 
-use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
+use consensus_engine::protocol::{Command, LivenessCondition, NodeId, NodeSet, Problem};
 use consensus_engine::simulation::{EventKind, MessageStatus, World};
 use std::collections::BTreeMap;
 
@@ -192,16 +192,17 @@ pub fn faults(world: &World) -> Vec<u64> {
     restarts.chain(times(world, &[Crash, Pause, Resume, Partition, Heal, Cut, Join, Drop])).collect()
 }
 
-/// Returns the size of a quorum among `members` nodes. Panics for an unknown kind of quorum.
+/// Returns the size of a quorum among `members` nodes.
 pub fn quorum_among(world: &World, members: usize) -> usize {
     let protocol = world.scenario().protocol;
-    match protocol.id {
-        "ben-or" | "ben-or-log" => members.saturating_sub(world.faults().unwrap()),
-        "pbft" => (members + members.saturating_sub(1) / 3) / 2 + 1,
+    match protocol.liveness_condition {
+        LivenessCondition::AllNodes => members,
+        LivenessCondition::Majority | LivenessCondition::RecoveredMajority => members / 2 + 1,
         // These protocols have no quorums.
-        "best-effort" | "reliable" | "fifo" | "causal" | "sequencer" | "floodset" | "floodset-log" => 1,
-        _ if protocol.liveness_condition.majority() => members / 2 + 1,
-        _ if protocol.liveness_condition == consensus_engine::protocol::LivenessCondition::AllNodes => members,
-        other => panic!("add the quorum size of {other} to `quorum_among` in {}", file!()),
+        LivenessCondition::SenderAndReceiver | LivenessCondition::Setting(_) => 1,
+        LivenessCondition::AllButF if protocol.tolerates_byzantine_faults() => {
+            (members + members.saturating_sub(1) / 3) / 2 + 1
+        }
+        LivenessCondition::AllButF => members.saturating_sub(world.faults().unwrap()),
     }
 }
