@@ -232,12 +232,16 @@ fn no_run_of_the_map_contradicts_its_promise() {
         assert_eq!(map.cells.len(), 3 * registry::ALL.len());
         for (cell, results) in &map.cells {
             let (results, promise) = (results.as_ref().unwrap(), cell.promise());
-            let name = format!("{} {:?} {crash}", cell.protocol.id, cell.model);
+            let name = format!("{}, {:?}, crash: {crash}; the map promises {promise:?}", cell.protocol.id, cell.model);
             assert_eq!(results.runs.len() as u64, SEEDS);
             assert_eq!(results.violated() > 0, promise.safety == Safety::NoAgreement, "{name}");
             assert_eq!(results.unstable.is_some(), cell.model == Model::PartiallySynchronous);
             if crash && matches!(promise.needs, Needs::Sequencer | Needs::AllNodes) {
-                assert_eq!(results.stalled() as u64, SEEDS, "{name}");
+                assert_eq!(
+                    results.stalled() as u64,
+                    SEEDS,
+                    "{name}, so every run must stall; see “Describe it” in {GUIDE}"
+                );
             } else if promise.progress != Liveness::NotPromised {
                 assert_eq!(results.stalled(), 0, "{name}");
             } else if promise.safety == Safety::Always {

@@ -113,7 +113,8 @@ fn the_first_hit_is_what_a_person_expects() {
     let first = |query: &str| index.search(query).iter().take(3).map(name).collect::<Vec<_>>();
     let wrong: Vec<_> =
         table.iter().filter(|(query, hit)| first(query).first().is_none_or(|actual| actual != hit)).collect();
-    assert!(wrong.is_empty(), "{:#?}", wrong.iter().map(|(query, _)| (query, first(query))).collect::<Vec<_>>());
+    let found: Vec<_> = wrong.iter().map(|(query, _)| (query, first(query))).collect();
+    assert!(wrong.is_empty(), "if a new title now matches a query better, update `table` in {}: {found:#?}", file!());
 }
 
 #[test]
