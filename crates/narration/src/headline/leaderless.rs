@@ -6,12 +6,10 @@ use super::suggestion::{Suggestion, Try};
 use super::summary::{Situation, Summary};
 use super::{network, words};
 use consensus_engine::properties::Assumption;
-use consensus_engine::protocol::LivenessCondition;
-use consensus_engine::scenario::{Model, Verb};
+use consensus_engine::scenario::Model;
 use consensus_engine::simulation::World;
 use consensus_views::claims::{LogClaim, OrderClaim, Statement};
 use consensus_views::state::origin::is_correct_built_in;
-use consensus_views::state::run;
 use consensus_views::state::safety::rests_on_bounds;
 
 /// Summarises the run. The title names a network problem or a fault if there is one, and otherwise the log's progress.
@@ -31,27 +29,7 @@ pub(super) fn summary(situation: Situation<'_>) -> Summary {
         .with_emphasis(OrderClaim::about(world).into_iter().last())
         .with_body(fault_claims)
         .with_suggestions(suggest_synchronous_run(world));
-    if situation.follows_script() { summary } else { summary.with_suggestions(next_action(situation)) }
-}
-
-/// Suggests the first of these that applies: repair a cut or a pause, crash a spare node, or restart the crashed ones.
-/// A protocol that never has a spare node gets one crash, which stalls it.
-fn next_action(situation: Situation<'_>) -> Option<Suggestion> {
-    let Situation { world, cluster } = situation;
-    if let Some(repair) = Suggestion::heal(world).or(Suggestion::resume(world)) {
-        return Some(repair);
-    }
-    let running = run::running(world);
-    let min_running = world.quorum().max(cluster.nodes.len() - world.tolerated_faults().unwrap_or(0));
-    let needs_all = world.scenario().protocol.liveness_condition == LivenessCondition::AllNodes;
-    let is_first_crash = cluster.nodes.len() > 1 && cluster.crashed().is_empty();
-    if (running.len() > min_running || (needs_all && is_first_crash))
-        && let Some(node) = running.iter().last()
-        && world.started(node)
-    {
-        return Some(Suggestion::verb(Verb::Crash { node }));
-    }
-    if world.scenario().protocol.restarts { Suggestion::restart(cluster.crashed()) } else { None }
+    summary.with_suggestions(Suggestion::next_fault_or_repair(situation))
 }
 
 /// Explains why two logs diverged although no node has crashed, if the protocol's view provides a reason.

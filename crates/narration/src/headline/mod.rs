@@ -291,7 +291,7 @@ fn single_decision(situation: Situation<'_>, picture: &Picture, diagnosis: Optio
         }
         Picture::Knowledge(known) => floodset::summary(situation, known),
         Picture::Votes(votes) => ben_or::summary(situation, votes),
-        _ => decision::summary(situation),
+        _ => decision::summary(situation).with_suggestions(Suggestion::next_fault_or_repair(situation)),
     }
 }
 
