@@ -3,11 +3,10 @@
 //! node. A *beat* is a narrated step.
 
 use crate::layout::moments::Moment;
-use consensus_engine::protocol::{Contents, NodeId, NodeSet};
+use consensus_engine::protocol::{Contents, NodeId, NodeSet, Problem};
 use consensus_engine::simulation::InFlight;
 use consensus_presentation::beats::{BeatMessage, Fate};
 use consensus_presentation::geometry::{Point, Rect};
-use consensus_presentation::protocols::picture::Picture;
 use consensus_presentation::stage::entry_key::TileStyle;
 use consensus_presentation::stage::layout::{
     Arc, Board, End, Layout, NoteKind, RoleKind, Row, Sample, WayKind, text_width,
@@ -419,7 +418,7 @@ fn legend(moment: &Moment<'_>) -> Checked {
         (TileStyle::Chosen, Sample::Chosen),
         (TileStyle::Uncommitted, Sample::Uncommitted),
     ];
-    if *content.picture == Picture::Lists {
+    if content.problem == Problem::Replication {
         for (style, sample) in styles {
             let is_shown = cells().any(|cell| TileStyle::of(cell, content.overview, content.detail) == style);
             ensure(is_right(explains(sample), is_shown), || format!("{sample:?}"))?;
