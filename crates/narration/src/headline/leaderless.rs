@@ -4,7 +4,7 @@
 use super::faults::Faults;
 use super::suggestion::{Suggestion, Try};
 use super::summary::{Situation, Summary};
-use super::{network, words};
+use super::{network, next_fault, words};
 use consensus_engine::properties::Assumption;
 use consensus_engine::scenario::Model;
 use consensus_engine::simulation::World;
@@ -29,7 +29,7 @@ pub(super) fn summary(situation: Situation<'_>) -> Summary {
         .with_emphasis(OrderClaim::about(world).into_iter().last())
         .with_body(fault_claims)
         .with_suggestions(suggest_synchronous_run(world));
-    summary.with_suggestions(Suggestion::next_fault_or_repair(situation))
+    summary.with_suggestions(next_fault::suggest(situation))
 }
 
 /// Explains why two logs diverged although no node has crashed, if the protocol's view provides a reason.

@@ -15,6 +15,7 @@ mod floodset;
 mod leaderless;
 mod log;
 mod network;
+mod next_fault;
 mod paxos;
 #[doc(hidden)]
 pub mod program;
@@ -291,7 +292,7 @@ fn single_decision(situation: Situation<'_>, picture: &Picture, diagnosis: Optio
         }
         Picture::Knowledge(known) => floodset::summary(situation, known),
         Picture::Votes(votes) => ben_or::summary(situation, votes),
-        _ => decision::summary(situation).with_suggestions(Suggestion::next_fault_or_repair(situation)),
+        _ => decision::summary(situation).with_suggestions(next_fault::suggest(situation)),
     }
 }
 

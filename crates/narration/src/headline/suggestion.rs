@@ -1,14 +1,12 @@
 //! The buttons below the headline that suggest what to try next, such as "Crash the leader".
 
-use super::summary::Situation;
 use super::words;
 use consensus_engine::diagnosis::Diagnosis;
 use consensus_engine::internal::stall::Repair;
-use consensus_engine::protocol::{LivenessCondition, NodeId, NodeSet, SettingValue};
+use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
 use consensus_engine::scenario::{Action, Verb};
 use consensus_engine::simulation::World;
 use consensus_views::protocols::view::Demonstration;
-use consensus_views::state::run;
 use consensus_views::{interventions, protocols};
 
 /// A button's label, and the action that a click performs.
@@ -80,34 +78,6 @@ impl Suggestion {
     /// Returns the suggestion to restart these nodes, if there are any.
     pub(crate) fn restart(crashed: NodeSet) -> Option<Suggestion> {
         (!crashed.is_empty()).then(|| Suggestion::act(interventions::restart(crashed), restarts(crashed)))
-    }
-
-    /// Returns the suggestion that suits any protocol, unless the run follows a script. It is the first of these that
-    /// applies: repair a cut or a pause, crash a spare node, or restart the crashed ones. A protocol that never has a
-    /// spare node gets one crash, which stalls it.
-    pub(super) fn next_fault_or_repair(situation: Situation<'_>) -> Option<Suggestion> {
-        let Situation { world, cluster } = situation;
-        if situation.follows_script() {
-            return None;
-        }
-        if let Some(repair) = Suggestion::heal(world).or(Suggestion::resume(world)) {
-            return Some(repair);
-        }
-        let protocol = world.scenario().protocol;
-        let running = run::running(world);
-        let suggests_crash = if protocol.liveness_condition == LivenessCondition::AllNodes {
-            cluster.nodes.len() > 1 && cluster.crashed().is_empty()
-        } else {
-            let min_running = world.tolerated_faults().map_or(0, |faults| cluster.nodes.len() - faults);
-            running.len() > min_running.max(world.quorum())
-        };
-        if suggests_crash
-            && let Some(node) = running.iter().last()
-            && world.started(node)
-        {
-            return Some(Suggestion::verb(Verb::Crash { node }));
-        }
-        if protocol.restarts { Suggestion::restart(cluster.crashed()) } else { None }
     }
 
     /// Returns the suggestion to let `node` propose or broadcast a value.
