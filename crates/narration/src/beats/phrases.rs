@@ -1,12 +1,15 @@
 //! Looks up the [`Phrase`] for a kind of message: the text templates that narrate it, and its role in the protocol.
 
 use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::Purpose;
+use consensus_engine::protocol::{LeaderModel, Purpose};
 use consensus_views::protocols::narration::{MessageRole, Narration, Phrase, phrase};
 
 // Heartbeats are not narrated, and replies use the phrase of their request, so neither needs a sentence.
 const ROUTINE: Phrase = phrase(MessageRole::Routine, "{kind}", "", "");
 const ANSWER: Phrase = phrase(MessageRole::Answer, "{kind}", "", "");
+
+const CALL: Phrase = phrase(MessageRole::Call, "{from} sends {kind}", "{from} sends {kind} to {to}.", "join{s} in");
+const REPORT: Phrase = phrase(MessageRole::Report, "{from} send{s} {kind}", "{from} send{s} {kind} to {to}.", "");
 
 /// Returns all of a protocol's text templates.
 pub fn narration(protocol: &AnyProtocol) -> &'static Narration {
@@ -33,7 +36,11 @@ pub fn of(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> Phrase {
     }
     let generic_phrase =
         |part| phrase(part, "{from} sends {kind}", "{from} sends {kind} to {to}{with what}.", "answer{s} with {reply}");
+    // If leadership rotates, any node calls for an election, and the nodes report to the next leader in line.
+    let rotates = protocol.model().leadership == LeaderModel::Rotating;
     match purpose {
+        Purpose::AskToLead if rotates => CALL,
+        Purpose::Support if rotates => REPORT,
         Purpose::Alive => ROUTINE,
         Purpose::Stored | Purpose::Support | Purpose::Refuse => ANSWER,
         Purpose::AskToLead => generic_phrase(MessageRole::Election),
