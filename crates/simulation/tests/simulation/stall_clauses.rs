@@ -237,14 +237,15 @@ impl Reading<'_> {
         })
     }
 
-    /// Returns the median round trip between each pair of nodes, from the messages that arrive in the continuation.
+    /// Returns the median round trip between each pair of nodes, from the messages that arrive in the next minutes.
     fn round_trips_us(&self) -> Vec<u64> {
         let trace = self.later.trace();
         let time = |event: u32| trace.events[event as usize].at;
+        let window = self.world.now() + 1..self.world.now() + MAX_SILENCE_US;
         let median = |from: NodeId, to: NodeId| {
             let on_link = trace.messages.iter().filter(|message| message.from == from && message.to == to);
             let arrived = on_link
-                .filter(|message| message.status == MessageStatus::Arrived && time(message.ended) > self.world.now());
+                .filter(|message| message.status == MessageStatus::Arrived && window.contains(&time(message.ended)));
             let mut delays: Vec<u64> = arrived.map(|message| time(message.ended) - time(message.sent)).collect();
             delays.sort_unstable();
             delays.get(delays.len() / 2).copied()
