@@ -2,7 +2,7 @@
 //! a run is said to show is checked against its trace.
 
 use consensus_engine::properties::Status;
-use consensus_engine::protocol::{NodeId, Problem};
+use consensus_engine::protocol::{FaultModel, NodeId, Problem, TimingModel};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Recording, Scenario, Verb};
 use consensus_engine::session::Session;
@@ -204,7 +204,7 @@ fn the_run_of_each_cell_shows_its_point() {
             Point::HeldUp => {
                 // A backup of PBFT times out on a new view only once a quorum has left for it. The adversary delays those
                 // messages too, so a view takes seconds.
-                let leaders = if cell.protocol.id == "pbft" { 2 } else { 4 };
+                let leaders = if cell.protocol.model().faults == FaultModel::Byzantine { 2 } else { 4 };
                 !progresses_after(trial.adversary_from().unwrap_or(0)) && world.leaderships().len() >= leaders
             }
             Point::Disagreement if cell.protocol.problem == Problem::Replication => {
@@ -405,8 +405,10 @@ fn each_pair_is_the_same_run_whichever_is_chosen_first() {
             let start = setup::with_model(&opening, other_than(model));
             let protocol_first = setup::with_model(&setup::first_run(&start, protocol), model);
             let network_first = setup::first_run(&setup::with_model(&start, model), protocol);
-            // Where no message is late, a newly chosen Paxos has no rival proposer.
-            let is_plain = protocol.id == "paxos" && model == Model::Synchronous;
+            // Where no message is late, a newly chosen protocol like Paxos has no rival proposer.
+            let can_duel =
+                protocol.problem == Problem::Consensus && protocol.timing == TimingModel::PartiallySynchronous;
+            let is_plain = can_duel && model == Model::Synchronous;
             assert_eq!(protocol_first == network_first, !is_plain, "{}, {model:?}", protocol.id);
         }
     }
@@ -422,9 +424,9 @@ fn only_a_protocol_outside_its_model_has_a_note_and_only_an_unsafe_one_a_warning
         for model in MODELS {
             let session = Session::new(setup::run_of(protocol, model, 4, 1)).unwrap();
             let note = network::words::note(protocol, Timing::Kept, Outlook::of(session.world(), Timing::Kept));
-            let expected_warning = match (protocol.id, model) {
-                ("floodset" | "floodset-log", Model::PartiallySynchronous | Model::Asynchronous) => Some(true),
-                ("raft" | "multi-paxos" | "zab" | "vr" | "paxos" | "pbft", Model::Asynchronous) => Some(false),
+            let expected_warning = match (protocol.timing, model) {
+                (TimingModel::Synchronous, Model::PartiallySynchronous | Model::Asynchronous) => Some(true),
+                (TimingModel::PartiallySynchronous, Model::Asynchronous) => Some(false),
                 _ => None,
             };
             assert_eq!(note.map(|(warning, _)| warning.is_some()), expected_warning, "{}, {model:?}", protocol.id);

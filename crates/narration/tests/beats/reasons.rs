@@ -83,7 +83,8 @@ pub fn view_change(witness: &Witness, beat: &Beat, view: u64, joins: bool) -> Ch
     } else if kind(world, first.kind).ends_with("VIEWCHANGE") {
         let nodes = world.scenario().nodes;
         let primary = NodeId((view % u64::from(nodes)) as u8);
-        ensure!(beat.sentence.contains(&format!("is {primary}, because {view} mod {nodes} = {}.", primary.0)));
+        let reason = format!("is {primary}, because {view} mod {nodes} = {}.", primary.0);
+        ensure!(beat.sentence.contains(&reason) || !crate::has_view(world.scenario().protocol));
         let mut logs =
             witness.messages(world.events()).filter(|(message, _)| kind(world, message.kind) == "DOVIEWCHANGE");
         ensure!(logs.all(|(record, contents)| contents.epoch != view || record.to == primary));

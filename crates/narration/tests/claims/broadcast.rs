@@ -4,7 +4,7 @@ use crate::claims::Checked;
 use crate::claims::future::Future;
 use crate::claims::visitor::Moment;
 use crate::claims::witness::{self, Witness, is_named, linked};
-use consensus_engine::protocol::{Command, NodeId, NodeSet};
+use consensus_engine::protocol::{Command, LeaderModel, NodeId, NodeSet};
 use consensus_engine::scenario::Verb;
 use consensus_engine::simulation::{EventKind, FIRST_ONE_SHOT};
 use consensus_presentation::claims::BroadcastClaim;
@@ -63,7 +63,7 @@ pub fn check(claim: &BroadcastClaim, moment: &Moment<'_>) -> Checked {
             ensure!(one.0.is_some() && one.0 < one.1 && other.1.is_some() && other.1 < other.0);
         }
         BroadcastClaim::NoOrderPromised => ensure!(!["sequencer", "lamport"].contains(&world.scenario().protocol.id)),
-        BroadcastClaim::NoFailover => ensure!(world.scenario().protocol.id == "sequencer"),
+        BroadcastClaim::NoFailover => ensure!(world.scenario().protocol.model().leadership == LeaderModel::Fixed),
         BroadcastClaim::SequencerRule(node) => {
             ensure!(world.cluster().summary(node).is_some_and(|summary| summary.leads))
         }

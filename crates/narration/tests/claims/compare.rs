@@ -2,7 +2,7 @@
 
 use crate::claims::known_cases::open;
 use crate::claims::witness::{self, Witness};
-use consensus_engine::protocol::NodeId;
+use consensus_engine::protocol::{FaultModel, LivenessCondition, NodeId};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Recording, Scenario, Step, Verb, library};
 use consensus_engine::session::Session;
@@ -105,11 +105,11 @@ fn every_stall_has_a_reason_that_was_true_during_it() {
                 let has_quorum = |node| witness.reached(world, node).len() >= witness::quorum(world);
                 let last = |kind| witness::times(world, &[kind]).pop();
                 let before_gst = world.now() < bar.scenario.network.gst_us;
+                let needs_all = bar.scenario.protocol.liveness_condition == LivenessCondition::AllNodes;
                 let is_true = match stall.reason {
                     // Where all nodes talk to all, each member of a quorum must reach a quorum.
-                    Reason::Stuck(_) if ["pbft", "lamport"].contains(&bar.scenario.protocol.id) => {
-                        let is_lamport = bar.scenario.protocol.id == "lamport";
-                        let need = if is_lamport { bar.scenario.nodes.into() } else { witness::quorum(world) };
+                    Reason::Stuck(_) if needs_all || bar.scenario.protocol.model().faults == FaultModel::Byzantine => {
+                        let need = if needs_all { bar.scenario.nodes.into() } else { witness::quorum(world) };
                         witness.running().iter().filter(|node| witness.reached(world, *node).len() >= need).count()
                             < need
                     }
@@ -126,7 +126,7 @@ fn every_stall_has_a_reason_that_was_true_during_it() {
                             && (!text.contains("link") || !world.network().whole())
                             && !text.contains("not found")
                     }
-                    Reason::AwaitsAll => bar.scenario.protocol.id == "lamport",
+                    Reason::AwaitsAll => needs_all,
                     _ => false,
                 };
                 assert!(

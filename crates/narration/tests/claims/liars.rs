@@ -4,14 +4,14 @@
 use crate::claims::Checked;
 use crate::claims::future::Future;
 use crate::claims::visitor::Moment;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::protocol::{FaultModel, NodeId, NodeSet};
 use consensus_engine::scenario::Verb;
 use consensus_presentation::claims::LiarClaim;
 
 pub fn check(claim: &LiarClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let (liars, n) = (world.byzantine_nodes(), witness.all.len());
-    let is_pbft = world.scenario().protocol.id == "pbft";
+    let tolerates_byzantine = world.scenario().protocol.model().faults == FaultModel::Byzantine;
     let need = crate::claims::witness::quorum(world);
     match *claim {
         LiarClaim::Lie(nodes) => ensure!(nodes == liars && world.now() >= world.byzantine_config().from_us),
@@ -52,7 +52,7 @@ pub fn check(claim: &LiarClaim, moment: &Moment<'_>) -> Checked {
                 world.byzantine_config().audiences.iter().all(|side| side.union(liars).intersection(up).len() < need)
             )
         }
-        LiarClaim::OutsideModel(_) | LiarClaim::Unpromised => ensure!(!is_pbft || 3 * liars.len() >= n),
+        LiarClaim::OutsideModel(_) | LiarClaim::Unpromised => ensure!(!tolerates_byzantine || 3 * liars.len() >= n),
         _ => panic!("{claim:?} has no check"),
     }
     Ok(())

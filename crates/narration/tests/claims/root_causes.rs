@@ -5,7 +5,7 @@ use crate::claims::visitor::Moment;
 use crate::claims::witness::{self, linked};
 use crate::claims::{Checked, network};
 use consensus_engine::internal::stall::{Progress, RootCause, UnavailablePrimaries};
-use consensus_engine::protocol::{NodeId, NodeSet, Problem};
+use consensus_engine::protocol::{LeaderModel, NodeId, NodeSet, Problem};
 use consensus_engine::scenario::Model;
 use consensus_engine::simulation::EventKind;
 use consensus_presentation::internal::StallClaim;
@@ -45,7 +45,7 @@ fn root_cause(cause: &RootCause, moment: &Moment<'_>) -> Checked {
         RootCause::Adversary => ensure!(last(EventKind::StartAdversary) > last(EventKind::StopAdversary)),
         RootCause::Unstable => ensure!(network::is_unstable(world)),
         RootCause::UnavailablePrimaries(ref skipped) => {
-            ensure!(is_leaderless && ["vr", "pbft"].contains(&world.scenario().protocol.id));
+            ensure!(is_leaderless && world.scenario().protocol.model().leadership == LeaderModel::Rotating);
             unavailable_primaries(skipped, moment)?;
         }
         RootCause::OldLeader { leader, followers, rejected } => {

@@ -6,7 +6,7 @@ use crate::claims::visitor::Moment;
 use crate::claims::witness::{self, is_named};
 use crate::claims::{Checked, broadcast, network};
 use consensus_engine::properties::{Assumption, Status};
-use consensus_engine::protocol::{Command, NodeId, Problem};
+use consensus_engine::protocol::{Command, LivenessCondition, NodeId, Problem};
 use consensus_engine::simulation::EndReason;
 use consensus_presentation::claims::Verdict;
 use consensus_presentation::protocols::faces::TwinStates;
@@ -23,13 +23,14 @@ pub fn sides(moment: &Moment<'_>) -> Checked {
         let taking_part = witness.taking_part(world).intersection(side.nodes);
         let quorum = taking_part.iter().any(|node| witness.reached(world, node).len() >= witness::quorum(world));
         let leads = |node| world.cluster().summary(node).is_some_and(|summary| summary.leads);
+        let has_sequencer = matches!(protocol.liveness_condition, LivenessCondition::Setting(_));
         let is_true = match note.ability {
             Ability::TooFew => has_quorums && note.of == witness::quorum(world) && note.have < note.of,
             Ability::Quorum => has_quorums && quorum,
             Ability::CanElect => has_quorums && quorum && !taking_part.iter().any(leads),
             Ability::NoQuorum => has_quorums && !quorum,
-            Ability::Sequencer => protocol.id == "sequencer" && taking_part.iter().any(leads),
-            Ability::NoSequencer => protocol.id == "sequencer" && !taking_part.iter().any(leads),
+            Ability::Sequencer => has_sequencer && taking_part.iter().any(leads),
+            Ability::NoSequencer => has_sequencer && !taking_part.iter().any(leads),
             Ability::Apart => !has_quorums && side.nodes != witness.all,
         };
         ensure!(is_true && note.have == taking_part.len(), "{note:?} beside {:?}", side.nodes);
