@@ -7,10 +7,12 @@ const crashes = (count) => Array.from({ length: count }, (_, node) => ({ do: "cr
 const late = { do: "destabilize", min_ms: 1000, max_ms: 1600 };
 const slow = (node) => ({ do: "slow", node, by_ms: 2000 });
 
-/** Runs in the page. Moves the timeline from before the faults into the stall, and waits for a repair in the headline. */
+/** Runs in the page. Moves the timeline from before the faults into the stall, and waits until the headline gives the cause. */
 async function measure(stalledAtMs) {
   const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-  const isExplained = () => / would | not found|comes at/.test(document.querySelector(".headline .lead").textContent);
+  const lead = () => document.querySelector(".headline .lead").textContent;
+  // In every run below, the cause is a round trip that is longer than the timeout.
+  const isExplained = () => lead().includes("A round trip takes");
   const scrub = (ms) => Object.assign(document.querySelector("#scrub"), { value: ms }).dispatchEvent(new Event("input", { bubbles: true }));
   scrub(2000);
   do await frame();
@@ -20,7 +22,10 @@ async function measure(stalledAtMs) {
   observer.observe({ type: "longtask" });
   const started = performance.now();
   scrub(stalledAtMs);
-  while (!isExplained() && performance.now() < started + 30_000) await frame();
+  while (!isExplained()) {
+    if (performance.now() > started + 30_000) throw new Error(`The stall is not explained after 30 s: ${lead()}`);
+    await frame();
+  }
   const answerMs = performance.now() - started;
   await frame();
   observer.disconnect();
@@ -45,6 +50,6 @@ for (const nodes of [5, 25]) {
   }
   const answers = results.map(({ answerMs }) => Math.round(answerMs));
   const longestTask = Math.max(...results.map(({ taskMs }) => taskMs)) || "under 50";
-  console.log(`${nodes} nodes: median ${quantile(answers, 0.5)} ms, 95th percentile ${quantile(answers, 0.95)} ms, longest task ${longestTask} ms (${answers})`);
+  console.log(`${nodes} nodes: median ${quantile(answers, 0.5)} ms, slowest ${Math.max(...answers)} ms, longest task ${longestTask} ms (${answers})`);
 }
 await stage.tearDown();
