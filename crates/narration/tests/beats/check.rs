@@ -5,7 +5,7 @@ use crate::beats::reasons;
 use crate::beats::witness::Witness;
 use crate::claims::witness::quorum_among;
 use consensus_engine::properties::Status;
-use consensus_engine::protocol::{Command, FaultModel, LeaderModel, NodeId, NodeRole, NodeSet, Problem, Purpose, Wait};
+use consensus_engine::protocol::{Command, LeaderModel, NodeId, NodeRole, NodeSet, Problem, Purpose, Wait};
 use consensus_engine::protocols::registry;
 use consensus_engine::simulation::{EventKind, MessageStatus, MilestoneKind, World};
 use consensus_presentation::beats::{Answer, Beat, BeatClaim, Fate, Fault, Fold, Reason, Silence, Tally};
@@ -443,8 +443,7 @@ fn check_fold(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
         let (record, contents) = witness.messages(event + 1).last().unwrap();
         ensure!(record.sent == *event);
         let is_final = protocol.message_kinds()[usize::from(record.kind)].name != "PreVote" && contents.epoch > 0;
-        let model = protocol.model();
-        let campaigns_for_another = model.leadership == LeaderModel::Rotating && model.faults != FaultModel::Byzantine;
+        let campaigns_for_another = protocol.model().leadership == LeaderModel::Rotating;
         let wins = |led: &consensus_engine::simulation::LeadershipInterval| {
             led.epoch == contents.epoch && (led.node == record.from || campaigns_for_another)
         };

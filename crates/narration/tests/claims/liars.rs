@@ -4,14 +4,14 @@
 use crate::claims::Checked;
 use crate::claims::future::Future;
 use crate::claims::visitor::Moment;
-use consensus_engine::protocol::{FaultModel, NodeId, NodeSet};
+use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::Verb;
 use consensus_presentation::claims::LiarClaim;
 
 pub fn check(claim: &LiarClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let (liars, n) = (world.byzantine_nodes(), witness.all.len());
-    let tolerates_byzantine = world.scenario().protocol.model().faults == FaultModel::Byzantine;
+    let tolerates_byzantine = world.scenario().protocol.tolerates_byzantine_faults();
     let need = crate::claims::witness::quorum(world);
     match *claim {
         LiarClaim::Lie(nodes) => ensure!(nodes == liars && world.now() >= world.byzantine_config().from_us),

@@ -4,7 +4,7 @@ use crate::claims::future::Future;
 use crate::claims::visitor::Moment;
 use crate::claims::{Checked, witness};
 use consensus_engine::internal::stall::Stall;
-use consensus_engine::protocol::{FaultModel, Problem};
+use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_presentation::claims::{BroadcastClaim, Claim, DecisionClaim, LogClaim, NodeClaim};
@@ -72,7 +72,7 @@ pub fn ending(moment: &Moment<'_>) -> Checked {
 fn lacks_honest_nodes(future: &Future) -> bool {
     let (world, witness) = (future.session.world(), &future.witness);
     let byzantine = world.byzantine_config().nodes;
-    let tolerates_byzantine = world.scenario().protocol.model().faults == FaultModel::Byzantine;
+    let tolerates_byzantine = world.scenario().protocol.tolerates_byzantine_faults();
     let tolerated = if tolerates_byzantine { (witness.all.len() - 1) / 3 } else { 0 };
     let honest = witness.taking_part(world).difference(byzantine);
     !byzantine.is_empty() && (byzantine.len() > tolerated || honest.len() < witness::quorum(world))
