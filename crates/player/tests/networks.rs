@@ -2,7 +2,7 @@
 //! a run is said to show is checked against its trace.
 
 use consensus_engine::properties::Status;
-use consensus_engine::protocol::{FaultModel, NodeId, Problem, TimingModel};
+use consensus_engine::protocol::{NodeId, Problem, TimingModel};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Recording, Scenario, Verb};
 use consensus_engine::session::Session;
@@ -204,7 +204,7 @@ fn the_run_of_each_cell_shows_its_point() {
             Point::HeldUp => {
                 // A backup of PBFT times out on a new view only once a quorum has left for it. The adversary delays those
                 // messages too, so a view takes seconds.
-                let leaders = if cell.protocol.model().faults == FaultModel::Byzantine { 2 } else { 4 };
+                let leaders = if cell.protocol.tolerates_byzantine_faults() { 2 } else { 4 };
                 !progresses_after(trial.adversary_from().unwrap_or(0)) && world.leaderships().len() >= leaders
             }
             Point::Disagreement if cell.protocol.problem == Problem::Replication => {

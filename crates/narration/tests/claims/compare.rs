@@ -2,7 +2,7 @@
 
 use crate::claims::known_cases::open;
 use crate::claims::witness::{self, Witness};
-use consensus_engine::protocol::{FaultModel, LivenessCondition, NodeId};
+use consensus_engine::protocol::{LivenessCondition, NodeId};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Recording, Scenario, Step, Verb, library};
 use consensus_engine::session::Session;
@@ -108,7 +108,7 @@ fn every_stall_has_a_reason_that_was_true_during_it() {
                 let needs_all = bar.scenario.protocol.liveness_condition == LivenessCondition::AllNodes;
                 let is_true = match stall.reason {
                     // Where all nodes talk to all, each member of a quorum must reach a quorum.
-                    Reason::Stuck(_) if needs_all || bar.scenario.protocol.model().faults == FaultModel::Byzantine => {
+                    Reason::Stuck(_) if needs_all || bar.scenario.protocol.tolerates_byzantine_faults() => {
                         let need = if needs_all { bar.scenario.nodes.into() } else { witness::quorum(world) };
                         witness.running().iter().filter(|node| witness.reached(world, *node).len() >= need).count()
                             < need
