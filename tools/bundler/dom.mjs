@@ -4,6 +4,7 @@ import { defaultTreeAdapter as tree, html, parseFragment } from "parse5";
 /** @typedef {import("parse5").DefaultTreeAdapterTypes.Element} Element */
 /** @typedef {import("parse5").DefaultTreeAdapterTypes.ChildNode} Child */
 /** @typedef {import("parse5").DefaultTreeAdapterTypes.Node} Node */
+/** @typedef {import("parse5").DefaultTreeAdapterTypes.DocumentFragment} Fragment */
 
 /**
  * Returns all nodes below `node`, in the order of the document.

@@ -1,5 +1,9 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
+import { fileURLToPath } from "node:url";
+
+/** The folder of the repository. */
+export const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 
 /**
  * Returns the files in a folder and below it, sorted by their paths, which have slashes on every system.

@@ -4,20 +4,19 @@ import { join } from "node:path";
 import { parse, serialize } from "parse5";
 import { NOTES } from "../../www/scripts/loader/names.mjs";
 import { bundle, WWW } from "./bundles.mjs";
-import { append, attribute, create, elements, find, setAttribute, textOf } from "./dom.mjs";
+import { append, attribute, elements, find, setAttribute, textOf } from "./dom.mjs";
+import { ROOT } from "./folder.mjs";
 import { nameBuild, template } from "./html.mjs";
-import { chapters, findMdbook, ROOT } from "./manual/mdbook.mjs";
+import { render } from "./markdown.mjs";
 
 const BOOK = join(ROOT, "examples/mdbook");
-const LEFT_OUT = "The course notes are left out of this build because mdBook 0.5 is missing.";
 
 /** Returns the files of the notes by their paths in the site. */
 export async function notes() {
-  const mdbook = findMdbook();
-  const html = mdbook && new Map(chapters(mdbook, BOOK)).get("consensus.html");
+  const chapter = render(readFileSync(join(BOOK, "src/consensus.md"), "utf8"), { curlyQuotes: true });
   const page = parse(readFileSync(join(WWW, "notes/index.html"), "utf8"));
   const text = find(page, "main");
-  append(text, ...(html ? find(parse(html), "main").childNodes : [create("h1", {}, LEFT_OUT)]));
+  append(text, ...chapter.childNodes);
   elements(text, "consensus-playground").forEach(inlineScenario);
   append(find(page, "title"), textOf(find(text, "h1")));
   append(find(page, "head"), find(template(), "link", { rel: "icon" }));

@@ -3,7 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { copyFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { findMdbook, LEFT_OUT, ROOT } from "./manual/mdbook.mjs";
+import { ROOT } from "./folder.mjs";
 
 const TARGET = "wasm32-unknown-unknown";
 
@@ -59,4 +59,3 @@ if (text(INSTALLED) !== text("package-lock.json")) {
   copyFileSync(join(ROOT, "package-lock.json"), join(ROOT, INSTALLED));
 }
 nameWasmBindgen();
-if (!findMdbook()) console.log(LEFT_OUT);

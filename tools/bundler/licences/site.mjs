@@ -1,7 +1,7 @@
 // The notices of the site, which the single file and the npm package also carry.
 //
-// The manual adds no notice: it has its own template and styles, and includes none of mdBook's scripts, fonts or icons.
-// Its code is coloured during the build.
+// The manual and the course notes add no notice: their Markdown is rendered and their code is coloured during the build, so
+// the site includes no code of those libraries.
 //
 // A package under MIT or Apache-2.0 that has no licence file gets the names of its authors and the standard texts. Any
 // other package without a licence file stops the build.

@@ -1,45 +1,40 @@
 // Makes the manual of the site from `docs/`.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { parse, serialize } from "parse5";
+import { serialize } from "parse5";
 import { MANUAL } from "../../../www/scripts/loader/names.mjs";
 import { bundle } from "../bundles.mjs";
-import { find } from "../dom.mjs";
-import { filesIn } from "../folder.mjs";
+import { filesIn, ROOT } from "../folder.mjs";
+import { render } from "../markdown.mjs";
 import { relink } from "./links.mjs";
-import { chapters, findMdbook, LEFT_OUT, ROOT } from "./mdbook.mjs";
 import { addMovedAnchors, movedPages } from "./moved.mjs";
-import { complete } from "./page.mjs";
+import { layOut } from "./page.mjs";
 import { contributorPages, sections } from "./sections.mjs";
+import { readSummary } from "./summary.mjs";
 
 /** The search reads the entries of the glossary from the program. */
 const NOT_SEARCHED = ["glossary.html"];
 
-
-/** The page that stands in for the manual, so that the playground's link to it leads somewhere. */
-const STAND_IN = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-<meta name="color-scheme" content="light dark"><title>Manual</title><p>${LEFT_OUT}<p><a href="../">Back to the playground</a>`;
+/** @param {string} name */
+const readDocument = (name) => readFileSync(join(ROOT, "docs", name), "utf8");
 
 /** Returns the files and the pictures of the manual by their paths in the site, and its sections. */
 export async function manual() {
-  const mdbook = findMdbook();
-  if (!mdbook) {
-    console.warn(LEFT_OUT);
-    return { files: new Map([[`${MANUAL}index.html`, STAND_IN]]), pictures: new Map(), sections: [] };
-  }
   const files = new Map([
     [`${MANUAL}manual.css`, await bundle("manual/manual.css")],
     [`${MANUAL}manual.js`, await bundle("manual/manual.js", { format: "iife" })],
     ...movedPages().map(([name, html]) => /** @type {const} */ ([MANUAL + name, html])),
   ]);
   const searched = [];
-  const forContributors = contributorPages(readFileSync(join(ROOT, "docs/SUMMARY.md"), "utf8"));
-  for (const [name, html] of chapters(mdbook)) {
-    const page = parse(html);
-    const text = find(page, "main");
+  const summary = readDocument("SUMMARY.md");
+  const entries = readSummary(summary);
+  const forContributors = contributorPages(summary);
+  for (const entry of entries.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
+    const { name, source } = entry;
+    const text = render(readDocument(source));
     if (!NOT_SEARCHED.includes(name)) searched.push(...sections(text, name, forContributors.includes(name)));
     for (const [path, copy] of relink(text)) files.set(MANUAL + path, copy);
-    complete(page, name);
+    const page = layOut(text, entry, entries);
     addMovedAnchors(page, name);
     files.set(MANUAL + name, serialize(page));
   }

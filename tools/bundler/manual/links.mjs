@@ -1,9 +1,10 @@
-// Gives the links from `docs/` into the repository a target in the site.
+// Gives each relative link of `docs/` a target in the site.
 import { readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
 import { NOTES } from "../../../www/scripts/loader/names.mjs";
 import { attribute, elements, replace, setAttribute } from "../dom.mjs";
-import { ROOT } from "./mdbook.mjs";
+import { ROOT } from "../folder.mjs";
+import { pageName } from "./summary.mjs";
 
 /** The folders that a screen of the playground lists. */
 const SCREENS = new Map([
@@ -19,20 +20,22 @@ const BYTE_ORDER_MARK = "\uFEFF";
 /**
  * Changes the links in the text of a page. Returns the files that they need, by their paths in the manual.
  *
- * A scenario, a lesson or a challenge opens in the playground. Any other file becomes a copy as plain text. A link to any other
- * folder becomes its own text.
- * @param {import("../dom.mjs").Element} text
+ * A link to a document of `docs/` leads to its page. A scenario, a lesson or a challenge opens in the playground. Any other file
+ * becomes a copy as plain text. A link to any other folder becomes its own text.
+ * @param {import("../dom.mjs").Fragment} text
  */
 export function relink(text) {
   /** @type {Map<string, string>} */
   const copies = new Map();
   for (const link of elements(text, "a")) {
     const href = attribute(link, "href") ?? "";
-    // mdBook makes the front page from README.md, but leaves the links to it alone.
-    if (href.startsWith("README.html")) setAttribute(link, "href", href.replace("README", "index"));
-    if (!href.startsWith("../")) continue;
-    // mdBook has renamed every link to a Markdown file.
-    const path = posix.join("docs", href.split("#")[0]).replace(/\/$/, "").replace(/(?<!^index)\.html$/, ".md");
+    if (URL.canParse(href)) continue;
+    const [target] = href.split("#");
+    if (!target.startsWith("../")) {
+      setAttribute(link, "href", pageName(target) + href.slice(target.length));
+      continue;
+    }
+    const path = posix.join("docs", target).replace(/\/$/, "");
     const file = statSync(join(ROOT, path), { throwIfNoEntry: false });
     // The tests report a link to a missing file.
     if (!file) continue;

@@ -1,8 +1,9 @@
 // The text of the manual, for the playground's search.
 import { MANUAL } from "../../../www/scripts/loader/names.mjs";
 import { attribute, elements, textOf } from "../dom.mjs";
+import { readSummary } from "./summary.mjs";
 
-/** @import { Element, Node } from "../dom.mjs" */
+/** @import { Element, Fragment, Node } from "../dom.mjs" */
 
 /**
  * A heading and the text up to the next one.
@@ -19,15 +20,16 @@ import { attribute, elements, textOf } from "../dom.mjs";
  * @param {string} summary The text of `docs/SUMMARY.md`.
  */
 export function contributorPages(summary) {
-  const part = summary.split(/^# /m).find((part) => /^Extend\b/.test(part));
-  if (!part) throw new Error("docs/SUMMARY.md has no heading “Extend”, by which the search knows the pages for contributors.");
-  const pages = (/** @type {string} */ text) => [...text.matchAll(/([^/(]+)\.md\)/g)].map(([, name]) => `${name}.html`);
-  return [...pages(part), ...pages(summary).filter((name) => /^contributing\./i.test(name))];
+  const entries = readSummary(summary);
+  if (!entries.some(({ part }) => part === "Extend")) {
+    throw new Error("docs/SUMMARY.md has no heading “Extend”, by which the search knows the pages for contributors.");
+  }
+  return entries.filter(({ part, name }) => part === "Extend" || /^contributing\./i.test(name)).map(({ name }) => name);
 }
 
 /**
  * Returns the sections of a page.
- * @param {Element} text
+ * @param {Fragment} text
  * @param {string} name The name of its file.
  * @param {boolean} [forContributors]
  * @returns {Section[]}
