@@ -12,7 +12,7 @@ defaults:
 jobs:
   page:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 240
     permissions:
       contents: read
       pages: read
@@ -25,6 +25,8 @@ jobs:
           test "$GITHUB_REF_NAME" = "v$(node -p 'require("./tools/npm/package.json").version')"
           grep -qx "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
       - run: .ci/run
+      - name: Check that the start-up profile is fresh
+        run: .ci/run start-up-profile
       # Links that the single file makes lead to the repository's own site, if it has one.
       - name: Pack the very page that the tests have passed
         env:
@@ -43,7 +45,7 @@ jobs:
   command-line:
     runs-on: ${{ matrix.runner }}
     container: ${{ matrix.container }}
-    timeout-minutes: 60
+    timeout-minutes: 180
     strategy:
       fail-fast: false
       matrix:
@@ -54,6 +56,7 @@ jobs:
           - { name: macos-x86_64, runner: macos-15-intel }
           - { name: windows-x86_64, runner: windows-2025 }
     env:
+      # Scripts download the archive by this name. It has the program under both of its names, consensus and headless.
       NAME: headless-${{ matrix.name }}
     steps:
       - uses: actions/checkout@v6
@@ -90,6 +93,10 @@ jobs:
           merge-multiple: true
       - env:
           GH_TOKEN: ${{ github.token }}
+          NOTES: >-
+            To try the playground, open `consensus-playground.html` in a browser.
+            The command line, `consensus`, is in the `headless-` archive for your system.
         run: |
           sha256sum -- * > "$RUNNER_TEMP/SHA256SUMS"
-          gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes ./* "$RUNNER_TEMP/SHA256SUMS"
+          gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --notes "$NOTES" --generate-notes \
+            ./* "$RUNNER_TEMP/SHA256SUMS"

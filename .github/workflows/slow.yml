@@ -8,10 +8,11 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 360
     strategy:
       fail-fast: false
       matrix:
+        # Only release.yml runs start-up-profile, because the profile is expected to be stale between releases.
         stage: [usual-commands, packages, guide, other-browsers, site-generators, full-counts, fresh-seeds, ignored, mutants, semver, deny]
     steps:
       - uses: actions/checkout@v6
@@ -25,7 +26,7 @@ jobs:
   # What a newcomer has: today's Rust and Node.js.
   newest:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/set-up

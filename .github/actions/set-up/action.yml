@@ -24,6 +24,12 @@ runs:
         version=${RUST:-$(sed -n 's/^rust-version = "\([0-9.]*\)".*/\1/p' Cargo.toml)}
         rustup toolchain install "$version" --profile minimal --no-self-update
         echo "RUSTUP_TOOLCHAIN=$version" >> "$GITHUB_ENV"
+    # On Ubuntu's runners, chromedriver matches Chrome. Their `chromium`, which the tasks would prefer, is a development snapshot.
+    - name: Choose the browser
+      if: runner.os == 'Linux'
+      shell: bash
+      run: |
+        if browser=$(command -v google-chrome); then echo "PLAYGROUND_BROWSER=$browser" >> "$GITHUB_ENV"; fi
     # The compiled dependencies of each job, and the tools that the tasks have installed.
     - uses: Swatinem/rust-cache@v2
       with:
