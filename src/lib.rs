@@ -1,4 +1,4 @@
-//! The web front end of the consensus playground. `consensus_presentation` computes the views and text that it renders.
+//! The web front end of the consensus playground. The other crates compute the views and text that it renders.
 //!
 //! In a browser, `start` renders the page into the element with the id `app`, and `App` is the same page as a Yew
 //! component:

@@ -21,7 +21,7 @@ use consensus_engine::scenario::{Action, Condition, ENGINE, Scenario, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Options;
 use consensus_engine::{catalogue, input};
-use consensus_presentation::internal::position::runs;
+use consensus_presentation::position::runs;
 use js_sys::{ArrayBuffer, Function, JSON, Object, Reflect, Uint8Array};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;

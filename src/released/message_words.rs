@@ -1,11 +1,11 @@
 //! Describes protocol messages and their fields in beginner-friendly English.
 //!
-//! Kept for backward compatibility; the application now uses `consensus_presentation::protocols`. The output says
+//! Kept for backward compatibility; the application now uses `consensus_views::protocols`. The output says
 //! "list" for log, "place" for index, and "confirmed" for committed.
 
 use consensus_engine::protocol::{Problem, Purpose};
-pub use consensus_presentation::details::message_words::*;
-use consensus_presentation::english::{number, upper};
+pub use consensus_narration::details::message_words::*;
+use consensus_views::english::{number, upper};
 
 /// The contents of a message, already formatted for use in a sentence.
 #[derive(Debug, Default)]

@@ -17,5 +17,5 @@ pub mod text;
 mod variable_words;
 pub mod views;
 
-pub use consensus_presentation::player::{ahead, goal, pace};
-pub use consensus_presentation::{geometry, setup};
+pub use consensus_player::player::{ahead, goal, pace};
+pub use consensus_views::{geometry, setup};

@@ -1,12 +1,12 @@
 //! Captions for the protocol-specific diagrams, kept for backward compatibility.
 //!
-//! The application now takes them from each protocol's module in `consensus_presentation::protocols`.
+//! The application now takes them from each protocol's module in `consensus_views::protocols`.
 
-pub use consensus_presentation::protocols::ben_or::words::*;
-pub use consensus_presentation::protocols::broadcast::words::*;
-pub use consensus_presentation::protocols::floodset::words::*;
-pub use consensus_presentation::protocols::paxos::words::*;
-pub use consensus_presentation::protocols::words::*;
+pub use consensus_views::protocols::ben_or::words::*;
+pub use consensus_views::protocols::broadcast::words::*;
+pub use consensus_views::protocols::floodset::words::*;
+pub use consensus_views::protocols::paxos::words::*;
+pub use consensus_views::protocols::words::*;
 
 /// Returns the title of the `n`th ballot, counting from 1, as in "First ballot". Values above 4 are treated as 4.
 pub fn ballot(n: usize) -> String {

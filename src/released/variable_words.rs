@@ -1,10 +1,10 @@
 //! Describes a node's variables and timers in beginner-friendly English.
 //!
-//! Kept for backward compatibility; the application now uses `consensus_presentation::protocols`. The output says
+//! Kept for backward compatibility; the application now uses `consensus_views::protocols`. The output says
 //! "list" for log and "confirmed" for committed.
 
 use consensus_engine::protocol::NodeId;
-use consensus_presentation::english::{count, upper};
+use consensus_views::english::{count, upper};
 
 /// The facts about a node that are needed to describe its variables.
 pub struct Known<'a> {

@@ -4,9 +4,9 @@ use super::*;
 use consensus_engine::learning::Lesson;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Recording;
-use consensus_presentation::compare::{FaultChoice, Kind};
-use consensus_presentation::details::Details;
-use consensus_presentation::setup;
+use consensus_narration::details::Details;
+use consensus_player::compare::{FaultChoice, Kind};
+use consensus_views::setup;
 
 /// Returns a URL fragment that encodes a valid simulation run.
 fn run_link() -> String {

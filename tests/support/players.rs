@@ -2,9 +2,9 @@
 
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
-use consensus_presentation::player::Player;
-use consensus_presentation::setup;
-use consensus_presentation::view::ViewOptions;
+use consensus_player::player::Player;
+use consensus_player::view::ViewOptions;
+use consensus_views::setup;
 
 pub fn player_of(scenario: &Scenario) -> Player {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };

@@ -13,7 +13,7 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::EndReason;
 use consensus_presentation::collection::Place;
 use consensus_presentation::homework;
-use consensus_presentation::internal::position::{address, runs};
+use consensus_presentation::position::{address, runs};
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;

@@ -9,10 +9,10 @@ use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, MessageStatus, Trace};
 use consensus_engine::swarm;
-use consensus_presentation::spacetime::clock_words::reading;
-use consensus_presentation::spacetime::clocks::{Causality, ClockKind, Clocks, Relation, counts};
-use consensus_presentation::spacetime::diagram::{STEP, SpacetimeDiagram, Window};
-use consensus_presentation::spacetime::shapes::{Drawing, Form, Ink};
+use consensus_figures::spacetime::clock_words::reading;
+use consensus_figures::spacetime::clocks::{Causality, ClockKind, Clocks, Relation, counts};
+use consensus_figures::spacetime::diagram::{STEP, SpacetimeDiagram, Window};
+use consensus_figures::spacetime::shapes::{Drawing, Form, Ink};
 use std::collections::BTreeSet;
 
 /// Returns three random runs of each protocol, with extra duplicated messages and duplicates of duplicates.

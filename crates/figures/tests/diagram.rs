@@ -10,13 +10,13 @@ use consensus_engine::scenario::{Action, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Random;
 use consensus_engine::swarm;
-use consensus_presentation::geometry::Point;
-use consensus_presentation::player::Player;
-use consensus_presentation::setup;
-use consensus_presentation::spacetime::clocks::ClockKind;
-use consensus_presentation::spacetime::diagram::{STEP, SpacetimeDiagram, Window};
-use consensus_presentation::spacetime::shapes::{Area, Drawing, Form, Ink, Style};
-use consensus_presentation::view::ViewOptions;
+use consensus_figures::spacetime::clocks::ClockKind;
+use consensus_figures::spacetime::diagram::{STEP, SpacetimeDiagram, Window};
+use consensus_figures::spacetime::shapes::{Area, Drawing, Form, Ink, Style};
+use consensus_player::player::Player;
+use consensus_player::view::ViewOptions;
+use consensus_views::geometry::Point;
+use consensus_views::setup;
 
 /// Returns the window with the last `width` of the run, on a canvas that is `pixels` wide.
 pub fn window(session: &Session, width: u64, steps: bool, pixels: f64) -> Window {
@@ -201,7 +201,7 @@ fn a_vote_of_zab_names_its_candidate() {
 #[test]
 fn while_a_beat_is_narrated_its_messages_stand_out() {
     let session = after_an_election("vr");
-    let beats = consensus_presentation::beats::between(&session, 0..session.world().events());
+    let beats = consensus_narration::beats::between(&session, 0..session.world().events());
     let beat = beats.into_iter().rfind(|beat| beat.name.ends_with(" leads")).unwrap();
     let unnarrated = window(&session, 600_000, false, 780.0);
     let mut narrated = unnarrated.clone();

@@ -5,8 +5,8 @@ use super::print::{draw, options};
 use super::{spacetime, svg_text, texts};
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
-use consensus_presentation::figure::{Figure, Moment, Options, Request};
-use consensus_presentation::internal::{advice_beside_menu, episodes};
+use consensus_figures::figure::episode_names;
+use consensus_figures::figure::{Figure, Moment, Options, Request};
 use serde_json::{Value, json};
 
 /// Returns a run with three clients and one fault, at the time `until_ms`.
@@ -85,7 +85,7 @@ fn a_script_has_all_its_messages() {
 #[test]
 fn each_episode_can_be_chosen_on_each_axis() {
     let session = crash("vr", 3, 0, 600.0, 1400);
-    let names = episodes(&Figure::of(&session, 0, &spacetime()).unwrap());
+    let names = episode_names(&Figure::of(&session, 0, &spacetime()).unwrap());
     assert!(names.len() > 3, "{names:?}");
     let choose = |number: usize| options(|options| options.episode = Some(number));
     for (name, number) in names.iter().zip(1..) {
@@ -95,7 +95,7 @@ fn each_episode_can_be_chosen_on_each_axis() {
             assert!(advice.concat().contains(&format!("This is episode {number} of {}.", names.len())), "{advice:?}");
         }
     }
-    let beside_menu = advice_beside_menu(&Figure::with(&session, 0, &spacetime(), &choose(2)).unwrap());
+    let beside_menu = Figure::with(&session, 0, &spacetime(), &choose(2)).unwrap().advice_beside_menu();
     assert!(beside_menu.ends_with(&format!("This is episode 2 of {}.", names.len())), "{beside_menu}");
     let rejection = |request: &Request, number| Figure::with(&session, 0, request, &choose(number)).err().unwrap();
     assert!([0, names.len() + 1].iter().all(|number| rejection(&spacetime(), *number).contains("numbers 1 to")));

@@ -2,7 +2,7 @@
 
 use super::print::options;
 use super::{from, shipped};
-use consensus_presentation::figure::{Figure, FigureError, Request};
+use consensus_figures::figure::{Figure, FigureError, Request};
 
 #[test]
 fn an_unknown_message_kind_is_reported_with_the_known_ones() {

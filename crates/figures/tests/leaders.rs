@@ -4,9 +4,9 @@ use super::diagram::window;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::Verb;
 use consensus_engine::session::Session;
-use consensus_presentation::setup;
-use consensus_presentation::spacetime::diagram::{STEP, SpacetimeDiagram};
-use consensus_presentation::spacetime::shapes::{Drawing, Form, Stroke};
+use consensus_figures::spacetime::diagram::{STEP, SpacetimeDiagram};
+use consensus_figures::spacetime::shapes::{Drawing, Form, Stroke};
+use consensus_views::setup;
 
 /// Returns the left and right ends of the horizontal lines at the height `y` whose stroke passes a test.
 fn lines(drawing: &Drawing, y: f64, is_wanted: fn(&Stroke) -> bool) -> Vec<(f64, f64)> {

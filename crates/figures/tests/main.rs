@@ -30,9 +30,9 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, MessageStatus, Options, World};
-use consensus_presentation::figure::{Figure, Kind, Moment, Request};
-use consensus_presentation::player::status::PlaybackStatus;
-use consensus_presentation::view::{View, ViewCache, ViewOptions};
+use consensus_figures::figure::{Figure, Kind, Moment, Request};
+use consensus_player::player::status::PlaybackStatus;
+use consensus_player::view::{View, ViewCache, ViewOptions};
 use roxmltree::Document;
 use serde_json::json;
 
@@ -226,7 +226,7 @@ fn a_proposal_without_a_value_is_not_a_rejection() {
 fn a_range_names_new_and_ongoing_faults() {
     let session = shipped("raft-split-brain", 3400);
     let sides = "the network is partitioned into {n0, n4} and {n1, n2, n3}";
-    let mut bare = consensus_presentation::figure::Options::default();
+    let mut bare = consensus_figures::figure::Options::default();
     bare.bare = true;
     let faults = svg_text(&Figure::with(&session, 0, &from(2950), &bare).unwrap().svg());
     assert!(faults.to_lowercase().contains(&format!("1 {sides}")), "{faults}");

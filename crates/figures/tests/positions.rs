@@ -4,8 +4,8 @@
 use super::slides::{assert_fits, placed};
 use super::{assert_plain, svg_text};
 use consensus_position::internal::*;
-use consensus_presentation::geometry::Rect;
-use consensus_presentation::internal::position::figure::{Sheet, Shows, sheet};
+use consensus_presentation::position::figure::{Sheet, Shows, sheet};
+use consensus_views::geometry::Rect;
 
 const ALL: [Shows; 3] = [Shows::Question, Shows::Answer, Shows::Storyboard];
 const LOGS: &str = "n0: 1 1 2 3\nn1: 1 _ 2\nn2: ?\nn3: 1 1 2 2 2\nn4:\nleader n0 in term 4\ndown n3";

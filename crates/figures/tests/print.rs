@@ -8,8 +8,8 @@ use consensus_engine::scenario::library;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Random;
 use consensus_engine::swarm;
-use consensus_presentation::beats;
-use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request};
+use consensus_figures::figure::{Figure, Kind, Moment, Options, Request};
+use consensus_narration::beats;
 use roxmltree::{Document, Node};
 
 /// Returns a shipped scenario at its end, as the command line opens it.

@@ -10,9 +10,9 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Random;
 use consensus_engine::swarm;
-use consensus_presentation::figure::{Figure, Moment, Options, Request};
-use consensus_presentation::spacetime::diagram::SpacetimeDiagram;
-use consensus_presentation::spacetime::shapes::Area;
+use consensus_figures::figure::{Figure, Moment, Options, Request};
+use consensus_figures::spacetime::diagram::SpacetimeDiagram;
+use consensus_figures::spacetime::shapes::Area;
 
 #[test]
 fn the_textbook_pictures_have_the_columns_of_their_papers_and_their_outcomes() {

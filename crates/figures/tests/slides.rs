@@ -7,11 +7,11 @@ use crate::claims::visitor::{self, visit, visit_liar};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
-use consensus_presentation::beats;
-use consensus_presentation::figure::internal::{self, Document};
-use consensus_presentation::figure::{Figure, MAX_SLIDES, Moment, Options, Request, Slides};
-use consensus_presentation::geometry::{Point, Rect};
-use consensus_presentation::internal::drawing::{Form, Shape, Text};
+use consensus_figures::drawing::{Form, Shape, Text};
+use consensus_figures::figure::internal::{self, Document};
+use consensus_figures::figure::{Figure, MAX_SLIDES, Moment, Options, Request, Slides};
+use consensus_narration::beats;
+use consensus_views::geometry::{Point, Rect};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

@@ -7,10 +7,10 @@ use consensus_engine::protocol::SettingValue;
 use consensus_engine::protocols::{raft, registry};
 use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::Session;
-use consensus_presentation::algorithm::*;
-use consensus_presentation::player::{LineFound, Player};
-use consensus_presentation::setup;
-use consensus_presentation::view::ViewOptions;
+use consensus_narration::algorithm::*;
+use consensus_player::player::{LineFound, Player};
+use consensus_player::view::ViewOptions;
+use consensus_views::setup;
 use std::rc::Rc;
 
 fn player(scenario: Scenario) -> Player {

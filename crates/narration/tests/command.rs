@@ -7,13 +7,13 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Model, Verb, library, link};
 use consensus_engine::session::Session;
 use consensus_engine::swarm;
-use consensus_presentation::clients::{Clients, Request};
-use consensus_presentation::colour;
-use consensus_presentation::headline::Try;
-use consensus_presentation::internal::command::{chart, input, words};
-use consensus_presentation::player::Player;
-use consensus_presentation::setup::{self, Family};
-use consensus_presentation::view::ViewOptions;
+use consensus_narration::command::{chart, input, words};
+use consensus_narration::headline::Try;
+use consensus_player::clients::{Clients, Request};
+use consensus_player::player::Player;
+use consensus_player::view::ViewOptions;
+use consensus_views::colour;
+use consensus_views::setup::{self, Family};
 
 fn player(protocol: &'static AnyProtocol) -> Player {
     let mut scenario = setup::run_of(protocol, Model::Synchronous, 5, 113);

@@ -5,8 +5,8 @@ use consensus_engine::scenario::{Verb, library};
 use consensus_engine::session::Session;
 use consensus_narration::headline::Headline;
 use consensus_narration::moment::{self, first_sentence};
-use consensus_presentation::timeline::status::PlaybackStatus;
-use consensus_presentation::view::{View, ViewCache, ViewOptions};
+use consensus_player::timeline::status::PlaybackStatus;
+use consensus_player::view::{View, ViewCache, ViewOptions};
 
 fn session(stem: &str) -> Session {
     let mut session = Session::new(library::find(stem).expect(stem).scenario().expect(stem)).expect(stem);

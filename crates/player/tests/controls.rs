@@ -10,13 +10,13 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Links, Model, Verb, library};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, MessageStatus, Random, World};
-use consensus_presentation::details::messages::Messages;
-use consensus_presentation::headline::Try;
-use consensus_presentation::internal::arrival::{self, Obstacle};
-use consensus_presentation::internal::changes;
-use consensus_presentation::internal::controls::{Controls, disturbance};
-use consensus_presentation::player::Player;
-use consensus_presentation::setup;
+use consensus_narration::details::arrival::{self, Obstacle};
+use consensus_narration::details::messages::Messages;
+use consensus_narration::headline::Try;
+use consensus_player::controls::{Controls, disturbance};
+use consensus_player::player::Player;
+use consensus_player::player::changes;
+use consensus_views::setup;
 use std::collections::BTreeSet;
 
 pub fn perform(player: &mut Player, verbs: impl IntoIterator<Item = Verb>) {

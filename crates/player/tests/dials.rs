@@ -7,15 +7,16 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Lateness, Model, Verb, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::MessageStatus;
-use consensus_presentation::headline::Try;
-use consensus_presentation::internal::changes;
-use consensus_presentation::internal::dials::chart::TimingChart;
-use consensus_presentation::internal::dials::sweep::{Outcome, Sweep};
-use consensus_presentation::internal::dials::{Failover, Turn, Unavailable, chart_words, dials, end_drag, turn_dial};
-use consensus_presentation::network::Timing;
-use consensus_presentation::player::Player;
-use consensus_presentation::setup;
-use consensus_presentation::setup::Family;
+use consensus_narration::headline::Try;
+use consensus_player::network_panel::chart::TimingChart;
+use consensus_player::network_panel::sweep::{Outcome, Sweep};
+use consensus_player::network_panel::{Failover, Turn, Unavailable, chart_words};
+use consensus_player::player::Player;
+use consensus_player::player::changes;
+use consensus_player::player::internal::{dials, end_drag, turn_dial};
+use consensus_views::network::Timing;
+use consensus_views::setup;
+use consensus_views::setup::Family;
 
 pub fn drag(player: &mut Player, turns: &[Turn]) {
     for turn in turns {

@@ -7,14 +7,14 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Recording, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, EventKind, MessageStatus, MilestoneKind, World};
-use consensus_presentation::compare::{self, Comparing, FaultChoice, Kind};
-use consensus_presentation::internal::{is_about_clocks, is_about_delays};
-use consensus_presentation::map::internal::{Column, Row, Verdict};
-use consensus_presentation::map::{Cell, LIMIT_US, Map, Point, SEEDS, words};
-use consensus_presentation::network::{self, Outlook, Timing};
-use consensus_presentation::player::Player;
-use consensus_presentation::setup::{self, Liveness, MODELS, Needs, Safety};
-use consensus_presentation::view::ViewOptions;
+use consensus_player::compare::{self, Comparing, FaultChoice, Kind};
+use consensus_player::map::internal::{Column, Row, Verdict};
+use consensus_player::map::{Cell, LIMIT_US, Map, Point, SEEDS, words};
+use consensus_player::player::Player;
+use consensus_player::view::ViewOptions;
+use consensus_views::network::subjects::{is_about_clocks, is_about_delays};
+use consensus_views::network::{self, Outlook, Timing};
+use consensus_views::setup::{self, Liveness, MODELS, Needs, Safety};
 
 const GUIDE: &str = "docs/adding-a-protocol.md";
 

@@ -7,14 +7,15 @@ use crate::players::{opening, player_of};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Action, Links, Model, Recording, Verb, library};
 use consensus_engine::simulation::{EventKind, Random};
-use consensus_presentation::compare::{Comparing, FaultChoice, Kind, internal};
-use consensus_presentation::headline::Try;
-use consensus_presentation::internal::changes;
-use consensus_presentation::internal::controls::{repairs, timing_faults};
-use consensus_presentation::internal::dials::chart::TimingChart;
-use consensus_presentation::internal::dials::{Turn, begin_turn, dials, set_growth};
-use consensus_presentation::player::Player;
-use consensus_presentation::setup;
+use consensus_narration::headline::Try;
+use consensus_player::compare::{Comparing, FaultChoice, Kind, internal};
+use consensus_player::controls::{repairs, timing_faults};
+use consensus_player::network_panel::chart::TimingChart;
+use consensus_player::network_panel::{Turn, set_growth};
+use consensus_player::player::Player;
+use consensus_player::player::changes;
+use consensus_player::player::internal::{begin_turn, dials};
+use consensus_views::setup;
 
 const LOGS: [&str; 5] = ["raft", "multi-paxos", "zab", "vr", "pbft"];
 

@@ -1,8 +1,8 @@
 //! Turns a simulated run of a consensus protocol into views, narration and figures. The results are plain data, so the
 //! crate needs no browser.
 //!
-//! It re-exports the internal crates `views`, `narration`, `stage`, `player` and `figures`, and adds the teaching
-//! features: start in `teaching/` for courses, practice questions and marking.
+//! It re-exports the stable items of the internal crates `views`, `narration`, `stage`, `player` and `figures`, and
+//! adds the teaching features: start in `teaching/` for courses, practice questions and marking.
 //!
 //! ```
 //! use consensus_engine::{scenario::Scenario, session::Session};
@@ -44,82 +44,12 @@ pub use {
     consensus_player::{glossary, player, view},
 };
 
-mod forms;
-mod position;
+#[doc(hidden)]
+pub mod forms;
+#[doc(hidden)]
+pub mod position;
 mod released;
 mod teaching;
-
-/// Items for the playground's own crates and tests. They are not part of the supported API.
-#[doc(hidden)]
-pub mod internal {
-    pub use consensus_narration::headline::summary::Summary;
-    pub use consensus_player::clients::incidents::Incident;
-    pub use consensus_stage::entry_key::EntryKey;
-    pub use consensus_views::blame::Culprit;
-    pub use consensus_views::claims::{decision::DuelClaim, stall::StallClaim, statement::Statement};
-    pub use consensus_views::network::subjects::{is_about_clocks, is_about_delays};
-    pub use consensus_views::state::entry_status::EntryStatus;
-
-    pub mod axis {
-        pub use consensus_figures::spacetime::axis::*;
-    }
-
-    pub mod waves {
-        pub use consensus_stage::waves::{FittedLine, KindLabel, Wave, WaveLabels, WaveLine, WaveLines};
-    }
-
-    pub mod changes {
-        pub use consensus_player::player::changes::*;
-        pub use consensus_views::setup::restart::with_longer_timeouts;
-    }
-
-    pub mod controls {
-        pub use consensus_player::controls::*;
-    }
-
-    pub mod dials {
-        pub use consensus_player::network_panel::*;
-        pub use consensus_player::player::internal::{begin_turn, dials, end_drag, turn_dial};
-    }
-
-    pub mod arrival {
-        pub use consensus_narration::details::arrival::*;
-    }
-
-    pub mod forms {
-        pub use crate::forms::*;
-    }
-
-    pub mod position {
-        pub use crate::position::*;
-    }
-
-    pub mod storyboard {
-        pub use consensus_figures::figure::storyboard::{Change, Entry, Panel, Row, Snapshot, Storyboard};
-    }
-
-    pub mod drawing {
-        pub use consensus_figures::drawing::*;
-    }
-
-    /// Returns the names of the episodes (sections of the run) that a figure can show. Episodes are numbered from 1.
-    pub fn episodes(figure: &consensus_figures::figure::Figure<'_>) -> Vec<String> {
-        consensus_figures::figure::episode_names(figure)
-    }
-
-    /// Returns advice for the author of a diagram, worded for a dialog that already lists the episodes in a menu.
-    pub fn advice_beside_menu(figure: &consensus_figures::figure::Figure<'_>) -> String {
-        figure.advice_beside_menu()
-    }
-
-    pub mod message_log {
-        pub use consensus_figures::message_log::*;
-    }
-
-    pub mod command {
-        pub use consensus_narration::command::{CommandView, chart, client, cost, input, progress, states, words};
-    }
-}
 
 // These paths are released, so they keep working, but the documentation hides them. The feature `internals` shows them
 // to `cargo-semver-checks`, which skips hidden items.

@@ -7,12 +7,12 @@ use consensus_engine::learning::lesson::{Answer, Answers, Exercise};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Action, Condition, Verb, library, link};
 use consensus_engine::session::Session;
+use consensus_player::player::Player;
+use consensus_player::player::internal::Announcer;
+use consensus_player::view::ViewOptions;
 use consensus_presentation::learning::course::{Activity, LessonProgress};
 use consensus_presentation::learning::right_answer::RightAnswer;
-use consensus_presentation::player::Player;
-use consensus_presentation::player::internal::Announcer;
-use consensus_presentation::setup;
-use consensus_presentation::view::ViewOptions;
+use consensus_views::setup;
 
 /// A simulated page, which records all screen reader announcements.
 struct Page {

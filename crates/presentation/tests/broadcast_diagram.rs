@@ -3,10 +3,10 @@
 #[path = "../../position/tests/broadcast/generated.rs"]
 mod generated;
 
+use consensus_figures::drawing::{Form, Ink};
 use consensus_position::internal::{self, Diagram, Effort, Event, Position};
-use consensus_presentation::geometry::{Point, Rect};
-use consensus_presentation::internal::drawing::{Form, Ink};
-use consensus_presentation::internal::position::diagram::{Picture, draw};
+use consensus_presentation::position::diagram::{Picture, draw};
+use consensus_views::geometry::{Point, Rect};
 
 fn texts(picture: &Picture) -> Vec<(&str, Rect)> {
     let shapes = picture.drawing.shapes.iter();

@@ -12,7 +12,7 @@ use consensus_engine::simulation::Random;
 use consensus_presentation::authoring::challenge::{self, GROUPS, Goal, Review, words};
 use consensus_presentation::authoring::{Draft, History};
 use consensus_presentation::homework::{Handout, Source};
-use consensus_presentation::setup;
+use consensus_views::setup;
 use std::collections::BTreeSet;
 
 fn group(nodes: &[u8]) -> NodeSet {

@@ -2,10 +2,10 @@
 
 use consensus_engine::learning::{Challenge, grade};
 use consensus_engine::scenario::{Action, link};
+use consensus_player::player::Player;
+use consensus_player::view::ViewOptions;
 use consensus_presentation::learning::course::Activity;
 use consensus_presentation::learning::meter::{meters, play_hint};
-use consensus_presentation::player::Player;
-use consensus_presentation::view::ViewOptions;
 use serde_json::{Value, json};
 use std::rc::Rc;
 

@@ -2,10 +2,10 @@
 
 use consensus_engine::Session;
 use consensus_engine::protocol::SettingValue;
-use consensus_presentation::internal::command::input::{self, CommandError};
-use consensus_presentation::internal::forms::number::{NumberError, NumberFormat};
-use consensus_presentation::internal::forms::settings::{Conflict, NoEffect};
-use consensus_presentation::setup::{self, setting_words as words};
+use consensus_narration::command::input::{self, CommandError};
+use consensus_presentation::forms::number::{NumberError, NumberFormat};
+use consensus_presentation::forms::settings::{Conflict, NoEffect};
+use consensus_views::setup::{self, setting_words as words};
 
 const MS: NumberFormat = NumberFormat::whole(1, 2_000_000).with_unit("ms");
 const SECONDS: NumberFormat = NumberFormat::whole(1, 86_400_000).with_decimals(3);

@@ -2,7 +2,8 @@
 
 use crate::generated;
 
-use consensus_presentation::glossary::{Entry, internal::chapters};
+use consensus_player::glossary::Entry;
+use consensus_player::glossary::internal::chapters;
 use consensus_presentation::practice::KINDS;
 
 const PAGE: &str = "../../docs/glossary.md";

@@ -11,7 +11,7 @@ use consensus_presentation::learning::course::{Activity, Why, pages};
 use consensus_presentation::learning::help::{Helped, Offer, moves};
 use consensus_presentation::learning::refusal::refusal;
 use consensus_presentation::learning::right_answer::RightAnswer;
-use consensus_presentation::protocols::broadcast::held_back;
+use consensus_views::protocols::broadcast::held_back;
 use serde_json::{Value, json};
 use std::path::Path;
 use std::rc::Rc;

@@ -2,9 +2,9 @@
 //! text in sync.
 
 use consensus_position::internal::{Effort, Kind, Position, answer};
-use consensus_presentation::internal::position::choices::choices;
-use consensus_presentation::internal::position::edit::{Edit, Spot};
-use consensus_presentation::internal::position::editor::{Editor, KINDS};
+use consensus_presentation::position::choices::choices;
+use consensus_presentation::position::edit::{Edit, Spot};
+use consensus_presentation::position::editor::{Editor, KINDS};
 
 fn opened(text: &str, row: usize, column: Option<usize>) -> Editor {
     let mut editor = Editor::default();

@@ -10,11 +10,11 @@ use crate::generated;
 use consensus_engine::learning::practice;
 use consensus_engine::scenario::{Model, link};
 use consensus_engine::session::Session;
+use consensus_player::player::status::PlaybackStatus;
+use consensus_player::view::{View, ViewCache, ViewOptions};
 use consensus_position::internal::{Effort, Event, Facts, Position, answer};
-use consensus_presentation::player::status::PlaybackStatus;
 use consensus_presentation::practice::internal::{Posed, pose};
 use consensus_presentation::practice::{Cell, KINDS, Kind, Question, Row};
-use consensus_presentation::view::{View, ViewCache, ViewOptions};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 

@@ -4,16 +4,16 @@ use crate::players::{opening, player_of};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Model, Scenario, Verb};
-use consensus_presentation::internal::dials::Failover;
-use consensus_presentation::player::Player;
-use consensus_presentation::protocols::work::OpenWork;
-use consensus_presentation::setup;
-use consensus_presentation::stage::detail::Detail;
-use consensus_presentation::stage::evidence::Evidence;
-use consensus_presentation::stage::layout::{Content, Layout, NoteKind, Room, layout};
-use consensus_presentation::stage::log_labels::{LogLabels, TagForm};
-use consensus_presentation::stage::signs::Glyph;
-use consensus_presentation::stage::traffic::{FrameState, Traffic};
+use consensus_player::network_panel::Failover;
+use consensus_player::player::Player;
+use consensus_stage::detail::Detail;
+use consensus_stage::evidence::Evidence;
+use consensus_stage::layout::{Content, Layout, NoteKind, Room, layout};
+use consensus_stage::log_labels::{LogLabels, TagForm};
+use consensus_stage::signs::Glyph;
+use consensus_stage::traffic::{FrameState, Traffic};
+use consensus_views::protocols::work::OpenWork;
+use consensus_views::setup;
 
 /// The space for the rows in windows of 1366 × 680 and 390 × 700.
 const ROOMS: [(f64, f64); 2] = [(1286.0, 295.0), (378.0, 285.0)];

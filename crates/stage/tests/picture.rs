@@ -5,15 +5,15 @@ use crate::players::{opening, player_of};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Lateness, Scenario, Verb, library};
-use consensus_presentation::colour;
-use consensus_presentation::geometry::Rect;
-use consensus_presentation::headline::brief::Brief;
-use consensus_presentation::internal::command::words::describe_clients;
-use consensus_presentation::player::Player;
-use consensus_presentation::protocols::logs::overview::Fill;
-use consensus_presentation::stage::detail::{Detail, Topic};
-use consensus_presentation::stage::layout::{Board, Layout, NoteKind, Part, Row};
-use consensus_presentation::stage::logs::EntryStyle;
+use consensus_narration::command::words::describe_clients;
+use consensus_narration::headline::brief::Brief;
+use consensus_player::player::Player;
+use consensus_stage::detail::{Detail, Topic};
+use consensus_stage::layout::{Board, Layout, NoteKind, Part, Row};
+use consensus_views::colour;
+use consensus_views::geometry::Rect;
+use consensus_views::protocols::logs::EntryStyle;
+use consensus_views::protocols::logs::overview::Fill;
 
 /// The space for the rows on pages of 1366 × 680 and 390 × 700, and in embeds of 688 × 560 and 358 × 560.
 const ROOMS: [(f64, f64); 4] = [(1286.0, 305.0), (378.0, 260.0), (648.0, 300.0), (346.0, 230.0)];
@@ -288,7 +288,7 @@ fn late_messages_are_tokens_with_one_count() {
     let mut player = after("raft", Some(long_delays()));
     let Layout { board, flow, .. } = frame(&mut player, NARROW_EMBED);
     let world = player.session().world();
-    let overdue = |flight| consensus_presentation::network::overdue(world, flight, player.shown()).is_some();
+    let overdue = |flight| consensus_views::network::overdue(world, flight, player.shown()).is_some();
     let late = world.in_flight().filter(|(_, flight)| overdue(flight)).count();
     assert_eq!(notes(&board, NoteKind::Late), [format!("{late} late")]);
     assert!(board.rows.iter().all(|row| row.inbox.cards.is_empty()) && flow.marks.len() > 30, "{}", flow.marks.len());

@@ -11,8 +11,8 @@ use crate::browser::play::playback::Playback;
 use crate::browser::play::run::Run;
 use crate::route::{Destination, Layout, Page};
 use consensus_engine::scenario::Recording;
-use consensus_presentation::labels::host as words;
-use consensus_presentation::player::Player;
+use consensus_player::player::Player;
+use consensus_views::labels::host as words;
 use std::rc::Rc;
 
 /// Records the current screen as the iframe's item. List pages are not items, because they only link to other

@@ -17,12 +17,10 @@ use crate::browser::play::run::{Run, use_run};
 use crate::route::Pane;
 use consensus_engine::comparison::ComparisonError;
 use consensus_engine::protocol::growing_timeouts;
-use consensus_presentation::compare::internal::{conditions, headline, missed_fault, missed_faults, row_order};
-use consensus_presentation::compare::{
-    Bar, Comparing, Comparison, Fault, FaultChoice, FaultChoiceError, Kind, Mark, words,
-};
-use consensus_presentation::internal::command;
-use consensus_presentation::internal::dials;
+use consensus_narration::command;
+use consensus_player::compare::internal::{conditions, headline, missed_fault, missed_faults, row_order};
+use consensus_player::compare::{Bar, Comparing, Comparison, Fault, FaultChoice, FaultChoiceError, Kind, Mark, words};
+use consensus_player::network_panel;
 use yew::prelude::*;
 
 /// The time budget for simulation per frame.
@@ -85,7 +83,8 @@ pub fn chart(cx: &AppContext, run: &Run, pane: Pane, chart: Html) -> Html {
 /// Renders a tab for each kind of comparison. `fault` is the currently selected fault.
 fn comparison_tabs(cx: &AppContext, run: &Run, selected: Pane, fault: Option<FaultChoice>) -> Html {
     let runs = Kind::of(run.session().scenario()).into_iter().map(|kind| (words::kind(kind), Pane::Compare(kind)));
-    let tabs = runs.chain([(command::words::CHART, Pane::Costs), (dials::chart_words::SWEEP_TAB, Pane::Delays)]);
+    let tabs =
+        runs.chain([(command::words::CHART, Pane::Costs), (network_panel::chart_words::SWEEP_TAB, Pane::Delays)]);
     let tabs = tabs.map(|(name, pane)| tab(name, pane == selected, cx.on_with((pane, fault), switch)));
     html! { <p class="tabs"><span class="soft">{ words::KINDS }</span>{ for tabs }</p> }
 }
@@ -147,7 +146,7 @@ fn PlannedRuns(&RunsProps { kind, fault, .. }: &RunsProps) -> Html {
             if let Some(checked) = grows {
                 <label class="growth">
                     <input type="checkbox" id="compare-growth" {checked} onchange={move |_| growth.set(!checked)} />
-                    { dials::words::GROWTH }
+                    { network_panel::words::GROWTH }
                 </label>
             }
             <>{ for [html! { <Runs key={format!("{grows:?}")} {kind} {fault} {grows} /> }] }</>
@@ -163,7 +162,7 @@ fn Runs(&RunsProps { kind, fault, grows }: &RunsProps) -> Html {
     let runner = use_mut_ref(|| {
         let mut recording = fault.try_applied_to(run.session().recording())?;
         if let Some(grows) = grows {
-            dials::set_growth(&mut recording.scenario, grows);
+            network_panel::set_growth(&mut recording.scenario, grows);
         }
         Comparing::try_new(recording, kind).map_err(SetupError::Comparison)
     });

@@ -5,8 +5,8 @@ use crate::browser::platform::dom;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::use_run;
 use consensus_engine::erased::AnyProtocol;
-use consensus_presentation::internal::command::{chart, words};
-use consensus_presentation::setup::Family;
+use consensus_narration::command::{chart, words};
+use consensus_views::setup::Family;
 use yew::prelude::*;
 
 /// The time budget for simulation per frame.

@@ -6,9 +6,9 @@ use crate::browser::platform::dom;
 use crate::browser::play::actions::layout::show_network;
 use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::play::playback::Playback;
-use consensus_presentation::geometry::px;
-use consensus_presentation::internal::dials::sweep::{DELAYS_MS, Group, Outcome, Series, Sweep};
-use consensus_presentation::internal::dials::{chart_words, words};
+use consensus_player::network_panel::sweep::{DELAYS_MS, Group, Outcome, Series, Sweep};
+use consensus_player::network_panel::{chart_words, words};
+use consensus_views::geometry::px;
 use yew::prelude::*;
 
 const SLICE_MS: f64 = 30.0;

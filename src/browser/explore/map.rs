@@ -12,9 +12,9 @@ use crate::browser::platform::dom;
 use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::widgets::dialog::Dialog;
 use crate::route::Page;
-use consensus_presentation::geometry::px;
-use consensus_presentation::map::internal::{Column, Outcome, Row, Section, Square, Verdict, words};
-use consensus_presentation::map::{self, Cell, Results, SAMPLES, Trial};
+use consensus_player::map::internal::{Column, Outcome, Row, Section, Square, Verdict, words};
+use consensus_player::map::{self, Cell, Results, SAMPLES, Trial};
+use consensus_views::geometry::px;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -8,7 +8,7 @@ use crate::browser::platform::dom;
 use crate::browser::widgets::file::{Files, OpenFiles, ReadError};
 use crate::browser::widgets::link::{self, Link};
 use crate::route::Destination;
-use consensus_presentation::internal::message_log::{self, Naming, OpenError, Opened, words};
+use consensus_figures::message_log::{self, Naming, OpenError, Opened, words};
 use events::{Events, SharedLog};
 use std::cell::RefCell;
 use std::collections::BTreeMap;

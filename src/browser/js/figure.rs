@@ -5,7 +5,7 @@
 
 use super::{Run, event_count, js_error};
 use consensus_engine::scenario::bounds;
-use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request, Slides};
+use consensus_figures::figure::{Figure, Kind, Moment, Options, Request, Slides};
 use js_sys::{Array, Object, Reflect};
 use wasm_bindgen::prelude::*;
 

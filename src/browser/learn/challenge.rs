@@ -34,11 +34,11 @@ use consensus_engine::learning::grade::Reason;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Action as Intervention, Verb};
 use consensus_presentation::homework::words as homework_words;
-use consensus_presentation::interventions;
 use consensus_presentation::learning::course::{Attempt, Why};
 use consensus_presentation::learning::meter::{Meter, meters, play_hint, time};
 use consensus_presentation::learning::words;
 use consensus_presentation::record::internal::next_challenge;
+use consensus_views::interventions;
 use yew::prelude::*;
 use yewdux::use_store_value;
 

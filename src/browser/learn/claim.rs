@@ -6,7 +6,7 @@ use crate::browser::platform::checker::{Checker, Finding, Job, Question, Update}
 use crate::browser::platform::context::use_app_context;
 use consensus_engine::learning::challenge::{Challenge, Solution};
 use consensus_engine::learning::claim::{Claim, ClaimVerdict};
-use consensus_presentation::check::words;
+use consensus_player::check::words;
 use consensus_presentation::learning::course::{Attempt, Why};
 use consensus_presentation::learning::words::POSSIBLE;
 use yew::prelude::*;

@@ -6,10 +6,10 @@ use crate::browser::library::state::CourseState;
 use crate::browser::navigation::state::{Screen, ScreenState, WorkbenchStatus};
 use crate::browser::platform::context::AppContext;
 use crate::browser::play::run::Run;
+use consensus_narration::headline::Headline;
+use consensus_player::player::Player;
 use consensus_presentation::deck::internal::{Deck, Place, shows_own_words, under_title};
 use consensus_presentation::deck::{Entry, words};
-use consensus_presentation::headline::Headline;
-use consensus_presentation::player::Player;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -7,13 +7,14 @@ use consensus_engine::learning::DocumentError;
 use consensus_engine::learning::class::TableError;
 use consensus_engine::protocol::SettingsError;
 use consensus_engine::scenario::{JsonError, RecordingError, ScenarioError};
+use consensus_player::clients::history_file::HistoryFileError;
+use consensus_player::player::StartError;
 use consensus_presentation::authoring::challenge::ChallengeError;
 use consensus_presentation::authoring::{self, DraftError, SaveError};
-use consensus_presentation::clients::history_file::HistoryFileError;
 use consensus_presentation::homework::{self, HandoutError, StudentIdError};
 use consensus_presentation::outline::{self, CourseError, StudentsCopyError};
-use consensus_presentation::player::StartError;
-use consensus_presentation::{deck, labels, learning, marks, practice};
+use consensus_presentation::{deck, learning, marks, practice};
+use consensus_views::labels;
 use consensus_workbench::ExerciseError;
 
 /// The reason why an action, such as opening a URL or a file, has failed.

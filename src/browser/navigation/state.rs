@@ -11,16 +11,16 @@ use crate::route::{Destination, Layout, Page, Route};
 use consensus_engine::learning::{Challenge, Lesson};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Recording;
-use consensus_presentation::clients::history_file::JudgedHistory;
+use consensus_player::clients::history_file::JudgedHistory;
+use consensus_player::player::Player;
+use consensus_player::view::View;
 use consensus_presentation::deck::internal::Place;
 use consensus_presentation::homework::{Sheet, Source};
 use consensus_presentation::learning::course::Attempt;
 use consensus_presentation::learning::subject;
 use consensus_presentation::marks::Class;
-use consensus_presentation::player::Player;
 use consensus_presentation::practice::Kind;
-use consensus_presentation::stage::detail::Detail;
-use consensus_presentation::view::View;
+use consensus_stage::detail::Detail;
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -54,7 +54,7 @@ pub enum Overlay {
     /// The link that a student hands in.
     HandIn,
     /// The figure export dialog, with its initial settings.
-    Figure(consensus_presentation::figure::Request),
+    Figure(consensus_figures::figure::Request),
     /// The menu of rarely used actions.
     More,
     /// The workbench's code templates.
@@ -64,7 +64,7 @@ pub enum Overlay {
     /// The confirmation that a lesson step or slide was added: the draft's key and the new item's index.
     Added(Key, usize),
     /// The theorem and the runs for one cell of the table of protocols and network models.
-    Square(consensus_presentation::map::internal::Square),
+    Square(consensus_player::map::internal::Square),
     /// The figure export dialog for a *position*: a cluster state that the user has typed in.
     PositionFigure,
     /// The dialog that turns a position into a question for students.

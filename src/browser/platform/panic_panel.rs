@@ -4,7 +4,7 @@
 
 use super::address;
 use consensus_engine::scenario::{Recording, link};
-use consensus_presentation::labels::panic_panel;
+use consensus_views::labels::panic_panel;
 use gloo::events::EventListener;
 use gloo::utils::{document, window};
 use js_sys::Reflect;

@@ -2,7 +2,7 @@
 
 use super::download;
 use super::files::{self, JavaScriptError};
-use consensus_presentation::figure::png_scale;
+use consensus_figures::figure::png_scale;
 use gloo::utils::document;
 use js_sys::Promise;
 use wasm_bindgen::prelude::*;

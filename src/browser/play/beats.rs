@@ -3,7 +3,7 @@
 
 use super::run::{Run, RunHandlers};
 use crate::browser::platform::context::AppContext;
-use consensus_presentation::beats::words;
+use consensus_narration::beats::words;
 use consensus_presentation::deck::internal::shows_own_words;
 use yew::prelude::*;
 

@@ -15,10 +15,11 @@ use crate::browser::widgets::field::{self, Report, TextField};
 use choices::{Choices, ExportError, FigureType, Format, Pictures};
 use consensus_engine::protocol::MessageKind;
 use consensus_engine::scenario::bounds;
-use consensus_presentation::english::upper;
-use consensus_presentation::figure::{Figure, FigureError, Request, WIDTH_MM, words};
-use consensus_presentation::internal::forms::number::NumberFormat;
-use consensus_presentation::internal::{axis, episodes};
+use consensus_figures::figure::episode_names;
+use consensus_figures::figure::{Figure, FigureError, Request, WIDTH_MM, words};
+use consensus_figures::spacetime::axis;
+use consensus_presentation::forms::number::NumberFormat;
+use consensus_views::english::upper;
 use yew::prelude::*;
 
 /// Renders a button that opens the dialog with the type of figure that best suits the run.
@@ -79,7 +80,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
         }
         let with_default_episode = Choices { episode: 0, ..(*choices).clone() };
         let names = with_default_episode.with_request(&run, |session, now_us, request, options| {
-            Ok(episodes(&Figure::try_with(session, now_us, request, options)?))
+            Ok(episode_names(&Figure::try_with(session, now_us, request, options)?))
         });
         words::episodes(&names.unwrap_or_default())
     });

@@ -6,7 +6,7 @@ use super::print;
 use crate::browser::navigation::state::ScreenState;
 use crate::browser::platform::address;
 use crate::browser::platform::context::use_app_context;
-use consensus_presentation::figure::Request;
+use consensus_figures::figure::Request;
 use gloo::events::EventListener;
 use gloo::utils::window;
 use web_sys::Element;

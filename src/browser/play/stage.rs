@@ -1,5 +1,5 @@
 //! The *stage*, the main view of the cluster. Each node has a row, with its inbox on the left and its log on the right.
-//! A canvas underneath animates the messages. [`consensus_presentation::stage::layout`] computes all coordinates and
+//! A canvas underneath animates the messages. [`consensus_stage::layout`] computes all coordinates and
 //! returns them as a `Board`.
 
 mod ballots;
@@ -30,21 +30,21 @@ use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
 use columns::use_name_width;
 use consensus_engine::protocol::{NodeId, Problem};
-use consensus_presentation::details::Details;
-use consensus_presentation::internal::command::CommandView;
-use consensus_presentation::protocols::faces::TwinStates;
-use consensus_presentation::protocols::logs::overview::Overview;
-use consensus_presentation::protocols::picture::Picture;
-use consensus_presentation::protocols::work::OpenWork;
-use consensus_presentation::stage::cluster::Cluster;
-use consensus_presentation::stage::detail::{Detail, Topic};
-use consensus_presentation::stage::evidence::Evidence;
-use consensus_presentation::stage::inboxes::Inboxes;
-use consensus_presentation::stage::layout::{Board, Content, Room, Sizes};
-use consensus_presentation::stage::log_labels::LogLabels;
-use consensus_presentation::stage::logs::Logs;
-use consensus_presentation::stage::violation::BrokenGuarantee;
-use consensus_presentation::stage::words;
+use consensus_narration::command::CommandView;
+use consensus_narration::details::Details;
+use consensus_stage::detail::{Detail, Topic};
+use consensus_stage::evidence::Evidence;
+use consensus_stage::inboxes::Inboxes;
+use consensus_stage::layout::{Board, Content, Room, Sizes};
+use consensus_stage::log_labels::LogLabels;
+use consensus_stage::words;
+use consensus_views::protocols::faces::TwinStates;
+use consensus_views::protocols::logs::Logs;
+use consensus_views::protocols::logs::overview::Overview;
+use consensus_views::protocols::picture::Picture;
+use consensus_views::protocols::work::OpenWork;
+use consensus_views::state::cluster::Cluster;
+use consensus_views::state::violation::BrokenGuarantee;
 use logs::{Table, Tags};
 use picture::{headings, node_row};
 use pointer::PointerHandlers;

@@ -5,7 +5,7 @@ use super::playback::Playback;
 use crate::browser::platform::context::{AppContext, store};
 use consensus_engine::checker::lookahead::LookaheadReport;
 use consensus_engine::scenario::{Recording, Scenario};
-use consensus_presentation::view::View;
+use consensus_player::view::View;
 use std::rc::Rc;
 
 #[derive(Clone)]

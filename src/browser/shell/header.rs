@@ -11,7 +11,7 @@ use crate::browser::play::actions::layout::open_share;
 use crate::browser::teach::pages::open_button;
 use crate::browser::widgets::link::{self, Link};
 use crate::route::{Page, Route};
-use consensus_presentation::labels::{self, top};
+use consensus_views::labels::{self, top};
 use yew::prelude::*;
 use yewdux::use_store_value;
 

@@ -1,7 +1,7 @@
 //! Shows the licence notices inline, because the single-file build and sandboxed frames cannot link to a separate file.
 
 use crate::browser::library::courses::{self, LoadError};
-use consensus_presentation::labels::dialog as words;
+use consensus_views::labels::dialog as words;
 use yew::prelude::*;
 
 const FILE: &str = "licences.txt";

@@ -36,11 +36,12 @@ use crate::route::{Destination, Dialog, Layout, Page, Pane, Route};
 use consensus_engine::internal::protocol_id;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{RecordingError, json, library, program};
-use consensus_presentation::clients::{self, history_file::JudgedHistory};
-use consensus_presentation::compare::Kind;
-use consensus_presentation::glossary::{self, Tool};
-use consensus_presentation::player::Player;
-use consensus_presentation::setup;
+use consensus_player::clients;
+use consensus_player::clients::history_file::JudgedHistory;
+use consensus_player::compare::Kind;
+use consensus_player::glossary::{self, Tool};
+use consensus_player::player::Player;
+use consensus_views::setup;
 use std::rc::Rc;
 
 pub const ROUTER: Router = Router { navigate, show_route, shown_route, save_to_history, open_screen, open_link };

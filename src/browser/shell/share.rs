@@ -15,11 +15,11 @@ use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::copy_field::{answer_field, embed_snippets, link_field};
 use crate::browser::widgets::dialog::Dialog;
 use crate::route::{Context, Destination, Page, Route};
-use consensus_presentation::internal::dials::words::EMBED_CONTROLS;
-use consensus_presentation::labels::dialog as words;
-use consensus_presentation::labels::host::BEFORE_FIRST_FAULT;
+use consensus_player::network_panel::words::EMBED_CONTROLS;
+use consensus_player::player::internal::link_before_first_fault;
 use consensus_presentation::learning::words as learning_words;
-use consensus_presentation::player::internal::link_before_first_fault;
+use consensus_views::labels::dialog as words;
+use consensus_views::labels::host::BEFORE_FIRST_FAULT;
 use yew::prelude::*;
 use yewdux::use_store_value;
 

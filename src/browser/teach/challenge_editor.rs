@@ -22,8 +22,8 @@ use consensus_engine::scenario::{Scenario, bounds};
 use consensus_presentation::authoring::Draft;
 use consensus_presentation::authoring::challenge::{self, GROUPS, Goal, Group, Proposal, Review, words};
 use consensus_presentation::authoring::internal::{ChallengeFile, Fields, Limits};
+use consensus_presentation::forms::number::NumberFormat;
 use consensus_presentation::homework::words::internal::ID_FIELD;
-use consensus_presentation::internal::forms::number::NumberFormat;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The button that downloads the whole playground as a single HTML file, for offline use.
 
 use super::single_file;
-use consensus_presentation::labels::dialog as words;
+use consensus_views::labels::dialog as words;
 use yew::prelude::*;
 
 /// Renders the button, and a status line with the download's progress or error.

@@ -18,7 +18,7 @@ use crate::browser::widgets::link::Link;
 use crate::route::Page;
 use consensus_engine::learning::class;
 use consensus_presentation::collection::Part;
-use consensus_presentation::internal::position;
+use consensus_presentation::position;
 use consensus_presentation::{authoring, marks, outline};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use crate::browser::platform::dom;
 use consensus_engine::learning::class::{Role, Table};
-use consensus_presentation::english::upper;
 use consensus_presentation::marks::words;
+use consensus_views::english::upper;
 use std::rc::Rc;
 use yew::prelude::*;
 

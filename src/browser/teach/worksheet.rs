@@ -15,11 +15,11 @@ use crate::browser::widgets::field::{self, Content, TextField, Validator};
 use crate::route::{Destination, Route};
 use consensus_engine::InputError;
 use consensus_engine::learning::class::{self, Flag, Mark, Row, Table};
-use consensus_presentation::english::upper;
+use consensus_presentation::forms::number::NumberFormat;
 use consensus_presentation::homework::Assignment;
-use consensus_presentation::internal::forms::number::NumberFormat;
 use consensus_presentation::marks::worksheet::{Outcome, Points, Policy, Worksheet, WorksheetError, check_links};
 use consensus_presentation::marks::{Submissions, words};
+use consensus_views::english::upper;
 use std::rc::Rc;
 use yew::prelude::*;
 

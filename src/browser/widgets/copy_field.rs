@@ -3,8 +3,8 @@
 use crate::browser::navigation::sections::words as page_words;
 use crate::browser::platform::address;
 use crate::route::Route;
-use consensus_presentation::labels::dialog as words;
 use consensus_presentation::learning::words as learning_words;
+use consensus_views::labels::dialog as words;
 use gloo::utils::window;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::HtmlInputElement;

@@ -2,7 +2,7 @@
 
 use crate::browser::navigation::actions::close_overlay;
 use crate::browser::platform::context::use_app_context;
-use consensus_presentation::labels;
+use consensus_views::labels;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 

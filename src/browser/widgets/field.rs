@@ -6,7 +6,7 @@
 
 use crate::browser::platform::dom;
 use consensus_presentation::authoring::words;
-use consensus_presentation::internal::forms::number::{NumberError, NumberFormat};
+use consensus_presentation::forms::number::{NumberError, NumberFormat};
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 use wasm_bindgen::prelude::*;

@@ -3,7 +3,7 @@
 use crate::browser::navigation::actions::set_notice;
 use crate::browser::navigation::state::Notice;
 use crate::browser::platform::context::AppContext;
-use consensus_presentation::labels::dialog;
+use consensus_views::labels::dialog;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 

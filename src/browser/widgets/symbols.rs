@@ -1,6 +1,6 @@
 //! Small visual elements that the protocols' views share: coloured values, icons and quorum counters.
 
-use consensus_presentation::colour::Label;
+use consensus_views::colour::Label;
 use yew::prelude::*;
 
 /// Renders the last column of a row: what the node has decided.

@@ -21,7 +21,7 @@ use crate::browser::play::state::PlayState;
 use consensus_engine::erased::program::{ProgramFailure, Source};
 use consensus_engine::scenario::{link, program};
 use consensus_engine::session::Session;
-use consensus_presentation::player::Player;
+use consensus_player::player::Player;
 use consensus_presentation::workbench::steps;
 use consensus_workbench::{Scope, Stage, Trial, TrialOptions, Verdict};
 use std::ops::ControlFlow;

@@ -3,7 +3,7 @@
 //! Pairs are `(title, description)`. A constant ending in `_EARLIER` replaces a result's title once the tested code has
 //! been edited. The descriptions of failures and of test coverage come from the engine.
 
-use consensus_presentation::english::{thousands, upper};
+use consensus_views::english::{thousands, upper};
 use consensus_workbench::Scope;
 use js_sys::{Date, JSON};
 use serde_json::Value;

@@ -1,6 +1,6 @@
 //! Builds the *headline*, the text that describes the state of the cluster above the picture of the nodes.
 //!
-//! Kept for backward compatibility. The application now uses `consensus_presentation::claims`, whose statements are
+//! Kept for backward compatibility. The application now uses `consensus_views::claims`, whose statements are
 //! checked against the run.
 //!
 //! A returned pair is `(title, explanation)`. The output is for beginners, so it says "list" for log, "place" for
@@ -9,7 +9,7 @@
 
 mod single_value;
 
-pub use consensus_presentation::headline::words::*;
+pub use consensus_narration::headline::words::*;
 pub use single_value::{
     BEN_OR, FLOODSET, FLOODSET_GOAL, NEVER_DECIDED, TOO_LATE, UNDECIDED, attempt, coins, could_go_on, decided,
     disagree, floods, hidden, ignored, insist, proposers, reason, voting,
@@ -19,13 +19,13 @@ use consensus_engine::diagnosis::Diagnosis;
 use consensus_engine::internal::english;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem, SettingValue};
 use consensus_engine::scenario::Scenario;
-use consensus_presentation::english::{count, nodes, number, upper};
-use consensus_presentation::perspective::LastSeen;
-use consensus_presentation::protocols::broadcast::orders::Orders;
-use consensus_presentation::stage::cluster::{Cluster, Node};
-use consensus_presentation::stage::logs::Logs;
-use consensus_presentation::stage::violation::{BrokenGuarantee, Disagreement};
-use consensus_presentation::stage::words::{BROKEN, SHOULD_HOLD};
+use consensus_stage::words::{BROKEN, SHOULD_HOLD};
+use consensus_views::english::{count, nodes, number, upper};
+use consensus_views::perspective::LastSeen;
+use consensus_views::protocols::broadcast::orders::Orders;
+use consensus_views::protocols::logs::Logs;
+use consensus_views::state::cluster::{Cluster, Node};
+use consensus_views::state::violation::{BrokenGuarantee, Disagreement};
 
 /// Returns the opening title for a replicated log.
 pub fn opening(node_count: usize) -> String {

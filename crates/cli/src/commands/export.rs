@@ -10,7 +10,7 @@ use crate::numbers::number;
 use crate::{output, pdf, png};
 use anyhow::{Context, Result, bail};
 use consensus_engine::scenario::bounds;
-use consensus_presentation::figure::{COLUMNS, Figure, Kind, Moment, Options, Request, Slides, WIDTH_MM, internal};
+use consensus_figures::figure::{COLUMNS, Figure, Kind, Moment, Options, Request, Slides, WIDTH_MM, internal};
 use std::io::{IsTerminal, stdout};
 use std::path::{Path, PathBuf};
 

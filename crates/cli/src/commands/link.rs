@@ -6,7 +6,7 @@ use crate::numbers::number;
 use crate::output::print;
 use anyhow::Result;
 use consensus_engine::scenario::{bounds, link};
-use consensus_presentation::internal::position::runs::opened_at;
+use consensus_presentation::position::runs::opened_at;
 
 /// Print a link that opens a scenario in the playground
 #[derive(clap::Args)]

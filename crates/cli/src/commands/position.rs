@@ -6,8 +6,9 @@ use crate::exit::Exit;
 use crate::{input, output, png};
 use anyhow::{Result, bail};
 use consensus_engine::scenario::bounds;
-use consensus_presentation::internal::position::figure::{Sheet, Shows, sheet};
-use consensus_presentation::internal::position::{address, report::Report};
+use consensus_presentation::position::address;
+use consensus_presentation::position::figure::{Sheet, Shows, sheet};
+use consensus_presentation::position::report::Report;
 use std::path::{Path, PathBuf};
 
 /// Check whether a state written as text (Raft logs, Paxos acceptors or a broadcast diagram) can occur, and what it

@@ -14,9 +14,9 @@ use consensus_engine::report::StreamedReport;
 use consensus_engine::scenario::{Condition, bounds};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EndReason, World};
-use consensus_presentation::internal::Culprit;
-use consensus_presentation::internal::forms::settings::NoEffect;
-use consensus_presentation::setup::setting_words;
+use consensus_presentation::forms::settings::NoEffect;
+use consensus_views::blame::Culprit;
+use consensus_views::setup::setting_words;
 
 /// The number of events between two updates of the progress line.
 const EVENTS_PER_UPDATE: u32 = 10_000;

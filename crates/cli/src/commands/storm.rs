@@ -13,7 +13,7 @@ use consensus_engine::protocols::registry;
 use consensus_engine::report::INCONCLUSIVE;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::EndReason;
-use consensus_presentation::compare::try_with_same_faults;
+use consensus_player::compare::try_with_same_faults;
 
 /// Run one scenario on several protocols and compare them in a table
 #[derive(clap::Args)]

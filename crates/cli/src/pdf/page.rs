@@ -1,9 +1,9 @@
 //! Converts the shapes of a figure into the drawing operators of a PDF page.
 
 use super::font::Font;
-use consensus_presentation::figure::internal::{self as figure, Document, FAINT, SHADE, printable};
-use consensus_presentation::geometry::{Point, Rect};
-use consensus_presentation::internal::drawing::{Align, Form, Ink, Path, PathCommand, Shape, Style, Text};
+use consensus_figures::drawing::{Align, Form, Ink, Path, PathCommand, Shape, Style, Text};
+use consensus_figures::figure::internal::{self as figure, Document, FAINT, SHADE, printable};
+use consensus_views::geometry::{Point, Rect};
 use pdf_writer::{Content, Name, Str};
 
 /// The names of the regular and the bold font among the resources of a page.

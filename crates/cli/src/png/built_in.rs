@@ -2,7 +2,7 @@
 
 use crate::error::PrefixError;
 use anyhow::{Context, Result};
-use consensus_presentation::figure::png_scale;
+use consensus_figures::figure::png_scale;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb};
 

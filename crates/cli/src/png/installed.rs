@@ -2,7 +2,7 @@
 
 use crate::error::PrefixError;
 use anyhow::{Result, bail};
-use consensus_presentation::figure::png_scale;
+use consensus_figures::figure::png_scale;
 use std::io::{self, ErrorKind, Write};
 use std::process::{Command, Output, Stdio};
 

@@ -2,7 +2,7 @@
 
 use super::*;
 use consensus_engine::scenario::link;
-use consensus_presentation::beats;
+use consensus_narration::beats;
 
 fn run_file(name: &str) -> String {
     repository(&format!("crates/cli/tests/runs/{name}"))

@@ -8,12 +8,12 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::MessageStatus;
-use consensus_presentation::figure::{Figure, Kind, Request};
-use consensus_presentation::perspective::Perspective;
-use consensus_presentation::protocols::past::Past;
-use consensus_presentation::protocols::paxos::attempts::Attempts;
-use consensus_presentation::protocols::paxos::attempts::internal::has_missed_accept;
-use consensus_presentation::stage::cluster::Cluster;
+use consensus_figures::figure::{Figure, Kind, Request};
+use consensus_views::perspective::Perspective;
+use consensus_views::protocols::past::Past;
+use consensus_views::protocols::paxos::attempts::Attempts;
+use consensus_views::protocols::paxos::attempts::internal::has_missed_accept;
+use consensus_views::state::cluster::Cluster;
 
 /// The number of events of each run that are checked.
 const EVENTS: u32 = 300;

@@ -10,11 +10,11 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Model, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, MessageStatus, MilestoneKind};
-use consensus_presentation::beats::{Beat, BeatClaim, Fate, Support};
-use consensus_presentation::english;
-use consensus_presentation::player::Player;
-use consensus_presentation::setup;
-use consensus_presentation::view::ViewOptions;
+use consensus_narration::beats::{Beat, BeatClaim, Fate, Support};
+use consensus_player::player::Player;
+use consensus_player::view::ViewOptions;
+use consensus_views::english;
+use consensus_views::setup;
 
 /// The maximum number of nodes that a sentence lists by name.
 const MAX_NAMED_NODES: usize = 5;

@@ -8,7 +8,7 @@ use consensus_engine::properties::Status;
 use consensus_engine::protocol::{Command, LeaderModel, NodeId, NodeRole, NodeSet, Problem, Purpose, Wait};
 use consensus_engine::protocols::registry;
 use consensus_engine::simulation::{EventKind, MessageStatus, MilestoneKind, World};
-use consensus_presentation::beats::{Answer, Beat, BeatClaim, Fate, Fault, Fold, Reason, Silence, Tally};
+use consensus_narration::beats::{Answer, Beat, BeatClaim, Fate, Fault, Fold, Reason, Silence, Tally};
 use std::collections::BTreeSet;
 
 pub type Checked = Result<(), String>;
@@ -43,7 +43,7 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
         ensure!((record.status == MessageStatus::Arrived) == (message.fate == Fate::Arrived));
         ensure!(!message.label.is_empty());
     }
-    let endpoints = |end: fn(&consensus_presentation::beats::BeatMessage) -> NodeId| {
+    let endpoints = |end: fn(&consensus_narration::beats::BeatMessage) -> NodeId| {
         beat.messages.iter().map(end).collect::<NodeSet>()
     };
     match &beat.claim {

@@ -9,7 +9,7 @@ use consensus_engine::protocol::{Command, LogEntry, NodeId};
 use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
-use consensus_presentation::beats::{Beat, BeatClaim};
+use consensus_narration::beats::{Beat, BeatClaim};
 use std::collections::BTreeMap;
 
 const WITH_LEADER: [&str; 5] = ["raft", "zab", "vr", "multi-paxos", "pbft"];

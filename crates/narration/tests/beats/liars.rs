@@ -11,9 +11,9 @@ use consensus_engine::protocols::registry;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Random;
 use consensus_engine::swarm;
-use consensus_presentation::beats::{Beat, BeatClaim};
-use consensus_presentation::english::number;
-use consensus_presentation::setup;
+use consensus_narration::beats::{Beat, BeatClaim};
+use consensus_views::english::number;
+use consensus_views::setup;
 use std::collections::BTreeMap;
 
 const LOGS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];

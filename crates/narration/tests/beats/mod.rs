@@ -22,7 +22,7 @@ use check::Checked;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::library;
 use consensus_engine::session::Session;
-use consensus_presentation::beats::{self, Beat};
+use consensus_narration::beats::{self, Beat};
 use consensus_presentation::scenarios::moment;
 use std::collections::BTreeMap;
 use witness::Witness;

@@ -5,10 +5,10 @@ use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Verb, link};
 use consensus_engine::session::Session;
-use consensus_presentation::beats::{self, BeatClaim};
-use consensus_presentation::player::Player;
-use consensus_presentation::setup;
-use consensus_presentation::view::ViewOptions;
+use consensus_narration::beats::{self, BeatClaim};
+use consensus_player::player::Player;
+use consensus_player::view::ViewOptions;
+use consensus_views::setup;
 
 /// Returns the run with which a protocol opens on the page.
 fn player(id: &str) -> Player {

@@ -7,7 +7,7 @@ use crate::beats::witness::Witness;
 use crate::beats::words::named;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::simulation::{MilestoneKind, World};
-use consensus_presentation::beats::{Beat, BeatClaim};
+use consensus_narration::beats::{Beat, BeatClaim};
 
 fn kind(world: &World, kind: u8) -> &'static str {
     world.scenario().protocol.message_kinds()[usize::from(kind)].name

@@ -3,7 +3,7 @@
 
 use crate::beats::{narrate, opened};
 use consensus_engine::scenario::library;
-use consensus_presentation::beats::{self, BeatClaim};
+use consensus_narration::beats::{self, BeatClaim};
 
 const MAX_PRESSES: usize = 15;
 

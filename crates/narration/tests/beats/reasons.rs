@@ -7,7 +7,7 @@ use consensus_engine::erased::cluster::Nodes;
 use consensus_engine::protocol::{Contents, NodeId, NodeSet, Purpose};
 use consensus_engine::protocols::zab::Zab;
 use consensus_engine::simulation::{MessageRecord, World};
-use consensus_presentation::beats::{Beat, Fold, Merit, Reason, Vote};
+use consensus_narration::beats::{Beat, Fold, Merit, Reason, Vote};
 
 fn variable(world: &World, node: NodeId, name: &str) -> Option<String> {
     let variables = world.cluster().variables(node, &|value| world.values().show(value));

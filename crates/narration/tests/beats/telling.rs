@@ -5,11 +5,11 @@ use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::Session;
-use consensus_presentation::beats::BeatClaim;
-use consensus_presentation::internal::command::input;
-use consensus_presentation::player::{Player, SPEEDS};
-use consensus_presentation::setup;
-use consensus_presentation::view::ViewOptions;
+use consensus_narration::beats::BeatClaim;
+use consensus_narration::command::input;
+use consensus_player::player::{Player, SPEEDS};
+use consensus_player::view::ViewOptions;
+use consensus_views::setup;
 
 const LOGS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];
 

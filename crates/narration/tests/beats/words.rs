@@ -4,7 +4,7 @@ use crate::beats::check::Checked;
 use crate::beats::witness::Witness;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem, Purpose};
 use consensus_engine::simulation::{Event, EventKind};
-use consensus_presentation::beats::{Beat, BeatClaim, BeatMessage, Fate};
+use consensus_narration::beats::{Beat, BeatClaim, BeatMessage, Fate};
 
 /// Returns the nodes that a text names.
 pub fn named(text: &str) -> NodeSet {

@@ -7,7 +7,7 @@ use crate::claims::witness::{self, Witness, is_named, linked};
 use consensus_engine::protocol::{Command, LeaderModel, NodeId, NodeSet};
 use consensus_engine::scenario::Verb;
 use consensus_engine::simulation::{EventKind, FIRST_ONE_SHOT};
-use consensus_presentation::claims::BroadcastClaim;
+use consensus_views::claims::BroadcastClaim;
 
 /// Returns whether all nodes have delivered their common messages in one order.
 pub fn one_order(witness: &Witness) -> bool {

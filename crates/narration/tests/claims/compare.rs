@@ -7,8 +7,8 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Recording, Scenario, Step, Verb, library};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::EventKind;
-use consensus_presentation::compare::{Comparing, FaultChoice, Kind, Reason, internal, words};
-use consensus_presentation::setup;
+use consensus_player::compare::{Comparing, FaultChoice, Kind, Reason, internal, words};
+use consensus_views::setup;
 
 /// Computes the runs that are drawn, and none of the other seeds.
 fn compared(recording: Recording, kind: Kind) -> Comparing {

@@ -10,9 +10,9 @@ use crate::claims::witness::{self, Variables, Witness, linked, transmissions};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Model, Scheduler};
 use consensus_engine::simulation::{EventKind, MessageStatus, World};
-use consensus_presentation::claims::rounds::Hider;
-use consensus_presentation::claims::{DecisionClaim, PaxosClaim, RoundClaim};
-use consensus_presentation::internal::DuelClaim;
+use consensus_views::claims::decision::DuelClaim;
+use consensus_views::claims::rounds::Hider;
+use consensus_views::claims::{DecisionClaim, PaxosClaim, RoundClaim};
 use std::collections::BTreeSet;
 
 fn decision(world: &World, node: NodeId) -> Option<String> {

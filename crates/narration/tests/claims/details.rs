@@ -6,12 +6,12 @@ use crate::claims::visitor::Moment;
 use crate::claims::witness;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::simulation::{EventKind, MilestoneKind, World};
-use consensus_presentation::details::messages::Messages;
-use consensus_presentation::details::node::{NodeDetail, WorldBefore};
-use consensus_presentation::events::detail::EventDetail;
-use consensus_presentation::events::outcome::Outcome;
-use consensus_presentation::spacetime::commits::Commits;
-use consensus_presentation::spacetime::{Confirmation, Summary};
+use consensus_figures::spacetime::commits::Commits;
+use consensus_figures::spacetime::{Confirmation, Summary};
+use consensus_narration::details::messages::Messages;
+use consensus_narration::details::node::{NodeDetail, WorldBefore};
+use consensus_narration::events::detail::EventDetail;
+use consensus_narration::events::outcome::Outcome;
 
 /// Returns the words of a text that contain a digit: numbers, nodes and the names of commands.
 fn numeric_tokens(text: &str) -> impl Iterator<Item = String> {
@@ -195,7 +195,8 @@ fn last_commit(moment: &Moment<'_>) -> Checked {
 
 #[test]
 fn a_guarantee_that_is_not_promised_says_first_what_has_happened() {
-    use consensus_presentation::details::{properties::Properties, words::internal::status};
+    use consensus_narration::details::properties::Properties;
+    use consensus_narration::details::words::internal::status;
     let scenario = consensus_engine::scenario::library::find("fifo-two-orders").unwrap().scenario().unwrap();
     let mut session = consensus_engine::session::Session::new(scenario).unwrap();
     session.run();

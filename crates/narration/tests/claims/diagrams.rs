@@ -10,8 +10,8 @@ use crate::effort::TestEffort;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::session::describe;
 use consensus_engine::simulation::{EventKind, MessageRecord, MessageStatus, MilestoneKind, World};
-use consensus_presentation::figure::{Figure, Kind, Options, Request};
-use consensus_presentation::internal::episodes;
+use consensus_figures::figure::episode_names;
+use consensus_figures::figure::{Figure, Kind, Options, Request};
 use roxmltree::{Document, Node};
 use std::ops::Range;
 
@@ -324,7 +324,7 @@ fn the_episodes_of_random_visitors_are_drawn_as_they_happened() {
             }
             let figure = |options: &Options| Figure::with(moment.session, 0, &request, options).unwrap();
             let (usual, mut other) = (figure(&Options::default()), Options::default());
-            let number = episodes(&usual).len();
+            let number = episode_names(&usual).len();
             if number == 0 {
                 return;
             }

@@ -7,8 +7,8 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Scenario, Verb, library};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, EventKind};
-use consensus_presentation::headline::{Suggestion, Try};
-use consensus_presentation::setup;
+use consensus_narration::headline::{Suggestion, Try};
+use consensus_views::setup;
 
 /// Returns a shipped run without its title, which would replace the generated headline.
 fn untitled(name: &str) -> Session {
@@ -144,7 +144,7 @@ fn each_network_is_named_as_a_cause() {
             };
             let until = |session: &mut Session, phrase: &str| {
                 let limit = session.world().now() + 20_000_000;
-                let says = |view: &consensus_presentation::view::View| {
+                let says = |view: &consensus_player::view::View| {
                     format!("{} {:?}", view.headline.title, view.headline.lead).contains(phrase)
                 };
                 while !says(&view(session)) {

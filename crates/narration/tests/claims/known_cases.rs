@@ -3,11 +3,11 @@
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Scenario, link};
 use consensus_engine::session::Session;
-use consensus_presentation::details::Details;
-use consensus_presentation::player::status::PlaybackStatus;
-use consensus_presentation::stage::sides::SideNote;
-use consensus_presentation::view::{View, ViewCache, ViewOptions};
-use consensus_presentation::{english, setup};
+use consensus_narration::details::Details;
+use consensus_player::player::status::PlaybackStatus;
+use consensus_player::view::{View, ViewCache, ViewOptions};
+use consensus_views::state::sides::SideNote;
+use consensus_views::{english, setup};
 
 pub fn open(name: &str) -> Session {
     let mut lines = include_str!("links.tsv").lines().filter_map(|line| line.split_once('\t'));

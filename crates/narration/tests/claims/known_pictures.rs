@@ -7,12 +7,12 @@ use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{NodeId, NodeRole, NodeSet};
 use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::Session;
-use consensus_presentation::details::messages::Messages;
-use consensus_presentation::details::node::{NodeDetail, WorldBefore};
-use consensus_presentation::protocols::broadcast::orders::Orders;
-use consensus_presentation::protocols::floodset::known_values::Knowledge;
-use consensus_presentation::protocols::picture::Picture;
-use consensus_presentation::protocols::{self, broadcast, paxos};
+use consensus_narration::details::messages::Messages;
+use consensus_narration::details::node::{NodeDetail, WorldBefore};
+use consensus_views::protocols::broadcast::orders::Orders;
+use consensus_views::protocols::floodset::known_values::Knowledge;
+use consensus_views::protocols::picture::Picture;
+use consensus_views::protocols::{self, broadcast, paxos};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

@@ -6,7 +6,7 @@ use crate::claims::future::Future;
 use crate::claims::visitor::Moment;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::Verb;
-use consensus_presentation::claims::LiarClaim;
+use consensus_views::claims::LiarClaim;
 
 pub fn check(claim: &LiarClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;

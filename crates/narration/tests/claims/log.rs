@@ -7,8 +7,8 @@ use crate::claims::visitor::Moment;
 use crate::claims::witness::{self, is_named, linked, times};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, SettingValue};
 use consensus_engine::simulation::EventKind;
-use consensus_presentation::claims::LogClaim;
-use consensus_presentation::claims::log::Election;
+use consensus_views::claims::LogClaim;
+use consensus_views::claims::log::Election;
 
 pub fn check(claim: &LogClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;

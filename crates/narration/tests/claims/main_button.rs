@@ -6,9 +6,9 @@ use consensus_engine::protocol::{NodeId, Wait};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::Session;
-use consensus_presentation::headline::Try;
+use consensus_narration::headline::Try;
 use consensus_presentation::scenarios::moment;
-use consensus_presentation::setup;
+use consensus_views::setup;
 
 fn opened(scenario: Scenario) -> Session {
     let mut session = Session::new(scenario).unwrap();

@@ -34,8 +34,8 @@ mod wording;
 use crate::cases::{Case, cases};
 use crate::effort::{TestEffort, env_number};
 use consensus_engine::scenario::{Model, Scenario};
-use consensus_presentation::claims::{LiarClaim, OrderClaim};
-use consensus_presentation::internal::Statement;
+use consensus_views::claims::statement::Statement;
+use consensus_views::claims::{LiarClaim, OrderClaim};
 use std::collections::{BTreeMap, BTreeSet};
 use visitor::Moment;
 

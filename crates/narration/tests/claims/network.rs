@@ -8,7 +8,7 @@ use crate::claims::witness::{self, Transmission, times, transmissions};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Model;
 use consensus_engine::simulation::{EventKind, MessageStatus, World};
-use consensus_presentation::claims::NetworkClaim;
+use consensus_views::claims::NetworkClaim;
 
 pub fn check(claim: &NetworkClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;

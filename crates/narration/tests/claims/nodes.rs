@@ -7,9 +7,9 @@ use crate::claims::witness::{self, Delivered, linked};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::scenario::{Model, Verb};
 use consensus_engine::simulation::{EventKind, MessageStatus, World};
-use consensus_presentation::claims::NodeClaim;
-use consensus_presentation::claims::nodes::QuorumSize;
-use consensus_presentation::perspective::LastSeen;
+use consensus_views::claims::NodeClaim;
+use consensus_views::claims::nodes::QuorumSize;
+use consensus_views::perspective::LastSeen;
 
 pub fn check(claim: &NodeClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;

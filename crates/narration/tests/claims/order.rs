@@ -9,8 +9,8 @@ use crate::claims::witness::{distinct, is_named};
 use consensus_engine::protocol::{NodeId, NodeSet, Wait};
 use consensus_engine::scenario::{Model, Verb};
 use consensus_engine::simulation::EventKind;
-use consensus_presentation::claims::OrderClaim;
-use consensus_presentation::protocols::work::{OpenWork, Tally};
+use consensus_views::claims::OrderClaim;
+use consensus_views::protocols::work::{OpenWork, Tally};
 
 /// Lets the messages in flight arrive, has `node` broadcast, and returns the nodes that deliver its message.
 fn deliverers_of_a_new_message(moment: &Moment<'_>, node: NodeId) -> NodeSet {

@@ -6,12 +6,13 @@ use crate::claims::visitor::Moment;
 use crate::claims::witness::{is_named, quorum_among};
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
 use consensus_engine::simulation::{EventKind, MessageStatus};
-use consensus_presentation::colour::Label;
-use consensus_presentation::protocols::ben_or::votes::{Reason, Votes};
-use consensus_presentation::protocols::broadcast::orders::Orders;
-use consensus_presentation::protocols::floodset::known_values::Knowledge;
-use consensus_presentation::protocols::paxos::attempts::{Attempts, internal::shows_decision};
-use consensus_presentation::protocols::picture::Picture;
+use consensus_views::colour::Label;
+use consensus_views::protocols::ben_or::votes::{Reason, Votes};
+use consensus_views::protocols::broadcast::orders::Orders;
+use consensus_views::protocols::floodset::known_values::Knowledge;
+use consensus_views::protocols::paxos::attempts::Attempts;
+use consensus_views::protocols::paxos::attempts::internal::shows_decision;
+use consensus_views::protocols::picture::Picture;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub fn check(moment: &Moment<'_>) -> Checked {

@@ -7,8 +7,8 @@ use consensus_engine::internal::stall::Stall;
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::Session;
-use consensus_presentation::claims::{BroadcastClaim, Claim, DecisionClaim, LogClaim, NodeClaim};
-use consensus_presentation::headline::Try;
+use consensus_narration::headline::Try;
+use consensus_views::claims::{BroadcastClaim, Claim, DecisionClaim, LogClaim, NodeClaim};
 use serde_json::json;
 
 /// Returns whether a claim says that the run is stalled.

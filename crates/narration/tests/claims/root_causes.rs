@@ -8,7 +8,7 @@ use consensus_engine::internal::stall::{Progress, RootCause, UnavailablePrimarie
 use consensus_engine::protocol::{LeaderModel, NodeId, NodeSet, Problem};
 use consensus_engine::scenario::Model;
 use consensus_engine::simulation::EventKind;
-use consensus_presentation::internal::StallClaim;
+use consensus_views::claims::stall::StallClaim;
 
 pub fn check(claim: &StallClaim, moment: &Moment<'_>) -> Checked {
     match claim {

@@ -8,10 +8,10 @@ use crate::claims::{Checked, broadcast, network};
 use consensus_engine::properties::{Assumption, Status};
 use consensus_engine::protocol::{Command, LivenessCondition, NodeId, Problem};
 use consensus_engine::simulation::EndReason;
-use consensus_presentation::claims::Verdict;
-use consensus_presentation::protocols::faces::TwinStates;
-use consensus_presentation::stage::logs::EntryStyle;
-use consensus_presentation::stage::sides::{Ability, SideNote};
+use consensus_views::claims::Verdict;
+use consensus_views::protocols::faces::TwinStates;
+use consensus_views::protocols::logs::EntryStyle;
+use consensus_views::state::sides::{Ability, SideNote};
 
 /// Checks the note beside each side of a partition.
 pub fn sides(moment: &Moment<'_>) -> Checked {

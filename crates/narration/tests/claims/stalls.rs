@@ -5,9 +5,9 @@ use crate::claims::known_cases::{assert_says, view};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Recording, Scenario, library};
 use consensus_engine::session::Session;
-use consensus_presentation::beats::Story;
-use consensus_presentation::details::node::{NodeDetail, WorldBefore};
-use consensus_presentation::timeline;
+use consensus_narration::beats::Story;
+use consensus_narration::details::node::{NodeDetail, WorldBefore};
+use consensus_player::timeline;
 use serde_json::{Value, json};
 
 fn run(file: &str) -> Session {

@@ -10,13 +10,13 @@ use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Model, Scenario, Verb};
 use consensus_engine::session::Session;
-use consensus_presentation::claims::{BroadcastClaim, LogClaim, OrderClaim};
-use consensus_presentation::headline::{Headline, Try};
-use consensus_presentation::internal::Statement;
-use consensus_presentation::internal::changes::with_longer_timeouts;
-use consensus_presentation::player::Player;
-use consensus_presentation::setup;
-use consensus_presentation::view::ViewOptions;
+use consensus_narration::headline::{Headline, Try};
+use consensus_player::player::Player;
+use consensus_player::view::ViewOptions;
+use consensus_views::claims::statement::Statement;
+use consensus_views::claims::{BroadcastClaim, LogClaim, OrderClaim};
+use consensus_views::setup;
+use consensus_views::setup::restart::with_longer_timeouts;
 use std::collections::BTreeSet;
 
 /// The time for which a visitor watches after the last change, µs.

@@ -8,9 +8,9 @@ use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::scenario::{Recording, Scenario, Verb, library};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, MilestoneKind, World};
-use consensus_presentation::colour;
-use consensus_presentation::figure::{self, Figure, Options, Request};
-use consensus_presentation::internal::storyboard::{Change, Panel, Row, Storyboard};
+use consensus_figures::figure::storyboard::{Change, Panel, Row, Storyboard};
+use consensus_figures::figure::{self, Figure, Options, Request};
+use consensus_views::colour;
 use std::collections::BTreeMap;
 
 fn nodes(world: &World) -> impl Iterator<Item = NodeId> + use<> {

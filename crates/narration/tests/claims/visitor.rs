@@ -8,12 +8,12 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Links, Model, Scenario, Verb, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Random, World};
-use consensus_presentation::details::Details;
-use consensus_presentation::internal::Summary;
-use consensus_presentation::perspective::Perspective;
-use consensus_presentation::player::status::PlaybackStatus;
-use consensus_presentation::setup;
-use consensus_presentation::view::{View, ViewCache, ViewOptions};
+use consensus_narration::details::Details;
+use consensus_narration::headline::summary::Summary;
+use consensus_player::player::status::PlaybackStatus;
+use consensus_player::view::{View, ViewCache, ViewOptions};
+use consensus_views::perspective::Perspective;
+use consensus_views::setup;
 
 /// What the page shows at one moment, and the run behind it.
 pub struct Moment<'a> {

@@ -5,10 +5,10 @@ use crate::claims::visitor::Moment;
 use crate::claims::witness::is_named;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocols::registry;
-use consensus_presentation::claims::{Claim, LogClaim, NetworkClaim, NodeClaim, PaxosClaim};
-use consensus_presentation::colour;
-use consensus_presentation::protocols::broadcast::words;
-use consensus_presentation::protocols::picture::Picture;
+use consensus_views::claims::{Claim, LogClaim, NetworkClaim, NodeClaim, PaxosClaim};
+use consensus_views::colour;
+use consensus_views::protocols::broadcast::words;
+use consensus_views::protocols::picture::Picture;
 
 /// Checks that the reason given for deposing a leader concerns the current election, or the one that the leader in the
 /// title won.

@@ -9,8 +9,8 @@ use consensus_engine::scenario::{Model, Network, Recording, Scenario, Step, Verb
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Random, World};
 use consensus_engine::{registry, swarm};
-use consensus_presentation::internal::Culprit;
-use consensus_presentation::stage::violation::BrokenGuarantee;
+use consensus_views::blame::Culprit;
+use consensus_views::state::violation::BrokenGuarantee;
 use serde_json::json;
 
 /// A fault that a test adds to a run which is otherwise within its protocol's model.

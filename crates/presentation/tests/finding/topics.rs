@@ -4,7 +4,7 @@ use super::{challenges, lessons};
 use consensus_engine::learning::Challenge;
 use consensus_engine::scenario::library;
 use consensus_engine::session::Session;
-use consensus_presentation::glossary::{self, ENTRIES};
+use consensus_player::glossary::{self, ENTRIES};
 use consensus_presentation::learning::course::pages;
 use consensus_presentation::practice::{KINDS, Kind};
 use consensus_presentation::topics::{self, TOPICS, Topic};

@@ -5,9 +5,9 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Action, Model, Scenario, Scheduler, Verb, library};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, Random, World};
-use consensus_presentation::player::Player;
-use consensus_presentation::setup;
-use consensus_presentation::view::ViewOptions;
+use consensus_player::player::Player;
+use consensus_player::view::ViewOptions;
+use consensus_views::setup;
 
 pub fn player(scenario: &Scenario) -> Player {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };

@@ -10,11 +10,11 @@ use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Model, Verb, library};
 use consensus_engine::session::Session;
+use consensus_player::player::Player;
 use consensus_presentation::authoring::steps::questions::{Offer, Proposal};
 use consensus_presentation::authoring::steps::{lesson, texts, words};
 use consensus_presentation::authoring::{Draft, Kind};
-use consensus_presentation::player::Player;
-use consensus_presentation::setup;
+use consensus_views::setup;
 use std::collections::{BTreeMap, BTreeSet};
 
 fn proposals(page: &Player) -> Vec<Proposal> {

@@ -9,13 +9,13 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Verb, library, link};
 use consensus_engine::simulation::Random;
+use consensus_player::player::Player;
 use consensus_presentation::authoring::internal::{Extent, new_plain_slide};
 use consensus_presentation::authoring::steps::slide::{self, Outline};
 use consensus_presentation::authoring::steps::texts;
 use consensus_presentation::authoring::{Draft, Kind};
 use consensus_presentation::deck::internal::under_title;
-use consensus_presentation::player::Player;
-use consensus_presentation::setup;
+use consensus_views::setup;
 use serde_json::{Value, json};
 
 const CAPTION: &str = "<b>#v2.AAAA</b> & \"more\"";

@@ -5,14 +5,12 @@
 use crate::layout::moments::Moment;
 use consensus_engine::protocol::{Contents, NodeId, NodeSet, Problem};
 use consensus_engine::simulation::InFlight;
-use consensus_presentation::beats::{BeatMessage, Fate};
-use consensus_presentation::geometry::{Point, Rect};
-use consensus_presentation::stage::entry_key::TileStyle;
-use consensus_presentation::stage::layout::{
-    Arc, Board, End, Layout, NoteKind, RoleKind, Row, Sample, WayKind, text_width,
-};
-use consensus_presentation::stage::logs::EntryStyle;
-use consensus_presentation::stage::signs::Glyph;
+use consensus_narration::beats::{BeatMessage, Fate};
+use consensus_stage::entry_key::TileStyle;
+use consensus_stage::layout::{Arc, Board, End, Layout, NoteKind, RoleKind, Row, Sample, WayKind, text_width};
+use consensus_stage::signs::Glyph;
+use consensus_views::geometry::{Point, Rect};
+use consensus_views::protocols::logs::EntryStyle;
 use std::collections::BTreeSet;
 
 type Checked = Result<(), String>;

@@ -4,14 +4,14 @@
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Recording, Scenario, library};
 use consensus_engine::session::Session;
-use consensus_presentation::beats;
-use consensus_presentation::events::detail::EventDetail;
-use consensus_presentation::figure::{Figure, Options, Request};
-use consensus_presentation::perspective::Perspective;
-use consensus_presentation::protocols::logs::{EntryStyle, Logs};
-use consensus_presentation::spacetime::{Confirmation, confirmed_at};
-use consensus_presentation::stage::cluster::Cluster;
-use consensus_presentation::stage::waiting;
+use consensus_figures::figure::{Figure, Options, Request};
+use consensus_figures::spacetime::{Confirmation, confirmed_at};
+use consensus_narration::beats;
+use consensus_narration::events::detail::EventDetail;
+use consensus_views::perspective::Perspective;
+use consensus_views::protocols::logs::{EntryStyle, Logs};
+use consensus_views::state::cluster::Cluster;
+use consensus_views::state::waiting;
 
 fn open(name: &str) -> Session {
     let mut lines = include_str!("runs.tsv").lines().filter_map(|line| line.split_once('\t'));

@@ -8,11 +8,11 @@ mod runs;
 use crate::effort::TestEffort;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::World;
-use consensus_presentation::internal::EntryStatus;
-use consensus_presentation::internal::storyboard::Storyboard;
-use consensus_presentation::perspective::Perspective;
-use consensus_presentation::protocols::logs::{EntryStyle, Logs};
-use consensus_presentation::stage::cluster::Cluster;
+use consensus_figures::figure::storyboard::Storyboard;
+use consensus_views::perspective::Perspective;
+use consensus_views::protocols::logs::{EntryStyle, Logs};
+use consensus_views::state::cluster::Cluster;
+use consensus_views::state::entry_status::EntryStatus;
 use oracle::{EntryId, Oracle};
 use std::collections::BTreeMap;
 

@@ -3,7 +3,7 @@
 
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
 use consensus_engine::simulation::World;
-use consensus_presentation::colour;
+use consensus_views::colour;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// An entry as its protocol identifies it.

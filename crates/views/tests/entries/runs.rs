@@ -6,7 +6,7 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Random, World};
-use consensus_presentation::setup;
+use consensus_views::setup;
 
 /// The number of times that a run draws a fault or a repair.
 const FAULTS: u32 = 6;

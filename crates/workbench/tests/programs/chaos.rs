@@ -10,9 +10,9 @@ use consensus_engine::erased::program::Source;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Random;
 use consensus_engine::{NodeId, fingerprint, swarm};
-use consensus_presentation::details::Details;
-use consensus_presentation::player::status::PlaybackStatus;
-use consensus_presentation::view::{View, ViewCache, ViewOptions};
+use consensus_narration::details::Details;
+use consensus_player::player::status::PlaybackStatus;
+use consensus_player::view::{View, ViewCache, ViewOptions};
 use consensus_workbench::{Scope, Trial, TrialOptions, load};
 use serde_json::{Value, json};
 

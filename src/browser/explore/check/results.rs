@@ -8,8 +8,8 @@ use crate::browser::platform::checker::{Finding, Rounds, SearchProgress, Update}
 use crate::browser::platform::context::AppContext;
 use crate::browser::play::actions::screens::visit_with;
 use consensus_engine::scenario::Scenario;
+use consensus_player::check::words;
 use consensus_presentation::authoring::internal::Fields;
-use consensus_presentation::check::words;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use std::rc::Rc;

@@ -1,8 +1,8 @@
 //! Draws the space–time diagram beside the events of an audited message log. Time runs downwards.
 
 use consensus_engine::internal::audit::Kind;
-use consensus_presentation::geometry::px;
-use consensus_presentation::internal::message_log::{Arrow, Diagram, HEAD, Opened};
+use consensus_figures::message_log::{Arrow, Diagram, HEAD, Opened};
+use consensus_views::geometry::px;
 use yew::prelude::*;
 
 /// The gap between an arrow's tip and the centre of its event, in pixels.

@@ -28,9 +28,9 @@ use consensus_engine::learning::Lesson;
 use consensus_engine::learning::grade::grade;
 use consensus_engine::scenario::Condition;
 use consensus_engine::session::Session;
+use consensus_player::player::Player;
 use consensus_presentation::learning::course::Attempt;
 use consensus_presentation::learning::help::{Helped, Offer};
-use consensus_presentation::player::Player;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -24,13 +24,14 @@ use consensus_engine::learning::internal::Stamp;
 use consensus_engine::learning::{Challenge, rescue};
 use consensus_engine::scenario::{Scheduler, link};
 use consensus_presentation::homework::Student;
-use consensus_presentation::homework::{student_of, words::internal::CHANGED};
+use consensus_presentation::homework::student_of;
+use consensus_presentation::homework::words::internal::CHANGED;
 use consensus_presentation::learning;
 use consensus_presentation::learning::course::Attempt;
 use serde_json::json;
 use std::rc::Rc;
 
-/// The playback speed for challenges, as an index into [`consensus_presentation::player::SPEEDS`]. It is fast because
+/// The playback speed for challenges, as an index into [`consensus_player::player::SPEEDS`]. It is fast because
 /// some challenges take seconds of simulated time.
 const CHALLENGE_SPEED: usize = 6;
 

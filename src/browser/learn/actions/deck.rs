@@ -21,11 +21,11 @@ use crate::browser::play::playback::Playback;
 use crate::route::{Pane, Route};
 use consensus_engine::learning::deck::Run;
 use consensus_engine::scenario::link;
+use consensus_player::player::Player;
+use consensus_player::player::internal::Planning;
 use consensus_presentation::deck::internal::{AnySlide, Deck, Place};
 use consensus_presentation::deck::{Entry, words};
-use consensus_presentation::labels;
-use consensus_presentation::player::Player;
-use consensus_presentation::player::internal::Planning;
+use consensus_views::labels;
 use std::rc::Rc;
 
 /// The storage key of the deck that the user last opened from a file.

@@ -22,9 +22,9 @@ use consensus_engine::learning::lesson::{Answer, Exercise};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
+use consensus_player::player::Player;
+use consensus_player::player::internal::Planning;
 use consensus_presentation::learning::right_answer::RightAnswer;
-use consensus_presentation::player::Player;
-use consensus_presentation::player::internal::Planning;
 use consensus_presentation::record::Record;
 use consensus_presentation::record::internal::{end, next_page, pass};
 use serde_json::json;
@@ -105,7 +105,7 @@ pub fn next_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) {
     }
     end_lesson(&lesson);
     if cx.get::<ScreenState>().item.is_some() {
-        return notify(cx, consensus_presentation::labels::host::END_OF_LESSON.to_owned());
+        return notify(cx, consensus_views::labels::host::END_OF_LESSON.to_owned());
     }
     navigate(cx, Page::Lessons);
 }

@@ -10,7 +10,7 @@ use crate::browser::play::actions::screens::{Autoplay, start_scenario};
 use crate::browser::play::playback::Playback;
 use crate::route::{Page, Route};
 use consensus_engine::scenario::Scenario;
-use consensus_presentation::player::Player;
+use consensus_player::player::Player;
 
 /// Opens the position editor with `text`. The back button returns to the current screen.
 pub fn edit_position(cx: &AppContext, text: String) {

@@ -6,10 +6,10 @@
 
 use super::editing::{self, Editing, Focus};
 use consensus_position::internal::{Cell, MAX_NODES, Position};
-use consensus_presentation::internal::position::board::{self, Row, Square};
-use consensus_presentation::internal::position::choices::{Choice, Group, choices};
-use consensus_presentation::internal::position::edit::{Edit, Spot};
-use consensus_presentation::internal::position::{figure, words};
+use consensus_presentation::position::board::{self, Row, Square};
+use consensus_presentation::position::choices::{Choice, Group, choices};
+use consensus_presentation::position::edit::{Edit, Spot};
+use consensus_presentation::position::{figure, words};
 use yew::prelude::*;
 
 /// Boards with more columns than these limits get successively more compact styles.

@@ -1,9 +1,9 @@
 //! Renders the space–time diagram of broadcasts and deliveries that the user typed.
 
+use consensus_figures::figure::internal::inline_svg;
 use consensus_position::internal::{Answer, Cell, Diagram};
-use consensus_presentation::figure::internal::inline_svg;
-use consensus_presentation::geometry::px;
-use consensus_presentation::internal::position::{diagram, words};
+use consensus_presentation::position::{diagram, words};
+use consensus_views::geometry::px;
 use std::rc::Rc;
 use yew::prelude::*;
 

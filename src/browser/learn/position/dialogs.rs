@@ -8,11 +8,11 @@ use crate::browser::widgets::copy_field::link_field;
 use crate::browser::widgets::dialog::Dialog;
 use crate::browser::widgets::link::Link;
 use crate::route::{Page, Route};
+use consensus_figures::figure::words as figure_words;
 use consensus_position::internal::{Answer, Position};
-use consensus_presentation::english::upper;
-use consensus_presentation::figure::words as figure_words;
-use consensus_presentation::internal::position::figure::{Shows, sheet};
-use consensus_presentation::internal::position::words;
+use consensus_presentation::position::figure::{Shows, sheet};
+use consensus_presentation::position::words;
+use consensus_views::english::upper;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -4,11 +4,12 @@ use super::Section::{self, Build, Explore, Learn, Play, Teach};
 use super::{Feature, words};
 use crate::browser::library::courses;
 use crate::route::{Destination, Dialog, Filter, Layout, Page, Pane, Route};
+use consensus_figures::message_log;
+use consensus_narration::details::Details;
+use consensus_player::compare::Kind;
 use consensus_position::internal::Kind::{Broadcast, Paxos};
-use consensus_presentation::compare::Kind;
-use consensus_presentation::details::Details;
-use consensus_presentation::internal::{message_log, position};
 use consensus_presentation::outline;
+use consensus_presentation::position;
 
 impl Feature {
     /// Creates a feature that has a tab.

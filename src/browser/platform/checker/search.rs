@@ -15,7 +15,7 @@ use consensus_engine::properties::linearizable::{History, Judge};
 use consensus_engine::protocol::SettingsError;
 use consensus_engine::scenario::{Recording, RecordingError, Scenario, ScenarioError, Scheduler, link};
 use consensus_engine::session::Session;
-use consensus_presentation::clients::history_file::{self, HistoryFileError, JudgedHistory};
+use consensus_player::clients::history_file::{self, HistoryFileError, JudgedHistory};
 use std::rc::Rc;
 
 /// A search that can be run incrementally.

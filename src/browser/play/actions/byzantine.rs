@@ -9,7 +9,7 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::play::playback::Playback;
 use consensus_engine::protocol::NodeSet;
 use consensus_engine::scenario::Recording;
-use consensus_presentation::setup::liars::{self, NoLeaderError};
+use consensus_views::setup::liars::{self, NoLeaderError};
 
 /// Makes the leader Byzantine from the current event on, and plays.
 pub fn make_leader_byzantine(cx: &AppContext) {

@@ -8,10 +8,11 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::state::PlayState;
 use consensus_engine::scenario::Scenario;
-use consensus_presentation::internal::changes;
-use consensus_presentation::internal::dials::{self, Turn};
-use consensus_presentation::labels;
-use consensus_presentation::player::{Player, StartError};
+use consensus_player::network_panel::Turn;
+use consensus_player::player::changes;
+use consensus_player::player::internal::begin_turn;
+use consensus_player::player::{Player, StartError};
+use consensus_views::labels;
 use std::rc::Rc;
 use std::time::Duration;
 
@@ -56,7 +57,7 @@ pub fn go_back(cx: &AppContext, event: u32) {
 
 /// Turns a dial of the Network panel. A new delay shows only as time passes, so it resumes playback.
 pub fn turn_dial(cx: &AppContext, turn: Turn) {
-    replay(cx, |player| dials::begin_turn(player, turn));
+    replay(cx, |player| begin_turn(player, turn));
     if matches!(turn, Turn::Delay(_)) {
         resume_playback(cx);
     }

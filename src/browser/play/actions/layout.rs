@@ -10,9 +10,10 @@ use crate::browser::play::playback::Playback;
 use crate::browser::play::state::PlayState;
 use crate::route::{Dialog, Layout, Pane};
 use consensus_engine::protocol::NodeId;
-use consensus_presentation::compare::Kind;
-use consensus_presentation::details::Details;
-use consensus_presentation::{figure, workbench};
+use consensus_figures::figure;
+use consensus_narration::details::Details;
+use consensus_player::compare::Kind;
+use consensus_presentation::workbench;
 use std::mem::discriminant;
 
 /// Applies a layout from a URL, ignoring the parts that are invalid for the current run.

@@ -17,12 +17,13 @@ use consensus_engine::learning::Challenge;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{self, Scenario, Scheduler, Verb, library};
-use consensus_presentation::headline::{self, Try};
-use consensus_presentation::internal::changes::{Outcome, act_together, restart_with};
-use consensus_presentation::internal::{arrival, command};
-use consensus_presentation::network::cuts;
-use consensus_presentation::player::Player;
-use consensus_presentation::{labels, setup};
+use consensus_narration::command;
+use consensus_narration::details::arrival;
+use consensus_narration::headline::{self, Try};
+use consensus_player::player::Player;
+use consensus_player::player::changes::{Outcome, act_together, restart_with};
+use consensus_views::network::cuts;
+use consensus_views::{labels, setup};
 
 /// The delay that *Slow down* adds to each message of a node, in microseconds.
 pub const SLOW_US: u64 = 200_000;

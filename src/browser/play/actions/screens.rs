@@ -16,7 +16,7 @@ use crate::browser::play::state::{PlayState, SuspendedRun};
 use crate::route::{Layout, Route};
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{RecordingError, Scenario, json, link, program};
-use consensus_presentation::player::{Player, StartError};
+use consensus_player::player::{Player, StartError};
 use consensus_presentation::workbench;
 use std::rc::Rc;
 

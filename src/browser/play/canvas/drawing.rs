@@ -1,7 +1,7 @@
 //! Paints a display list, the shapes that the diagram's layout produces, on a canvas.
 
 use super::{Palette, Surface};
-use consensus_presentation::internal::drawing::{Align, Form, Ink, Shape, Style};
+use consensus_figures::drawing::{Align, Form, Ink, Shape, Style};
 use std::f64::consts::TAU;
 
 const FAINT_OPACITY: f64 = 0.3;

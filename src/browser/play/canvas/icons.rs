@@ -6,10 +6,10 @@
 //! arrowhead for a message that carries nothing new, such as a heartbeat.
 
 use super::{Palette, Surface};
-use consensus_presentation::geometry::{Point, Rect};
-use consensus_presentation::internal::drawing::Path;
-use consensus_presentation::stage::layout::Mark;
-use consensus_presentation::stage::signs::Glyph;
+use consensus_figures::drawing::Path;
+use consensus_stage::layout::Mark;
+use consensus_stage::signs::Glyph;
+use consensus_views::geometry::{Point, Rect};
 
 /// The opacity of a command's colour before the command is committed.
 const UNCOMMITTED_OPACITY: f64 = 0.35;

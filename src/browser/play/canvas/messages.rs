@@ -6,12 +6,12 @@
 use super::{Paint, Scene, Surface, icons};
 use crate::browser::platform::dom;
 use consensus_engine::protocol::NodeId;
-use consensus_presentation::geometry::Point;
-use consensus_presentation::internal::waves::{WaveLabels, WaveLines};
-use consensus_presentation::player::pace::SLOW;
-use consensus_presentation::stage::inboxes::Inboxes;
-use consensus_presentation::stage::layout::{Arc, ClientPath, End, Flow, Gutter, LINE, Way, WayKind};
-use consensus_presentation::stage::traffic::Traffic;
+use consensus_player::player::pace::SLOW;
+use consensus_stage::inboxes::Inboxes;
+use consensus_stage::layout::{Arc, ClientPath, End, Flow, Gutter, LINE, Way, WayKind};
+use consensus_stage::traffic::Traffic;
+use consensus_stage::waves::{WaveLabels, WaveLines};
+use consensus_views::geometry::Point;
 use std::cell::{Cell, RefCell};
 use std::f64::consts::{FRAC_PI_2, PI};
 use std::rc::Rc;

@@ -11,9 +11,9 @@ pub use spacetime::{INITIAL_WIDTH_US, LEFT, STEP, SpaceTime, TOP, Viewport};
 pub use surface::Surface;
 
 use crate::browser::platform::dom;
-use consensus_presentation::colour::COLOURS;
-use consensus_presentation::player::scene;
-use consensus_presentation::stage::traffic::FrameState;
+use consensus_player::player::scene;
+use consensus_stage::traffic::FrameState;
+use consensus_views::colour::COLOURS;
 use gloo::utils::{body, document, window};
 
 /// The input for painting one frame: the state of the run, and the colours to use.

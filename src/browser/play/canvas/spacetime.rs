@@ -5,13 +5,13 @@
 //! The horizontal axis has three modes: simulated time, evenly spaced events (`Window::steps`), or one column per round
 //! of messages (`Window::rounds`). `Scene::shown` is the simulated time that playback has reached.
 
-pub use consensus_presentation::spacetime::diagram::STEP;
+pub use consensus_figures::spacetime::diagram::STEP;
 
 use super::{Paint, Scene, Surface, drawing};
-use consensus_presentation::geometry::Point;
-use consensus_presentation::internal::axis::Axis;
-use consensus_presentation::spacetime::clocks::ClockKind;
-use consensus_presentation::spacetime::diagram::{FAR_US, SpacetimeDiagram, Window, following};
+use consensus_figures::spacetime::axis::Axis;
+use consensus_figures::spacetime::clocks::ClockKind;
+use consensus_figures::spacetime::diagram::{FAR_US, SpacetimeDiagram, Window, following};
+use consensus_views::geometry::Point;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use web_sys::Element;

@@ -1,6 +1,6 @@
 //! A 2D canvas whose bitmap tracks the element's size and the device's pixel ratio, with helpers for building paths.
 
-use consensus_presentation::internal::drawing::{Path, PathCommand};
+use consensus_figures::drawing::{Path, PathCommand};
 use gloo::utils::window;
 use std::f64::consts::TAU;
 use wasm_bindgen::JsCast;

@@ -8,8 +8,8 @@ use crate::browser::play::actions::byzantine::{make_leader_byzantine, set_twin_a
 use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::dialog::Dialog;
 use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_presentation::internal::controls::words::byzantine_note;
-use consensus_presentation::setup::liars;
+use consensus_player::controls::words::byzantine_note;
+use consensus_views::setup::liars;
 use yew::prelude::*;
 
 /// With more honest nodes than this, the dialog uses two columns.

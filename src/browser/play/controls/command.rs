@@ -10,7 +10,7 @@ use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::field::{Content, TextField};
 use crate::route::Pane;
 use consensus_engine::protocol::NodeId;
-use consensus_presentation::internal::command::{CommandView, input, words};
+use consensus_narration::command::{CommandView, input, words};
 use std::cmp::Reverse;
 use yew::prelude::*;
 

@@ -13,13 +13,14 @@ use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::dialog::Dialog;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Action as Intervention, Verb};
-use consensus_presentation::details::{Details, words};
-use consensus_presentation::internal::command::input::target_among;
-use consensus_presentation::internal::controls::{timing_faults, words as labels};
-use consensus_presentation::internal::dials::{self, Turn};
-use consensus_presentation::interventions;
-use consensus_presentation::network::{self, cuts};
-use consensus_presentation::stage::cluster::{Cluster, Node, Status};
+use consensus_narration::command::input::target_among;
+use consensus_narration::details::{Details, words};
+use consensus_player::controls::{timing_faults, words as labels};
+use consensus_player::network_panel::Turn;
+use consensus_player::player::internal::{dials, end_drag};
+use consensus_views::interventions;
+use consensus_views::network::{self, cuts};
+use consensus_views::state::cluster::{Cluster, Node, Status};
 use yew::prelude::*;
 
 /// The share of messages that the dialog offers to lose. The Network panel has the other values.
@@ -49,7 +50,7 @@ pub fn Faults() -> Html {
     };
     let lose_messages = cx.on(|cx| {
         turn_dial(cx, Turn::Loss(LOSS_PERCENT));
-        Playback::of(cx).change(dials::end_drag);
+        Playback::of(cx).change(end_drag);
         resume_playback(cx);
     });
     let node = cluster.nodes.get(chosen.index()).unwrap_or(&cluster.nodes[0]);
@@ -63,7 +64,7 @@ pub fn Faults() -> Html {
             <h3>{ labels::FAULTY_NETWORK }</h3>
             <ul class="action-list">
                 <>{ for network_actions(run, node.id).into_iter().map(action) }</>
-                if dials::dials(run).loss.is_ok_and(|loss| loss.value < LOSS_PERCENT) {
+                if dials(run).loss.is_ok_and(|loss| loss.value < LOSS_PERCENT) {
                     <li><button type="button" onclick={lose_messages}>{ labels::lose(LOSS_PERCENT) }</button></li>
                 }
                 if cluster.nodes.len() > 2 {

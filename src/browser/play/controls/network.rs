@@ -9,11 +9,11 @@ use crate::browser::play::actions::run::perform;
 use crate::browser::play::actions::screens::resume_playback;
 use consensus_engine::scenario::{Model, Verb};
 use consensus_engine::simulation::LapseCause;
-use consensus_presentation::geometry::px;
-use consensus_presentation::internal::dials;
-use consensus_presentation::network::{NetworkStatus, NodeClock, words};
-use consensus_presentation::setup::delays::{Delays, ON_TIME_FROM_US, RUN_US};
-use consensus_presentation::{interventions, setup};
+use consensus_player::network_panel;
+use consensus_views::geometry::px;
+use consensus_views::network::{NetworkStatus, NodeClock, words};
+use consensus_views::setup::delays::{Delays, ON_TIME_FROM_US, RUN_US};
+use consensus_views::{interventions, setup};
 use std::f64::consts::TAU;
 use yew::prelude::*;
 
@@ -47,8 +47,8 @@ pub fn status(status: &NetworkStatus, lapse: Option<LapseCause>, indicators: Ind
 /// Renders the button that opens and closes the Network panel.
 pub fn panel_button(cx: &AppContext, is_open: bool, class: &'static str) -> Html {
     html! {
-        <button type="button" {class} id="dials" title={dials::words::HINT} aria-expanded={is_open.to_string()}
-            onclick={cx.on_with(!is_open, show_network)}>{ dials::words::TITLE }</button>
+        <button type="button" {class} id="dials" title={network_panel::words::HINT} aria-expanded={is_open.to_string()}
+            onclick={cx.on_with(!is_open, show_network)}>{ network_panel::words::TITLE }</button>
     }
 }
 

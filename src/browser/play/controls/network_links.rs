@@ -6,8 +6,8 @@ use crate::browser::play::run::Run;
 use crate::browser::widgets::dialog::Dialog;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Verb;
-use consensus_presentation::details::words;
-use consensus_presentation::stage::cluster::Cluster;
+use consensus_narration::details::words;
+use consensus_views::state::cluster::Cluster;
 use yew::prelude::*;
 
 /// The delay that is added to a slow link, µs.

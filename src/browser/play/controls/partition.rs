@@ -8,9 +8,9 @@ use crate::browser::widgets::dialog::Dialog;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::Verb;
 use consensus_engine::simulation::letters;
-use consensus_presentation::details::words;
-use consensus_presentation::network::cuts;
-use consensus_presentation::stage::cluster::{Cluster, Node};
+use consensus_narration::details::words;
+use consensus_views::network::cuts;
+use consensus_views::state::cluster::{Cluster, Node};
 use std::rc::Rc;
 use yew::prelude::*;
 

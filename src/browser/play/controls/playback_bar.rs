@@ -11,11 +11,11 @@ use crate::browser::play::beats;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::{Run, use_run};
 use crate::route::Pane;
-use consensus_presentation::details::Details;
-use consensus_presentation::internal::changes::baseline;
-use consensus_presentation::player::{Player, SPEEDS};
-use consensus_presentation::stage::detail::Topic;
-use consensus_presentation::timeline::words;
+use consensus_narration::details::Details;
+use consensus_player::player::changes::baseline;
+use consensus_player::player::{Player, SPEEDS};
+use consensus_player::timeline::words;
+use consensus_stage::detail::Topic;
 use yew::prelude::*;
 use yewdux::use_store_value;
 
@@ -52,7 +52,7 @@ pub fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html {
     });
     let is_counted = state.layout.pane == Pane::Stage;
     let gst = if state.detail(run, &run.view).shows(Topic::Gst) { run.view.story.gst } else { None };
-    let algorithm_label = consensus_presentation::algorithm::words::OPEN;
+    let algorithm_label = consensus_narration::algorithm::words::OPEN;
     html! {
         <footer class="clock" aria-label={words::LABEL}>
             <div class={classes!("transport", (!run.options.labels_steps).then_some("bare"))}>

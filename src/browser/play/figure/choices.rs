@@ -4,10 +4,9 @@ use crate::browser::platform::files::JavaScriptError;
 use crate::browser::platform::{download, png};
 use consensus_engine::protocol::{MessageKind, NodeId};
 use consensus_engine::session::Session;
-use consensus_presentation::figure::internal::has_storyboard;
-use consensus_presentation::figure::{Figure, FigureError, Kind, Moment, Options, Request, Slides, words};
-use consensus_presentation::internal::advice_beside_menu;
-use consensus_presentation::player::Player;
+use consensus_figures::figure::internal::has_storyboard;
+use consensus_figures::figure::{Figure, FigureError, Kind, Moment, Options, Request, Slides, words};
+use consensus_player::player::Player;
 use yew::NodeRef;
 
 // Indices into the axis menu, `axis::OF_FIGURES`.
@@ -248,7 +247,7 @@ impl Choices {
             }
             let figure = Figure::try_with(session, now_us, request, options)?;
             let is_diagram = self.figure_type == FigureType::Spacetime;
-            let advice = if is_diagram { advice_beside_menu(&figure) } else { figure.advice().join(" ") };
+            let advice = if is_diagram { figure.advice_beside_menu() } else { figure.advice().join(" ") };
             Ok(Pictures { svgs: vec![figure.svg()], advice })
         })
     }

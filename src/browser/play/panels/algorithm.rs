@@ -18,13 +18,13 @@ use crate::browser::play::state::PlayState;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{NodeId, Variant};
 use consensus_engine::scenario::library;
-use consensus_presentation::algorithm::internal::with_identifiers;
-use consensus_presentation::algorithm::{
+use consensus_narration::algorithm::internal::with_identifiers;
+use consensus_narration::algorithm::{
     Access, Algorithm as Model, Block, Change, Line, Reason, Row, Section, Step, preamble, words,
 };
-use consensus_presentation::details::Details;
-use consensus_presentation::player::{LineFound, Player};
-use consensus_presentation::timeline;
+use consensus_narration::details::Details;
+use consensus_player::player::{LineFound, Player};
+use consensus_player::timeline;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -11,9 +11,9 @@ use crate::browser::play::actions::layout::set_details;
 use crate::browser::play::lookahead::LatestReport;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::use_run;
-use consensus_presentation::details::{Details as Opened, words};
-use consensus_presentation::labels::dialog;
-use consensus_presentation::view::View;
+use consensus_narration::details::{Details as Opened, words};
+use consensus_player::view::View;
+use consensus_views::labels::dialog;
 use gloo::timers::callback::Timeout;
 use gloo::utils::window;
 use web_sys::Element;
@@ -78,7 +78,7 @@ pub fn Details(DetailsProps { opened, lookahead }: &DetailsProps) -> Html {
         }
         Opened::Events => (words::EVENTS.to_owned(), events::list(&Playback::of(&cx), log)),
         Opened::Algorithm(node) => (
-            consensus_presentation::algorithm::words::TITLE.to_owned(),
+            consensus_narration::algorithm::words::TITLE.to_owned(),
             html! {
                 <Algorithm node={*node} nodes={cluster.nodes.len()} hash={view.hash.clone()}
                     playing={view.clock.playing} />

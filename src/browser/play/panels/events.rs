@@ -3,9 +3,9 @@
 
 use crate::browser::platform::dom;
 use crate::browser::play::playback::Playback;
-use consensus_presentation::details::words;
-use consensus_presentation::english::seconds;
-use consensus_presentation::events::{Log, LogLine};
+use consensus_narration::details::words;
+use consensus_narration::events::{Log, LogLine};
+use consensus_views::english::seconds;
 use gloo::utils::document;
 use web_sys::Element;
 use yew::prelude::*;

@@ -13,11 +13,11 @@ use crate::browser::widgets::symbols::colour_class;
 use consensus_engine::learning::challenge;
 use consensus_engine::protocol::Datum;
 use consensus_engine::scenario::{Action as Intervention, Verb};
-use consensus_presentation::details::node::{NodeDetail, PendingTimer, Variable};
-use consensus_presentation::details::words;
-use consensus_presentation::internal::command::input::membership_change;
-use consensus_presentation::stage::cluster::{Cluster, Node, Status};
-use consensus_presentation::stage::logs::List;
+use consensus_narration::command::input::membership_change;
+use consensus_narration::details::node::{NodeDetail, PendingTimer, Variable};
+use consensus_narration::details::words;
+use consensus_views::protocols::logs::List;
+use consensus_views::state::cluster::{Cluster, Node, Status};
 use yew::prelude::*;
 
 /// Renders the available actions for `node`, followed by its state.

@@ -7,9 +7,9 @@ use crate::browser::play::lookahead::{LatestReport, effect_of_delivery, other_st
 use crate::browser::play::run::Run;
 use crate::browser::widgets::symbols::colour_class;
 use consensus_engine::scenario::Action;
-use consensus_presentation::details::messages::{Field, MessageLine, Messages};
-use consensus_presentation::details::{message_words, words};
-use consensus_presentation::internal::arrival::Obstacle;
+use consensus_narration::details::arrival::Obstacle;
+use consensus_narration::details::messages::{Field, MessageLine, Messages};
+use consensus_narration::details::{message_words, words};
 use yew::prelude::*;
 
 /// Renders the list of messages or, if `is_single`, the details of the one message that the user selected.

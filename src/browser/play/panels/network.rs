@@ -14,11 +14,12 @@ use crate::browser::play::run::{Run, use_run};
 use crate::route::Pane;
 use consensus_engine::protocol::growing_timeouts;
 use consensus_engine::scenario::{Action, Verb};
-use consensus_presentation::headline::Try;
-use consensus_presentation::internal::changes;
-use consensus_presentation::internal::dials::chart::TimingChart;
-use consensus_presentation::internal::dials::{self, Dial, Failover, Turn, Unavailable, chart_words, words};
-use consensus_presentation::interventions;
+use consensus_narration::headline::Try;
+use consensus_player::network_panel::chart::TimingChart;
+use consensus_player::network_panel::{Dial, Failover, Turn, Unavailable, chart_words, words};
+use consensus_player::player::changes;
+use consensus_player::player::internal::{self, dials};
+use consensus_views::interventions;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -32,7 +33,7 @@ pub struct NetworkPanelProps {
 pub fn NetworkPanel(&NetworkPanelProps { embed, can_replay }: &NetworkPanelProps) -> Html {
     let cx = &use_app_context();
     let run = &use_run();
-    let dials = if can_replay { dials::dials(run) } else { dials::dials(run).without_replays() };
+    let dials = if can_replay { dials(run) } else { dials(run).without_replays() };
     let chart = TimingChart::of(run.world(), run.view.story.span);
     let remark = chart_words::surviving_leader(&chart, run.world());
     html! {
@@ -64,7 +65,7 @@ pub fn NetworkPanel(&NetworkPanelProps { embed, can_replay }: &NetworkPanelProps
 }
 
 fn end_drag<E>(cx: &AppContext) -> Callback<E> {
-    cx.on_with((), |cx, ()| Playback::of(cx).change(dials::end_drag))
+    cx.on_with((), |cx, ()| Playback::of(cx).change(internal::end_drag))
 }
 
 /// Renders a dial, or the reason why it does not apply. A drag, or a series of keys, is one step of Undo.
@@ -111,7 +112,7 @@ fn slider(
 fn growth(cx: &AppContext, growth: Result<bool, Unavailable>) -> Html {
     let onchange = cx.handler(|cx, event| {
         turn_dial(cx, Turn::Growth(dom::checked(&event)));
-        Playback::of(cx).change(dials::end_drag);
+        Playback::of(cx).change(internal::end_drag);
     });
     html! {
         <>

@@ -3,10 +3,11 @@
 
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::Run;
-use consensus_presentation::details::properties::{BrokenAssumption, Properties as PropertiesView, PropertyLine};
-use consensus_presentation::details::words;
-use consensus_presentation::network::{self, Timing};
-use consensus_presentation::{english, workbench};
+use consensus_narration::details::properties::{BrokenAssumption, Properties as PropertiesView, PropertyLine};
+use consensus_narration::details::words;
+use consensus_presentation::workbench;
+use consensus_views::english;
+use consensus_views::network::{self, Timing};
 use yew::prelude::*;
 
 /// Renders the properties, followed by the broken assumptions.

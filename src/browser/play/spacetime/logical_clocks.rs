@@ -4,8 +4,8 @@
 use crate::browser::platform::dom;
 use crate::browser::play::playback::use_playback;
 use crate::browser::play::run::use_run;
-use consensus_presentation::spacetime::clock_words as words;
-use consensus_presentation::spacetime::clocks::{ClockKind, first_counted};
+use consensus_figures::spacetime::clock_words as words;
+use consensus_figures::spacetime::clocks::{ClockKind, first_counted};
 use yew::prelude::*;
 
 /// Renders the menu of clock kinds. `None` hides the clocks.

@@ -6,10 +6,10 @@
 use crate::browser::play::canvas::{STEP, Viewport};
 use crate::browser::play::playback::{Playback, use_playback};
 use consensus_engine::session::Session;
-use consensus_presentation::events::detail::EventDetail;
-use consensus_presentation::internal::Culprit;
-use consensus_presentation::internal::axis::Axis;
-use consensus_presentation::spacetime::Confirmation;
+use consensus_figures::spacetime::Confirmation;
+use consensus_figures::spacetime::axis::Axis;
+use consensus_narration::events::detail::EventDetail;
+use consensus_views::blame::Culprit;
 use std::rc::Rc;
 use yew::prelude::*;
 

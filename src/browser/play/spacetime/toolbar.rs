@@ -9,11 +9,11 @@ use crate::browser::play::figure::Opener;
 use crate::browser::play::playback::Playback;
 use crate::browser::widgets::notice::notice_line;
 use crate::route::Pane;
-use consensus_presentation::details;
-use consensus_presentation::figure::Request;
-use consensus_presentation::internal::axis::{self, Axis};
-use consensus_presentation::spacetime::clocks::ClockKind;
-use consensus_presentation::spacetime::words;
+use consensus_figures::figure::Request;
+use consensus_figures::spacetime::axis::{self, Axis};
+use consensus_figures::spacetime::clocks::ClockKind;
+use consensus_figures::spacetime::words;
+use consensus_narration::details;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

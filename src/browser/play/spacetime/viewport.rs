@@ -11,9 +11,9 @@ use crate::browser::play::canvas::{INITIAL_WIDTH_US, STEP, SpaceTime, Surface, V
 use crate::browser::play::playback::use_playback;
 use crate::browser::play::run::Run;
 use consensus_engine::session::Session;
-use consensus_presentation::figure::{Kind, Moment, Request};
-use consensus_presentation::internal::axis::Axis;
-use consensus_presentation::spacetime::clocks::ClockKind;
+use consensus_figures::figure::{Kind, Moment, Request};
+use consensus_figures::spacetime::axis::Axis;
+use consensus_figures::spacetime::clocks::ClockKind;
 use gloo::events::EventListener;
 use gloo::utils::window;
 use std::rc::Rc;

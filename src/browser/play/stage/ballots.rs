@@ -7,10 +7,10 @@
 
 use crate::browser::widgets::symbols::{Mark, mark, quorum_dots, value};
 use consensus_engine::protocol::NodeId;
-use consensus_presentation::english;
-use consensus_presentation::protocols::paxos::attempts::internal::{has_missed_accept, shows_decision};
-use consensus_presentation::protocols::paxos::attempts::{Attempt, Attempts, Column};
-use consensus_presentation::protocols::paxos::words;
+use consensus_views::english;
+use consensus_views::protocols::paxos::attempts::internal::{has_missed_accept, shows_decision};
+use consensus_views::protocols::paxos::attempts::{Attempt, Attempts, Column};
+use consensus_views::protocols::paxos::words;
 use yew::prelude::*;
 
 /// Renders one row of the table, calling `ballot_cell` or `folded_cell` for each column.

@@ -3,7 +3,7 @@
 //! Columns are as wide as the longest visible command name. If they shrank when that name scrolled out of view, more
 //! columns would fit, the name would reappear, and the layout would oscillate. So they only grow during a run.
 
-use consensus_presentation::stage::layout::Content;
+use consensus_stage::layout::Content;
 use yew::prelude::*;
 
 /// The result of the previous render, and the inputs that it depends on.

@@ -2,8 +2,8 @@
 
 use super::positioning::Placed;
 use consensus_engine::protocol::NodeId;
-use consensus_presentation::internal::command::{CommandView, words};
-use consensus_presentation::stage::layout::{Board, ClientBox, StateBox};
+use consensus_narration::command::{CommandView, words};
+use consensus_stage::layout::{Board, ClientBox, StateBox};
 use yew::prelude::*;
 
 /// Renders the states and the clients. A state may be abbreviated or omitted on screen, but screen readers get its

@@ -13,12 +13,12 @@ use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::symbols::{Mark, colour_class, mark};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Action;
-use consensus_presentation::details::messages::{MessageLine, Messages};
-use consensus_presentation::details::{self, Details};
-use consensus_presentation::geometry::Rect;
-use consensus_presentation::stage::inboxes::Waiting;
-use consensus_presentation::stage::signs::{Glyph, Sign};
-use consensus_presentation::stage::{layout, words};
+use consensus_narration::details::messages::{MessageLine, Messages};
+use consensus_narration::details::{self, Details};
+use consensus_stage::inboxes::Waiting;
+use consensus_stage::signs::{Glyph, Sign};
+use consensus_stage::{layout, words};
+use consensus_views::geometry::Rect;
 use yew::prelude::*;
 
 /// Closes the open inbox once it is empty and therefore no longer shown. Also closes it when a challenge is solved, so

@@ -3,9 +3,9 @@
 
 use crate::browser::widgets::symbols::{decision, value};
 use consensus_engine::protocol::NodeId;
-use consensus_presentation::protocols::floodset::known_values::{Knowledge, Round, Step};
-use consensus_presentation::protocols::floodset::words;
-use consensus_presentation::protocols::words::DECIDES;
+use consensus_views::protocols::floodset::known_values::{Knowledge, Round, Step};
+use consensus_views::protocols::floodset::words;
+use consensus_views::protocols::words::DECIDES;
 use yew::prelude::*;
 
 /// Renders the header row: the round numbers and the decision column.

@@ -6,9 +6,9 @@ use super::positioning::Placed;
 use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
 use crate::browser::play::actions::layout::show_everything;
-use consensus_presentation::stage::layout::{Entry, Legend, Sample};
-use consensus_presentation::stage::signs::Sign;
-use consensus_presentation::stage::words;
+use consensus_stage::layout::{Entry, Legend, Sample};
+use consensus_stage::signs::Sign;
+use consensus_stage::words;
 use yew::prelude::*;
 
 /// How long an entry stays in the legend after its symbol has disappeared. This prevents flicker during playback.

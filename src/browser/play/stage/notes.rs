@@ -4,13 +4,13 @@
 use super::positioning::Placed;
 use crate::browser::widgets::symbols::quorum_dots;
 use consensus_engine::protocol::Problem;
-use consensus_presentation::english;
-use consensus_presentation::protocols::faces::TwinStates;
-use consensus_presentation::stage::cluster::Cluster;
-use consensus_presentation::stage::layout::{Board, Note, NoteKind};
-use consensus_presentation::stage::sides::SideNote;
-use consensus_presentation::stage::violation::BrokenGuarantee;
-use consensus_presentation::stage::words;
+use consensus_stage::layout::{Board, Note, NoteKind};
+use consensus_stage::words;
+use consensus_views::english;
+use consensus_views::protocols::faces::TwinStates;
+use consensus_views::state::cluster::Cluster;
+use consensus_views::state::sides::SideNote;
+use consensus_views::state::violation::BrokenGuarantee;
 use yew::prelude::*;
 
 /// Renders the annotations of a layout. An *audience* is a frame around one twin of a Byzantine node and the nodes that

@@ -1,10 +1,10 @@
 //! Draws what compares the delivery orders of a broadcast: the lines that connect the same message in adjacent rows,
 //! which cross where two nodes' orders differ, and a note below the rows.
 
-use consensus_presentation::geometry::px;
-use consensus_presentation::protocols::broadcast::orders::{Join, Orders};
-use consensus_presentation::protocols::broadcast::words;
-use consensus_presentation::stage::layout::{Part, Span};
+use consensus_stage::layout::{Part, Span};
+use consensus_views::geometry::px;
+use consensus_views::protocols::broadcast::orders::{Join, Orders};
+use consensus_views::protocols::broadcast::words;
 use yew::prelude::*;
 
 /// Renders the lines from a row's tiles to the next row.

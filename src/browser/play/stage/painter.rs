@@ -3,7 +3,7 @@
 
 use crate::browser::play::canvas::{MessagePainter, Report, Shared, Surface};
 use crate::browser::play::playback::use_playback;
-use consensus_presentation::stage::layout::Board;
+use consensus_stage::layout::Board;
 use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
 use yew::prelude::*;

@@ -4,9 +4,9 @@
 use super::{ballots, known_values, orders, votes};
 use crate::browser::play::run::Run;
 use consensus_engine::protocol::NodeId;
-use consensus_presentation::protocols::broadcast::held_back;
-use consensus_presentation::protocols::picture::Picture;
-use consensus_presentation::stage::detail::{Detail, Topic};
+use consensus_stage::detail::{Detail, Topic};
+use consensus_views::protocols::broadcast::held_back;
+use consensus_views::protocols::picture::Picture;
 use yew::prelude::*;
 
 /// Renders the headings above the rows.

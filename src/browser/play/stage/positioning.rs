@@ -2,8 +2,8 @@
 //! forbids `style` attributes in markup, so the styles are set through the DOM API.
 
 use crate::browser::platform::dom;
-use consensus_presentation::geometry::Rect;
-use consensus_presentation::stage::layout::{Board, Room};
+use consensus_stage::layout::{Board, Room};
+use consensus_views::geometry::Rect;
 use gloo::timers::callback::Timeout;
 use web_sys::Element;
 use yew::prelude::*;

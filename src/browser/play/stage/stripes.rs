@@ -3,10 +3,10 @@
 //! A stripe has the colour of its client. A dark notch, at another height for each client, is the second cue.
 
 use consensus_engine::protocol::Problem;
-use consensus_presentation::colour::COLOURS;
-use consensus_presentation::geometry::px;
-use consensus_presentation::protocols::logs::overview::{Fill, LogOverview, Segment, Stripe, uncommitted_ranges};
-use consensus_presentation::stage::descriptions;
+use consensus_stage::descriptions;
+use consensus_views::colour::COLOURS;
+use consensus_views::geometry::px;
+use consensus_views::protocols::logs::overview::{Fill, LogOverview, Segment, Stripe, uncommitted_ranges};
 use std::fmt::Write;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -3,9 +3,9 @@
 
 use crate::browser::widgets::symbols::{decision, value};
 use consensus_engine::protocol::NodeId;
-use consensus_presentation::protocols::ben_or::votes::{Reason, Vote, Votes};
-use consensus_presentation::protocols::ben_or::words;
-use consensus_presentation::protocols::words::DECIDES;
+use consensus_views::protocols::ben_or::votes::{Reason, Vote, Votes};
+use consensus_views::protocols::ben_or::words;
+use consensus_views::protocols::words::DECIDES;
 use yew::prelude::*;
 
 /// Renders the column headings, with each round's tally of votes.

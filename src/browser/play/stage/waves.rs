@@ -3,8 +3,8 @@
 
 use super::inbox::message_icon;
 use super::positioning::use_available_space;
-use consensus_presentation::internal::waves::{FittedLine, KindLabel, WaveLabels, WaveLine};
-use consensus_presentation::stage::signs::{Glyph, Sign};
+use consensus_stage::signs::{Glyph, Sign};
+use consensus_stage::waves::{FittedLine, KindLabel, WaveLabels, WaveLine};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -2,11 +2,11 @@
 //! for one pending item, and a *tally* shows the votes collected towards a quorum.
 
 use super::positioning::Placed;
-use consensus_presentation::geometry::Rect;
-use consensus_presentation::protocols::logs::EntryStyle;
-use consensus_presentation::protocols::work::{Chip, OpenWork, Work};
-use consensus_presentation::stage::layout::{Board, PlacedTally, Row, WorkArea};
-use consensus_presentation::stage::words;
+use consensus_stage::layout::{Board, PlacedTally, Row, WorkArea};
+use consensus_stage::words;
+use consensus_views::geometry::Rect;
+use consensus_views::protocols::logs::EntryStyle;
+use consensus_views::protocols::work::{Chip, OpenWork, Work};
 use yew::prelude::*;
 
 /// Renders the open work of all nodes. Screen readers get a full description, including what is not drawn.

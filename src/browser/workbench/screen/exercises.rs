@@ -11,7 +11,7 @@ use crate::browser::workbench::task::Task;
 use crate::browser::workbench::words;
 use crate::route::{Destination, Page};
 use consensus_engine::scenario::bounds;
-use consensus_presentation::internal::message_log;
+use consensus_figures::message_log;
 use consensus_presentation::workbench::words::{ABOUT, WRITE};
 use yew::prelude::*;
 

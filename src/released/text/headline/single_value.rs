@@ -3,9 +3,9 @@
 //! Kept for backward compatibility. A returned pair is `(title, explanation)`, and an [`Attempt`] is a Paxos ballot.
 
 use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_presentation::colour::Label;
-use consensus_presentation::english::{count, nodes, number, thousands, upper};
-use consensus_presentation::protocols::paxos::attempts::{Attempt, Attempts};
+use consensus_views::colour::Label;
+use consensus_views::english::{count, nodes, number, thousands, upper};
+use consensus_views::protocols::paxos::attempts::{Attempt, Attempts};
 
 /// No value is decided.
 pub const UNDECIDED: &str = "Nothing is decided yet.";

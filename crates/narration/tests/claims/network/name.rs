@@ -12,9 +12,9 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Model, Scenario, Verb, library};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, Random, World};
-use consensus_presentation::claims::{Claim, NetworkClaim};
-use consensus_presentation::network::{Outlook, Timing, cuts, words};
-use consensus_presentation::setup;
+use consensus_views::claims::{Claim, NetworkClaim};
+use consensus_views::network::{Outlook, Timing, cuts, words};
+use consensus_views::setup;
 
 /// Checks the header, the timeline and the list of broken assumptions against the trace.
 fn check(moment: &Moment<'_>) -> Checked {
@@ -36,7 +36,7 @@ fn check(moment: &Moment<'_>) -> Checked {
         (model, _) => ensure!(false, "{timing:?} in {model:?}"),
     }
     let gst = if let Timing::AfterGst(gst) = timing { Some(gst) } else { None };
-    let gst = gst.filter(|_| consensus_presentation::internal::is_about_delays(world));
+    let gst = gst.filter(|_| consensus_views::network::subjects::is_about_delays(world));
     ensure!(view.story.gst == gst, "the timeline has GST at {:?}, and the header {timing:?}", view.story.gst);
     let safe = matches!(Outlook::of(world, timing), Some(Outlook::Safe | Outlook::SafeWithoutProgress));
     ensure!(!safe || world.scenario().protocol.id != "floodset" && view.broken.is_none(), "it is not safe");

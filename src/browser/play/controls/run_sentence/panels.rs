@@ -16,11 +16,13 @@ use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Scenario};
 use consensus_engine::simulation::World;
-use consensus_presentation::internal::command::input;
-use consensus_presentation::labels::dialog;
-use consensus_presentation::network::NetworkStatus;
-use consensus_presentation::setup::{self, words};
-use consensus_presentation::{map, protocols, workbench};
+use consensus_narration::command::input;
+use consensus_player::map;
+use consensus_presentation::workbench;
+use consensus_views::labels::dialog;
+use consensus_views::network::NetworkStatus;
+use consensus_views::protocols;
+use consensus_views::setup::{self, words};
 use yew::prelude::*;
 
 /// The cluster sizes that the user can choose from.
@@ -172,7 +174,7 @@ pub fn model_panel(cx: &AppContext, scenario: &Scenario, status: Option<&Network
             |(name, text): (&'static str, &'static str)| html! { <span class="promise"><i>{ name }</i>{ text }</span> };
         let content = html! {
             <>
-                <b>{ consensus_presentation::english::upper(words::model(model)) }</b>
+                <b>{ consensus_views::english::upper(words::model(model)) }</b>
                 <span>{ summary }</span>
                 <network::ModelPicture {model} />
                 { for words::PROMISE_NAMES.into_iter().zip(promises).map(line) }

@@ -3,8 +3,8 @@
 use crate::browser::platform::dom;
 use crate::browser::widgets::field::{self, TextField, TextFieldProps};
 use consensus_engine::scenario::Scenario;
-use consensus_presentation::internal::forms::number::NumberFormat;
-use consensus_presentation::internal::forms::settings::{Conflict, NoEffect};
+use consensus_presentation::forms::number::NumberFormat;
+use consensus_presentation::forms::settings::{Conflict, NoEffect};
 use std::ops::RangeInclusive;
 use yew::prelude::*;
 

@@ -2,9 +2,9 @@
 
 use crate::browser::platform::dom;
 use crate::browser::play::run::use_run;
-use consensus_presentation::geometry::px;
-use consensus_presentation::internal::dials::chart::{Sample, TimingChart};
-use consensus_presentation::internal::dials::{chart_words, words};
+use consensus_player::network_panel::chart::{Sample, TimingChart};
+use consensus_player::network_panel::{chart_words, words};
+use consensus_views::geometry::px;
 
 use yew::prelude::*;
 
