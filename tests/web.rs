@@ -1,22 +1,12 @@
 //! Tests in a real browser: `wasm-pack test --headless --chrome`. The engine has the same traces and the search the same
 //! counts as natively, and the components of the page react to a person.
 
-#[path = "released/browser_api.rs"]
-mod browser_api;
-#[path = "../crates/engine/tests/golden/mod.rs"]
-mod golden;
-#[allow(dead_code)]
-#[path = "../crates/checker/tests/checker/exhausted/known.rs"]
-mod known;
-#[allow(dead_code)]
-#[path = "../crates/checker/tests/checker/paxos_tla.rs"]
-mod paxos_tla;
-
 use consensus_engine::checker::two_phase::TwoPhase;
 use consensus_engine::checker::{Bounds, Order, Progress, Search, StopReason};
 use consensus_playground::js;
 use consensus_playground::{App, AppProps};
-use paxos_tla::{Paxos, Rule};
+use test_support::paxos_tla::{Paxos, Rule};
+use test_support::{golden, known_searches};
 use wasm_bindgen::{JsCast, JsError, JsValue};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 use web_sys::{Document, Element, HtmlElement, HtmlInputElement};
@@ -52,7 +42,7 @@ fn a_search_has_the_same_counts_as_natively() {
 
 #[wasm_bindgen_test]
 fn the_checker_has_the_same_counts_as_natively() {
-    known::KNOWN.iter().for_each(|known| known::exhausts(known, 1));
+    known_searches::KNOWN.iter().for_each(|known| known_searches::exhausts(known, 1));
 }
 
 fn done<T>(result: Result<T, JsError>) -> T {

@@ -66,7 +66,7 @@ jobs:
       - run: cargo install --locked --path crates/cli --features png --root installed
       - name: Check that it gives a golden hash
         run: |
-          hash=$(awk '$2 == "raft-split-brain" { print $5 }' crates/engine/tests/golden/golden.txt | tr -d '\r')
+          hash=$(awk '$2 == "raft-split-brain" { print $5 }' tests/support/testdata/golden.txt | tr -d '\r')
           installed/bin/consensus run raft-split-brain > report.json
           grep "\"trace_hash\": \"$hash\"" report.json
       - name: Pack it

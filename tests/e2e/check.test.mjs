@@ -62,7 +62,7 @@ test("random walks are offered when a search reaches its bound, and never claim 
   await button(dialog(page), "Try random walks").click();
   await verdict(page, /is violated/);
   await says(page.locator("#check-why"), /^In the last step: n\d /);
-  const native = await readFile(new URL("../../crates/checker/tests/testdata/walks.txt", import.meta.url), "utf8");
+  const native = await readFile(new URL("../../tests/integration/checker/testdata/walks.txt", import.meta.url), "utf8");
   const [, steps] = native.match(/^paxos own-value\n.* shortened to (\d+) /m);
   assert.equal(await dialog(page).getByRole("listitem").count(), Number(steps), "the same walk fails as natively");
   await button(dialog(page), "Show the counterexample").click();

@@ -10,7 +10,7 @@ before(async () => (stage = await setUp()));
 after(() => stage?.tearDown());
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
-const sample = (name) => read(`crates/simulation/tests/testdata/histories/${name}`);
+const sample = (name) => read(`tests/integration/simulation/testdata/histories/${name}`);
 const chooser = (page) => page.locator(".headline input[type=file]");
 const openHistory = (page, name, text = sample(name)) =>
   chooser(page).setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });

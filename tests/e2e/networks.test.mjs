@@ -57,7 +57,7 @@ test("each pair is the same run, whichever is chosen first", async () => {
   await page.context().close();
 });
 
-// `crates/player/tests/networks.rs` checks the other protocols.
+// `tests/integration/player/networks.rs` checks the other protocols.
 test("Raft's log grows, stalls because of the network alone, and recovers", async () => {
   const page = await open(stage, { reducedMotion: "reduce" });
   await pick(page, "protocol", "raft");
@@ -91,7 +91,7 @@ test("a stall offers the replay that ends it, and Undo returns to the stall", as
     ["loss-called-lateness", /85 % of all messages are lost/, "Replay without loss"],
   ];
   for (const [name, cause, label] of cases) {
-    await openFile(page, readFileSync(new URL(`../../crates/simulation/tests/testdata/stalls/${name}.json`, import.meta.url), "utf8"));
+    await openFile(page, readFileSync(new URL(`../../tests/integration/simulation/testdata/stalls/${name}.json`, import.meta.url), "utf8"));
     await says(page.locator(".lead"), cause);
     const stalled = await clock(page);
     await button(page, label).click();

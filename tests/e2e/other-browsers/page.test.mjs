@@ -14,7 +14,7 @@ const scenario = (stem) =>
   readFileSync(["", "bugs"].map((folder) => join(ROOT, "www/scenarios", folder, `${stem}.json`)).find(existsSync), "utf8");
 
 /** The golden recordings that a page can open: scenarios and links. Only Rust generates those of the swarm. */
-const GOLDEN = [...readFileSync(join(ROOT, "crates/engine/tests/golden/golden.txt"), "utf8").matchAll(/^(library|link) (\S+) = (.+)$/gm)];
+const GOLDEN = [...readFileSync(join(ROOT, "tests/support/testdata/golden.txt"), "utf8").matchAll(/^(library|link) (\S+) = (.+)$/gm)];
 
 const pages = {
   "/empty.html": "<!doctype html><title>empty</title>",

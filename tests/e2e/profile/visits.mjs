@@ -261,7 +261,7 @@ const every = (step, items) => items.filter((_, index) => index % step === 0);
 const named = (names) => names.split(" ").map((playground) => ({ playground, ms: 500 }));
 const inFrame = (scenarios) => scenarios.map((scenario) => ({ scenario }));
 const intervene = () => driver.click("#suggestion.intervenes").then(() => driver.play(15_000));
-const OLD_LINK = text("../crates/engine/tests/golden/golden.txt").match(/^link (\S+)/m)[1];
+const OLD_LINK = text("../tests/support/testdata/golden.txt").match(/^link (\S+)/m)[1];
 /** A lesson whose step has only text, unlike those that are shipped. */
 const READING = JSON.stringify({ version: 1, id: "reading", title: "Reading", steps: [{ text: "A quorum votes. Watch it.", scenario: json("scenarios/raft-election.json") }] });
 const FIGURES = stems("../examples/mdbook/src/figures").map((name) => ({ file: text(`../examples/mdbook/src/figures/${name}.json`), heading: name }));

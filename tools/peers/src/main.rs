@@ -9,16 +9,13 @@
 
 mod cluster;
 mod omni_paxos;
-#[allow(dead_code)]
-#[path = "../../../crates/checker/tests/checker/paxos_tla.rs"]
-mod paxos_tla;
 mod playground;
 mod raft_rs;
 mod search;
 
 use consensus_engine::checker::two_phase::TwoPhase;
-use paxos_tla::{Paxos, Rule};
 use std::time::{Duration, Instant};
+use test_support::paxos_tla::{Paxos, Rule};
 
 /// The same allocator as in the `consensus` program.
 #[global_allocator]

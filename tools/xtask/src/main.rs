@@ -177,7 +177,7 @@ fn package(arguments: &[String]) -> Result<()> {
     download::package(address)
 }
 
-/// Runs the tests that write the generated files: see `tests/support/generated.rs`.
+/// Runs the tests that write the generated files: see `tests/support/src/generated.rs`.
 fn update(arguments: &[String]) -> Result<()> {
     let extra_flags: &[&str] = match arguments {
         [] => &[],

@@ -147,7 +147,7 @@ const SLOW: Suite = Suite {
 };
 
 /// Returns the command that runs the native tests with all their random cases and their largest inputs. See
-/// `tests/support/effort.rs`.
+/// `tests/support/src/effort.rs`.
 fn with_full_counts() -> Command {
     let mut tests = cargo(NATIVE_TEST_ARGS);
     tests.arg("--tests").env("RANDOM_TESTS", "full");

@@ -58,7 +58,7 @@ fn a_suspicion_names_its_guess_and_does_not_exit_with_3() {
 
 #[test]
 fn a_log_whose_commits_stop_gets_a_stall_report() {
-    let damaged = repository("crates/audit/tests/logs/damaged-late-reply.jsonl");
+    let damaged = repository("tests/integration/audit/logs/damaged-late-reply.jsonl");
     let report = outcome(&["audit", &damaged]).1;
     assert!(!report.contains("The commits stop.") && report.contains("Could not read 1 line"), "{report}");
     let text = std::fs::read_to_string(damaged).unwrap();
@@ -71,7 +71,7 @@ fn a_log_whose_commits_stop_gets_a_stall_report() {
 
 #[test]
 fn unknown_names_are_listed_and_can_be_mapped() {
-    let known = repository("crates/audit/tests/logs/unrecognised.jsonl");
+    let known = repository("tests/integration/audit/logs/unrecognised.jsonl");
     let (code, report, _) = outcome(&["audit", &known]);
     assert!(code == 3 && report.contains("by their words: CandidateTerm=term, "), "{report}");
     let text = std::fs::read_to_string(known).unwrap().replace("Candidate", "Nominee").replace("Voter", "Elector");

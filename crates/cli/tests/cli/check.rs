@@ -18,7 +18,7 @@ fn check_begins_at_an_event() {
     assert_eq!(run_ok(&["explain", answer["link"].as_str().expect("a link"), "--event", "7"]), explained);
     let file = file("own-value-from-8.json", answer["scenario"].to_string().as_bytes());
     assert_eq!(execute(&["run", &file]).status.code(), Some(3), "the scenario file breaks, too");
-    let correct = concat!(env!("CARGO_MANIFEST_DIR"), "/../checker/tests/testdata/check/paxos.json");
+    let correct = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/support/testdata/check/paxos.json");
     assert!(run_ok(&["check", correct, "--at", "4", "--timeouts", "0"]).contains("event 4 of the run"));
     assert!(run_err(&["check", correct, "--at", "4000"]).starts_with("--at: the run has "));
 }
@@ -26,7 +26,7 @@ fn check_begins_at_an_event() {
 /// Bounds are rejected if they would make the verdict look stronger than it is.
 #[test]
 fn check_rejects_invalid_or_misleading_bounds() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../checker/tests/testdata/check/paxos.json");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/support/testdata/check/paxos.json");
     for (arguments, message) in [
         (&["--crashes", "-1"][..], "--crashes: expected a number from 0 to 255, found \"-1\""),
         (&["--crashes", "1", "--crashes-at", "0,3"], "--crashes-at: the nodes are 0 to 2"),
@@ -81,7 +81,7 @@ fn walks_print_a_counterexample_whose_link_and_file_violate_the_property() {
 
 #[test]
 fn walks_without_a_violation_are_inconclusive() {
-    let path = repository("crates/checker/tests/testdata/check/paxos.json");
+    let path = repository("tests/support/testdata/check/paxos.json");
     let walks = ["check", &path, "--walks", "10", "--seed", "7", "--walk-steps", "50", "--walk-nodes", "7"];
     let output = run_ok(&walks);
     assert!(output.starts_with("paxos, correct: no violation in 10 random walks of up to 50 steps on 7 nodes\n"));
@@ -109,7 +109,7 @@ fn walks_reject_options_that_they_would_ignore() {
 
 #[test]
 fn a_search_that_reaches_a_bound_is_inconclusive() {
-    let path = repository("crates/checker/tests/testdata/check/paxos.json");
+    let path = repository("tests/support/testdata/check/paxos.json");
     let check = |more: &[&str]| outcome(&[&["check", &path, "--timeouts", "0"], more].concat());
     for bound in ["--max-states", "--max-depth"] {
         let (code, output, _) = check(&[bound, "3"]);

@@ -14,7 +14,7 @@ fn it_prints_the_rows_of_a_link_as_svg() {
 #[test]
 fn a_figure_calls_a_run_stalled_only_if_it_is() {
     let figure = |name: &str| {
-        let path = repository(&format!("crates/simulation/tests/testdata/stalls/{name}.json"));
+        let path = repository(&format!("tests/integration/simulation/testdata/stalls/{name}.json"));
         outcome(&["export", &path, "--figure", "best"]).1
     };
     assert!(!figure("zab-false-stall").contains("Stalled"));
@@ -98,7 +98,7 @@ fn advice_goes_to_standard_error() {
 #[test]
 fn a_figure_ends_with_a_manual_script_unless_the_retries_are_asked_for() {
     let scenario =
-        std::fs::read_to_string(repository("crates/simulation/tests/testdata/verdicts/script-ends.json")).unwrap();
+        std::fs::read_to_string(repository("tests/integration/simulation/testdata/verdicts/script-ends.json")).unwrap();
     let path = file("long-retries.json", scenario.replace("1000", "20000"));
     let (_, rows, advice) = outcome(&["export", &path]);
     assert!(rows.contains("at 0.0") && advice.contains("\"retry\": false"), "{advice}");

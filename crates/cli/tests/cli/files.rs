@@ -5,7 +5,7 @@ use super::*;
 use consensus_engine::scenario::link;
 
 fn fixture(name: &str) -> String {
-    repository(&format!("crates/engine/tests/files/cases/{name}"))
+    repository(&format!("tests/integration/engine/files/cases/{name}"))
 }
 
 fn grade_class(name: &str, options: &[&str]) -> (i32, String, String) {

@@ -33,7 +33,7 @@ fn linearize_reads_the_files_of_other_tools() {
         [("keys.edn", 0, 4), ("logger.log", 3, 4), ("array.json", 3, 4), ("slow.jsonl", 3, 201)]
     {
         let (exit, output, errors) =
-            outcome(&["linearize", &repository(&format!("crates/simulation/tests/testdata/histories/{name}"))]);
+            outcome(&["linearize", &repository(&format!("tests/integration/simulation/testdata/histories/{name}"))]);
         let verdict: Value = serde_json::from_str(&output).unwrap();
         assert_eq!((exit, &verdict["operations"], errors.as_str()), (code, &json!(operations), ""), "{name}");
     }
@@ -41,7 +41,7 @@ fn linearize_reads_the_files_of_other_tools() {
 
 #[test]
 fn an_inconclusive_search_has_its_own_code_on_request() {
-    let path = repository("crates/simulation/tests/testdata/histories/keys.edn");
+    let path = repository("tests/integration/simulation/testdata/histories/keys.edn");
     for (flag, code) in [(&[][..], 2), (&["--require-complete"], 5)] {
         let (exit, output, errors) = outcome(&[&["linearize", &path, "--max-steps", "1"], flag].concat());
         assert!(exit == code && errors.contains("inconclusive"), "{exit} {errors}");
@@ -51,7 +51,7 @@ fn an_inconclusive_search_has_its_own_code_on_request() {
 }
 
 fn sample(name: &str) -> String {
-    repository(&format!("crates/simulation/tests/testdata/histories/{name}"))
+    repository(&format!("tests/integration/simulation/testdata/histories/{name}"))
 }
 
 #[test]

@@ -9,7 +9,7 @@ const HEADING: &str = "\u{feff}Identifier,\"Full name\",\"Email address\",Status
 const SUBMITTED: &str = "Submitted for grading -  - ";
 
 fn homework() -> String {
-    repository("crates/engine/tests/learning/cases/goal-for-5s.json")
+    repository("tests/integration/engine/learning/cases/goal-for-5s.json")
 }
 
 fn link(student: &str) -> String {

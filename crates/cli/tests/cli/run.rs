@@ -147,13 +147,13 @@ fn a_violation_is_blamed_on_its_cause_and_not_on_the_first_fault() {
     };
     let (broken, notice) = blame("pbft-no-commit-round");
     assert!(broken.is_null() && notice.contains("The correct rule is: A replica executes only when"), "{notice}");
-    let (broken, notice) = blame(&repository("crates/simulation/tests/testdata/verdicts/wiped-pbft.json"));
+    let (broken, notice) = blame(&repository("tests/integration/simulation/testdata/verdicts/wiped-pbft.json"));
     assert!(broken.as_str().unwrap().contains("disk") && notice.contains("“stable storage”"), "{notice}");
 }
 
 #[test]
 fn a_variant_is_not_blamed_for_slow_disks() {
-    let path = repository("crates/simulation/tests/testdata/verdicts/slow-disk-variant.json");
+    let path = repository("tests/integration/simulation/testdata/verdicts/slow-disk-variant.json");
     let brief: Value = run_ok(&["run", &path, "--brief"]).parse().unwrap();
     assert!(brief["violated"].is_null() && brief["broken"].is_string(), "{brief}");
 

@@ -5,7 +5,7 @@ use super::*;
 #[test]
 fn the_table_does_not_depend_on_the_protocol_of_the_file() {
     let file = |stem: &str| format!("{}/../../www/scenarios/{stem}.json", env!("CARGO_MANIFEST_DIR"));
-    let table = std::fs::read_to_string(repository("crates/engine/tests/testdata/storm.txt")).unwrap();
+    let table = std::fs::read_to_string(repository("tests/integration/engine/testdata/storm.txt")).unwrap();
     for stem in ["storm-raft", "storm-vr"] {
         assert_eq!(outcome(&["storm", &file(stem)]), (0, table.clone(), String::new()));
     }

@@ -61,9 +61,10 @@ fn the_example_of_the_manual_finds_the_flaw_of_its_variant() {
 #[test]
 fn a_stall_that_the_correct_protocol_shares_is_not_a_failure_of_a_variant() {
     for variant in ["commit-older-term", "no-pre-vote"] {
-        let file =
-            std::fs::read_to_string(repository("crates/simulation/tests/testdata/verdicts/slow-disk-variant.json"))
-                .unwrap();
+        let file = std::fs::read_to_string(repository(
+            "tests/integration/simulation/testdata/verdicts/slow-disk-variant.json",
+        ))
+        .unwrap();
         let scenario = Scenario { variant, ..Scenario::from_json(file).unwrap() };
         assert_eq!(consensus_engine::swarm::judge(&scenario).unwrap().failure, None, "{variant}");
     }

@@ -6,7 +6,7 @@ const HEADING: &str =
     "\u{feff}Identifier,Full name,ID number,Status,Grade,Maximum Grade,Online text,Last modified (grade)\r\n";
 
 fn homework() -> String {
-    repository("crates/engine/tests/learning/cases/goal-for-5s.json")
+    repository("tests/integration/engine/learning/cases/goal-for-5s.json")
 }
 
 fn solution(path: &str, student: &str) -> String {

@@ -28,7 +28,6 @@ pub mod raft;
 pub mod sequencer;
 mod style;
 #[cfg(test)]
-#[path = "../../tests/tutorial/mod.rs"]
 mod tutorial;
 #[doc(hidden)]
 pub mod view;

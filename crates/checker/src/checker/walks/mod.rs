@@ -4,6 +4,7 @@
 //! violation, but cannot prove that there is none.
 //!
 //! ```
+//! # mod consensus_engine { pub use {consensus_checker::checker, consensus_simulation::scenario}; }
 //! use consensus_engine::checker::walks::{Plan, Walks};
 //! use consensus_engine::scenario::Scenario;
 //!

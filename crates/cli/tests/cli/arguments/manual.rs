@@ -1,9 +1,7 @@
 //! The commands in `docs/command-line.md` are generated from the program's help, with one example each.
 
-#[path = "../../../../../tests/support/generated.rs"]
-mod generated;
-
 use crate::{repository, run_ok};
+use test_support::generated;
 
 const PAGE: &str = "docs/command-line.md";
 const START: &str = "<!-- help -->";
@@ -48,7 +46,7 @@ fn example(command: &str) -> String {
         ),
         "audit" => (
             "audit a sample log in which a follower rejects an entry that it has acknowledged",
-            "consensus audit crates/audit/tests/logs/rejects-acknowledged.jsonl",
+            "consensus audit tests/integration/audit/logs/rejects-acknowledged.jsonl",
         ),
         "position" => (
             "check three Raft logs, each written as the terms of its entries",

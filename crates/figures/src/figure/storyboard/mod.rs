@@ -11,7 +11,7 @@
 //! grid            arranges the panels, each with its title and its caption
 //! ```
 //!
-//! The caption under a panel is made of [changes](Change), which `crates/narration/tests/claims/storyboard.rs`
+//! The caption under a panel is made of [changes](Change), which `tests/integration/narration/claims/storyboard.rs`
 //! checks against the engine.
 
 mod change;

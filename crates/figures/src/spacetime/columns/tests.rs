@@ -11,11 +11,7 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, MessageStatus, Random};
 use consensus_engine::swarm;
 use consensus_views::text::SMALL;
-
-#[path = "../../../../../tests/support/cases.rs"]
-mod cases;
-
-use cases::{CYCLE, Case, cases};
+use test_support::cases::{CYCLE, Case, cases};
 
 const RUNS_PER_PROTOCOL: u64 = 20;
 const EVENTS_PER_RUN: u32 = 900;

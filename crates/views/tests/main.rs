@@ -1,7 +1,0 @@
-//! Checks the status of log entries against the definitions in the papers.
-#![cfg(not(target_arch = "wasm32"))]
-
-#[path = "../../../tests/support/effort.rs"]
-mod effort;
-
-mod entries;

@@ -1,0 +1,128 @@
+//! Checks the headline's suggested actions and its remedies for stalls by performing them in a copy of the run.
+
+use crate::claims::Checked;
+use crate::claims::future::Future;
+use consensus_engine::internal::stall::Stall;
+use consensus_engine::protocol::Problem;
+use consensus_engine::scenario::{Action, Scenario, Verb};
+use consensus_engine::session::Session;
+use consensus_narration::headline::Try;
+use consensus_views::claims::{BroadcastClaim, Claim, DecisionClaim, LogClaim, NodeClaim};
+use serde_json::json;
+use test_support::ensure;
+use test_support::visitor::Moment;
+use test_support::witness;
+
+/// Returns whether a claim says that the run is stalled.
+fn is_stall(claim: &Claim) -> bool {
+    use BroadcastClaim::*;
+    matches!(
+        claim,
+        Claim::Nodes(NodeClaim::NoQuorum)
+            | Claim::Log(LogClaim::CannotCommit(_))
+            | Claim::Decision(DecisionClaim::ProposersDown(_))
+            | Claim::Broadcast(SequencerStopped { .. } | WithoutSequencer(_) | SendersDown(_) | ClientsWait)
+    )
+}
+
+pub fn check(moment: &Moment<'_>) -> Checked {
+    let account = &moment.view.headline.account;
+    // The remedy for a root cause has its own check, `ending`.
+    let mut needs_remedy =
+        account.title.iter().any(is_stall) && moment.summary().stall.is_none() && !moment.world.network().manual();
+    for suggestion in account.suggestions.iter().take(2) {
+        let Try::Act(actions) = &suggestion.what else { continue };
+        let mut future = Future::of(moment);
+        ensure!(actions.iter().all(|action| future.act(action.clone())), "“{}” has no effect", suggestion.label);
+        if actions.iter().any(|action| matches!(action, Action::Step(Verb::Partition { .. }))) {
+            let (world, witness) = (future.session.world(), &future.witness);
+            let has_quorum = |node| witness.reached(world, node).len() >= witness::quorum(world);
+            ensure!(witness.taking_part(world).iter().any(has_quorum), "“{}” leaves no quorum", suggestion.label);
+        }
+        if needs_remedy && !suggestion.calms_network() {
+            needs_remedy = false;
+            // No repair makes a Byzantine node honest, and these titles promise nothing.
+            if lacks_honest_nodes(&future) {
+                continue;
+            }
+            ensure!(
+                makes_progress(moment, &mut future.stabilized().at_full_speed()),
+                "“{}” does not end the stall",
+                suggestion.label
+            );
+        }
+    }
+    Ok(())
+}
+
+/// Checks that each repair of a stall works.
+pub fn ending(moment: &Moment<'_>) -> Checked {
+    let Some(stall) = moment.summary().stall else { return Ok(()) };
+    // No repair allows for a node that is about to turn Byzantine.
+    if moment.world.byzantine_config().nodes != moment.world.byzantine_nodes() {
+        return Ok(());
+    }
+    for repair in stall.repairs.iter().filter(|repair| !repair.actions.is_empty()) {
+        let mut future = Future::of(moment);
+        ensure!(repair.actions.iter().all(|action| future.act(action.clone())), "{repair:?} has no effect");
+        ensure!(progresses_unaided(moment, &mut future), "“{}” is false", stall.explanation.ending);
+    }
+    Ok(())
+}
+
+/// Returns whether the scenario has more Byzantine nodes than the protocol tolerates, or a quorum depends on one.
+fn lacks_honest_nodes(future: &Future) -> bool {
+    let (world, witness) = (future.session.world(), &future.witness);
+    let byzantine = world.byzantine_config().nodes;
+    let tolerates_byzantine = world.scenario().protocol.tolerates_byzantine_faults();
+    let tolerated = if tolerates_byzantine { (witness.all.len() - 1) / 3 } else { 0 };
+    let honest = witness.taking_part(world).difference(byzantine);
+    !byzantine.is_empty() && (byzantine.len() > tolerated || honest.len() < witness::quorum(world))
+}
+
+/// Returns whether the run makes progress, after proposing a value where one may be needed.
+fn makes_progress(moment: &Moment<'_>, future: &mut Future) -> bool {
+    let world = future.session.world();
+    if world.scenario().protocol.problem != Problem::Replication {
+        // The remedy removes the obstacle. A node may still have to be given something to do.
+        let node = world.largest_group(future.witness.taking_part(world)).iter().next();
+        let has_work = matches!(moment.view.headline.account.title[0], Claim::Decision(_));
+        if !has_work && let Some(node) = world.needed_node().or(node) {
+            future.perform(Verb::Propose { node, value: "1".to_owned() });
+        }
+    }
+    progresses_unaided(moment, future)
+}
+
+/// Returns whether the run delivers something new without a further proposal.
+fn progresses_unaided(moment: &Moment<'_>, future: &mut Future) -> bool {
+    let idle = |future: &Future| future.session.world().clients().all_answered();
+    future.eventually(|future| {
+        idle(future)
+            || future
+                .new_deliveries()
+                .last()
+                .is_some_and(|delivery| !delivery.command.is_noop() && !moment.witness.has_delivered(delivery.command))
+    })
+}
+
+#[test]
+fn a_stable_network_promises_nothing_while_another_obstacle_remains() {
+    let late = json!({"do": "destabilize", "min_ms": 1000, "max_ms": 1600});
+    let crash = |node: u8| json!({"do": "crash", "node": node});
+    let cases = [
+        ("raft", json!([late]), "Stabilising the network would"),
+        ("raft", json!([late, crash(0), crash(1)]), "Stabilising the network and restarting n0 would"),
+        ("raft", json!([late, {"do": "drop", "match": {}, "count": 1_000_000}]), "and letting those messages through"),
+    ];
+    for (protocol, script, expected) in cases {
+        let scenario = json!({
+            "version": 1, "protocol": protocol, "nodes": 3, "seed": 1, "script": script, "stop": {"at_ms": 9000},
+            "network": {"model": "partially-synchronous", "gst_ms": 5000}
+        });
+        let mut session = Session::new(Scenario::from_json(scenario.to_string()).unwrap()).unwrap();
+        session.play(3000, 1000);
+        let ending = Stall::of(session.world(), session.diagnosis().as_ref()).unwrap().explanation.ending;
+        assert!(ending.contains(expected), "{script}: {ending}");
+    }
+}

@@ -1,0 +1,132 @@
+//! Tests that the page explains stalls whose cause is not visible, such as slow disks, and never reports an unknown
+//! result as a success.
+
+use crate::claims::known_cases::{assert_says, view};
+use consensus_engine::protocol::NodeId;
+use consensus_engine::scenario::{Recording, Scenario, library};
+use consensus_engine::session::Session;
+use consensus_narration::beats::Story;
+use consensus_narration::details::node::{NodeDetail, WorldBefore};
+use consensus_player::timeline;
+use serde_json::{Value, json};
+
+fn run(file: &str) -> Session {
+    Session::open(Recording::new(Scenario::from_json(file).unwrap())).unwrap()
+}
+
+fn case(name: &str) -> Session {
+    let path = format!("{}/simulation/testdata/verdicts/{name}.json", env!("CARGO_MANIFEST_DIR"));
+    run(&std::fs::read_to_string(path).unwrap())
+}
+
+#[test]
+fn the_headline_names_disks_timeouts_and_a_primary_that_only_sends() {
+    let forbidden = ["guarantee is broken"];
+    let view = assert_says(&mut case("slow-disk"), &["The disks take up to 150 ms", "can take 400 ms"], &forbidden);
+    assert_eq!(view.properties.broken[0].breach, "the disks are too slow for the timeouts");
+    assert_says(&mut case("far-multi-paxos"), &["Timeouts are too short"], &forbidden);
+    assert_says(&mut case("deaf-primary"), &["known gap of VR"], &forbidden);
+    assert_says(&mut case("wiped-of-two"), &["n1 has lost its disk"], &forbidden);
+}
+
+#[test]
+fn a_synchronous_network_does_not_excuse_a_short_timeout() {
+    let file = include_str!("../../simulation/testdata/stalls/synchronous-cannot-know.json");
+    let mut session = Session::new(Scenario::from_json(file).unwrap()).unwrap();
+    session.advance(4_700_000);
+    let mut story = Story::new(&session, session.world().events()..u32::MAX);
+    let texts: Vec<String> = (0..20).filter_map(|index| Some(story.get(index)?.sentence.clone())).collect();
+    let says = |phrase| texts.iter().any(|text| text.contains(phrase));
+    assert!(says("too short for the known bound") && !says("cannot know"), "{texts:#?}");
+}
+
+#[test]
+fn clients_of_an_old_leader_are_the_cause_of_a_split_brain_stall() {
+    let mut session = Session::new(library::find("raft-split-brain").unwrap().scenario().unwrap()).unwrap();
+    session.advance(5_000_000);
+    assert_says(&mut session, &["n4 still leads without a quorum, and no command reaches a leader that has one."], &[]);
+}
+
+#[test]
+fn a_leader_with_only_older_entries_waits_for_a_new_command() {
+    let waits = NodeDetail::of(&case("old-term-entry"), NodeId(0), &mut WorldBefore::default()).waits;
+    assert_eq!(waits, ["a new command, because it commits older entries only together with one of its own term"]);
+}
+
+#[test]
+fn the_guarantees_say_that_a_search_has_given_up() {
+    let propose = |at_ms: u64, value: &str| json!({ "at_ms": at_ms, "do": "propose", "node": 0, "value": value });
+    let mut script: Vec<Value> = (0..40).map(|number| propose(1000, &format!("write w{number}"))).collect();
+    script.extend([
+        propose(2000, "write x"),
+        json!({ "at_ms": 3000, "do": "crash", "node": 0 }),
+        json!({ "at_ms": 3100, "do": "restart", "node": 0, "disk": "lost" }),
+        propose(5000, "cas x y"),
+    ]);
+    let file = json!({
+        "version": 1, "protocol": "raft", "nodes": 1, "network": { "model": "synchronous" }, "script": script,
+        "clients": { "state_machine": "register" }, "stop": { "at_ms": 6000 }
+    });
+    let view = view(&mut run(&file.to_string()));
+    let line = view.properties.lines.iter().find(|line| line.name == "Linearizability").unwrap();
+    assert!(line.status == "inconclusive" && line.why.as_ref().unwrap().contains("bound"), "{line:?}");
+}
+
+#[test]
+fn late_messages_are_not_said_to_stall_a_protocol_whose_rounds_end_by_the_clock() {
+    let disruptions = [
+        ("partially-synchronous", json!({ "do": "destabilize", "min_ms": 400, "max_ms": 800 })),
+        ("asynchronous", json!({ "do": "start-adversary" })),
+    ];
+    let propose = |node: u8| json!({ "do": "propose", "node": node, "value": "1" });
+    let mut wrong = Vec::new();
+    for protocol in ["floodset", "floodset-log"] {
+        for (model, disruption) in &disruptions {
+            let script: Vec<Value> = [disruption.clone()].into_iter().chain((0..5).map(propose)).collect();
+            let mut texts = (20..400).step_by(20).map(|at_ms| {
+                let file = json!({
+                    "version": 1, "protocol": protocol, "nodes": 5, "network": { "model": model }, "script": script,
+                    "stop": { "at_ms": at_ms }
+                });
+                let headline = view(&mut run(&file.to_string())).headline;
+                format!("{protocol}, {at_ms} ms: {} {} {}", headline.title, headline.lead.0, headline.lead.1)
+            });
+            wrong.extend(texts.find(|text| text.contains("stalls") || text.contains("holds up")));
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn a_fork_of_the_floodset_log_is_put_down_to_timing_only_if_no_node_has_crashed() {
+    let partition = library::find("floodset-log-outside").unwrap().json;
+    assert_says(&mut run(partition), &["FloodSet assumes timely messages"], &[]);
+    let challenge: Value =
+        serde_json::from_str(include_str!("../../../../www/challenges/one-crash-too-many.json")).unwrap();
+    let mut crashes = challenge["scenario"].clone();
+    crashes["script"].as_array_mut().unwrap().extend(challenge["solution"].as_array().unwrap().clone());
+    assert_says(&mut run(&crashes.to_string()), &["guarantee is broken"], &["timely"]);
+}
+
+#[test]
+fn the_timeline_does_not_call_a_pause_unstable() {
+    let file = json!({
+        "version": 1, "protocol": "raft", "nodes": 3, "network": { "model": "synchronous" },
+        "script": [{ "at_ms": 500, "do": "pause", "node": 0 }], "stop": { "at_ms": 1000 }
+    });
+    let view = view(&mut run(&file.to_string()));
+    let labels: Vec<&str> = view.story.stretches.iter().map(|period| timeline::words::stretch(period.kind)).collect();
+    assert_eq!(labels, ["Δ suspended"]);
+}
+
+#[test]
+fn floodset_promises_no_agreement_while_a_slowdown_can_make_a_message_late() {
+    let propose = |node: u8| json!({ "do": "propose", "node": node, "value": format!("v{node}") });
+    let mut script: Vec<Value> = (0..3).map(propose).collect();
+    script.push(json!({ "at_ms": 170, "do": "slow", "node": 0, "by_ms": 1 }));
+    let file = json!({
+        "version": 1, "protocol": "floodset", "nodes": 3, "network": { "model": "synchronous", "delta_ms": 50 },
+        "script": script, "stop": { "at_ms": 180 }
+    });
+    assert_says(&mut run(&file.to_string()), &["Round 1"], &["know the same values", "outside"]);
+}

@@ -1,0 +1,8 @@
+//! Tests the controls, the replays and the comparisons of a run.
+#![cfg(not(target_arch = "wasm32"))]
+
+mod controls;
+mod dials;
+mod networks;
+mod planning;
+mod replays;

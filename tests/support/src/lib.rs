@@ -1,0 +1,33 @@
+//! The code that several test binaries share: harnesses, generators of random cases, and expected results.
+
+// `wasm-pack test` needs only the modules that compare the browser's results with the native ones.
+pub mod golden;
+pub mod known_searches;
+pub mod paxos_tla;
+
+#[cfg(not(target_arch = "wasm32"))]
+pub mod cases;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod effort;
+#[cfg(not(target_arch = "wasm32"))]
+mod ensure;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod examples;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod generated;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod harness;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod players;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod random_diagrams;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod random_histories;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod random_scenarios;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod scenario_files;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod visitor;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod witness;
