@@ -4,7 +4,6 @@
 //! proposals, and from *interventions*, which are the user's actions. Logic that needs only one component, such as the
 //! network, is in that component's type. The submodules hold the logic that spans several.
 
-mod adversary;
 mod byzantine;
 mod connections;
 mod durability;
@@ -12,6 +11,7 @@ mod effects;
 mod expectations;
 mod experiment;
 mod faults;
+mod flp_scheduler;
 mod handlers;
 mod init;
 mod lapses;
@@ -30,9 +30,9 @@ mod timing;
 mod verbs;
 mod withholding;
 
-pub use adversary::{Adversary, Pick};
 pub use byzantine::{NoHonestQuorum, TooManyLiars};
 pub(crate) use experiment::{Arrival, Expiry, Measurements, MessageRule};
+pub use flp_scheduler::{Adversary, Pick};
 pub(crate) use obligations::Obligation;
 pub use timing::{TimingAssumption, TimingBreach};
 
@@ -53,11 +53,11 @@ use super::types::{EndReason, Options};
 use super::values::Values;
 use crate::properties::{Assumption, AssumptionLedger, Moment, Monitor, Observation};
 use crate::scenario::{Action, Condition, Intervention, Scenario, Step};
-use adversary::AdversaryScheduler;
 use byzantine::ByzantineNodes;
 use consensus_protocols::erased::cluster::Cluster;
 use consensus_protocols::protocol::pseudocode::AppliedRule;
 use consensus_protocols::protocol::*;
+use flp_scheduler::AdversaryScheduler;
 use lapses::Lapses;
 use membership::Configuration;
 use quiescence::QuiescenceCheck;
