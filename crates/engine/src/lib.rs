@@ -42,8 +42,6 @@
 //! The reference leaves out the modules that only the playground needs; `cargo doc --features internals` shows them
 //! too.
 
-// `wasm-pack test` builds the tests of every package. This crate's tests are native only, so compile nothing there.
-#![cfg(not(all(test, target_arch = "wasm32")))]
 // One recording must give one trace on every machine, so the engine uses no floating-point arithmetic.
 #![deny(clippy::float_arithmetic)]
 
@@ -73,6 +71,7 @@ mod released;
 pub mod internal {
     pub use consensus_protocols::protocols::paxos::owners::Owners as BallotOwners;
     pub use consensus_simulation::simulation::step_failure::{StepError, StepFailure};
+    pub use consensus_simulation::sorting::CompactSort;
     pub use consensus_simulation::{english, replay};
 
     use consensus_protocols::protocol::ClientId;

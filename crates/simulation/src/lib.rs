@@ -25,6 +25,7 @@ pub mod report;
 #[allow(clippy::float_arithmetic, reason = "JSON has fractions; they become integers when they are read")]
 pub mod scenario;
 pub mod simulation;
+pub mod sorting;
 pub mod trace;
 
 mod released;

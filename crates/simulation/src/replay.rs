@@ -7,6 +7,7 @@ pub use roles::substitute_leader;
 
 use crate::scenario::{Action, Pattern, Scenario, Step, Verb, bounds};
 use crate::simulation::{Attempt, StepOrigin, World};
+use crate::sorting::CompactSort;
 use consensus_protocols::protocol::liars::is_byzantine_setting;
 
 /// The faults of a run with their times: those of its script, of its user and of its network.
@@ -57,7 +58,7 @@ impl FaultSchedule {
             }
         }
         script.extend(world.remaining_steps());
-        script.sort_by_key(|step| step.at_us);
+        script.compact_sort_by_key(|step| step.at_us);
         FaultSchedule { source: Scenario { script, ..Scenario::clone(world.scenario()) }, unscriptable }
     }
 
@@ -101,7 +102,7 @@ impl FaultSchedule {
                 replay.omissions.push(Omission::Action { at_us: step.at_us.unwrap_or(0), action });
             }
         }
-        script.sort_by_key(|step| step.at_us);
+        script.compact_sort_by_key(|step| step.at_us);
         replay.scenario.script = script;
         // A user's program may report leaders without declaring so.
         if target.protocol.source().is_none() {

@@ -22,6 +22,7 @@ use crate::diagnosis::{diagnose, stall};
 use crate::properties::{Property, Status};
 use crate::scenario::{ENGINE, Scenario, json};
 use crate::simulation::{MessageCounts, World};
+use crate::sorting::CompactSort;
 use consensus_protocols::protocol::NodeId;
 use serde::{Serialize, Serializer};
 use serde_json::{Map, Value};
@@ -268,7 +269,7 @@ fn assumptions(world: &World) -> Vec<AssumptionReport> {
         by: shortfall.by.clone(),
     });
     let mut all: Vec<_> = timing.chain(byzantine).chain(quorum).chain(faults).chain(late).collect();
-    all.sort_by_key(|assumption| assumption.at_ms);
+    all.compact_sort_by_key(|assumption| assumption.at_ms);
     all
 }
 

@@ -5,3 +5,4 @@ mod errors;
 mod properties;
 mod scenario;
 mod simulation;
+mod sorting;

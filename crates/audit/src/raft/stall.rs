@@ -10,6 +10,7 @@ use super::segment::Segment;
 use crate::class::Class;
 use crate::message::Message;
 use crate::{Fact, Kind, Log, NONE, pluralize};
+use consensus_simulation::sorting::CompactSort;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How often elections or messages must repeat to be reported.
@@ -317,6 +318,6 @@ fn describe_attempts(run: &Segment<'_>, leader: u16, attempts: Attempts, logs_re
 }
 
 fn most_frequent(mut facts: Vec<(usize, Fact)>) -> Vec<Fact> {
-    facts.sort_by_key(|(times, _)| std::cmp::Reverse(*times));
+    facts.compact_sort_by_key(|(times, _)| std::cmp::Reverse(*times));
     facts.into_iter().take(MAX_FACTS_PER_KIND).map(|(_, fact)| fact).collect()
 }

@@ -10,6 +10,7 @@ use super::model::{Model, ModelProperty, Steps};
 use super::results::{Bounds, StopReason, StopWhen};
 use super::search::{Order, Search};
 use consensus_protocols::protocol::{Problem, Value};
+use consensus_simulation::sorting::CompactSort;
 use std::cell::RefCell;
 use std::ops::Deref;
 
@@ -160,7 +161,7 @@ impl<S: Deref<Target = ClusterModel>> ValenceSearch<S> {
         loop {
             let mut reached = self.known.clone();
             reached.extend(self.search.model().values.borrow().iter());
-            reached.sort();
+            reached.compact_sort();
             reached.dedup();
             let progress = self.search.progress();
             let found_enough = reached.len() >= self.target_count;

@@ -7,6 +7,7 @@ use consensus_protocols::protocol::known_settings::INITIAL_MEMBERS;
 use consensus_protocols::protocol::{NodeId, SettingValue};
 use consensus_simulation::scenario::{Scenario, Verb};
 use consensus_simulation::simulation::Random;
+use consensus_simulation::sorting::CompactSort;
 
 /// A separate random stream, so that these changes do not affect the scenario's other draws. With this value, the seeds
 /// of the golden recordings get no membership changes.
@@ -30,7 +31,7 @@ pub fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {
             generator.remove_and_add_random_node();
         }
     }
-    scenario.script.sort_by_key(|step| step.at_us);
+    scenario.script.compact_sort_by_key(|step| step.at_us);
 }
 
 struct ChangeGenerator<'a> {
@@ -46,7 +47,9 @@ impl ChangeGenerator<'_> {
         self.scenario.settings.push((INITIAL_MEMBERS, SettingValue::Integer(node.0.into())));
         // A scenario lists its settings in the order in which the protocol declares them.
         let declared = self.scenario.protocol.settings;
-        self.scenario.settings.sort_by_key(|(name, _)| declared.iter().position(|setting| setting.name == *name));
+        self.scenario
+            .settings
+            .compact_sort_by_key(|(name, _)| declared.iter().position(|setting| setting.name == *name));
         self.scenario.script.retain(|step| !matches!(step.verb, Verb::Restart { node: other, .. } if other == node));
         let crashed_at = self.random_time_after(0);
         self.schedule(crashed_at, Verb::Crash { node });

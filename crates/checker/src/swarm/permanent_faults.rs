@@ -7,6 +7,7 @@ use crate::checker::cluster::manual_run::timed;
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
 use consensus_simulation::scenario::{LEADER, Links, Scenario, Step, Verb};
 use consensus_simulation::simulation::Random;
+use consensus_simulation::sorting::CompactSort;
 
 /// A separate random stream, so that these faults do not affect the scenario's other draws. With this value, the seeds
 /// of the golden recordings get no permanent faults.
@@ -44,7 +45,7 @@ pub fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {
     let cut_chance_in_quarters = if leader_crashes { 0 } else { random.within(1, 3) };
     add_cuts(scenario, quorum, cut_chance_in_quarters, healed_at, &mut random);
     add_final_requests(scenario, quorum, healed_at, &mut random);
-    scenario.script.sort_by_key(|step| step.at_us);
+    scenario.script.compact_sort_by_key(|step| step.at_us);
 }
 
 /// Cuts random one-way links for the whole run, but none within `quorum`.

@@ -10,6 +10,7 @@ use consensus_protocols::protocol::liars::is_byzantine_setting;
 use consensus_protocols::protocol::{NodeId, Problem, SettingKind, SettingValue, TimingModel};
 use consensus_simulation::scenario::{Disk, Model, Scenario, Step, Verb, bounds};
 use consensus_simulation::simulation::Random;
+use consensus_simulation::sorting::CompactSort;
 
 /// A separate random stream, so that the variations do not affect the draws of the base scenario.
 const RANDOM_STREAM: u64 = 0x7661_7269_6564;
@@ -126,6 +127,6 @@ fn postpone_requests(scenario: &mut Scenario, random: &mut Random) {
         let cuts = NodeId::all(scenario.nodes.into()).filter(|from| *from != to).map(|from| Verb::Cut { from, to });
         scenario.script.extend(cuts.map(|verb| timed(script_end_us, verb)));
     }
-    scenario.script.sort_by_key(|step| step.at_us);
+    scenario.script.compact_sort_by_key(|step| step.at_us);
     scenario.stop.at_us = scenario.stop.at_us.map(|stop| stop + requests_start_us);
 }

@@ -13,6 +13,7 @@ use crate::spacetime::content::{Mark, MarkKind, Message};
 use crate::spacetime::milestones::Milestones;
 use crate::spacetime::story;
 use crate::spacetime::transcript::Transcript;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{MilestoneKind, World};
 use consensus_narration::beats::Beat;
@@ -106,7 +107,7 @@ impl Excerpt {
         };
         self.content.marks = marks.into_iter().chain(deliveries).filter(is_drawn).collect();
         // A violation comes after the other marks of its event.
-        self.content.marks.sort_by_key(|mark| (mark.event, mark.kind == MarkKind::Violation));
+        self.content.marks.compact_sort_by_key(|mark| (mark.event, mark.kind == MarkKind::Violation));
 
         let time_of = |event: u32| world.trace().events.get(event as usize).map_or(world.now(), |event| event.at);
         let (start_us, end_us) = self.times;

@@ -22,6 +22,7 @@ use crate::spacetime::milestones::Milestones;
 use crate::spacetime::transcript::{NodeAction, NodeActionKind, Transcript};
 use crate::spacetime::words::WAITS;
 use consensus_engine::diagnosis::diagnose;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::internal::stall::{Progress, Stall};
 use consensus_engine::protocol::{Command, NodeId, Problem, Purpose};
 use consensus_engine::session::Session;
@@ -375,7 +376,7 @@ impl Episodes {
         let mut results = self.milestones.marks(drawn.events.clone()).to_vec();
         results.extend(self.transcript.marks(drawn.events.clone()));
         results.retain(|mark| is_important(mark) && !drawn.has_result(mark.event));
-        results.sort_by_key(|mark| mark.event);
+        results.compact_sort_by_key(|mark| mark.event);
 
         let mut remarks = Vec::new();
         for kind in [MarkKind::Elected, MarkKind::Delivery] {
@@ -445,7 +446,7 @@ fn other_attempts_by_importance(source: &Source<'_>, episode: &Episode) -> Vec<u
         source.marks.iter().any(|mark| mark.kind.is_fault() && (attempt.first..attempt.last).contains(&mark.event))
     };
     let mut others: Vec<usize> = (0..episode.attempts.len()).filter(|index| *index != episode.main).collect();
-    others.sort_by_key(|index| (!has_fault(&episode.attempts[*index]), index.abs_diff(episode.main)));
+    others.compact_sort_by_key(|index| (!has_fault(&episode.attempts[*index]), index.abs_diff(episode.main)));
     others
 }
 

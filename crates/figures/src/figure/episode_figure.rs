@@ -9,6 +9,7 @@ use super::sheet::Sheet;
 use super::{Figure, Kind, spacetime, words};
 use crate::spacetime::columns::{Exchange, MAX_NODES};
 use crate::spacetime::episodes::Topic;
+use consensus_engine::internal::CompactSort;
 use consensus_views::english::upper;
 
 const MAX_LISTED_EPISODES: usize = 8;
@@ -102,9 +103,9 @@ impl Figure<'_> {
     fn advice_on_episodes(&self, selected: usize) -> Option<String> {
         let all = &self.episodes().all;
         let mut others: Vec<usize> = (0..all.len()).filter(|index| *index != selected).collect();
-        others.sort_by_key(|index| (matches!(all[*index].topic, Topic::Command(_)), index.abs_diff(selected)));
+        others.compact_sort_by_key(|index| (matches!(all[*index].topic, Topic::Command(_)), index.abs_diff(selected)));
         others.truncate(MAX_LISTED_EPISODES);
-        others.sort();
+        others.compact_sort();
         let others = Vec::from_iter(others.into_iter().map(|index| (index + 1, all[index].name.as_str())));
         (!others.is_empty()).then(|| words::other_episodes(selected + 1, all.len(), &others))
     }

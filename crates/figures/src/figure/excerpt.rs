@@ -10,6 +10,7 @@ use crate::spacetime::milestones::Milestones;
 use crate::spacetime::story;
 use crate::spacetime::transcript::Transcript;
 use crate::spacetime::words::violated;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, Problem, Purpose};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
@@ -124,7 +125,7 @@ impl Excerpt {
             excerpt.mark_broken_guarantee(world);
         }
         // Within an event, a node delivers before a guarantee breaks.
-        excerpt.content.marks.sort_by_key(|mark| (mark.event, mark.kind == MarkKind::Violation));
+        excerpt.content.marks.compact_sort_by_key(|mark| (mark.event, mark.kind == MarkKind::Violation));
         // The range may end before the cursor.
         excerpt.content.messages.iter_mut().for_each(|message| message.truncate_at(events.end));
 
@@ -233,7 +234,7 @@ impl Excerpt {
         remarks.extend(self.remarks.iter().cloned());
 
         // The sentences of one event share one number.
-        remarks.sort_by_key(|remark| remark.event);
+        remarks.compact_sort_by_key(|remark| remark.event);
         for group in remarks.chunk_by(|a, b| a.event == b.event) {
             let sentences: Vec<&str> = group.iter().map(|remark| remark.sentence.as_str()).collect();
             self.sentences.push(sentences.join(" "));

@@ -1,6 +1,7 @@
 //! Network partitions and cut links in a space–time diagram: where they stop a message's arrow, and where the borders
 //! between the sides of a partition are drawn. Each node is a horizontal line, and events are identified by number.
 
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::{MessageRecord, World};
 use consensus_views::state::run;
@@ -79,7 +80,7 @@ impl Partition {
     pub fn borders(&self, rows: &[f64]) -> Vec<f64> {
         let side = |node: NodeId| self.sides.iter().position(|side| side.contains(node));
         let mut lines: Vec<_> = rows.iter().zip(NodeId::all(rows.len())).map(|(y, node)| (*y, side(node))).collect();
-        lines.sort_by(|a, b| a.0.total_cmp(&b.0));
+        lines.compact_sort_by(|a, b| a.0.total_cmp(&b.0));
         let separated_pairs = lines.windows(2).filter(|pair| pair[0].1 != pair[1].1);
         let borders: Vec<f64> = separated_pairs.map(|pair| (pair[0].0 + pair[1].0) / 2.0).collect();
         if borders.len() < self.sides.len() { borders } else { Vec::new() }

@@ -19,6 +19,7 @@ use super::milestones::Milestones;
 use super::transcript::Transcript;
 use super::{markers, words};
 use crate::drawing::{Drawing, line_height};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Intervention, Scenario};
 use consensus_engine::session::{Cone, Session};
@@ -149,7 +150,7 @@ impl Window {
     /// Returns the smallest distance between two neighbouring lines, capped at 80 pixels.
     fn row_spacing(&self) -> f64 {
         let mut rows = self.rows.clone();
-        rows.sort_by(f64::total_cmp);
+        rows.compact_sort_by(f64::total_cmp);
         rows.windows(2).map(|pair| pair[1] - pair[0]).fold(80.0, f64::min)
     }
 }
@@ -392,7 +393,7 @@ impl SpacetimeDiagram {
         }
         let trace = session.head().trace();
         let mut beats: Vec<&Beat> = self.beats.iter().filter(|beat| beat.events.end <= events.end).collect();
-        beats.sort_by_key(|beat| heading_priority(beat).unwrap_or(u8::MAX));
+        beats.compact_sort_by_key(|beat| heading_priority(beat).unwrap_or(u8::MAX));
         content.headings.extend(beats.into_iter().map(|beat| {
             let title = if heading_priority(beat).is_some() { Title::Name } else { Title::Aside };
             Heading::of(beat, trace, &content.marks, title(beat.name.clone()))

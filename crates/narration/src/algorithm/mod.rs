@@ -18,6 +18,7 @@ pub mod internal {
     pub use super::identifiers::with_identifiers;
 }
 
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::pseudocode::{self, Part};
 use consensus_engine::protocol::{NodeId, Variant};
 use consensus_engine::scenario::{Scenario, library};
@@ -175,7 +176,7 @@ impl Algorithm {
 
         // The lines are numbered in display order. Lines that do not apply to this run's settings get no number.
         let mut ordered = code.all_blocks();
-        ordered.sort_by_key(|block| display_rank(&block.part));
+        ordered.compact_sort_by_key(|block| display_rank(&block.part));
 
         let mut blocks = Vec::new();
         let mut details = Vec::new();

@@ -2,6 +2,7 @@
 //! the protocol's fault and timing model that the run has broken.
 
 use consensus_engine::diagnosis::Diagnosis;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::properties::{Assumption, Property, Status};
 use consensus_engine::report;
 use consensus_engine::session::Session;
@@ -66,7 +67,7 @@ impl Properties {
             _ => 2,
         };
         let mut lines = Vec::from_iter(properties.into_iter().map(|property| PropertyLine::of(property, world)));
-        lines.sort_by_key(rank);
+        lines.compact_sort_by_key(rank);
         Properties { lines, broken: broken_assumptions(world), outside: outside_model_notice(world) }
     }
 }

@@ -9,6 +9,7 @@ use super::{
     words,
 };
 use consensus_engine::input::{self, FileError};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::properties::linearizable::{
     self, Effect, History, HistoryError, Judge, Kind, Options, Record, Witness,
 };
@@ -166,7 +167,7 @@ fn ids_to_show(history: &History, conflict: Option<&ExplainedConflict>) -> Vec<u
         }
         _ => (0..history.len().min(MAX_SHOWN_OPERATIONS) as u32).collect(),
     };
-    ids.sort();
+    ids.compact_sort();
     ids.dedup();
     ids
 }
@@ -175,7 +176,7 @@ fn ids_to_show(history: &History, conflict: Option<&ExplainedConflict>) -> Vec<u
 fn process_names(operations: &[Operation]) -> Vec<String> {
     let mut names: Vec<String> = operations.iter().map(|operation| operation.client.clone()).collect();
     // A number with fewer digits is smaller.
-    names.sort_by(|left, right| left.len().cmp(&right.len()).then(left.cmp(right)));
+    names.compact_sort_by(|left, right| left.len().cmp(&right.len()).then(left.cmp(right)));
     names.dedup();
     names
 }

@@ -21,6 +21,7 @@ pub use stalls::{Reason, Spell, Stall};
 #[doc(hidden)]
 pub mod internal {
     use super::{Comparing, Fault, Kind};
+    use consensus_engine::internal::CompactSort;
 
     pub use super::words::missed_fault;
 
@@ -59,7 +60,7 @@ pub mod internal {
         if kind == Kind::Protocols {
             let subjects = super::words::subjects(&comparing.comparison, &comparing.stalls);
             let first = own_title(comparing).and(comparing.own_bar);
-            order.sort_by_key(|index| (Some(*index) != first, !subjects.contains(index)));
+            order.compact_sort_by_key(|index| (Some(*index) != first, !subjects.contains(index)));
         }
         order
     }

@@ -1,6 +1,7 @@
 //! The chart of the Network panel: a sample of the run's round trips, against the timeout. All times are in µs.
 
 use super::timeout;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeSet, TimingModel};
 use consensus_engine::simulation::{Event, EventKind, MessageRecord, MessageStatus, World};
 use consensus_views::state::run;
@@ -66,7 +67,7 @@ impl TimingChart {
             Some(Sample { at, duration, exceeds_timeout: timeout.is_some_and(|timeout| duration > timeout.max) })
         };
         let mut samples: Vec<Sample> = (0..INTERVALS).filter_map(sample).collect();
-        samples.sort_by_key(|sample| (sample.at, sample.duration));
+        samples.compact_sort_by_key(|sample| (sample.at, sample.duration));
         TimingChart { measure, samples, timeouts }
     }
 }
@@ -125,7 +126,7 @@ fn timeouts(world: &World) -> Vec<Timeout> {
         // A leader checks its quorum at the upper end of its range. Widen that to the whole range.
         by_node[change.node.index()] = Timeout { from: change.at, min: min.min(max * min_ms / max_ms), max };
         let mut sorted: Vec<Timeout> = up.iter().map(|node| by_node[node.index()]).collect();
-        sorted.sort_by_key(|timeout| timeout.max);
+        sorted.compact_sort_by_key(|timeout| timeout.max);
         let Some(&median) = sorted.get(sorted.len() / 2) else { continue };
         if timeouts.last().is_some_and(|last| last.max != median.max) {
             timeouts.push(Timeout { from: change.at, ..median });

@@ -10,6 +10,7 @@ use super::replay::PendingReplay;
 use super::{Player, StartError};
 use crate::controls::{omissions, words};
 use crate::network_panel::{Baseline, timeout};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::internal::replay::{self, FaultReplay, FaultSchedule, Omission};
 use consensus_engine::protocol::SettingsError;
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Step, Verb};
@@ -236,7 +237,7 @@ fn with_last_crash_restarted_first(world: &World, actions: &[Action]) -> Vec<Act
     };
     let mut ordered = actions.to_vec();
     for restarts in ordered.split_mut(|action| crash_event(action).is_none()) {
-        restarts.sort_by_key(|restart| Reverse(crash_event(restart)));
+        restarts.compact_sort_by_key(|restart| Reverse(crash_event(restart)));
     }
     ordered
 }

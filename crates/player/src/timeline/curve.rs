@@ -6,6 +6,7 @@
 
 use crate::timeline::status::PlaybackStatus;
 use consensus_engine::diagnosis::Diagnosis;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::session::Session;
@@ -206,7 +207,7 @@ fn disrupted_intervals(world: &World, end: u64) -> Vec<Disruption> {
     for lapse in world.lapses(end).into_iter().rev().take(MAX_MARKS) {
         unstable.push(Period { from: lapse.from, to: lapse.to });
     }
-    unstable.sort_by_key(|period| period.from);
+    unstable.compact_sort_by_key(|period| period.from);
 
     let mut intervals: Vec<Disruption> = Vec::new();
     for period in unstable {

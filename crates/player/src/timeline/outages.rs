@@ -4,6 +4,7 @@
 //! An outage begins with the wait or the vacancy that first lasts long enough. That depends only on the past, so the
 //! start stays where it is while the run goes on.
 
+use consensus_engine::internal::CompactSort;
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::World;
 use consensus_views::english::short_seconds;
@@ -83,7 +84,7 @@ pub(crate) fn between(world: &World, commit: u64, to: u64) -> Vec<Outage> {
         return Vec::new();
     }
     waits.extend(client_waits(world, commit, to, elected_at));
-    waits.sort_by_key(|wait| wait.from);
+    waits.compact_sort_by_key(|wait| wait.from);
 
     // Waits that overlap belong to one outage.
     let mut outages = Vec::new();

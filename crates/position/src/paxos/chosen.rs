@@ -14,6 +14,7 @@ use super::refutation::{describe_acceptance, explain_required_report};
 use super::script;
 use super::search::{Budget, GaveUp, Goal, search};
 use crate::answer::{Finding, Proof};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::internal::english::{and, form};
 use consensus_engine::protocol::NodeSet;
 
@@ -157,7 +158,7 @@ fn explain_possible_choice(cluster: &Cluster<'_>, history: &History, value: Valu
     acceptors.extend(choosers.difference(acceptors).iter().take(missing));
     history.votes.retain(|vote| vote.ballot != ballot);
     history.votes.push(Vote { ballot, value, acceptors, late: None });
-    history.votes.sort_by_key(|vote| vote.ballot);
+    history.votes.compact_sort_by_key(|vote| vote.ballot);
 
     let unseen = acceptors.difference(cluster.holders(ballot));
     let name = cluster.values[value];

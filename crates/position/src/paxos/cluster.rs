@@ -8,6 +8,7 @@
 use super::numbering::{Numbering, Rank};
 use crate::answer::Cell;
 use crate::position::{Acceptor, Acceptors, Ballot, Promised, Proposal, Request};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::internal::english::{and, number, or};
 use consensus_engine::protocol::{NodeId, NodeSet, majority};
 use std::collections::BTreeSet;
@@ -231,7 +232,7 @@ impl<'a> Cluster<'a> {
     pub fn quorums(&self, members: NodeSet) -> Vec<NodeSet> {
         let mut quorums: Vec<NodeSet> = subsets(members).filter(|set| set.len() == self.majority()).collect();
         // Reversing the bit mask makes the first node the most significant.
-        quorums.sort_by_key(|quorum| std::cmp::Reverse(quorum.0.reverse_bits()));
+        quorums.compact_sort_by_key(|quorum| std::cmp::Reverse(quorum.0.reverse_bits()));
         quorums
     }
 

@@ -3,6 +3,7 @@
 
 use super::history::Log;
 use crate::position::{Entry, Logs, Term};
+use consensus_engine::internal::CompactSort;
 
 /// The value in `max_terms` for a node whose current term is unrestricted.
 pub const ANY_TERM: Term = Term::MAX;
@@ -106,7 +107,7 @@ impl Cluster {
     pub fn branches_before(&self, term: Term) -> Vec<&[Term]> {
         let mut logs: Vec<&[Term]> = self.known().map(|(_, log)| entries_before(log, term)).collect();
         // In descending order, each prefix comes directly after a log that extends it.
-        logs.sort();
+        logs.compact_sort();
         logs.reverse();
         logs.dedup_by(|shorter, longer| longer.starts_with(shorter));
         logs.reverse();

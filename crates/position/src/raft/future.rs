@@ -11,6 +11,7 @@
 
 use super::history::{Leadership, Log, common_prefix_len, last_term_and_index};
 use crate::position::Term;
+use consensus_engine::internal::CompactSort;
 
 /// A possible continuation: some further terms, and the logs that result.
 #[derive(Clone, Debug)]
@@ -58,7 +59,7 @@ impl Future {
         let (mut voters, down): (Vec<usize>, Vec<usize>) =
             self.supporters(leader).filter(|&node| node != leader).partition(|&node| !self.down[node]);
         voters.extend(down.iter().take((self.majority - 1).saturating_sub(voters.len())));
-        voters.sort();
+        voters.compact_sort();
         self.latest += 1;
         self.add(Leadership { term: self.latest, leader, voters, appended, copies });
     }
@@ -133,9 +134,9 @@ impl Future {
         };
         let mut followers: Vec<usize> = (0..self.logs.len()).filter(rejects).collect();
         // Prefer followers that need no extra term (see below), and then those that need no restart.
-        followers.sort_by_key(|node| (has_entry(node), self.down[*node]));
+        followers.compact_sort_by_key(|node| (has_entry(node), self.down[*node]));
         followers.truncate(self.missing_votes(candidate));
-        followers.sort();
+        followers.compact_sort();
         let mut future = self.clone();
         // A follower that already has the source's entry would not truncate its log, so the rival must overwrite that
         // entry first.

@@ -21,6 +21,7 @@ mod words;
 use crate::answer::{Answer, Effort, Facts, Finding};
 use crate::position::{Leader, Logs, MAX_NODES, Term};
 use cluster::{ANY_TERM, Cluster};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::internal::english::{count, number};
 use future::Future;
 use history::{Leadership, Log};
@@ -131,7 +132,7 @@ fn decide(context: Context<'_>, effort: Effort) -> Verdict {
 
 fn impossible(subject: &str, findings: Vec<Finding>) -> Answer {
     let mut at_fault: Vec<_> = findings.iter().flat_map(|finding| finding.cells.clone()).collect();
-    at_fault.sort();
+    at_fault.compact_sort();
     at_fault.dedup();
     Answer { findings, at_fault, ..Answer::new(Some(false), format!("{subject} cannot occur."), NO_FACTS) }
 }

@@ -4,6 +4,7 @@ use super::cluster::Cluster;
 use super::future::Future;
 use super::history::{common_prefix_len, last_term};
 use crate::position::Term;
+use consensus_engine::internal::CompactSort;
 
 /// A node that can become leader with its current log.
 pub struct Candidate {
@@ -35,7 +36,7 @@ impl Leaders {
                 }
             }
         }
-        candidates.sort_by_key(|Candidate { node, before }| (before.terms.len(), before.needs_restart(*node)));
+        candidates.compact_sort_by_key(|Candidate { node, before }| (before.terms.len(), before.needs_restart(*node)));
         Leaders { candidates }
     }
 

@@ -25,6 +25,7 @@ use super::tokens::{
 use super::words::Meaning;
 use super::{indexes, prose, spacing};
 use crate::position::{Entry, Leader, Logs, MAX_ENTRIES, MAX_TERMS, Server, Term};
+use consensus_engine::internal::CompactSort;
 use std::collections::BTreeSet;
 
 const TERM_OR_ENTRY: &str = "This could be the node’s term or an entry.";
@@ -73,7 +74,7 @@ fn assemble(cluster: &Cluster, bodies: Vec<Body>) -> Result<Logs> {
     }
     notes.extend(cluster.statements.iter().cloned());
     // A statement about "the leader" can come before the one that names it.
-    notes.sort_by_key(|(row, _)| row.is_none());
+    notes.compact_sort_by_key(|(row, _)| row.is_none());
     for (row, notes) in &notes {
         apply_notes(&mut logs, *row, notes)?;
     }

@@ -8,6 +8,7 @@
 
 use super::item::{Item, Kind, Target, Tier};
 use super::{Index, MAX_TEXT_WEIGHT, Word, tokens, words};
+use consensus_engine::internal::CompactSort;
 use std::cmp::Reverse;
 use std::ops::Range;
 
@@ -190,7 +191,7 @@ impl Matches<'_> {
                 ranked.push(Rank { tier, score: Reverse(score), item_index });
             }
         }
-        ranked.sort();
+        ranked.compact_sort();
         ranked.into_iter().map(|rank| rank.item_index).collect()
     }
 

@@ -6,6 +6,7 @@
 use super::{Cause, Diagnosis, has_or_have, is_or_are, names, revive};
 use crate::scenario::Verb;
 use crate::simulation::{InFlight, World};
+use crate::sorting::CompactSort;
 use consensus_protocols::protocol::{NodeId, NodeRole, NodeSet, Problem, Wait};
 
 /// Diagnoses a run in which too few members are running and connected to form a quorum.
@@ -178,7 +179,7 @@ pub fn restore_quorum(world: &World, running: NodeSet, quorum: usize) -> Vec<Ver
 /// Sorts `nodes` by the effort of making them vote: `running` nodes first, then paused ones, then crashed ones.
 fn cheapest_first(world: &World, running: NodeSet, nodes: NodeSet) -> impl Iterator<Item = NodeId> {
     let mut nodes: Vec<NodeId> = nodes.iter().collect();
-    nodes.sort_by_key(|node| (!running.contains(*node), !world.paused(*node)));
+    nodes.compact_sort_by_key(|node| (!running.contains(*node), !world.paused(*node)));
     nodes.into_iter()
 }
 

@@ -17,6 +17,7 @@ use super::twins;
 use super::work::WorkArea;
 use crate::detail::Topic;
 use crate::evidence::Fact;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::NodeId;
 use consensus_views::geometry::Rect;
 use consensus_views::protocols::logs::overview::Overview;
@@ -239,7 +240,7 @@ fn gutter_beside(
     height: f64,
 ) -> Gutter {
     let mut by_node: Vec<&Row> = rows.iter().collect();
-    by_node.sort_by_key(|row| row.node);
+    by_node.compact_sort_by_key(|row| row.node);
     let (discs, inboxes): (_, Vec<_>) = by_node.iter().map(|row| (row.disc, &row.inbox)).unzip();
     let mut gutter = Gutter::new(Rect::new(0.0, 0.0, sizes.gutter, height), room.font, discs, &inboxes);
     gutter.hides_kinds = !content.detail.shows(Topic::MessageNames);

@@ -9,6 +9,7 @@ use crate::evidence::{Evidence, Fact};
 use crate::inboxes::Inboxes;
 use crate::log_labels::LogLabels;
 use crate::words::is_of_client;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_narration::command::CommandView;
 use consensus_narration::command::client::Client;
@@ -272,7 +273,7 @@ impl<'a> Content<'a> {
     /// Returns the distinct names of the visible commands, sorted.
     pub fn names(&self) -> Vec<&'a str> {
         let mut names: Vec<&str> = self.cells().map(|cell| &*cell.text).filter(|name| !name.is_empty()).collect();
-        names.sort();
+        names.compact_sort();
         names.dedup();
         names
     }
@@ -293,7 +294,7 @@ impl<'a> Content<'a> {
     pub(super) fn groups(&self) -> Vec<Vec<NodeId>> {
         let mut groups: Vec<Vec<NodeId>> = self.cluster.sides.iter().map(|side| side.nodes.iter().collect()).collect();
         if let Some(twins) = self.twins_with_rows() {
-            groups.iter_mut().for_each(|nodes| nodes.sort_by_key(|node| twin_order(twins, *node)));
+            groups.iter_mut().for_each(|nodes| nodes.compact_sort_by_key(|node| twin_order(twins, *node)));
         }
         groups
     }

@@ -8,6 +8,7 @@ use super::gutter::Gutter;
 use super::row::Row;
 use super::sizes::{Room, Sizes};
 use super::twins;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::NodeId;
 use consensus_views::geometry::Rect;
 
@@ -59,7 +60,7 @@ impl Board {
         let (rows, second_faces): (Vec<Row>, Vec<Row>) = all_rows.into_iter().partition(|row| row.face == 0);
 
         let mut by_node: Vec<&Row> = rows.iter().collect();
-        by_node.sort_by_key(|row| row.node);
+        by_node.compact_sort_by_key(|row| row.node);
         let disc = |row: &Row| Rect::around(row.disc.middle(), node_size, node_size.max(MIN_LEGIBLE_NODE_SIZE));
         let (discs, inboxes): (_, Vec<_>) = by_node.iter().map(|row| (disc(row), &row.inbox)).unzip();
         let mut gutter = Gutter::new(Rect::new(0.0, 0.0, gutter_width, height), room.font, discs, &inboxes);

@@ -11,6 +11,7 @@ use crate::entry_key::TileStyle;
 use crate::inboxes::Inboxes;
 use crate::signs::Glyph;
 use crate::words;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::Problem;
 use consensus_views::geometry::{Point, Rect};
 use consensus_views::protocols::logs::{Cell, EntryStyle, List};
@@ -158,7 +159,7 @@ impl Legend {
         }
         let needed = Entry::all(content, rows, room);
         let mut entries = [&needed, content.earlier_entries].concat();
-        entries.sort();
+        entries.compact_sort();
         entries.dedup();
         let width = room.width - SWITCH_WIDTH * room.font;
         entries.retain(|entry| entry.width(room.font) <= width);
@@ -184,10 +185,12 @@ impl Legend {
 
 /// Removes the least important entries until the others fit into one line.
 fn keep_one_line(entries: &mut Vec<Entry>, width: f64, font: f64) {
-    entries.sort_by_key(|entry| PRIORITY.iter().position(|sample| *sample == entry.sample).unwrap_or(PRIORITY.len()));
+    entries.compact_sort_by_key(|entry| {
+        PRIORITY.iter().position(|sample| *sample == entry.sample).unwrap_or(PRIORITY.len())
+    });
     entries.truncate(MAX_BRIEF_ENTRIES);
     while entries.iter().map(|entry| entry.width(font) + GAP * font).sum::<f64>() > width + GAP * font {
         entries.pop();
     }
-    entries.sort();
+    entries.compact_sort();
 }

@@ -2,6 +2,7 @@
 //! This module is internal to the playground.
 
 use super::sizes::Sizes;
+use consensus_engine::internal::CompactSort;
 use consensus_views::protocols::logs::STRIPES_PER_COLUMN;
 use consensus_views::protocols::logs::overview::{Overview, Segment, UNCOMMITTED_PARTS};
 
@@ -59,7 +60,7 @@ pub(super) fn spans(columns: &[u64], overview: &Overview, sizes: &Sizes, width: 
     });
     let mut spans: Vec<Span> =
         tiles.chain(segments).map(|(first, last, width, part)| Span { first, last, left: 0.0, width, part }).collect();
-    spans.sort_by_key(|span| span.first);
+    spans.compact_sort_by_key(|span| span.first);
     let mut left = sizes.list();
     for span in &mut spans {
         span.left = left;

@@ -10,6 +10,7 @@ use crate::scene::Scene;
 use crate::signs::{Glyph, Sign};
 use crate::traffic::{FrameState, Traffic, recently_blocked};
 use crate::words;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{Command, Contents, FieldValue, Fields, MessageKind, NodeId, Purpose};
 use consensus_engine::simulation::World;
 use consensus_narration::beats::BeatMessage;
@@ -240,7 +241,7 @@ fn build_wave(scene: &Scene<'_>, traffic: &Traffic, key: Key, members: &[Message
         Some(contents) if members.len() > MAX_READ_MESSAGES => vec![Vec::from_iter(payload::epoch(world, contents))],
         _ => members.iter().map(|message| message.key_fields(world, &kind)).collect(),
     };
-    field_lists.sort();
+    field_lists.compact_sort();
     field_lists.dedup();
     let filter = traffic.receiver_filter.as_ref().filter(|filter| filter.kinds.contains(&key.kind));
     let has_new_batch =

@@ -7,6 +7,7 @@ use super::Wave;
 use crate::scene::Scene;
 use crate::signs::Sign;
 use crate::words;
+use consensus_engine::internal::CompactSort;
 use consensus_views::text;
 
 /// The width of a line's icon and gaps, as a multiple of the font size.
@@ -129,7 +130,7 @@ impl WaveLabels {
     /// Puts the labels on one line of this `width`. It describes one wave, and only names the others.
     pub fn on_one_line(&self, width: f64, font: f64) -> FittedLine {
         let mut waves: Vec<&WaveLine> = self.lines.iter().flatten().collect();
-        waves.sort_by_key(|wave| wave.is_past);
+        waves.compact_sort_by_key(|wave| wave.is_past);
         let second =
             waves.get(1).map(|wave| KindLabel { sign: wave.sign.clone(), name: wave.name, is_past: wave.is_past });
         let second = second.filter(|second| second.name != waves[0].name);

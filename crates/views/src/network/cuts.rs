@@ -5,6 +5,7 @@
 //! both.
 
 use crate::state::run;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Action, Verb};
 use consensus_engine::simulation::World;
@@ -28,7 +29,7 @@ pub fn groups(world: &World) -> Vec<NodeSet> {
         _ => None,
     });
     if let Some(listed) = listed {
-        groups.sort_by_key(|group| listed.iter().position(|other| other == group).unwrap_or(usize::MAX));
+        groups.compact_sort_by_key(|group| listed.iter().position(|other| other == group).unwrap_or(usize::MAX));
     }
     groups
 }

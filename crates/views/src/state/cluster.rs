@@ -5,6 +5,7 @@
 
 use crate::perspective::{LastSeen, Perspective};
 use crate::state::run;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, NodeRole, NodeSet, Problem};
 use consensus_engine::scenario::{Scenario, Verb};
 use consensus_engine::simulation::{EventKind, World};
@@ -138,7 +139,7 @@ impl Cluster {
     /// Returns the nodes that consider themselves leader, highest epoch first.
     pub fn leaders(&self) -> Vec<&Node> {
         let mut leaders: Vec<&Node> = self.nodes.iter().filter(|node| node.status == Status::Leads).collect();
-        leaders.sort_by_key(|node| std::cmp::Reverse(node.epoch));
+        leaders.compact_sort_by_key(|node| std::cmp::Reverse(node.epoch));
         leaders
     }
 

@@ -4,6 +4,7 @@ use crate::colour;
 use crate::state::deliveries::delivery;
 use crate::state::names::name_commands;
 use crate::state::run;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::properties::{Assumption, Name, Property, Status};
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::simulation::{Delivery, World};
@@ -94,7 +95,7 @@ fn find_disagreement(world: &World, property: &str, event: u32) -> Option<Disagr
     let last_index = world.application(node).position;
     let first_index = last_index.saturating_sub(MAX_SEARCHED_INDEXES).max(1);
     let mut sides = (first_index..=last_index).find_map(|index| conflict_at(world, node, index))?;
-    sides.sort_by_key(|(_, delivery)| delivery.event);
+    sides.compact_sort_by_key(|(_, delivery)| delivery.event);
     let [first, second] = sides.map(|(_, delivery)| delivery);
     let time_of = |delivery: Delivery| trace.events.get(delivery.event as usize).map_or(0, |event| event.at);
     let mut operations = world.clients().history().iter().rev();

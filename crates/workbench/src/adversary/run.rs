@@ -11,7 +11,7 @@ use super::handler_summary::HandlerSummary;
 use super::{Ending, Suspect};
 use crate::cluster::Nodes;
 use crate::limits;
-use consensus_engine::internal::append_step;
+use consensus_engine::internal::{CompactSort, append_step};
 use consensus_engine::protocol::{Command, NodeId, SettingsError};
 use consensus_engine::scenario::{Action, Recording, Scenario, StateMachine, Step, Stop, Verb, bounds};
 use consensus_engine::session::Session;
@@ -108,7 +108,7 @@ impl Run {
     pub fn leaders(&self) -> Vec<NodeId> {
         let epoch = |node: &NodeId| self.world.leadership(*node).map(|leadership| leadership.epoch);
         let mut leaders: Vec<NodeId> = self.nodes().filter(|node| epoch(node).is_some()).collect();
-        leaders.sort_by_key(epoch);
+        leaders.compact_sort_by_key(epoch);
         leaders
     }
 

@@ -9,6 +9,7 @@ use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::field::{Content, TextField};
 use crate::route::Pane;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::NodeId;
 use consensus_narration::command::{CommandView, input, words};
 use std::cmp::Reverse;
@@ -29,7 +30,7 @@ pub fn field(run: &Run, node: Option<NodeId>) -> Html {
     let mut sides: Vec<NodeId> = Vec::new();
     if node.is_none() && run.view.cluster.divided() {
         let mut by_size = Vec::from_iter(&run.view.cluster.sides);
-        by_size.sort_by_key(|side| Reverse(side.up));
+        by_size.compact_sort_by_key(|side| Reverse(side.up));
         // Two buttons fit. Each node's panel has the same field.
         sides.extend(by_size.iter().filter_map(|side| input::target_among(run.world(), side.nodes)).take(2));
     }

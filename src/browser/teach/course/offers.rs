@@ -10,6 +10,7 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
 use crate::browser::platform::storage::use_storage;
 use crate::browser::widgets::file::OpenFile;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::scenario::bounds;
 use consensus_presentation::authoring;
 use consensus_presentation::collection::Part;
@@ -66,7 +67,7 @@ pub(super) fn Offers(OffersProps { context }: &OffersProps) -> Html {
     let filter = use_state(String::new);
     let oninput = dom::bind(&filter, dom::value);
     let mut drafts = drafts::all();
-    drafts.sort_by_key(|(key, _)| *key);
+    drafts.compact_sort_by_key(|(key, _)| *key);
     let draft_checkbox = |(key, draft): &(drafts::Key, authoring::Draft)| {
         let location = context.outline.find(|entry| entry.draft == Some(*key));
         let entry = Entry::of_draft(*key, draft)?;

@@ -7,6 +7,7 @@ use super::trace_step::{TraceAction, TraceStep};
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::{Disk, Links, Network, Scenario, Scheduler, Step, Verb};
 use consensus_simulation::simulation;
+use consensus_simulation::sorting::CompactSort;
 
 /// The duration of a write in µs: long enough for a crash at a whole millisecond before it is done.
 const WRITE_US: u64 = 4_000;
@@ -44,7 +45,7 @@ pub fn build(scenario: &Scenario, trace: &[TraceStep]) -> Result<CounterexampleR
         let at_us = crash_time_us(&crash, &round_starts)?;
         crash_steps.push(timed(at_us, Verb::Crash { node: crash.node }));
     }
-    crash_steps.sort_by_key(|step| step.at_us);
+    crash_steps.compact_sort_by_key(|step| step.at_us);
     run.script.extend(crash_steps);
     finish(run)
 }

@@ -10,6 +10,7 @@ use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, Problem, TimingModel};
 use consensus_simulation::scenario::{Count, Model, Network, Pattern, Step, Verb};
 use consensus_simulation::simulation::Random;
+use consensus_simulation::sorting::CompactSort;
 
 /// The time that a restarted node is assumed to need for its recovery protocol.
 const RECOVERY_US: u64 = 500 * MS;
@@ -42,7 +43,7 @@ pub(super) fn generate(
     generator.heal(healed_at);
 
     let mut script = generator.script;
-    script.sort_by_key(|step| step.at_us);
+    script.compact_sort_by_key(|step| step.at_us);
     script
 }
 
@@ -104,7 +105,7 @@ impl ScriptGenerator<'_> {
             return;
         }
         let mut times: Vec<u64> = (0..self.random.within(1, MAX_FAULTS)).map(|_| self.random.below(until)).collect();
-        times.sort();
+        times.compact_sort();
         for at in times {
             // A fault lasts for at most a third of the fault period.
             let duration = self.random.within(1, until / MS / 3) * MS;

@@ -11,6 +11,7 @@
 use super::column::{Column, Selection, indices};
 use super::meaning::Meaning;
 use super::row::{Row, id_within};
+use consensus_simulation::sorting::CompactSort;
 use indexmap::{IndexMap, IndexSet};
 use std::cmp::Reverse;
 
@@ -111,7 +112,7 @@ pub fn find(columns: &[Column], rows: &[Row], fits: Fits<'_>) -> Selection {
         return Selection::of(indices(best.columns.iter().copied()));
     }
     ambiguous.push(best.columns[0].index);
-    ambiguous.sort();
+    ambiguous.compact_sort();
     ambiguous.dedup();
     Selection { ambiguous, ..Selection::default() }
 }
@@ -134,7 +135,7 @@ fn candidates<'a>(columns: &'a [Column], rows: &[Row], fits: Fits<'_>) -> Vec<Ca
         ranked.push((names, Rank::Weak));
     }
 
-    ranked.sort_by_key(|(_, rank)| Reverse(*rank));
+    ranked.compact_sort_by_key(|(_, rank)| Reverse(*rank));
     ranked.into_iter().take(MAX_CANDIDATES).map(|(columns, rank)| Candidate::new(columns, rank, rows, fits)).collect()
 }
 

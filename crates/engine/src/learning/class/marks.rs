@@ -14,6 +14,7 @@ use crate::learning::challenge::{Challenge, Solution};
 use crate::learning::grade::{Grade, belongs, grade};
 use crate::learning::stamp::Stamp;
 use consensus_simulation::scenario::link::{self, Found};
+use consensus_simulation::sorting::CompactSort;
 use serde::Serialize;
 
 /// The challenge of a class is chosen from this many rows, spread over the table.
@@ -275,7 +276,7 @@ pub fn likely_challenges<'a, C: AsRef<Challenge>>(challenges: impl Iterator<Item
     let stride = with_links.len().div_ceil(SAMPLE_ROWS).max(1);
     for row in with_links.iter().step_by(stride) {
         let mut answered: Vec<usize> = row.links().flat_map(|link| answered_by(link, &candidates)).collect();
-        answered.sort();
+        answered.compact_sort();
         answered.dedup();
         for index in answered {
             votes[index] += 1;

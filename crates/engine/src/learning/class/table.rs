@@ -8,6 +8,7 @@ use super::meaning::Meaning;
 use super::row::{MAX_SHOWN_CHARS, Row, shorten};
 use super::{bounds, heading, records};
 use consensus_simulation::input::{self, Encoding};
+use consensus_simulation::sorting::CompactSort;
 
 /// Texts in the first cell that mark a row as a summary, not a student.
 const SUMMARY_LABELS: &[&str] = &[
@@ -188,7 +189,7 @@ fn quote(cells: &[Cell]) -> String {
 }
 
 fn skipped_line_notices(mut rows: Vec<(usize, Vec<Cell>)>) -> Vec<String> {
-    rows.sort_by_key(|(line, _)| *line);
+    rows.compact_sort_by_key(|(line, _)| *line);
     let notice = |(line, cells): &(usize, Vec<Cell>)| format!("line {line} is left out: “{}”", quote(cells));
     let mut notices: Vec<String> = rows.iter().take(MAX_SKIPPED_NOTICES).map(notice).collect();
     if rows.len() > MAX_SKIPPED_NOTICES {

@@ -24,6 +24,7 @@ use super::sheet::Sheet;
 use super::symbol::{HALF_CELL, Symbol};
 use super::words;
 use crate::drawing::{Drawing, Ink, Segment, Stroke, Style};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::session::Session;
 use consensus_stage::evidence::Evidence;
@@ -333,7 +334,7 @@ fn draw_nodes(
     let is_large_cluster = board.sizes.many;
     let radius = radius(board);
     let mut rows: Vec<&Row> = board.rows.iter().chain(&board.second_faces).collect();
-    rows.sort_by(|one, other| one.area.y.total_cmp(&other.area.y));
+    rows.compact_sort_by(|one, other| one.area.y.total_cmp(&other.area.y));
     for row in rows {
         let twin = second_twins.iter().position(|twin| row.face > 0 && twin.node.id == row.node);
         let index = twin.map_or(row.node.index(), |twin| cluster.nodes.len() + twin);

@@ -15,6 +15,7 @@ use crate::figure::words;
 use crate::spacetime::columns::{Exchange, Frame, Plan, Strip};
 use crate::spacetime::content::{Content, Heading, Span};
 use crate::spacetime::words::CLIENT;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::session::Session;
@@ -277,7 +278,7 @@ impl StripWriter<'_> {
     fn node_order(&self) -> Vec<NodeId> {
         let mut order = Vec::from_iter(NodeId::all(self.world.scenario().nodes.into()));
         if let Some(partition) = self.plan.exchange.partitions.iter().rfind(|partition| partition.sides.len() > 1) {
-            order.sort_by_key(|node| partition.sides.iter().position(|side| side.contains(*node)));
+            order.compact_sort_by_key(|node| partition.sides.iter().position(|side| side.contains(*node)));
         }
         order
     }
@@ -305,7 +306,7 @@ impl StripWriter<'_> {
             Some((position.x + NUMBER_X_OFFSET, number))
         };
         let mut positions: Vec<(f64, usize)> = self.headings.iter().zip(1..).filter_map(position_of).collect();
-        positions.sort_by(|(x, _), (other_x, _)| x.total_cmp(other_x));
+        positions.compact_sort_by(|(x, _), (other_x, _)| x.total_cmp(other_x));
         let mut min_x = 0.0_f64;
         for (index, (x, number)) in positions.iter().enumerate() {
             // Leave room for the remaining numbers.

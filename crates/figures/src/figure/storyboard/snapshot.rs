@@ -5,6 +5,7 @@
 
 use super::MAX_ENTRIES;
 use consensus_engine::diagnosis::{Diagnosis, diagnose};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::internal::stall::{Progress, StallWatch};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::session::Session;
@@ -184,7 +185,7 @@ impl Snapshot {
     /// Returns the sides of the network, the largest one first.
     pub(super) fn sides(&self) -> Vec<NodeSet> {
         let mut sides: Vec<NodeSet> = self.cluster.sides.iter().map(|side| side.nodes).collect();
-        sides.sort_by_key(|side| std::cmp::Reverse(side.len()));
+        sides.compact_sort_by_key(|side| std::cmp::Reverse(side.len()));
         sides
     }
 

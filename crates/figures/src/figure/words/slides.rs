@@ -2,6 +2,7 @@
 //!
 //! A series has one slide for each *beat*, a narrated step of the run.
 
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_views::english::{joined, nodes, upper};
 
@@ -59,7 +60,7 @@ pub(crate) fn drawn_receivers_note(receivers: NodeSet) -> String {
 /// Counts the messages that are held back or late, given their `receivers`.
 pub(crate) fn undelivered(receivers: impl Iterator<Item = NodeId>) -> Option<String> {
     let mut receivers = Vec::from_iter(receivers);
-    receivers.sort();
+    receivers.compact_sort();
     let counts =
         Vec::from_iter(receivers.chunk_by(|a, b| a == b).map(|group| format!("{} to {}", group.len(), group[0])));
     (!counts.is_empty()).then(|| format!("Delayed messages, not drawn: {}.", joined(&counts)))

@@ -5,6 +5,7 @@
 
 use crate::spacetime::content::{Content, Heading, Mark, MarkKind, Message, Title, Weight};
 use crate::spacetime::{story, words};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::Purpose;
 use consensus_engine::session::Cone;
 use consensus_engine::simulation::{MessageStatus, World};
@@ -68,7 +69,7 @@ pub(super) fn explain_commit(content: &mut Content, round: u32, commit: u32) {
         in_time && message.purpose == Purpose::Stored && message.answers.is_some_and(|(_, sent)| sent == round)
     };
     let mut acks: Vec<Message> = content.messages.iter().filter(counted).cloned().collect();
-    acks.sort_by_key(|ack| ack.record.ended);
+    acks.compact_sort_by_key(|ack| ack.record.ended);
     for message in &mut content.messages {
         let needed = acks.iter().any(|ack| ack.id == message.id || ack.answers == Some((message.id, round)));
         message.weight = if needed { Weight::Strong } else { Weight::Faint };

@@ -26,6 +26,7 @@ pub(crate) use threads::Topic;
 use super::columns::Source;
 use super::content::{MarkKind, Message};
 use super::transcript::NodeActionKind;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::{MessageStatus, World};
@@ -102,7 +103,7 @@ impl Episode {
     /// Creates an episode. `main` must be a valid index into `attempts`.
     fn new(topic: Topic, name: String, mut attempts: Vec<Attempt>, main: usize, result: Option<u32>) -> Episode {
         let main_messages = attempts[main].messages.clone();
-        attempts.sort_by_key(|attempt| attempt.first);
+        attempts.compact_sort_by_key(|attempt| attempt.first);
         let main = attempts.iter().position(|attempt| attempt.messages == main_messages).unwrap_or(0);
         let last = attempts.iter().map(|attempt| attempt.last).chain(result).max().unwrap_or(0);
         let events = attempts[0].first..last + 1;
@@ -128,7 +129,7 @@ pub(crate) fn list(source: &Source<'_>, events: Range<u32>, present: &World) -> 
     finder.threads.all.keys().for_each(|key| topics.entry(key.topic).or_default().push(*key));
     let mut episodes: Vec<Episode> = topics.iter().filter_map(|(topic, keys)| finder.episode(*topic, keys)).collect();
     episodes.retain(|episode| episode.topic == Topic::Decision || events.contains(&episode.first()));
-    episodes.sort_by_key(Episode::first);
+    episodes.compact_sort_by_key(Episode::first);
 
     // Extend each episode back to the faults that precede it, but not beyond the start of the previous episode.
     // Elections and other episodes are tracked separately.

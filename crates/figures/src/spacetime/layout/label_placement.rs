@@ -12,6 +12,7 @@ use super::folds::Folded;
 use super::labels::{Label, MAX_LABELS_PER_EVENT, Rank};
 use super::{CrampedLabel, LayoutBuilder, space};
 use crate::drawing::{Align, Form, Ink, Stroke, Style, Text, line_height};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::NodeId;
 use consensus_views::geometry::{Point, Rect, point};
 
@@ -144,7 +145,7 @@ impl LayoutBuilder<'_> {
             labels.iter().chain(&arrivals).map(|label| (label, self.visible_anchors(label))).collect();
         all.retain(|(_, anchors)| !anchors.is_empty());
         if frame.folds {
-            all.sort_by_key(|(label, _)| label.rank);
+            all.compact_sort_by_key(|(label, _)| label.rank);
             self.space.taken.push(self.bracket_band());
         }
 

@@ -3,6 +3,7 @@
 
 use crate::drawing::Ink;
 use crate::spacetime::content::{Content, MarkKind, Message, Weight};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, ProtocolInfo, Purpose};
 use consensus_views::text::Font;
 use indexmap::IndexMap;
@@ -51,7 +52,7 @@ impl Label {
 
     fn for_marks(content: &Content, protocol: &ProtocolInfo) -> Vec<Label> {
         let mut marks: Vec<_> = content.marks.iter().collect();
-        marks.sort_by_key(|mark| mark.kind);
+        marks.compact_sort_by_key(|mark| mark.kind);
         let mut labels = Vec::new();
         for mark in marks {
             let (ink, rank) = match mark.kind {
@@ -216,7 +217,7 @@ fn shared_reply_label(replies: &[&Message]) -> Option<Label> {
     }
     let mut anchors: Vec<_> = replies.iter().copied().map(departure).collect();
     // Prefer the nodes farthest from the requester, because fewer arrows pass them.
-    anchors.sort_by_key(|(_, node)| std::cmp::Reverse(node.0.abs_diff(first.record.to.0)));
+    anchors.compact_sort_by_key(|(_, node)| std::cmp::Reverse(node.0.abs_diff(first.record.to.0)));
     Some(Label::of(first, &format!("{} × ", replies.len()), "", anchors))
 }
 

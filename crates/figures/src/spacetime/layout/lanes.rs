@@ -9,6 +9,7 @@ use super::{LayoutBuilder, space};
 use crate::drawing::{Align, Form, Ink, Stroke, Style, Text, line_height};
 use crate::spacetime::content::{Mark, MarkKind, Span, State, Title};
 use crate::spacetime::markers::{self, DOWN, FAULT, LEADS, Marker, VIOLATION};
+use consensus_engine::internal::CompactSort;
 use consensus_views::geometry::{Point, Rect, point};
 use consensus_views::text::Font;
 
@@ -124,7 +125,7 @@ impl LayoutBuilder<'_> {
         let frame = self.frame;
         let mut marks: Vec<&Mark> = self.content.marks.iter().collect();
         // Draw the most important kinds first, because a marker is omitted if its space is taken.
-        marks.sort_by_key(|mark| mark.kind);
+        marks.compact_sort_by_key(|mark| mark.kind);
         for mark in marks {
             let at = frame.at(mark.event, mark.node);
             if !frame.shows(at.x) {

@@ -6,6 +6,7 @@ use crate::drawing::{Align, Ink, Stroke, Text, line_height};
 use crate::spacetime::clocks::counts as has_clocks;
 use crate::spacetime::content::Stamp;
 use crate::spacetime::markers::{BAND, Marker};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::NodeId;
 use consensus_views::geometry::{Point, Rect, point};
 use consensus_views::text::Font;
@@ -78,7 +79,7 @@ impl LayoutBuilder<'_> {
         let is_chosen = |stamp: &Stamp| content.causality.as_ref().is_some_and(|chosen| chosen.event == stamp.event);
         let located = content.stamps.iter().zip(self.stamp_locations());
         let mut shown: Vec<_> = located.filter(|(_, location)| frame.shows(location.at.x)).collect();
-        shown.sort_by_key(|(stamp, _)| !is_chosen(stamp));
+        shown.compact_sort_by_key(|(stamp, _)| !is_chosen(stamp));
         for (_, StampLocation { at, .. }) in &shown {
             // The marker of an event is painted over its dot.
             Marker::Event.draw(&mut self.ends, *at);

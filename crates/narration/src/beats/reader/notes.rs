@@ -6,6 +6,7 @@ use crate::beats::beat::BeatMessage;
 use crate::beats::claim::Reason;
 use crate::beats::item::{Note, Thread, ThreadKind};
 use crate::beats::phrases;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::growing_timeouts;
 use consensus_engine::protocol::pseudocode::Operand;
@@ -144,7 +145,7 @@ impl Reader {
         // For an arrival, `aux` is the kind of the message.
         let arrived = self.arrivals.votes.get(&(node, handler_call.event.aux, epoch))?.values();
         let mut messages: Vec<BeatMessage> = arrived.filter(|vote| senders.contains(vote.from)).cloned().collect();
-        messages.sort_by_key(|message| message.id);
+        messages.compact_sort_by_key(|message| message.id);
         Some(Note::Counted(messages))
     }
 }

@@ -6,6 +6,7 @@ use crate::beats::beat::{BeatMessage, Fate};
 use crate::beats::item::Note;
 use crate::beats::phrases;
 use crate::beats::template::{Placeholders, nodes};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{Command, NodeSet};
 use consensus_engine::simulation::EventKind;
 use consensus_views::english::{count, number, upper};
@@ -15,7 +16,7 @@ impl Narrator<'_> {
     pub(super) fn lost_messages(&self) -> (String, String) {
         let name = count(self.messages.len(), "message is lost", "messages are lost");
         let mut sorted: Vec<&BeatMessage> = self.messages.iter().collect();
-        sorted.sort_by_key(|message| message.kind);
+        sorted.compact_sort_by_key(|message| message.kind);
         let by_kind = sorted.chunk_by(|a, b| a.kind == b.kind);
         let sentences: Vec<String> = by_kind.map(|lost| self.loss_sentence(lost)).collect();
         (name, sentences.join(" "))

@@ -13,6 +13,7 @@ use super::set::LogSet;
 use crate::position::{MAX_NODES, Term};
 use crate::raft::cluster::Cluster;
 use crate::raft::history::{Leadership, Log, common_prefix_len, last_term, last_term_and_index};
+use consensus_engine::internal::CompactSort;
 use std::collections::BTreeMap;
 
 /// The cost of replicating an entry in its own term.
@@ -136,9 +137,9 @@ fn voters(cluster: &Cluster, logs: &[Log], term: Term, leader: usize, copies: &[
     };
     let mut willing: Vec<usize> = (0..cluster.size()).filter(is_willing).collect();
     // Followers that receive entries come first, and then nodes with the same log as the leader.
-    willing.sort_by_key(|node| (!follows(node), logs[*node] != logs[leader]));
+    willing.compact_sort_by_key(|node| (!follows(node), logs[*node] != logs[leader]));
     let wanted = willing.iter().filter(|node| follows(node)).count().max(cluster.majority() - 1);
     let mut voters = willing.get(..wanted)?.to_vec();
-    voters.sort();
+    voters.compact_sort();
     Some(voters)
 }

@@ -10,6 +10,7 @@ use crate::position::Term;
 use crate::raft::cluster::{ANY_TERM, entries_before};
 use crate::raft::history::{Leadership, last_term, last_term_and_index};
 use crate::raft::non_voters::{Election, NonVoter, leader_lacks};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::internal::english::{and, form, number, or};
 
 /// Explains an election in which too many nodes cannot have voted for the leader.
@@ -209,7 +210,7 @@ pub fn explain_more_up_to_date(logs: &[&[Term]], candidate: &[Term]) -> String {
     if later.len() < logs.len() {
         return "a later last term, or the same one and longer".into();
     }
-    later.sort();
+    later.compact_sort();
     later.dedup();
     format!("last term {} against {candidate_term}", or(later.iter().map(Term::to_string)))
 }

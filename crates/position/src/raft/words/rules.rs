@@ -6,6 +6,7 @@ use crate::answer::{Cell, Finding};
 use crate::position::Entry;
 use crate::raft::cluster::entries_before;
 use crate::raft::history::common_prefix_len;
+use consensus_engine::internal::CompactSort;
 
 /// The maximum number of violations to report.
 const MAX_FINDINGS: usize = 6;
@@ -16,7 +17,7 @@ pub fn broken_rules(context: Context<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     let mut valid_rows = Vec::new();
     let mut rows: Vec<usize> = (0..context.cluster.size()).collect();
-    rows.sort_by_key(|&row| context.cluster.leader.is_none_or(|(leader, _)| leader != row));
+    rows.compact_sort_by_key(|&row| context.cluster.leader.is_none_or(|(leader, _)| leader != row));
     for row in rows {
         let violation = check_no_holes(context, row)
             .or_else(|| check_term_order(context, row))

@@ -14,6 +14,7 @@ use crate::raft::cluster::ANY_TERM;
 use crate::raft::future::Future;
 use crate::raft::history::{Leadership, common_prefix_len, last_term_and_index};
 use crate::raft::safety::{Candidate, Leaders, safe_despite_unknown_logs};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::internal::english::{and, capitalized, form};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -82,7 +83,7 @@ fn group_by_loss<'a>(
         groups.entry(Loss { candidate, is_doomed }).or_default().push(entry);
     }
     let mut groups: Vec<_> = groups.into_iter().collect();
-    groups.sort_by_key(|(_, entries)| Reverse(entries.iter().map(|first| context.holders(first).len()).max()));
+    groups.compact_sort_by_key(|(_, entries)| Reverse(entries.iter().map(|first| context.holders(first).len()).max()));
     groups
 }
 

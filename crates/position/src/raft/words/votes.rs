@@ -5,6 +5,7 @@ use super::election::explain_more_up_to_date;
 use crate::answer::{Answer, Cell, Finding};
 use crate::raft::future::Future;
 use crate::raft::history::{Log, last_term_and_index};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::internal::english::{capitalized, count, form, number};
 use std::cmp::Reverse;
 
@@ -55,7 +56,7 @@ pub fn describe_votes(context: Context<'_>, now: &Future, answer: &mut Answer) -
 /// Returns a sentence that sorts the known logs, unless they are all equally up to date.
 fn ranking(context: Context<'_>) -> String {
     let mut logs: Vec<(usize, &Log)> = context.cluster.known().collect();
-    logs.sort_by_key(|(_, log)| Reverse(last_term_and_index(log)));
+    logs.compact_sort_by_key(|(_, log)| Reverse(last_term_and_index(log)));
     let join_tied =
         |same: &[(usize, &Log)]| Vec::from_iter(same.iter().map(|(node, _)| context.name(*node))).join(" = ");
     let ranks: Vec<String> = logs.chunk_by(|(_, one), (_, other)| one == other).map(join_tied).collect();

@@ -4,6 +4,7 @@
 //! then among the *shipped* files, which come with the playground.
 
 use super::{ItemError, Part};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::learning::deck::Run;
 use consensus_engine::scenario::json;
 use serde_json::Value;
@@ -205,7 +206,7 @@ impl Files {
     /// done.
     pub fn wanted(&self, collection: &Value) -> Vec<Place> {
         let mut wanted: Vec<Place> = names(collection).iter().flat_map(|name| self.wanted_for(name)).collect();
-        wanted.sort();
+        wanted.compact_sort();
         wanted.dedup();
         wanted
     }

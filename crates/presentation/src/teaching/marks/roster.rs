@@ -5,6 +5,7 @@
 
 use super::id_matching::{Closeness, closeness, keys, same_id};
 use crate::teaching::homework::Student;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::learning::class::{Mark, Row, Status, Table};
 use indexmap::IndexMap;
 
@@ -67,7 +68,7 @@ impl IdIndex {
         let student_keys = keys(student.id());
         let mut indexes: Vec<usize> =
             student_keys.iter().filter_map(|key| self.by_key.get(key)).flatten().copied().collect();
-        indexes.sort();
+        indexes.compact_sort();
         indexes.dedup();
         let match_cell = |index: usize| {
             let cell = &self.cells[index];

@@ -10,6 +10,7 @@ use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels};
 use super::run::{self, Run};
 use super::{Kind, find_question, positions, words};
 use crate::teaching::topics;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{Command, NodeId, Protocol};
 use consensus_engine::protocols::causal::{CausalOrder, Vector};
 use consensus_engine::protocols::dissemination::{Broadcast, DeliveryRule, Envelope, Message};
@@ -285,7 +286,8 @@ fn messages_to_draw<'a, R: Order>(
         delivered.iter().chain(pending).any(|known| known == envelope || precedes::<R>(envelope, known))
     });
     // Sorting by the number of dependencies respects the causal order.
-    messages
-        .sort_by_key(|envelope| NodeId::all(NODES).map(|node| required_deliveries::<R>(envelope, node)).sum::<u64>());
+    messages.compact_sort_by_key(|envelope| {
+        NodeId::all(NODES).map(|node| required_deliveries::<R>(envelope, node)).sum::<u64>()
+    });
     messages
 }

@@ -4,7 +4,7 @@
 use super::question::{Cell, Question, Row, Table, indexes_where, labels};
 use super::{Kind, find_question, run};
 use crate::teaching::topics;
-use consensus_engine::internal::english;
+use consensus_engine::internal::{CompactSort, english};
 use consensus_engine::protocol::{Datum, NodeId, Protocol};
 use consensus_engine::protocols::floodset::FloodSet;
 use consensus_engine::session::Session;
@@ -188,7 +188,7 @@ pub(super) fn session_with_crashes(
         let at_ms = if crash.sends_first_message { round_start_ms + 1 } else { round_start_ms };
         steps.push((at_ms, json!({"do": "crash", "node": crash.node.0})));
     }
-    steps.sort_by_key(|(at_ms, _)| *at_ms);
+    steps.compact_sort_by_key(|(at_ms, _)| *at_ms);
     for (at_ms, step) in &mut steps {
         step["at_ms"] = json!(at_ms);
     }

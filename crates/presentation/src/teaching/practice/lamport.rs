@@ -10,7 +10,7 @@ use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels, 
 use super::run::{self, Run};
 use super::{Kind, find_question, words};
 use crate::teaching::topics;
-use consensus_engine::internal::english;
+use consensus_engine::internal::{CompactSort, english};
 use consensus_engine::protocol::{Command, NodeId, Protocol};
 use consensus_engine::protocols::lamport::{Lamport, Message};
 use consensus_engine::simulation::{Random, letters};
@@ -117,7 +117,7 @@ fn question_at(moment: &Moment<'_, Lamport>, wanted: Case) -> Option<Question> {
     let why = explain(moment, &reaction, [first, second]);
     // Sort by name, so that the rows and the choices do not reveal the delivery order.
     let mut by_name = [first, second];
-    by_name.sort_by_key(|message| moment.text(message.command));
+    by_name.compact_sort_by_key(|message| moment.text(message.command));
     let mut rows = vec![heard_row(moment)];
     for waiting in by_name.into_iter().filter(|message| Some(*message) != arriving) {
         let name = moment.text(waiting.command);

@@ -10,6 +10,7 @@ use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels, 
 use super::run::{self, NODES, QUORUM, Run};
 use super::{Kind, find_question};
 use crate::teaching::topics;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{Command, Inspect, LogEntry, NodeId, Protocol};
 use consensus_engine::protocols::multi_paxos::{Ballot, MultiPaxos, MultiPaxosMessage};
 use consensus_engine::protocols::vr::{Vr, VrMessage};
@@ -298,7 +299,7 @@ fn zab_question(moment: &Moment<'_, Zab>, shorter_wins: bool) -> Option<Question
     });
     acks.retain(|(node, _)| promised.contains(*node) || *node == moment.from);
     acks.push((moment.to, (disk.current_epoch, disk.history.after(0))));
-    acks.sort_by_key(|(node, _)| *node);
+    acks.compact_sort_by_key(|(node, _)| *node);
     let reports: Vec<LogReport> =
         acks.iter().map(|(node, (epoch, history))| zab_report(moment, *node, *epoch, history)).collect();
     if reports.len() != QUORUM {

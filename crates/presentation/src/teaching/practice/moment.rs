@@ -5,6 +5,7 @@
 
 use super::question::Cell;
 use consensus_engine::erased::cluster::{Member, Nodes};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{
     Chooser, Command, Context, Effect, Inspect, LogEntry, Messages, NodeId, NodeSet, Setup, Wait, Writes,
 };
@@ -89,7 +90,7 @@ impl<P: Inspect> Moment<'_, P> {
             messages.filter_map(|(from, message)| Some((from, extract(message)?))).collect();
         // The sort is stable, so after reversing, `dedup_by_key` keeps the latest message of each sender.
         latest.reverse();
-        latest.sort_by_key(|(from, _)| *from);
+        latest.compact_sort_by_key(|(from, _)| *from);
         latest.dedup_by_key(|(from, _)| *from);
         latest
     }

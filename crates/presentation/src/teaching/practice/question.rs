@@ -1,5 +1,6 @@
 //! The data of a multiple-choice practice question (its text, table, choices and answer), and helpers to build one.
 
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::Variant;
 use consensus_engine::scenario::Recording;
 use consensus_engine::session::Explanation;
@@ -173,7 +174,7 @@ pub(super) fn indexes_where<T>(items: &[T], predicate: impl Fn(&T) -> bool) -> V
 /// Returns the items in ascending order, without duplicates.
 pub(super) fn sorted_unique<T: Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
     let mut sorted = Vec::from_iter(items);
-    sorted.sort();
+    sorted.compact_sort();
     sorted.dedup();
     sorted
 }

@@ -7,6 +7,7 @@ use super::{Item, Record, Test, Weakness};
 use crate::teaching::learning::course::pages;
 use crate::teaching::practice::KINDS;
 use crate::teaching::practice::internal::Posed;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::learning::lesson::Exercise;
 use consensus_engine::learning::{Challenge, Lesson};
 use std::rc::Rc;
@@ -134,7 +135,7 @@ struct ReviewOrder {
 /// Returns the topics with a wrong answer in `test`, weakest first. Ties follow the order of `lessons`.
 pub fn ranked(test: &Test, record: &Record, lessons: &[&Rc<Lesson>]) -> Vec<Weakness> {
     let mut weaknesses = test.weaknesses(record);
-    weaknesses.sort_by_key(|Weakness { topic, overall, .. }| {
+    weaknesses.compact_sort_by_key(|Weakness { topic, overall, .. }| {
         // Estimate the success rate by Laplace's rule of succession, so that 0 of 2 ranks as weaker than 0 of 1.
         let success_per_mille = 1000 * (overall.right + 1) / (overall.answered + 2);
         let lesson_index = lessons.iter().position(|lesson| lesson.id == topic.lesson).unwrap_or(lessons.len());

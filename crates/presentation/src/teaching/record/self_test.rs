@@ -5,6 +5,7 @@ use super::{Record, Score};
 use crate::teaching::practice::internal::{Posed, pose};
 use crate::teaching::practice::{Kind, Question};
 use crate::teaching::topics::{TOPICS, Topic};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::learning::Lesson;
 use consensus_engine::simulation::Random;
 use std::rc::Rc;
@@ -154,7 +155,7 @@ fn topic_quotas(record: &Record, random: &mut Random) -> Vec<(&'static Topic, us
     shuffle(&mut topics, random);
     let (mut weak, others): (Vec<&Topic>, Vec<&Topic>) =
         topics.iter().partition(|topic| record.topic_score(topic).is_weak());
-    weak.sort_by_key(|topic| {
+    weak.compact_sort_by_key(|topic| {
         let Score { right, answered } = record.topic_score(topic);
         100 * right / answered
     });

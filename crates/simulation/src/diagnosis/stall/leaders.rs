@@ -5,6 +5,7 @@
 
 use super::root_cause::{RootCause, UnavailablePrimaries};
 use crate::simulation::World;
+use crate::sorting::CompactSort;
 use consensus_protocols::protocol::known_settings::PRE_VOTE;
 use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet, Problem};
 use std::cmp::Reverse;
@@ -59,7 +60,7 @@ pub fn unavailable_primaries(world: &World) -> Option<RootCause> {
 fn view_of_quorum(world: &World) -> Option<u64> {
     let summaries = participants(world).iter().filter_map(|node| world.cluster().summary(node));
     let mut views: Vec<u64> = summaries.map(|summary| summary.epoch).collect();
-    views.sort_by_key(|view| Reverse(*view));
+    views.compact_sort_by_key(|view| Reverse(*view));
     views.get(world.quorum() - 1).copied()
 }
 

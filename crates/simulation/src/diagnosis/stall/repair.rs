@@ -5,6 +5,7 @@ use super::trial::horizon_us;
 use crate::replay::FaultReplay;
 use crate::scenario::{Action, Scenario, Step};
 use crate::simulation::World;
+use crate::sorting::CompactSort;
 use consensus_protocols::protocol::SettingValue;
 use std::sync::Arc;
 
@@ -65,7 +66,7 @@ impl Replay {
                 _ => return None,
             }
         }
-        scenario.script.sort_by_key(|step| step.at_us);
+        scenario.script.compact_sort_by_key(|step| step.at_us);
         Some(Replay { scenario: Arc::new(scenario.try_checked().ok()?), settings: changed })
     }
 }

@@ -6,6 +6,7 @@ use super::trial::{Budget, Rerun, Trial, horizon_us};
 use crate::diagnosis::unavailable_nodes;
 use crate::scenario::{Action, Verb};
 use crate::simulation::World;
+use crate::sorting::CompactSort;
 use consensus_protocols::protocol::growing_timeouts;
 
 /// A repair must work with this many different random choices, since any change can end a stall by luck.
@@ -148,7 +149,7 @@ impl Search<'_> {
                 let smaller = [others, &[Fault::ShortTimeouts(vec![*setting])]].concat();
                 candidates.extend(self.time_to_goal(&smaller).await.filter(|us| *us <= max_us).map(|us| (us, smaller)));
             }
-            candidates.sort_by_key(|(us, _)| *us);
+            candidates.compact_sort_by_key(|(us, _)| *us);
             for (_, smaller) in candidates {
                 if let Some(replay) = self.working_replay(&smaller).await {
                     return Repair { replay: Some(replay), ..Repair::new(self.world, smaller) };

@@ -9,6 +9,7 @@ use crate::protocols::facts::state_of;
 use crate::protocols::logs::EntryStyle;
 use crate::protocols::work::{Chip, OpenWork, Tally, Work};
 use crate::state::run;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, Wait};
 use consensus_engine::protocols::ben_or_log::{BenOrLog, Standing};
 use consensus_engine::simulation::World;
@@ -67,7 +68,7 @@ fn chips(world: &World, state: &BenOrLog) -> Vec<Chip> {
         chips.push(Chip::new(format!("+{undecided}"), "undecided", None, EntryStyle::Waiting));
     }
     // Put coin tosses first, so that they stay visible if not all chips fit.
-    chips.sort_by_key(|chip| !chip.is_tossed);
+    chips.compact_sort_by_key(|chip| !chip.is_tossed);
     chips
 }
 

@@ -10,6 +10,7 @@ use crate::colour::Label;
 use crate::perspective::Perspective;
 use crate::protocols::past::Past;
 use crate::state::cluster::{Cluster, Status};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, NodeSet, Value};
 use consensus_engine::protocols::floodset::variant::{Broken, VARIANTS};
 
@@ -141,7 +142,7 @@ fn all_values(nodes: &[Flooding]) -> Vec<Value> {
     let in_sets =
         nodes.iter().flat_map(|node| node.learned.iter().map(|learned| learned.value).chain(node.pending_proposal()));
     let mut values: Vec<Value> = in_sets.collect();
-    values.sort();
+    values.compact_sort();
     values.dedup();
     values
 }

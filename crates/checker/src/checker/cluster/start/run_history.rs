@@ -13,6 +13,7 @@ use consensus_simulation::properties::history::Entry;
 use consensus_simulation::properties::rules::leader_completeness;
 use consensus_simulation::properties::{HistorySnapshot, Name};
 use consensus_simulation::simulation::{Delivery, EventKind, World};
+use consensus_simulation::sorting::CompactSort;
 
 struct PastEvent {
     /// The index of the simulator's event, by which events are sorted.
@@ -71,7 +72,7 @@ fn past_events(checked: &CheckedProperties, world: &World, snapshot: &HistorySna
         }
     }
     events.extend(ballot_events(checked, snapshot));
-    events.sort_by_key(|event| event.time);
+    events.compact_sort_by_key(|event| event.time);
 
     // Effects that wait for a disk write come last.
     for node in NodeId::all(checked.nodes) {

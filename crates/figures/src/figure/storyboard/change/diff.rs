@@ -6,6 +6,7 @@
 use super::{Change, IndexedEntry, MAX_GROUPS, MAX_NAMED_VALUES, elections, group_by_holders, values};
 use crate::figure::storyboard::snapshot::{DECISION, Entry, Snapshot};
 use crate::figure::storyboard::turning_points;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{Effect, LivenessCondition, NodeId, NodeSet};
 use consensus_engine::simulation::{EventKind, MessageStatus, MilestoneKind, World};
 use consensus_views::protocols::ben_or::votes::Reason;
@@ -72,7 +73,7 @@ fn milestone_changes(before: &Snapshot, after: &Snapshot, has_leaders: bool) -> 
     let mut milestones =
         Vec::from_iter(world.trace().milestones.iter().filter(|milestone| events.contains(&milestone.event)));
     // The trace records a restart after the actions of the restarted node, so sort faults first within an event.
-    milestones.sort_by_key(|milestone| (milestone.event, milestone.kind != MilestoneKind::Fault));
+    milestones.compact_sort_by_key(|milestone| (milestone.event, milestone.kind != MilestoneKind::Fault));
 
     let mut changes = Vec::new();
     let mut crashed = NodeSet::default();

@@ -6,6 +6,7 @@
 
 use super::{Change, IndexedEntry, MAX_GROUPS, group_by_holders, values};
 use crate::figure::storyboard::snapshot::{Entry, Snapshot};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::NodeId;
 use consensus_views::colour;
 use consensus_views::protocols::broadcast::held_back;
@@ -109,7 +110,7 @@ fn missing_deliveries(current: &Snapshot, wanted: impl Fn(&Entry) -> bool) -> Ve
         nodes.map(|node| (entry.name.clone(), node))
     });
     let mut groups: Vec<_> = group_by_holders(lacking).into_iter().collect();
-    groups.sort_by_key(|(_, values)| std::cmp::Reverse(values.len()));
+    groups.compact_sort_by_key(|(_, values)| std::cmp::Reverse(values.len()));
     groups.into_iter().take(MAX_GROUPS).map(|(nodes, values)| Change::Lack { nodes, values }).collect()
 }
 

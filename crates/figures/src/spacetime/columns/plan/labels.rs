@@ -7,6 +7,7 @@ use super::{Plan, Step, StepKind};
 use crate::drawing::Ink;
 use crate::spacetime::columns::exchange::{Arrow, NoteKind};
 use crate::spacetime::words;
+use consensus_engine::internal::CompactSort;
 use consensus_views::text::Font;
 use indexmap::IndexSet;
 use std::collections::BTreeSet;
@@ -37,7 +38,7 @@ impl Plan {
 
         // The arrows of one send have equal labels, so the first represents them all. Rejections are named last.
         let mut representatives: Vec<&Arrow> = sends.iter().map(|(_, step_arrows)| step_arrows[0]).collect();
-        representatives.sort_by_key(|arrow| arrow.ink == Ink::Alarm);
+        representatives.compact_sort_by_key(|arrow| arrow.ink == Ink::Alarm);
         names.extend(representatives.iter().map(|arrow| arrow.name.to_owned()));
         let heading_fields = heading_fields(&representatives);
 

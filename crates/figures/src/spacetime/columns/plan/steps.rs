@@ -3,6 +3,7 @@
 
 use super::{Step, StepKind};
 use crate::spacetime::columns::exchange::{Exchange, NoteKind};
+use consensus_engine::internal::CompactSort;
 
 // The order of the steps within one event.
 const RANK_REQUEST: u8 = 0;
@@ -71,7 +72,7 @@ fn sorted_steps(exchange: &Exchange) -> impl Iterator<Item = Step> {
         };
         ranked.push((rank, step(note.event, note.lane, StepKind::Note(note.kind), lines)));
     }
-    ranked.sort_by_key(|(rank, step)| (step.event, *rank));
+    ranked.compact_sort_by_key(|(rank, step)| (step.event, *rank));
     ranked.into_iter().map(|(_, step)| step)
 }
 

@@ -9,6 +9,7 @@ use crate::spacetime::columns::exchange::{Arrow, End, Lane};
 use crate::spacetime::columns::plan::{MARKER_WIDTH, MIN_ARROW_WIDTH, Step, StepKind};
 use crate::spacetime::content::State;
 use crate::spacetime::markers::{self, Marker};
+use consensus_engine::internal::CompactSort;
 use consensus_views::geometry::{Point, point};
 
 /// The gap between the arrow of an undelivered message and its receiver's lane.
@@ -43,7 +44,7 @@ impl StripPainter<'_> {
         }
 
         let mut order: Vec<usize> = (0..arrows.len()).collect();
-        order.sort_by_key(|arrow| !arrows[*arrow].is_faded);
+        order.compact_sort_by_key(|arrow| !arrows[*arrow].is_faded);
         for index in order {
             let arrow = &arrows[index];
             let start = &plan.steps[plan.send_steps[index]];

@@ -31,6 +31,7 @@ pub use split::{Takeover, takeovers};
 
 use super::files::{ChallengeFile, ChallengeNotes, Fields, Header, Limits};
 use super::{Draft, Kind};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::learning::{Challenge, DocumentError};
 use consensus_engine::properties::Name;
 use consensus_engine::protocols::registry;
@@ -318,7 +319,8 @@ fn rule_choices(scenario: &Scenario) -> Vec<String> {
     let differ = |one: &str, other: &str| strsim::sorensen_dice(one, other) < SAME_RULE_SIMILARITY;
     // Prefer distractors from the same protocol, then from protocols that solve the same problem.
     let mut protocols = registry::ALL.to_vec();
-    protocols.sort_by_key(|other| (other.id != scenario.protocol.id, other.problem != scenario.protocol.problem));
+    protocols
+        .compact_sort_by_key(|other| (other.id != scenario.protocol.id, other.problem != scenario.protocol.problem));
     let mut rules = vec![broken.rule];
     for other in protocols.iter().flat_map(|protocol| protocol.variants.iter()) {
         if rules.len() < RULE_CHOICES

@@ -9,6 +9,7 @@
 
 use super::allowed::is_move;
 use super::{ChallengeError, words};
+use consensus_engine::internal::CompactSort;
 use consensus_engine::learning::solution;
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Scheduler, Step, Stop, Verb, bounds};
 use consensus_engine::session::Session;
@@ -48,7 +49,7 @@ pub fn takeovers(run: &Recording, marked: u32) -> Vec<Takeover> {
     let Ok(mut world) = Session::initial_world(run.clone()) else { return Vec::new() };
     let mut events: Vec<u32> = run.interventions.iter().map(|intervention| intervention.event as u32).collect();
     events.extend([0, marked]);
-    events.sort();
+    events.compact_sort();
     events.dedup();
 
     let is_manual = run.scenario.network.scheduler == Scheduler::Manual;
@@ -124,7 +125,7 @@ pub(super) fn split_run(run: &Recording, takeover: Option<u32>) -> Result<SplitR
 fn add_setup(scenario: &mut Scenario, setup_steps: Vec<Step>, takeover_us: u64) {
     // A student's personal instance has another seed, so a setup step may have no effect there.
     scenario.script.extend(setup_steps.into_iter().map(|step| Step { optional: true, ..step }));
-    scenario.script.sort_by_key(|step| step.at_us);
+    scenario.script.compact_sort_by_key(|step| step.at_us);
     if scenario.network.scheduler != Scheduler::Manual {
         // Files store whole milliseconds, and the whole setup must have happened by the opening time.
         let last_step_us = scenario.script.last().and_then(|step| step.at_us).unwrap_or(0);

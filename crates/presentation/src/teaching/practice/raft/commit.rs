@@ -10,6 +10,7 @@ use crate::teaching::practice::question::{Posed, Question, Row, Table, labels};
 use crate::teaching::practice::run::{NODES, QUORUM};
 use crate::teaching::practice::{Kind, positions};
 use crate::teaching::topics;
+use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{Inspect, LogEntry, NodeId, Protocol};
 use consensus_engine::protocols::raft::{Raft, RaftMessage};
 use consensus_position::internal::{Leader, Position};
@@ -125,7 +126,7 @@ fn followers_after_arrival(moment: &Moment<'_, Raft>) -> Option<Vec<Follower>> {
 
 fn highest_index_on_majority(followers: &[Follower]) -> usize {
     let mut indexes: Vec<usize> = followers.iter().map(|follower| follower.match_index).collect();
-    indexes.sort();
+    indexes.compact_sort();
     // The leader counts towards the majority too.
     let followers_needed = QUORUM - 1;
     indexes[indexes.len() - followers_needed]
