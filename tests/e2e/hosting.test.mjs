@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { assertQuiet, button, choose, closePages, eventually, launch, open, refused, says, serve, until } from "./lib.mjs";
+import { replaceParts } from "./parts.mjs";
 import { DIST } from "./server.mjs";
 
 const temporary = mkdtempSync(join(tmpdir(), "hosting-"));
@@ -146,6 +147,8 @@ const FRAME = `<!doctype html><iframe sandbox="allow-scripts" src="/some/sub-pat
 test("a sandboxed frame starts with no mixture of two builds, and starts after the upload", async (t) => {
   for (const name of ["index.html", "boot.js", "style.css", "consensus-playground.js", "first.wasm", "runs.wasm", "embeds.wasm"]) {
     const site = await hosted(t, { cache: true, pages: { "/course.html": FRAME } });
+    // With a stale profile, the frame could block for a later part before it has started.
+    replaceParts(site.folder);
     site.deploy(name);
     const page = await open(site, { url: `${site.host.origin}/course.html` }).catch((error) => assert.fail(`${name}: ${error}`));
     await refused(page.frameLocator("iframe"), name === "embeds.wasm" ? /was updated on its host/ : /files of two versions/);
@@ -182,7 +185,11 @@ const CAUSES = {
 for (const [cause, [{ remove, framed, first, disk, headers }, sentence]] of Object.entries(CAUSES)) {
   test(`a page that cannot start names its cause: ${cause}`, async (t) => {
     const site = await hosted(t, { headers, pages: { "/course.html": FRAME } });
-    if (remove) rmSync(join(site.folder, remove));
+    if (remove) {
+      // With a stale profile, the page could block for the missing part, and would then report it in a native dialog.
+      replaceParts(site.folder);
+      rmSync(join(site.folder, remove));
+    }
     const url = disk ? pathToFileURL(join(site.folder, "index.html")).href : framed ? `${site.host.origin}/course.html` : site.host.url;
     const page = await open(site, { url, first });
     await says((framed ? page.frameLocator("iframe") : page).getByRole("alert"), sentence);

@@ -1,44 +1,55 @@
 // The start of a hosted page: the picture in the HTML, then the first part of the program, then the later parts.
+//
+// These tests pass with any profile, however stale. A test that needs to know what a part contains replaces the parts in a copy of
+// the site. `profile/fresh.test.mjs` checks what the built parts contain.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import binaryen from "binaryen";
-import { PART, PART_FILES } from "../../www/scripts/loader/names.mjs";
-import { anchor, assertQuiet, button, details, goesOn, headline, lists, nodes, open, refused, says, setUp, until } from "./lib.mjs";
+import { split, unsplit } from "../../tools/bundler/split/index.mjs";
+import { formatProfile } from "../../tools/bundler/split/profile.mjs";
+import { withoutNames } from "../../tools/bundler/split/sections.mjs";
+import { BINDINGS, FILE_LIST, PART, PART_FILES } from "../../www/scripts/loader/names.mjs";
+import { anchor, assertQuiet, button, details, goesOn, headline, lists, nodes, refused, says, serve, setUp } from "./lib.mjs";
 import { call, elements, frameOf } from "./notes.mjs";
-import { OPENING_CLICKS, PROTOCOLS } from "./profile/visits.mjs";
+import { EMBEDDING_PAGES, event, LAST_PARTS_OF_EMBEDS, lastPartOfEmbed, partsAfter, replaceParts, without } from "./parts.mjs";
 import { DIST } from "./server.mjs";
 
-/** Returns the pattern for the files of the parts after this one. */
-const partsAfter = (name) => `{${PART_FILES.slice(PART[name] + 1)}}`;
-const notes = (attributes) => `<!doctype html><link rel="icon" href="data:,"><script src="embed.js"></script><consensus-playground ${attributes}></consensus-playground>`;
-const ELEMENTS = { run: 'scenario="zab-epochs"', controls: 'scenario="zab-epochs" controls', lesson: 'lesson="paxos"', challenge: 'challenge="nobody-leads"' };
-const pages = Object.fromEntries(Object.entries(ELEMENTS).map(([name, attributes]) => [`/some/sub-path/${name}.html`, notes(attributes)]));
-pages["/some/sub-path/sandboxed.html"] = notes(`${ELEMENTS.run} sandbox`);
+const temporary = mkdtempSync(join(tmpdir(), "start-"));
+const { build } = JSON.parse(readFileSync(join(DIST, FILE_LIST), "utf8"));
 
-let stage;
-before(async () => (stage = await setUp({ pages })));
-after(() => stage?.tearDown());
+/** The site as it was built. */
+let built;
+/** A copy whose first part has the whole program. */
+let whole;
+before(async () => {
+  built = await setUp();
+  whole = await hostCopy(unsplit);
+});
+after(async () => {
+  await Promise.all([built?.tearDown(), whole?.host.close()]);
+  rmSync(temporary, { recursive: true });
+});
 
-/** Opens the page while a file is held back. `page.release()` lets it arrive, and `page.blocked` counts blocking requests. */
-async function without(t, name, address = "", options = {}) {
-  const page = await open(stage, { url: "about:blank", first: () => (window.isCodeWithheld = true), ...options });
-  t.after(() => page.context().close());
-  const released = new Promise((release) => Object.assign(page, { release, blocked: 0 }));
-  await page.route(`**/${name}*`, async (route) => {
-    if (route.request().resourceType() === "xhr") page.blocked += 1;
-    else await released;
-    await (page.isOffline ? route.abort() : route.continue());
-  });
-  await page.goto(stage.host.url + address, { waitUntil: "commit" });
-  return page;
+/** Serves a copy of the site with the parts that `splitProgram` returns. */
+async function hostCopy(splitProgram) {
+  const folder = mkdtempSync(join(temporary, "site-"));
+  cpSync(DIST, folder, { recursive: true });
+  replaceParts(folder, splitProgram);
+  return { browser: built.browser, host: await serve({ folder, pages: EMBEDDING_PAGES }) };
 }
 
-const event = async (page) => Number(await page.locator("[data-event]").getAttribute("data-event"));
+/** Returns a handle to the program's function that blocks for the last part, as a call into that part does. */
+const blockingLoader = (page) =>
+  page.evaluateHandle(async (path) => (await import(new URL(path, location.href))).joinRest, `${BINDINGS}?build=${build}`);
+
+/** Runs in the page, and calls one of the tools. */
+const isPositionPossible = async () => (await import("./playground.js")).position("S1: 1 1\nS2: 1\nS3: 1").possible;
 
 test("the picture before the program is that of the opening run, and no other address shows it", async (t) => {
-  const page = await without(t, "first.wasm", "", { reducedMotion: "reduce" });
+  const page = await without(t, built, "first.wasm", "", { reducedMotion: "reduce" });
   await page.locator(".first-picture").waitFor();
   const texts = () => Promise.all([".top nav", ".run", "h1", ".lead"].map((it) => page.locator(it).first().textContent()));
   const before = (await texts()).map((text) => text.trim());
@@ -48,116 +59,43 @@ test("the picture before the program is that of the opening run, and no other ad
   await nodes(page, new RegExp(`^${leader}, leader`)).waitFor();
   assert.deepEqual([await texts(), await lists(page)], [before, rows]);
 
-  const lesson = await without(t, "first.wasm", "?lesson=paxos");
+  const lesson = await without(t, built, "first.wasm", "?lesson=paxos");
   await lesson.getByText("Starting the playground").waitFor();
   assert.equal(await lesson.locator(".first-picture").isVisible(), false);
 });
 
-test("the first part plays the opening run and its election, and a click waits for the rest", async (t) => {
-  for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 740 }]) {
-    const page = await without(t, partsAfter("first"), "", { viewport });
-    await goesOn(page, (await event(page)) + 20);
-    await button(page, "Crash the leader").click();
-    await headline(page, /asks for votes/);
-    assert.equal(page.blocked, 0);
-    await anchor(page, "Teach").click();
-    await page.getByText("Still loading").waitFor();
-    assert.doesNotMatch(page.url(), /teach/);
-    page.release();
-    await headline(page, /^Teach with/);
-    assertQuiet(page);
-  }
-});
-
-test("a link to a run plays without the later parts, and another screen waits for the rest", async (t) => {
-  const linkTo = async (address) => {
-    const source = await open(stage, { address, reducedMotion: "reduce" });
-    await until(source, () => location.hash.startsWith("#v2."));
-    const { hash } = new URL(source.url());
-    await source.context().close();
-    return hash;
-  };
-  const [hash, variant] = [await linkTo("?scenario=zab-epochs"), await linkTo("?scenario=raft-no-pre-vote")];
-  for (const address of [hash, variant, `?view=embed${hash}`, "?scenario=paxos-duel"]) {
-    const page = await without(t, partsAfter("runs"), address);
-    const first = await event(page);
-    if (address.includes("#")) await button(page, "Play").click();
-    await goesOn(page, first + 20);
-    assert.equal(page.blocked, 0, address);
-    await page.context().close();
-  }
-  for (const [address, title] of [["?challenge=nobody-leads", /./], ["?page=teach", /^Teach with/]]) {
-    const page = await without(t, "rest.wasm", address);
-    await page.waitForRequest(/rest\.wasm/);
-    assert.equal(await page.locator("[data-event]").count(), 0, address);
-    page.release();
-    await event(page);
-    await headline(page, title);
-    assert.equal(page.blocked, 0, address);
-  }
-});
-
-const STALE = "the page had to block for missing code; run `cargo xtask profile`";
-
-test("each protocol, a lesson and a slide play without the later parts", async (t) => {
-  for (const address of [...PROTOCOLS.map((id) => `?protocol=${id}`), "?lesson=two-leaders", "?deck=decks/consensus.json"]) {
-    const page = await without(t, partsAfter(address.includes("protocol") ? "runs" : "lessons"), address);
-    if (address.includes("lesson")) await page.locator(".choices .card").first().click();
-    await page.locator("#play").waitFor();
-    const first = await event(page);
-    await page.evaluate(() => document.querySelector("#play[aria-label=Play]")?.click());
-    await goesOn(page, first);
-    assert.equal(page.blocked, 0, `${address}: ${STALE}`);
-    await page.context().close();
-  }
-});
-
-test("the first part sends a command and lists the protocols, and the next one plays them", async (t) => {
-  const page = await without(t, "runs.wasm");
-  await page.route(`**/${partsAfter("runs")}*`, () => {});
-  await page.locator("form.command input").pressSequentially("x=7");
-  await page.keyboard.press("Enter");
-  await page.locator(".stage .name").getByText(/7/).first().waitFor();
-  await page.locator("#protocol").click();
-  await page.locator("#protocol-vr").click();
-  page.release();
-  await nodes(page, /, primary/).first().waitFor();
-  assert.equal(page.blocked, 0, STALE);
-});
-
-test("the controls of the opening run need only the part that loads next, and the notice names a click that waits", async (t) => {
-  const page = await without(t, partsAfter("runs"), "", { reducedMotion: "reduce" });
-  await event(page);
-  for (const [control, result] of OPENING_CLICKS) {
-    await page.locator(control).click();
-    await page.locator(result).waitFor();
-    assert.equal(page.blocked, 0, `${control}: ${STALE}`);
-  }
+test("a click waits for its part while the run plays on, and the notice names the click", async (t) => {
+  const page = await without(t, whole, partsAfter("first"));
+  await goesOn(page, (await event(page)) + 20);
+  await button(page, "Crash the leader").click();
+  await headline(page, /asks for votes/);
   await anchor(page, "Teach").click();
-  await page.locator("#play").click();
   await page.getByText("Still loading “Teach”").waitFor();
+  assert.doesNotMatch(page.url(), /teach/);
+  page.release();
+  await headline(page, /^Teach with/);
+  assertQuiet(page);
 });
 
-test("an embed plays without the later parts, and loads the tools only for an item that needs them", async (t) => {
-  const page = await without(t, partsAfter("runs"), "run.html");
-  const frame = await frameOf(elements(page));
-  await goesOn(frame, (await call(elements(page), "play")).event);
-  assert.equal(page.blocked, 0, STALE);
-
-  for (const name of Object.keys(ELEMENTS)) {
-    stage.host.requests.length = 0;
-    const reading = await open(stage, { url: `${stage.host.url}${name}.html` });
-    for (const method of ["load", "next", "getFigure"]) await call(elements(reading), method);
-    await nodes(await frameOf(elements(reading)), /^n0/).first().click();
-    await call(elements(reading), "pause");
-    const lastPart = PART_FILES.findLast((file) => stage.host.requests.some((path) => path.endsWith(file)));
-    assert.equal(lastPart, { lesson: "lessons.wasm", challenge: "rest.wasm" }[name] ?? "embeds.wasm", name);
-    await reading.context().close();
+test("an address waits for the part that its screen needs, and for no later one", async (t) => {
+  for (const [address, part] of [["?scenario=paxos-duel", "runs"], ["?lesson=two-leaders", "lessons"]]) {
+    const page = await without(t, whole, partsAfter(part), address);
+    await event(page);
+    await page.context().close();
   }
+  const page = await without(t, whole, "rest.wasm", "?page=teach");
+  await page.waitForRequest(/rest\.wasm/);
+  assert.equal(await page.locator("[data-event]").count(), 0);
+  page.release();
+  await headline(page, /^Teach with/);
+});
+
+test("an embed asks for the tools only if its item needs them", async () => {
+  for (const [name, part] of Object.entries(LAST_PARTS_OF_EMBEDS)) assert.equal(await lastPartOfEmbed(whole, name), part, name);
 });
 
 test("a new address waits for the rest without blocking", async (t) => {
-  const page = await without(t, "rest.wasm");
+  const page = await without(t, whole, "rest.wasm");
   await event(page);
   await page.evaluate(() => (location.hash = "#screen=clients"));
   await page.getByText("Still loading").waitFor();
@@ -168,39 +106,39 @@ test("a new address waits for the rest without blocking", async (t) => {
 });
 
 test("a call into a missing part blocks until it is there, and offers a retry if that fails", async (t) => {
-  const page = await without(t, "rest.wasm");
+  const page = await without(t, whole, "rest.wasm");
   await event(page);
   page.isOffline = true;
   page.once("dialog", (dialog) => ((page.isOffline = false), dialog.accept()));
-  const possible = await page.evaluate(async () => (await import("./playground.js")).position("S1: 1 1\nS2: 1\nS3: 1").possible);
-  assert.deepEqual([possible, page.blocked], [true, 2]);
+  await (await blockingLoader(page)).evaluate((load) => load());
+  assert.deepEqual([await page.evaluate((part) => window.playgroundParts.has(part), PART.rest), page.blocked], [true, 2]);
   await goesOn(page, await event(page));
 });
 
 test("if the visitor declines that retry, the page links to the run", async (t) => {
-  const page = await without(t, partsAfter("first"));
+  const page = await without(t, whole, partsAfter("first"));
   await event(page);
   page.isOffline = true;
-  await page.evaluate(async () => void setTimeout((await import("./playground.js")).position, 0, "1 | 1 | 1"));
+  await (await blockingLoader(page)).evaluate((load) => void setTimeout(load));
   assert.match(await page.locator(".crash a").first().getAttribute("href"), /^#v2\./);
 });
 
 test("a sandboxed frame, which cannot ask for that retry, shows the link to its run", async (t) => {
-  const page = await without(t, "rest.wasm", "sandboxed.html");
+  const page = await without(t, whole, "rest.wasm", "sandboxed.html");
   const frame = await frameOf(elements(page));
   page.isOffline = true;
-  await frame.evaluate(async () => void setTimeout((await import(new URL("playground.js", location.href))).position, 0, "1 | 1 | 1"));
+  await (await blockingLoader(frame)).evaluate((load) => void setTimeout(load));
   assert.match(await frame.getByLabel("Link to the run").inputValue(), /^http.*#v2\./);
 });
 
 test("keys that wait all count, and an embed's command fails instead of waiting for a missing part", async (t) => {
-  const page = await without(t, "embeds.wasm", "", { reducedMotion: "reduce" });
+  const page = await without(t, whole, "embeds.wasm", "", { reducedMotion: "reduce" });
   const first = await event(page);
   for (const key of "...") await page.keyboard.press(key);
   page.release();
   await goesOn(page, first + 2);
 
-  const reading = await without(t, "embeds.wasm", "run.html");
+  const reading = await without(t, whole, "embeds.wasm", "run.html");
   reading.isOffline = true;
   reading.release();
   await frameOf(elements(reading));
@@ -210,7 +148,7 @@ test("keys that wait all count, and an embed's command fails instead of waiting 
 });
 
 test("after a failed download the run goes on, and a retry completes the click that waits", async (t) => {
-  const page = await without(t, partsAfter("first"));
+  const page = await without(t, whole, partsAfter("first"));
   await button(page, "Crash the leader").click();
   page.isOffline = true;
   page.release();
@@ -226,6 +164,33 @@ test("after a failed download the run goes on, and a retry completes the click t
   assert.equal(await page.locator(".not-loaded").count(), 0);
 });
 
+test("the built parts give the right results, whichever of them the page has to block for", async (t) => {
+  const page = await without(t, built, partsAfter("first"));
+  await button(page, "Crash the leader").click();
+  await headline(page, /asks for votes/);
+  assert.equal(await page.evaluate(isPositionPossible), true);
+  await (await blockingLoader(page)).evaluate((load) => load());
+  assert.equal(page.blocked, PART.rest, "each later part is requested once");
+  await anchor(page, "Teach").click();
+  await headline(page, /^Teach with/);
+  assertQuiet(page);
+});
+
+test("with the worst profile, which puts every function into the last part, the page blocks as it starts and then works", async (t) => {
+  // Without names, the profile's one entry applies to all functions.
+  const profile = join(temporary, "profile.json");
+  writeFileSync(profile, formatProfile([{ name: "", bytes: 1, ranIn: PART.rest }]));
+  const worst = await hostCopy((program) => split(withoutNames(program), { profile, warn: assert.fail }));
+  t.after(worst.host.close);
+  const page = await without(t, worst, partsAfter("first"));
+  await event(page);
+  assert.equal(page.blocked, PART.rest);
+  await button(page, "Crash the leader").click();
+  await headline(page, /asks for votes/);
+  assert.equal(await page.evaluate(isPositionPossible), true);
+  assertQuiet(page);
+});
+
 test("no function is emptied by the split", () => {
   const emptied = (name) => {
     const program = binaryen.readBinary(readFileSync(join(DIST, name)));
@@ -236,7 +201,7 @@ test("no function is emptied by the split", () => {
 });
 
 test("a test's click on a place waits for the program, instead of leaving the picture before it", async (t) => {
-  const page = await without(t, "first.wasm", "", { reducedMotion: "reduce" });
+  const page = await without(t, built, "first.wasm", "", { reducedMotion: "reduce" });
   await page.locator(".first-picture").waitFor();
   assert.equal(await anchor(page, "Learn").count(), 0);
   page.release();

@@ -1,0 +1,84 @@
+// Helpers for the tests of the parts in which a hosted page loads its program.
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { unsplit } from "../../tools/bundler/split/index.mjs";
+import { stampProgram, unstampProgram } from "../../tools/bundler/stamps.mjs";
+import { FILE_LIST, PART, PART_FILES, PROGRAM } from "../../www/scripts/loader/names.mjs";
+import { nodes, open } from "./lib.mjs";
+import { call, elements, frameOf } from "./notes.mjs";
+
+/** @import { TestContext } from "node:test" */
+/** @import { Browser, Page } from "playwright-core" */
+/** @typedef {{host: {url: string, requests: string[]}, browser: Browser}} Stage */
+
+const ELEMENTS = { run: 'scenario="zab-epochs"', controls: 'scenario="zab-epochs" controls', lesson: 'lesson="paxos"', challenge: 'challenge="nobody-leads"' };
+
+/** Pages with one embed each, by their paths on the host. */
+export const EMBEDDING_PAGES = Object.fromEntries(
+  Object.entries({ ...ELEMENTS, sandboxed: `${ELEMENTS.run} sandbox` }).map(([name, attributes]) => [
+    `/some/sub-path/${name}.html`,
+    `<!doctype html><link rel="icon" href="data:,"><script src="embed.js"></script><consensus-playground ${attributes}></consensus-playground>`,
+  ]),
+);
+
+/** The last part that the embed on each of those pages needs. */
+export const LAST_PARTS_OF_EMBEDS = { run: "embeds.wasm", controls: "embeds.wasm", lesson: "lessons.wasm", challenge: "rest.wasm" };
+
+/**
+ * Returns the pattern for the files of the parts after this one.
+ * @param {keyof typeof PART} name
+ */
+export const partsAfter = (name) => `{${PART_FILES.slice(PART[name] + 1)}}`;
+
+/**
+ * Replaces the parts in a copy of the site, so that they no longer depend on the recorded profile. By default the first part gets
+ * the whole program: the page still waits for the later parts, but never blocks for one.
+ * @param {string} folder
+ * @param {(program: Buffer) => {parts: Map<string, Buffer>}} split
+ */
+export function replaceParts(folder, split = unsplit) {
+  const { build } = JSON.parse(readFileSync(join(folder, FILE_LIST), "utf8"));
+  const { parts } = split(unstampProgram(readFileSync(join(folder, PROGRAM)), build));
+  for (const [name, bytes] of parts) writeFileSync(join(folder, name), stampProgram(bytes, build));
+}
+
+/**
+ * Opens the page while a file is held back. `page.release()` lets it arrive, and `page.blocked` counts blocking requests.
+ * @param {TestContext} t
+ * @param {Stage} stage
+ * @param {string} name The name of the file, or a pattern.
+ */
+export async function without(t, stage, name, address = "", options = {}) {
+  const page = await open(stage, { url: "about:blank", first: () => (window.isCodeWithheld = true), ...options });
+  t.after(() => page.context().close());
+  const released = new Promise((release) => Object.assign(page, { release, blocked: 0 }));
+  await page.route(`**/${name}*`, async (route) => {
+    if (route.request().resourceType() === "xhr") page.blocked += 1;
+    else await released;
+    await (page.isOffline ? route.abort() : route.continue());
+  });
+  await page.goto(stage.host.url + address, { waitUntil: "commit" });
+  return page;
+}
+
+/**
+ * Returns the number of events up to the cursor, once the page shows a run.
+ * @param {Page} page
+ */
+export const event = async (page) => Number(await page.locator("[data-event]").getAttribute("data-event"));
+
+/**
+ * Uses the embed on one of `EMBEDDING_PAGES` as a reader would, and returns the file of the last part that it has requested.
+ * @param {Stage} stage
+ * @param {string} name
+ */
+export async function lastPartOfEmbed(stage, name) {
+  stage.host.requests.length = 0;
+  const reading = await open(stage, { url: `${stage.host.url}${name}.html` });
+  for (const method of ["load", "next", "getFigure"]) await call(elements(reading), method);
+  await nodes(await frameOf(elements(reading)), /^n0/).first().click();
+  await call(elements(reading), "pause");
+  const lastPart = PART_FILES.findLast((file) => stage.host.requests.some((path) => path.endsWith(file)));
+  await reading.context().close();
+  return lastPart;
+}
