@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
+import { promptCollector } from "../../www/scripts/frame/collector.js";
 import { assertQuiet, button, drawn, loaded, open, says, setUp } from "./lib.mjs";
 import { DIST } from "./server.mjs";
 
@@ -58,6 +59,26 @@ test("the site avoids common features that the oldest browsers lack", () => {
   for (const name of ["style.css", "boot.js", "embed.js", "editor.js", "frame.js"]) {
     const found = readFileSync(join(DIST, name), "utf8").match(/light-dark\(|URL\.canParse|\.aria[A-Z]\w+/);
     assert.equal(found?.[0], undefined, name);
+  }
+});
+
+test("generated content with alternative text follows a plain fallback", () => {
+  const rules = readFileSync(join(DIST, "style.css"), "utf8").split("}");
+  const withAlternative = rules.filter((rule) => /content:[^;]*\/ ?"/.test(rule));
+  assert(withAlternative.length > 0);
+  assert.deepEqual(withAlternative.filter((rule) => !/[{;]content:[^;/]*;content:/.test(rule)), []);
+});
+
+test("only Chromium gets the large buffer that prompts a collection, because old WebKit would fill it", async () => {
+  const engine = "AppleWebKit/605.1.15 (KHTML, like Gecko)";
+  for (const [userAgent, getsBuffer] of [
+    [undefined, true],
+    [`Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) ${engine} Version/16.4 Safari/605.1.15`, false],
+    [`Mozilla/5.0 (iPhone; CPU iPhone OS 16_4 like Mac OS X) ${engine} CriOS/120.0 Mobile/15E148 Safari/604.1`, false],
+  ]) {
+    const page = await open(stage, { url: "about:blank", userAgent });
+    assert.equal(await page.evaluate(`(${promptCollector})() instanceof ArrayBuffer`), getsBuffer, userAgent);
+    await page.context().close();
   }
 });
 
