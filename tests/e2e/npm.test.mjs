@@ -181,6 +181,13 @@ test("the examples of the manual print what their comments say", () => {
   }
 });
 
+test("no document lets npm look for the package in the public registry", () => {
+  const manual = readdirSync(path("docs")).filter((name) => name.endsWith(".md")).map((name) => `docs/${name}`);
+  for (const document of [...manual, "README.md", "tools/npm/README.md"]) {
+    assert.doesNotMatch(readFileSync(path(document), "utf8"), /\b(npx|npm (exec|install|i)) (?!--offline )(-\S+ )*consensus-playground/, document);
+  }
+});
+
 /** Opens a page that shows the results of the tour in `#app`, which is where the templates of Vite put their own content. */
 async function assertSameAsInNode(folder, address) {
   const stage = await setUp({ folder });

@@ -145,7 +145,7 @@ test("the commands of the guide run", () => {
   mkdirSync(join(folder, "handed-in"));
   write("handed-in/Ada.js", wrongSolution("paxos", MISTAKES.paxos[0]));
   const statuses = blocks("sh").join("").trim().split("\n").map((line) => {
-    const [words, target] = line.replace("npx consensus-playground ", "").split(" > ");
+    const [words, target] = line.replace("npx --offline consensus-playground ", "").split(" > ");
     const { status, stdout, stderr } = command(...words.split(" "));
     assert.equal(stderr, "");
     if (target) write(target, stdout);
