@@ -1,32 +1,24 @@
-// The manual in the site: its links, its runs, its text for the search, and its place in the downloads.
+// The manual in the site: its old addresses, its runs, its text for the search, and its place in the downloads.
+// tour.test.mjs checks its links.
 import assert from "node:assert/strict";
-import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { join } from "node:path";
 import { after, afterEach, before, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { unzipSync } from "fflate";
-import { parse } from "parse5";
 import { attribute, elements as tags, find } from "../../tools/bundler/dom.mjs";
-import { filesIn } from "../../tools/bundler/folder.mjs";
+import { render } from "../../tools/bundler/markdown.mjs";
 import { assertAccessible, assertQuiet, button, closePages, eventually, headless, headline, moment, open, serve, setUp, until } from "./lib.mjs";
+import { FILES, HTML, leadsSomewhere, PAGES, SECTIONS } from "./links.mjs";
 import { call, elements, frameOf, scheme } from "./notes.mjs";
 import { install } from "./npm.mjs";
 import { DIST } from "./server.mjs";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const temporary = mkdtempSync(join(tmpdir(), "manual-"));
-const FILES = filesIn(join(DIST, "manual"));
-const HTML = new Map(FILES.filter(([name]) => name.endsWith(".html")).map(([name, bytes]) => [name, parse(bytes.toString())]));
-/** The pages with a text. The others only lead on from an old address. */
-const PAGES = new Map([...HTML].filter(([, page]) => tags(page, "main").length > 0));
-/** The anchors of each page, without those that only lead on. */
-const ANCHORS = new Map(
-  [...PAGES].map(([name, page]) => [name, new Set(tags(page).flatMap((it) => (attribute(it, "data-moved") ? [] : [attribute(it, "id")])))]),
-);
 const json = (...path) => JSON.parse(readFileSync(join(...path), "utf8"));
-const SECTIONS = json(DIST, "manual/sections.json");
 
 let stage;
 before(async () => {
@@ -46,23 +38,25 @@ async function read(t, name, options = {}) {
   return page;
 }
 
-/** Returns whether an address in a page of the manual names a file of the site, and an element if it has an anchor. */
-function leadsSomewhere(address, from) {
-  const site = "https://host.invalid/site/";
-  const url = new URL(address, `${site}manual/${from}`);
-  if (!url.href.startsWith(site)) return false;
-  const path = url.pathname.slice("/site/".length).replace(/(?<=^|\/)$/, "index.html");
-  const name = path.match(/^manual\/(.*)/)?.[1];
-  if (HTML.has(name)) return PAGES.has(name) && (!url.hash || ANCHORS.get(name).has(decodeURIComponent(url.hash.slice(1))));
-  return existsSync(join(DIST, path));
-}
-
-test("each document is a page, and the manual ships no file of mdBook's own theme", () => {
+test("each document is a page, and the manual has only three files besides pages, pictures and sources", () => {
   const documents = readdirSync(join(ROOT, "docs")).filter((name) => name.endsWith(".md") && name !== "SUMMARY.md");
   const pages = documents.map((name) => name.replace("README", "index").replace(/md$/, "html"));
   assert.deepEqual([...PAGES.keys()], pages.sort());
   const others = FILES.map(([name]) => name).filter((name) => !HTML.has(name) && !/^(source|pictures)\//.test(name));
   assert.deepEqual(others, ["manual.css", "manual.js", "sections.json"]);
+});
+
+test("a heading's anchor is its text in lower case without punctuation, and a repeated one is numbered", () => {
+  const anchors = [
+    ["Lamport's `total_order` (1978)", "lamports-total_order-1978"],
+    ["Δ, GST & *space–time*", "δ-gst--spacetime"],
+    ["`--json`", "--json"],
+    ["Run", "run"],
+    ["Run 1", "run-1"],
+    ["Run", "run-2"],
+  ];
+  const headings = tags(render(anchors.map(([text]) => `## ${text}`).join("\n")), "h2");
+  assert.deepEqual(headings.map((heading) => attribute(heading, "id")), anchors.map(([, id]) => id));
 });
 
 test("each address of an earlier manual leads to a heading of this one", () => {
@@ -73,7 +67,7 @@ test("each address of an earlier manual leads to a heading of this one", () => {
     for (const anchor of anchors) {
       const found = all.find((it) => attribute(it, "id") === anchor) ?? all.find((it) => attribute(it, "data-moved") === "page");
       const address = found && attribute(found, "data-moved") ? attribute(found, "href") : `${name}#${anchor}`;
-      if (!PAGES.has(address.split("#")[0]) || !leadsSomewhere(address, name)) lost.push(`${name}#${anchor}`);
+      if (!PAGES.has(address.split("#")[0]) || !leadsSomewhere(address, `manual/${name}`)) lost.push(`${name}#${anchor}`);
     }
   }
   assert.deepEqual(lost, []);
@@ -109,22 +103,6 @@ test("each picture is small, and is shown with alternative text", async (t) => {
   assert(pictures.length > 0);
   assert.deepEqual([...shown].sort(), pictures.map(([name]) => name));
   for (const [name, bytes] of pictures) assert(bytes.length < 80_000, name);
-});
-
-test("every link and anchor leads somewhere in the site, and only links name other hosts", () => {
-  const dead = [];
-  let checked = 0;
-  for (const [name, page] of PAGES) {
-    for (const element of tags(page)) {
-      const address = attribute(element, "href") ?? attribute(element, "src") ?? attribute(element, "action");
-      if (address === undefined || address.startsWith(element.tagName === "a" ? "https://" : "data:")) continue;
-      checked += 1;
-      if (!leadsSomewhere(address, name)) dead.push(`${name}: ${address}`);
-    }
-  }
-  for (const { address } of SECTIONS) if (!leadsSomewhere(`../${address}`, "index.html")) dead.push(`sections.json: ${address}`);
-  assert.deepEqual(dead, []);
-  assert(checked > 700, `${checked} addresses`);
 });
 
 test("the link of a scenario opens its run in the playground, at the scenario's own moment", async (t) => {
@@ -234,25 +212,4 @@ test("the archive and the npm command carry the manual, and the single file only
   const packed = await page.locator("script[data-file^=manual]").evaluateAll((all) => all.map(({ dataset }) => dataset.file));
   assert.deepEqual(packed, ["manual/sections.json"]);
   assert.deepEqual(await page.evaluate(async () => (await window.playgroundFiles.file("manual/sections.json")).json()), SECTIONS);
-});
-
-test("without mdBook the build says that the manual is left out, and the page works", async (t) => {
-  const folder = join(temporary, "without");
-  cpSync(DIST, folder, { recursive: true });
-  // Another program of that name hides any mdBook on the search path.
-  mkdirSync(join(temporary, "bin"));
-  symlinkSync(process.execPath, join(temporary, "bin/mdbook"));
-  const env = { ...process.env, PLAYGROUND_TOOLS: temporary, PATH: join(temporary, "bin") + delimiter + process.env.PATH };
-  const { status, stderr } = spawnSync(process.execPath, [join(ROOT, "tools/bundler/build.mjs"), folder], { env, encoding: "utf8" });
-  assert.equal(status, 0, stderr);
-  assert.match(stderr, /^The manual is left out .*mdBook.*$/m);
-  assert.deepEqual(readdirSync(join(folder, "manual")).sort(), ["index.html", "sections.json"]);
-
-  const host = await serve({ folder });
-  t.after(() => host.close());
-  const page = await open(stage, { url: `${host.url}manual/` });
-  t.after(() => page.context().close());
-  await page.getByText("The manual is left out").waitFor();
-  await page.getByRole("link", { name: "Back to the playground" }).click();
-  await page.locator("[data-event]").waitFor();
 });

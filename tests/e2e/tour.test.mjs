@@ -1,8 +1,11 @@
-// A short tour of the page. It also runs on the quick build, which has no manual and is not split.
+// A short tour of the site and its links. It also runs on the quick build, which is not split.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { attribute, elements as tags } from "../../tools/bundler/dom.mjs";
 import { clock, pick, playUntil } from "./choosers.mjs";
 import { anchor, assertQuiet, button, choose, eventually, goesOn, headline, leaders, loaded, moment, open, openScenario, setUp, speed } from "./lib.mjs";
+import { DOCUMENTS, leadsSomewhere, SECTIONS } from "./links.mjs";
+import { call, elements, frameOf } from "./notes.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -46,17 +49,67 @@ for (const protocol of LOGS) {
   });
 }
 
-test("a lesson opens from its list, and each other place has loaded", async (t) => {
+test("a lesson opens from its list", async (t) => {
   const page = await visit(t);
   await choose(page, "Lessons");
   await page.locator("[data-lesson]").first().click();
   await page.locator("#next-step").waitFor();
-  for (const place of ["Explore", "Build", "Teach"]) {
-    await anchor(page.getByRole("banner"), place).click();
+});
+
+test("each link in the header opens a screen, and the links on those screens lead somewhere in the site", async (t) => {
+  const page = await visit(t);
+  const addresses = new Set();
+  for (const section of ["Play", "Search", "Learn", "Explore", "Build", "Teach"]) {
+    const link = anchor(page.getByRole("banner"), section);
+    await link.click();
+    await link.and(page.locator("[aria-current]")).waitFor();
     await loaded(page);
-    assert.equal(await page.getByRole("alert").count(), 0, place);
+    assert.equal(await page.getByRole("alert").count(), 0, section);
+    const onScreen = await page.locator("a[href]").evaluateAll((links) => links.map((link) => link.getAttribute("href")));
+    for (const address of onScreen) addresses.add(address);
   }
   await headline(page, /^Teach with/);
+  assert.deepEqual([...addresses].filter((address) => !address.startsWith("https://") && !leadsSomewhere(address, "index.html")), []);
+  for (const address of ["notes/", "manual/plans.html"]) assert(addresses.has(address), address);
+});
+
+test("a link leads from the lessons to the chapter, whose first figure runs", async (t) => {
+  const page = await open(stage, { reducedMotion: "reduce" });
+  t.after(() => page.context().close());
+  await choose(page, "Lessons");
+  await page.locator("a[href='notes/']").click();
+  await headline(page, /^Consensus and total order broadcast$/);
+  const figure = elements(page).first();
+  await headline(await frameOf(figure), /^One seat, sold twice$/);
+  const { event } = await call(figure, "load");
+  assert.equal((await call(figure, "step")).event, event + 1);
+  // Closing the page cancels the download of any frame that is starting, which would count as an error.
+  assertQuiet(page);
+});
+
+test("a link in the header leads to the manual", async (t) => {
+  const page = await visit(t);
+  await choose(page, "Teach");
+  await anchor(page.getByRole("banner"), "Manual").click();
+  await headline(page, /^Lecture plans$/);
+  await anchor(page.getByRole("navigation", { name: "Contents" }), "Glossary").click();
+  await headline(page, /^Glossary$/);
+});
+
+test("every link and anchor of the manual and the chapter leads somewhere in the site, and only links name other hosts", () => {
+  const dead = [];
+  let checked = 0;
+  for (const [path, page] of DOCUMENTS) {
+    for (const element of tags(page)) {
+      const address = attribute(element, "href") ?? attribute(element, "src") ?? attribute(element, "action");
+      if (address === undefined || address.startsWith(element.tagName === "a" ? "https://" : "data:")) continue;
+      checked += 1;
+      if (!leadsSomewhere(address, path)) dead.push(`${path}: ${address}`);
+    }
+  }
+  for (const { address } of SECTIONS) if (!leadsSomewhere(address, "index.html")) dead.push(`sections.json: ${address}`);
+  assert.deepEqual(dead, []);
+  assert(checked > 700, `${checked} addresses`);
 });
 
 test("a search in the worker finds the counterexample of a broken Paxos", async (t) => {
