@@ -47,6 +47,30 @@ test("a chapter starts only the runs near the window, prints their outcomes, and
   await page.context().close();
 });
 
+/** Runs in a page before its scripts, and records which elements have nothing to print when the print dialog would open. */
+function notePrinting() {
+  window.print = () => {
+    const boxes = Array.from(document.querySelectorAll("consensus-playground"), ({ shadowRoot }) => shadowRoot.querySelector(".box"));
+    const isPrintable = (box) => box.matches("[data-figure], [data-words]") && box.querySelector("img").complete;
+    window.printed = { all: boxes.length, missing: boxes.flatMap((box, index) => (isPrintable(box) ? [] : [index])) };
+  };
+}
+
+test("the book's print button waits for every figure", async () => {
+  const page = await open(stage, { url: `${stage.host.url}exercises.html`, first: notePrinting });
+  await page.getByRole("link", { name: "Print this book" }).click();
+  // Fifteen frames start one after the other, which can take longer than the usual limit on a busy machine.
+  await page.waitForFunction(() => window.printed, null, { timeout: 240_000 });
+  assert.deepEqual(await page.evaluate(() => window.printed), { all: 15, missing: [] });
+
+  const paper = await print(page, "book.pdf");
+  assert.deepEqual(paper.match(new RegExp(HEADINGS.join("|"), "g")), HEADINGS);
+  assert.match(paper, /n1 leads term 3.*FloodSet log grows.*Make the cluster elect/);
+  assert.doesNotMatch(paper, /not ready|Loading/);
+  assertQuiet(page);
+  await page.context().close();
+});
+
 test("exercises fit a phone, and leave the focus, the scrolling and the back button to the book", async () => {
   const page = await open(stage, { url: `${stage.host.url}exercises.html`, viewport: { width: 375, height: 667 } });
   const all = await elements(page).all();
