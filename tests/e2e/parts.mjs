@@ -31,14 +31,13 @@ export const LAST_PARTS_OF_EMBEDS = { run: "embeds.wasm", controls: "embeds.wasm
 export const partsAfter = (name) => `{${PART_FILES.slice(PART[name] + 1)}}`;
 
 /**
- * Replaces the parts in a copy of the site, so that they no longer depend on the recorded profile. By default the first part gets
+ * Replaces the parts in a copy of the site, so that they no longer depend on the recorded profile. The first part gets
  * the whole program: the page still waits for the later parts, but never blocks for one.
  * @param {string} folder
- * @param {(program: Buffer) => {parts: Map<string, Buffer>}} split
  */
-export function replaceParts(folder, split = unsplit) {
+export function replaceParts(folder) {
   const { build } = JSON.parse(readFileSync(join(folder, FILE_LIST), "utf8"));
-  const { parts } = split(unstampProgram(readFileSync(join(folder, PROGRAM)), build));
+  const { parts } = unsplit(unstampProgram(readFileSync(join(folder, PROGRAM)), build));
   for (const [name, bytes] of parts) writeFileSync(join(folder, name), stampProgram(bytes, build));
 }
 

@@ -40,7 +40,7 @@ function program() {
 
 function profileOf(names, ranAtStart, ranInRuns) {
   const ranIn = (name) => (ranAtStart.includes(name) ? first : ranInRuns.includes(name) ? runs : undefined);
-  const path = join(folder, "profile.json");
+  const path = join(mkdtempSync(join(folder, "profile-")), "profile.json");
   writeFileSync(path, formatProfile(names.map((name) => ({ name, bytes: 300, ranIn: ranIn(name) }))));
   return path;
 }
@@ -77,8 +77,13 @@ test("a profile holds for another compiler's hashes, and for the whole of a modu
   assert.deepEqual(names("fedcba987654321").map(readProfile(profileOf(recorded, recorded.slice(0, 1), []))), [first, embeds, rest]);
 });
 
-test("a program with unknown names, or one whose split takes too long, works whole and gets a warning", async () => {
-  for (const [options, cause] of [[{ profile: profileOf([], [], []) }, /knows none of its functions/], [{ timeout: 1 }, /ETIMEDOUT/]]) {
+test("a program with unknown names, or one whose split takes too long or gives too large a part, works whole and gets a warning", async () => {
+  const failures = [
+    [{ profile: profileOf([], [], []) }, /knows none of its functions/],
+    [{ timeout: 1 }, /ETIMEDOUT/],
+    [{ profile: profileOf(NAMES, [AUDIT], [FIGURE]), maxPartBytes: 8 }, /would have more than 8 bytes/],
+  ];
+  for (const [options, cause] of failures) {
     const { warnings, needed } = await run(options);
     assert.deepEqual(needed, [first, first, first]);
     assert.match(warnings.join(), cause);

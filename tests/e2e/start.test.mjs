@@ -3,14 +3,11 @@
 // These tests pass with any profile, however stale. A test that needs to know what a part contains replaces the parts in a copy of
 // the site. `profile/fresh.test.mjs` checks what the built parts contain.
 import assert from "node:assert/strict";
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import binaryen from "binaryen";
-import { split, unsplit } from "../../tools/bundler/split/index.mjs";
-import { formatProfile } from "../../tools/bundler/split/profile.mjs";
-import { withoutNames } from "../../tools/bundler/split/sections.mjs";
 import { BINDINGS, FILE_LIST, PART, PART_FILES } from "../../www/scripts/loader/names.mjs";
 import { anchor, assertQuiet, button, details, goesOn, headline, lists, nodes, refused, says, serve, setUp } from "./lib.mjs";
 import { call, elements, frameOf } from "./notes.mjs";
@@ -26,20 +23,14 @@ let built;
 let whole;
 before(async () => {
   built = await setUp();
-  whole = await hostCopy(unsplit);
+  cpSync(DIST, temporary, { recursive: true });
+  replaceParts(temporary);
+  whole = { browser: built.browser, host: await serve({ folder: temporary, pages: EMBEDDING_PAGES }) };
 });
 after(async () => {
   await Promise.all([built?.tearDown(), whole?.host.close()]);
   rmSync(temporary, { recursive: true });
 });
-
-/** Serves a copy of the site with the parts that `splitProgram` returns. */
-async function hostCopy(splitProgram) {
-  const folder = mkdtempSync(join(temporary, "site-"));
-  cpSync(DIST, folder, { recursive: true });
-  replaceParts(folder, splitProgram);
-  return { browser: built.browser, host: await serve({ folder, pages: EMBEDDING_PAGES }) };
-}
 
 /** Returns a handle to the program's function that blocks for the last part, as a call into that part does. */
 const blockingLoader = (page) =>
@@ -173,21 +164,6 @@ test("the built parts give the right results, whichever of them the page has to 
   assert.equal(page.blocked, PART.rest, "each later part is requested once");
   await anchor(page, "Teach").click();
   await headline(page, /^Teach with/);
-  assertQuiet(page);
-});
-
-test("with the worst profile, which puts every function into the last part, the page blocks as it starts and then works", async (t) => {
-  // Without names, the profile's one entry applies to all functions.
-  const profile = join(temporary, "profile.json");
-  writeFileSync(profile, formatProfile([{ name: "", bytes: 1, ranIn: PART.rest }]));
-  const worst = await hostCopy((program) => split(withoutNames(program), { profile, warn: assert.fail }));
-  t.after(worst.host.close);
-  const page = await without(t, worst, partsAfter("first"));
-  await event(page);
-  assert.equal(page.blocked, PART.rest);
-  await button(page, "Crash the leader").click();
-  await headline(page, /asks for votes/);
-  assert.equal(await page.evaluate(isPositionPossible), true);
   assertQuiet(page);
 });
 
