@@ -12,9 +12,6 @@
 //!
 //! This crate is internal and can change in any release. Programs use `consensus-engine`, which re-exports its stable items.
 
-// `wasm-pack test` builds the tests of every package. This crate's tests are native only, so their wasm32 binary is
-// empty.
-#![cfg(not(all(test, target_arch = "wasm32")))]
 // A recording must produce the same trace on every machine.
 #![deny(clippy::float_arithmetic)]
 

@@ -5,7 +5,8 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 /// The maximum number of entries in a chunk.
-const SIZE: usize = 64;
+#[doc(hidden)]
+pub const CHUNK_SIZE: usize = 64;
 
 type Chunk<K, V> = Arc<Vec<(K, V)>>;
 
@@ -96,11 +97,11 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
         if chunks.is_empty() {
             chunks.push(Arc::default());
         }
-        if !found && chunks[chunk].len() == SIZE {
+        if !found && chunks[chunk].len() == CHUNK_SIZE {
             // Split the full chunk in half. When appending, start a new chunk instead, so that ascending keys fill
             // their chunks completely.
-            let is_append = chunk + 1 == chunks.len() && index == SIZE;
-            let split_at = if is_append { SIZE } else { SIZE / 2 };
+            let is_append = chunk + 1 == chunks.len() && index == CHUNK_SIZE;
+            let split_at = if is_append { CHUNK_SIZE } else { CHUNK_SIZE / 2 };
             let upper = Arc::make_mut(&mut chunks[chunk]).split_off(split_at);
             chunks.insert(chunk + 1, Arc::new(upper));
             if index >= split_at {
@@ -155,7 +156,13 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
 
     /// Returns the number of entries. This visits all chunks.
     pub fn len(&self) -> usize {
-        self.chunks.iter().map(|entries| entries.len()).sum()
+        self.chunk_sizes().sum()
+    }
+
+    /// Returns the number of entries in each chunk.
+    #[doc(hidden)]
+    pub fn chunk_sizes(&self) -> impl Iterator<Item = usize> {
+        self.chunks.iter().map(|entries| entries.len())
     }
 
     /// Returns all entries, in order.
@@ -178,67 +185,5 @@ impl<K: Ord + Clone + Hash, V: Clone + Hash> Hash for PersistentMap<K, V> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         state.write_usize(self.len());
         self.iter().for_each(|entry| entry.hash(state));
-    }
-}
-
-#[cfg(all(test, not(target_arch = "wasm32")))]
-mod tests {
-    use super::PersistentMap;
-    use proptest::prelude::*;
-    use std::collections::BTreeMap;
-
-    proptest! {
-        #[test]
-        fn it_is_a_map_and_a_clone_keeps_what_it_had(
-            steps in prop::collection::vec((0u16..400, any::<u8>(), 0usize..3, 0usize..5), 0..1500),
-            ascending in 0u16..600,
-        ) {
-            let mut all = vec![(PersistentMap::default(), BTreeMap::new())];
-            for key in 0..ascending {
-                all[0].0.insert(key, 0);
-                all[0].1.insert(key, 0);
-            }
-            for (index, (key, value, version, operation)) in steps.into_iter().enumerate() {
-                let version = version % all.len();
-                let (sorted, map) = &mut all[version];
-                if operation < 2 {
-                    prop_assert_eq!(sorted.insert(key, value), map.insert(key, value));
-                } else if operation < 4 {
-                    prop_assert_eq!(sorted.remove(&key), map.remove(&key));
-                } else {
-                    let known = map.contains_key(&key);
-                    prop_assert_eq!(sorted.entry(key, value), (map.entry(key).or_insert(value), known));
-                }
-                prop_assert!(sorted.chunks.iter().all(|chunk| (1..=super::SIZE).contains(&chunk.len())));
-                if index % 400 == 100 {
-                    let copy = all[version].clone();
-                    all.push(copy);
-                }
-            }
-            for (sorted, map) in &all {
-                prop_assert!(sorted.iter().eq(map.iter()));
-                prop_assert_eq!((sorted.is_empty(), sorted.len()), (map.is_empty(), map.len()));
-                let rebuilt = map.iter().fold(PersistentMap::default(), |mut rebuilt, (key, value)| {
-                    rebuilt.insert(*key, *value);
-                    rebuilt
-                });
-                prop_assert_eq!(sorted, &rebuilt);
-                for key in 0..700 {
-                    prop_assert_eq!(sorted.get(&key), map.get(&key));
-                    prop_assert_eq!(sorted.contains(&key), map.contains_key(&key));
-                    prop_assert!(sorted.from(key).eq(map.range(key..)));
-                    prop_assert_eq!(sorted.before(&key), map.range(..key).next_back());
-                }
-            }
-        }
-    }
-
-    #[test]
-    fn chunks_that_grow_in_order_are_full() {
-        let mut sorted = PersistentMap::default();
-        for key in 0..10 * super::SIZE as u32 {
-            sorted.insert(key, key);
-        }
-        assert_eq!(sorted.chunks.len(), 10);
     }
 }

@@ -4,9 +4,6 @@
 //! This crate is internal and can change in any release. Use `consensus-presentation`, which re-exports its stable
 //! items.
 
-// `wasm-pack test` builds the tests of every package. This crate's tests are native only, so it is empty in that build.
-#![cfg(not(all(test, target_arch = "wasm32")))]
-
 #[doc(hidden)]
 pub mod descriptions;
 #[doc(hidden)]

@@ -16,9 +16,15 @@ pub struct Backoff {
 }
 
 impl Backoff {
+    /// Takes the initial range and the longest wait, in microseconds.
+    #[doc(hidden)]
+    pub fn new(first: (u64, u64), longest: u64) -> Backoff {
+        Backoff { first, longest }
+    }
+
     /// Reads the initial range from the setting named `first`, and the upper bound from `backoff_max_ms`.
     pub fn read(setup: &Setup<'_>, first: &str) -> Result<Backoff, String> {
-        let backoff = Backoff { first: setup.timeout_us(first), longest: setup.us(BACKOFF_MAX_MS) };
+        let backoff = Backoff::new(setup.timeout_us(first), setup.us(BACKOFF_MAX_MS));
         if backoff.longest < backoff.first.1 {
             let timeout_ms = backoff.first.1 / 1000;
             return Err(SettingsError::BackoffTooShort { timeout: first.to_owned(), timeout_ms }.to_string());
@@ -35,21 +41,5 @@ impl Backoff {
         let max_low = (high / 2).max(initial_low);
         let low = initial_low.saturating_mul(factor).min(max_low);
         (low, high)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_wait_doubles_up_to_its_bound_and_leaves_room_for_chance() {
-        let backoff = Backoff { first: (250, 500), longest: 4000 };
-        let waits: Vec<_> = (0..5).map(|doublings| backoff.wait(doublings)).collect();
-        assert_eq!(waits, [(250, 500), (500, 1000), (1000, 2000), (2000, 4000), (2000, 4000)]);
-        assert_eq!(backoff.wait(u64::MAX), (2000, 4000));
-        // A narrow first range stays narrow until it is doubled.
-        let narrow = Backoff { first: (400, 500), longest: 700 };
-        assert_eq!((narrow.wait(0), narrow.wait(1)), ((400, 500), (400, 700)));
     }
 }

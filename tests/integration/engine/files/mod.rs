@@ -5,6 +5,7 @@ mod documents;
 mod fuzz;
 mod links;
 mod marks;
+mod submissions;
 mod tables;
 mod text;
 
@@ -13,7 +14,7 @@ use consensus_engine::scenario::link;
 use std::path::Path;
 use std::sync::LazyLock;
 
-/// Reads a fixture from `tests/files/cases`.
+/// Reads a fixture from `tests/integration/engine/files/cases`.
 fn case(name: &str) -> Vec<u8> {
     std::fs::read(Path::new(env!("CARGO_MANIFEST_DIR")).join("engine/files/cases").join(name)).expect(name)
 }
