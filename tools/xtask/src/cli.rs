@@ -7,8 +7,9 @@ use std::process::{Command, exit};
 
 /// Builds the command line, and returns its path.
 pub fn build() -> Result<PathBuf> {
-    // Including a test target enables the same features as the native tests do, so nothing is built twice.
-    project::run(&mut cargo(&["build", "--workspace", "--locked", "--bin=consensus", "--test=cli"]))?;
+    // Use the native tests' profile, and include a test target to enable their features, so that nothing is built
+    // twice.
+    project::run(&mut cargo(&["build", "--workspace", "--locked", "--profile=test", "--bin=consensus", "--test=cli"]))?;
     Ok(project::target().join("debug").join(format!("consensus{}", std::env::consts::EXE_SUFFIX)))
 }
 

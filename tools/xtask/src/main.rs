@@ -40,9 +40,9 @@ use tools::Tool;
 const HELP: &str = "\
 Usage: cargo xtask <task>
 
-  serve [--port 8080] [--watch] [--manual] [--release]
-                  build the page quickly and serve it at http://127.0.0.1:8080/; --manual installs
-                  mdBook for the manual, and --release builds the small page that `build` makes
+  serve [--port 8080] [--watch] [--release]
+                  build the page quickly and serve it at http://127.0.0.1:8080/; --release builds the
+                  small page that `build` makes
   build [--no-opt]
                   build the release page into dist/, ready for any static host; --no-opt builds the
                   quick page, which is several times as large
@@ -55,6 +55,8 @@ Usage: cargo xtask <task>
                   doc, page, workbench and end-to-end
   test slow       run the weekly stages usual-commands, packages, guide, other-browsers,
                   site-generators, full-counts, fresh-seeds, ignored, mutants, semver and deny
+  test release    run the stages that check the page in dist/ before it is published: smoke and
+                  start-up-profile
   test STAGE…     run the named stages
   consensus ARGUMENT…
                   run the command line, from the same build as the tests
@@ -116,7 +118,6 @@ fn serve(arguments: &[String]) -> Result<()> {
     let mut port = 8080;
     let mut build = Build::Quick;
     let mut watch = false;
-    let mut manual = false;
     let mut rest = arguments.iter();
     while let Some(argument) = rest.next() {
         let (flag, inline_value) = match argument.split_once('=') {
@@ -131,18 +132,16 @@ fn serve(arguments: &[String]) -> Result<()> {
             }
             ("--no-opt", None) => build = Build::Quick,
             ("--release", None) => build = Build::Release,
-            ("--manual", None) => manual = true,
+            // Accepted for compatibility: every build includes the manual.
+            ("--manual", None) => {}
             ("--watch", None) => watch = true,
             _ => {
-                bail!("serve knows --port, --watch, --manual and --release, not `{argument}`");
+                bail!("serve knows --port, --watch and --release, not `{argument}`");
             }
         }
     }
     // Bind the port first: a port in use should be reported before the build.
     let listener = serve::bind(port)?;
-    if manual {
-        tools::ensure(&[Tool::Mdbook])?;
-    }
     page::build(build)?;
     serve::announce(&listener)?;
     if watch {

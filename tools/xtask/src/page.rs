@@ -11,7 +11,7 @@ use std::time::{Duration, SystemTime};
 
 /// The sources of the page, for `--watch`.
 const SOURCES: &[&str] =
-    &["src", "crates", "www", "tools/bundler", "docs", "book.toml", "index.html", "Trunk.toml", "Cargo.toml"];
+    &["src", "crates", "www", "tools/bundler", "docs", "examples/mdbook/src", "index.html", "Trunk.toml", "Cargo.toml"];
 
 /// The name of the web app's binary.
 const PROGRAM: &str = "consensus-playground";
@@ -26,8 +26,7 @@ pub const WASM_TARGET: &str = "--target=wasm32-unknown-unknown";
 pub enum Build {
     /// A size-optimised build for deployment, made by Trunk with the Cargo profile `page`.
     Release,
-    /// A development build that the browser tests share. It needs fewer tools, and includes the manual only if mdBook
-    /// is installed.
+    /// A development build that the browser tests share. It does not need Trunk.
     Quick,
 }
 

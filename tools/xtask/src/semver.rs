@@ -5,7 +5,7 @@ use anyhow::{Context, Result};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const RELEASE_COMMIT: &str = "a9a70237";
+const RELEASE_COMMIT: &str = "350084ae";
 /// The crates with a stable public API.
 const LIBRARIES: [&str; 4] =
     ["consensus_engine", "consensus_presentation", "consensus_workbench", "consensus_playground"];

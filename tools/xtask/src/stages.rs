@@ -1,7 +1,8 @@
 //! Defines the stages of `cargo xtask test`. A stage is one named check, such as clippy or the native tests.
 //!
 //! `cargo xtask test` runs the suite [`SHORT`], and `cargo xtask test all` runs [`ALL`], the remaining stages that
-//! every change must pass. [`SLOW`] runs once a week. Cheap stages generally come first.
+//! every change must pass. [`SLOW`] runs once a week, and [`RELEASE`] before a release. Cheap stages generally come
+//! first.
 
 mod runner;
 
@@ -68,15 +69,11 @@ struct Suite {
 
 const SHORT: Suite = Suite {
     parallel: [
-        &[Stage::new("native", 7, &[], |totals| totals.run(&mut cargo(NATIVE_TEST_ARGS))).after(&[
-            // These tests need only one crate, so they give an early result. The stage repeats and counts them.
-            Preparation {
-                label: "test the protocols",
-                minutes: 3,
-                run: || run(cargo(NATIVE_TEST_ARGS).arg("--test=protocols")),
-            },
-            Preparation { label: "compile", minutes: 9, run: || run(cargo(NATIVE_TEST_ARGS).arg("--no-run")) },
-        ])],
+        &[Stage::new("native", 7, &[], |totals| totals.run(&mut cargo(NATIVE_TEST_ARGS))).after(&[Preparation {
+            label: "compile",
+            minutes: 9,
+            run: || run(cargo(NATIVE_TEST_ARGS).arg("--no-run")),
+        }])],
         &[
             Stage::new(
                 "tour",
@@ -146,6 +143,20 @@ const SLOW: Suite = Suite {
     ],
 };
 
+/// The stages that check a release build before it is published.
+const RELEASE: Suite = Suite {
+    parallel: [&[], &[]],
+    afterwards: &[
+        Stage::new("smoke", 1, &[Tool::Node, Tool::NpmPackages, Tool::Browser, Tool::EndToEnd], smoke),
+        Stage::new(
+            "start-up-profile",
+            3,
+            &[Tool::Node, Tool::NpmPackages, Tool::Browser, Tool::EndToEnd],
+            start_up_profile,
+        ),
+    ],
+};
+
 /// Returns the command that runs the native tests with all their random cases and their largest inputs. See
 /// `tests/support/src/effort.rs`.
 fn with_full_counts() -> Command {
@@ -211,8 +222,9 @@ fn in_browser(totals: &mut Totals) -> Result<()> {
     browser::configure_driver(&mut wasm_pack)?;
     // wasm-pack names the test runner by its path, which Cargo splits at spaces. The runner is also on the search path.
     let runner = "--config=target.wasm32-unknown-unknown.runner='wasm-bindgen-test-runner'";
-    // The other packages have no tests for the browser, so compiling their test targets would be wasted.
-    let outcome = totals.run(wasm_pack.args([".", PAGE_PACKAGE, "--test=page", runner]));
+    // The other packages have no tests for the browser, so compiling their test targets would be wasted. The
+    // profile is that of the served page, whose libraries are already built.
+    let outcome = totals.run(wasm_pack.args([".", PAGE_PACKAGE, "--test=page", "--profile=dev", runner]));
     match outcome {
         Err(failure) if browser::driver().is_none() => bail!(
             "{failure:#}. No chromedriver is installed, so wasm-pack has to download one. If that failed, {}",
@@ -224,6 +236,18 @@ fn in_browser(totals: &mut Totals) -> Result<()> {
 
 fn build_page_if_missing() -> Result<()> {
     if project::dist().join("index.html").is_file() { Ok(()) } else { page::build(Build::Release) }
+}
+
+/// Runs the tour on the page in `dist/`.
+fn smoke(totals: &mut Totals) -> Result<()> {
+    build_page_if_missing()?;
+    totals.run(&mut browser::tour(&project::dist()))
+}
+
+/// Checks that the start-up profile is fresh, so that the page in `dist/` starts without waiting for its later parts.
+fn start_up_profile(totals: &mut Totals) -> Result<()> {
+    build_page_if_missing()?;
+    totals.run(&mut browser::tests(&test_files(&project::end_to_end().join("profile"))?))
 }
 
 /// Tests the page in `dist/` when embedded in MkDocs and VitePress sites.

@@ -7,6 +7,7 @@ mod apt;
 mod crates;
 mod node;
 mod python;
+mod wasm_bindgen;
 
 use crate::browser::{self, HEADLESS_SHELL};
 use crate::project::{self, command, describe, find, output, run};
@@ -51,8 +52,7 @@ pub enum Tool {
 
 impl Tool {
     pub const FOR_QUICK_PAGE: &[Tool] = &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::NpmPackages];
-    pub const FOR_PAGE: &[Tool] =
-        &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::Trunk, Tool::NpmPackages, Tool::Mdbook];
+    pub const FOR_PAGE: &[Tool] = &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::Trunk, Tool::NpmPackages];
     pub const FOR_END_TO_END: &[Tool] = &[
         Tool::WasmTarget,
         Tool::Node,
@@ -82,7 +82,7 @@ impl Tool {
             Tool::RustComponents => "rustfmt and clippy".into(),
             Tool::WasmTarget => "the Rust target wasm32-unknown-unknown".into(),
             Tool::Node => format!("Node.js {}.{} or newer with npm", node::MIN_VERSION.0, node::MIN_VERSION.1),
-            Tool::WasmBindgen => format!("wasm-bindgen {}", wasm_bindgen_version()),
+            Tool::WasmBindgen => format!("wasm-bindgen {}", wasm_bindgen::version()),
             Tool::Trunk => format!("trunk {TRUNK_VERSION}"),
             Tool::WasmPack => format!("wasm-pack {WASM_PACK_VERSION}"),
             Tool::Browser => "Chromium and its driver".into(),
@@ -107,9 +107,7 @@ impl Tool {
             Tool::WasmTarget => "rustup target add wasm32-unknown-unknown".into(),
             Tool::Node if find("apt-get").is_none() => "from https://nodejs.org".into(),
             Tool::Node => apt::install_instructions(node::PACKAGES),
-            Tool::WasmBindgen => {
-                describe(&crates::from_source("wasm-bindgen-cli", &wasm_bindgen_version(), WASM_BINDGEN_OPTIONS))
-            }
+            Tool::WasmBindgen => describe(&wasm_bindgen::from_source()),
             Tool::Trunk => describe(&crates::from_source("trunk", TRUNK_VERSION, TRUNK_OPTIONS)),
             Tool::WasmPack => describe(&crates::from_source("wasm-pack", WASM_PACK_VERSION, &["--locked"])),
             Tool::Browser if find("apt-get").is_none() => "Chrome or Chromium; PLAYGROUND_BROWSER can name it".into(),
@@ -133,7 +131,8 @@ impl Tool {
     /// Returns how long the installation takes on two cores.
     fn duration(self) -> &'static str {
         match self {
-            Tool::WasmBindgen | Tool::Browser | Tool::Firefox | Tool::WebKit | Tool::Mkdocs => "one to three minutes",
+            Tool::WasmBindgen => "some seconds, or minutes if it must be compiled",
+            Tool::Browser | Tool::Firefox | Tool::WebKit | Tool::Mkdocs => "one to three minutes",
             Tool::Trunk | Tool::WasmPack | Tool::Mdbook | Tool::CargoDeny | Tool::SemverChecks | Tool::Geckodriver => {
                 "some minutes if it must be compiled, and seconds with cargo-binstall or micromamba"
             }
@@ -148,9 +147,7 @@ impl Tool {
             }
             Tool::WasmTarget => has_wasm_target(),
             Tool::Node => node::is_usable(),
-            Tool::WasmBindgen => {
-                has_version("wasm-bindgen", &wasm_bindgen_version()) && find("wasm-bindgen-test-runner").is_some()
-            }
+            Tool::WasmBindgen => wasm_bindgen::is_installed(),
             Tool::Trunk => has_version("trunk", TRUNK_VERSION),
             Tool::WasmPack => has_version("wasm-pack", WASM_PACK_VERSION),
             Tool::Browser => has_browser(),
@@ -173,7 +170,7 @@ impl Tool {
             Tool::RustComponents => run(command("rustup").args(["component", "add", "rustfmt", "clippy"])),
             Tool::WasmTarget => run(command("rustup").args(["target", "add", "wasm32-unknown-unknown"])),
             Tool::Node => node::install(),
-            Tool::WasmBindgen => install_wasm_bindgen(),
+            Tool::WasmBindgen => wasm_bindgen::install(),
             Tool::Trunk => crates::install("trunk", TRUNK_VERSION, TRUNK_OPTIONS),
             Tool::WasmPack => crates::install("wasm-pack", WASM_PACK_VERSION, &["--locked"]),
             Tool::Browser => apt::install(&["chromium", "chromium-driver"]),
@@ -228,7 +225,7 @@ pub fn ensure_during(needed: &[Tool], other_work: impl FnOnce() + Send) -> Resul
         Tool::Node | Tool::Browser | Tool::EndToEnd | Tool::Firefox | Tool::WebKit => !apt::is_root(),
         _ => false,
     });
-    // Then compile wasm-bindgen (CPU-bound) while the other tools download (network-bound).
+    // wasm-bindgen may have to be compiled (CPU-bound), so install it while the other tools download (network-bound).
     let (compiled_here, downloaded): (Vec<Tool>, Vec<Tool>) =
         others.into_iter().partition(|tool| *tool == Tool::WasmBindgen);
     install_all(&first)?;
@@ -293,14 +290,6 @@ fn has_debian_chromium() -> bool {
     find("apt-get").is_some() && browser::locate().is_some_and(is_debian_chromium)
 }
 
-/// Returns the version of wasm-bindgen in the lock file, which the command-line tool must match exactly.
-fn wasm_bindgen_version() -> String {
-    let lock = fs::read_to_string(project::root().join("Cargo.lock")).unwrap_or_default();
-    let mut lines = lock.lines().skip_while(|line| *line != "name = \"wasm-bindgen\"");
-    let version = lines.nth(1).and_then(|line| line.strip_prefix("version = \""));
-    version.and_then(|rest| rest.strip_suffix('"')).unwrap_or("(not in Cargo.lock)").to_owned()
-}
-
 fn mkdocs_requirements() -> PathBuf {
     project::site_generators().join("requirements.txt")
 }
@@ -313,27 +302,9 @@ pub fn firefox() -> Option<PathBuf> {
 const FIREFOX_PACKAGES: &[&str] = &["firefox-esr"];
 const WEBKIT_PACKAGES: &[&str] = &["webkit2gtk-driver", "xvfb", "xauth", "dbus-x11"];
 
-/// Omits TLS, which is the slowest part to build. The test runner only connects to local browsers. Optimises the
-/// crates that read and write WebAssembly, because every build passes a very large program through them.
-const WASM_BINDGEN_OPTIONS: &[&str] = &[
-    "--locked",
-    "--no-default-features",
-    "--config=profile.release.package.walrus.opt-level=1",
-    "--config=profile.release.package.wasmparser.opt-level=1",
-];
 /// Omits mdBook's `serve` and `watch` features, which the project does not use.
 const MDBOOK_OPTIONS: &[&str] = &["--locked", "--no-default-features", "--features", "search"];
 const TRUNK_OPTIONS: &[&str] = &["--locked", "--no-default-features", "--features", "rustls"];
-
-/// Installs wasm-bindgen with its locked dependencies, because newer ones may need a newer Rust. If that fails, retries
-/// without the lock file, because a registry mirror may lack a locked version.
-fn install_wasm_bindgen() -> Result<()> {
-    crates::install("wasm-bindgen-cli", &wasm_bindgen_version(), WASM_BINDGEN_OPTIONS).or_else(|error| {
-        println!("{error:#}. Trying it without its lock file …");
-        let unlocked: Vec<&str> = WASM_BINDGEN_OPTIONS.iter().copied().filter(|option| *option != "--locked").collect();
-        run(&mut crates::from_source("wasm-bindgen-cli", &wasm_bindgen_version(), &unlocked))
-    })
-}
 
 fn npm_install(package: &str) -> Command {
     let mut npm = command("npm");

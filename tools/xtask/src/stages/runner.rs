@@ -1,6 +1,6 @@
 //! Selects stages by name, runs them, and reports their outcomes.
 
-use super::{ALL, SHORT, SLOW, Stage};
+use super::{ALL, RELEASE, SHORT, SLOW, Stage};
 use crate::tools::{self, Tool};
 use crate::totals::Totals;
 use anyhow::{Result, bail};
@@ -14,7 +14,9 @@ pub fn test(names: &[String]) -> Result<()> {
     let mut foreground = Vec::new();
     let mut background = Vec::new();
     let mut afterwards = Vec::new();
-    for (suite, is_suite_selected) in [(SHORT, names.is_empty()), (ALL, is_named("all")), (SLOW, is_named("slow"))] {
+    let suites =
+        [(SHORT, names.is_empty()), (ALL, is_named("all")), (SLOW, is_named("slow")), (RELEASE, is_named("release"))];
+    for (suite, is_suite_selected) in suites {
         let is_selected = |stage: &&Stage| is_suite_selected || is_named(stage.name);
         foreground.extend(suite.parallel[0].iter().filter(is_selected));
         background.extend(suite.parallel[1].iter().filter(is_selected));
@@ -41,11 +43,11 @@ pub fn test(names: &[String]) -> Result<()> {
 /// Fails if one of `names` is neither a stage nor a suite.
 fn validate_names(names: &[String]) -> Result<()> {
     let mut known = Vec::new();
-    for suite in [SHORT, ALL, SLOW] {
+    for suite in [SHORT, ALL, SLOW, RELEASE] {
         let stages = suite.parallel.into_iter().flatten().chain(suite.afterwards);
         known.extend(stages.map(|stage| stage.name));
     }
-    known.extend(["all", "slow"]);
+    known.extend(["all", "slow", "release"]);
     if let Some(unknown) = names.iter().find(|name| !known.contains(&name.as_str())) {
         bail!("there is no stage `{unknown}`, only {}", known.join(", "));
     }
