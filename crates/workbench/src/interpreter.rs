@@ -1,11 +1,4 @@
-//! The interface to the JavaScript interpreter, which the host application provides. Both directions use JSON text.
-//!
-//! - `load` takes the source code, and returns the fields of its `protocol({…})` declaration that are not functions.
-//! - `call` takes `handler`, `me`, `nodes` and `choices`, the node's `disk` or `state`, and the handler's input:
-//!   `from` and `message`, `timer`, or `command`. It returns `state`, `show`, `effects`, `logs` and `fuel` (its cost).
-//!
-//! If a handler needs another random number below `n`, `call` returns `{"choose": n}` instead. The call is then
-//! repeated with one more element in `choices`.
+//! The interface to the JavaScript interpreter, which the host application provides.
 
 use crate::limits::LINE_CHARS;
 use crate::names::truncated;
@@ -18,11 +11,24 @@ use std::fmt::Display;
 
 /// Runs JavaScript. It holds one program at a time, and each answer depends on the program and the request alone.
 ///
-/// `docs/architecture.md` describes the JSON. Either method reports a failure as `{"error": {"sentence", "line"}}`.
+/// Both methods return JSON, and report a failure as `{"error": {"sentence", "line"}}`.
 pub trait Interpreter {
-    /// Replaces the program by `code`, and returns its description.
+    /// Replaces the program by `code`, and returns the fields of its `protocol({…})` that are not functions.
     fn load(&mut self, code: &str) -> String;
-    /// Runs one handler of the program, and returns the new state and the effects.
+
+    /// Runs one handler on one node. Returns the node's new `state`, the data to display (`show`), the handler's
+    /// `effects` and `logs`, and the `fuel` used. The request is a JSON object:
+    ///
+    /// | fields | meaning |
+    /// |---|---|
+    /// | `handler` | the handler to run |
+    /// | `me`, `nodes` | this node's number, and the size of the cluster |
+    /// | `state` or `disk` | the node's current state, or its disk contents if it is starting |
+    /// | `message` and `from`, or `timer`, or `command` | the event to handle |
+    /// | `choices` | the random numbers that the handler may use |
+    ///
+    /// If the handler needs another random number below `n`, the result is `{"choose": n}`. The workbench then adds a
+    /// number to `choices`, and repeats the call.
     fn call(&mut self, request: &str) -> String;
 }
 

@@ -1,4 +1,4 @@
-//! The crate's integration tests. They share one test binary to save compile and link time.
+//! Tests the teaching features, and the rules that the sources of all crates must follow.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod announcements;

@@ -1,6 +1,6 @@
 //! Narrates a run as a sequence of *beats*. A [`Beat`] is one step with a title and an explanation: a fault, a timeout,
-//! a round of requests, their replies, or a result. Each beat has one [claim](BeatClaim), which `tests/beats` checks
-//! against the engine.
+//! a round of requests, their replies, or a result. Each beat has one [claim](BeatClaim), which
+//! `tests/integration/narration/beats` checks against the engine.
 //!
 //! An *item* is what one event contributes to a beat. A *thread* is a chain of causally related items, such as an
 //! election. A *fold* is a beat that summarises repetitions. Beats are built in three passes:

@@ -1,8 +1,8 @@
 //! The statements (*claims*) that the page makes about a run. Each is an enum value that is rendered as a sentence, so
 //! that tests can check its meaning without parsing text.
 //!
-//! The comment on each claim defines exactly when it is true. `tests/integration/narration/claims` simulates random user
-//! actions, and checks each claim against the trace or by continuing the run. A claim about the future assumes
+//! The comment on each claim defines exactly when it is true. `tests/integration/narration/claims` simulates random
+//! user actions, and checks each claim against the trace or by continuing the run. A claim about the future assumes
 //! that neither the user nor the scenario's script intervenes.
 
 pub mod broadcast;

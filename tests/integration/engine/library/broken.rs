@@ -2,7 +2,7 @@
 //! a property, and the correct protocol violates nothing in that scenario. Together, the variants violate every
 //! property that a protocol guarantees, except those in `UNBROKEN`.
 //!
-//! `cargo xtask update` writes `tests/testdata/broken.txt` and `docs/broken-variants.md`.
+//! `cargo xtask update` writes `tests/integration/engine/testdata/broken.txt` and `docs/broken-variants.md`.
 
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::properties::{Name, Property, Status};

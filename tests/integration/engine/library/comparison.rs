@@ -1,5 +1,5 @@
 //! Compares the replication protocols under the "storm" scenario, which gives each the same faults and workload. `cargo
-//! xtask update` writes the results to `tests/testdata/storm.txt`.
+//! xtask update` writes the results to `tests/integration/engine/testdata/storm.txt`.
 
 use consensus_engine::comparison::{self, ProtocolResult};
 use consensus_engine::properties::Status;

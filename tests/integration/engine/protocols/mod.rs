@@ -1,4 +1,5 @@
-//! Tests the protocols in full simulations and in the model checker. `tests/integration/protocols` tests their handlers.
+//! Tests the protocols in full simulations and in the model checker. `tests/integration/protocols` tests their
+//! handlers.
 
 mod ben_or;
 mod broadcast;

@@ -136,7 +136,7 @@ fn random_walks_are_safe_and_end_well() {
 }
 
 /// The broken variants that a short walk exposes. The others are covered by the swarm, and by their scenarios in
-/// `tests/library/broken.rs`.
+/// `tests/integration/engine/library/broken.rs`.
 const EASILY_FOUND_VARIANTS: [&str; 4] = ["propose-to-synced", "keep-tail", "broadcast-unsynced", "hole-in-diff"];
 
 /// The same walks find a property violation in each of these broken variants.

@@ -115,7 +115,7 @@ fn stored_solutions_meet_their_challenges() {
         let shipped = std::fs::read_to_string(repository().join(format!("www/challenges/{id}.json"))).expect(id);
         for (file, which) in [(line["file"].to_string(), "stored"), (shipped, "shipped")] {
             let challenge = Challenge::from_json(&file).unwrap_or_else(|why| panic!("{id}, {which}: {why}"));
-            // `tests/learning/challenges.rs` verifies the claims that a challenge is impossible.
+            // `tests/integration/engine/learning/challenges.rs` verifies the claims that a challenge is impossible.
             if line["solution"] != "impossible" {
                 let grade = grade(&challenge, &link::decode(text(&line["solution"])).expect(id).0);
                 assert!(grade.met, "{id}, {which}: {:?}", grade.reasons);

@@ -1,8 +1,8 @@
 //! Model-checks the deliberately broken protocol variants, each within the smallest known bounds that expose its
 //! violation. The correct protocol is then searched within the same bounds.
 //!
-//! The state counts are in `tests/testdata/check.txt`, which `cargo xtask update` rewrites. They depend neither on the
-//! machine nor on the number of threads. `tests/web.rs` checks some of them in a browser.
+//! The state counts are in `tests/integration/checker/testdata/check.txt`, which `cargo xtask update` rewrites. They
+//! depend neither on the machine nor on the number of threads. `tests/web.rs` checks some of them in a browser.
 
 use consensus_checker::checker::answer::{self, Answer};
 use consensus_checker::checker::cluster::{Goal, Question};
@@ -332,7 +332,7 @@ const FAST: &[Case] = &[
     Case { variant: "own-only", ..FLOODSET },
 ];
 
-/// Cases that take seconds to minutes: `cargo test --release -p consensus-checker checker:: -- --ignored`.
+/// Cases that take seconds to minutes: `cargo test --release --test checker checker:: -- --ignored`.
 const LARGE: &[Case] = &[
     Case { protocol: "causal", variant: "sender-entry-only", property: "Causal order", proposals: TWO, ..CASE },
     Case {

@@ -1,5 +1,5 @@
 //! Transcript tests: text files of commands, each followed by the engine's expected output. The files are
-//! `tests/testdata/<protocol>/*.txt`, and `cargo xtask update` regenerates their output.
+//! `tests/integration/engine/testdata/<protocol>/*.txt`, and `cargo xtask update` regenerates their output.
 //!
 //! A file begins with a JSON scenario (without `script` and `stop`) and a blank line. After that, `> …` is a command,
 //! `# …` is a comment, and everything else is output. Most commands are script steps, with positional or named fields:
