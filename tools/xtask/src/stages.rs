@@ -71,7 +71,7 @@ const SHORT: Suite = Suite {
     parallel: [
         &[Stage::new("native", 7, &[], |totals| totals.run(&mut cargo(NATIVE_TEST_ARGS))).after(&[Preparation {
             label: "compile",
-            minutes: 9,
+            minutes: 6,
             run: || run(cargo(NATIVE_TEST_ARGS).arg("--no-run")),
         }])],
         &[
@@ -81,7 +81,7 @@ const SHORT: Suite = Suite {
                 &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::NpmPackages, Tool::Browser, Tool::EndToEnd],
                 |totals| totals.run(&mut browser::tour(&page::build_quick()?)),
             )
-            .after(&[Preparation { label: "compile the page", minutes: 5, run: page::compile_quick }]),
+            .after(&[Preparation { label: "compile the page", minutes: 4, run: page::compile_quick }]),
             Stage::new("browser", 2, &[Tool::WasmTarget, Tool::WasmBindgen, Tool::WasmPack, Tool::Browser], in_browser),
         ],
     ],
@@ -100,13 +100,13 @@ const ALL: Suite = Suite {
             Stage::new("doc", 2, &[], |_| lints::documentation()),
         ],
         &[
-            Stage::new("page", 12, Tool::FOR_PAGE, |_| page::build(Build::Release)),
+            Stage::new("page", 14, Tool::FOR_PAGE, |_| page::build(Build::Release)),
             Stage::new("workbench", 6, &[Tool::Node, Tool::NpmPackages], workbench),
         ],
     ],
     afterwards: &[Stage::new(
         "end-to-end",
-        20,
+        30,
         &[Tool::Node, Tool::NpmPackages, Tool::Browser, Tool::EndToEnd, Tool::Mdbook],
         end_to_end,
     )],
