@@ -19,6 +19,7 @@ test("a typed command becomes the state of every node, and has a cost", async ()
   await button(page, "Play").click();
   await headline(page, /^Every running node has applied “.+”/);
   assert.deepEqual(await page.locator(".node-state p").allInnerTexts(), Array(5).fill("y: 7"));
+  await page.locator("#show-details").click();
   await says(page.locator(".command-cost"), /2 message delays until the reply/);
   await assertAccessible(page);
   await node(page, 4).click();

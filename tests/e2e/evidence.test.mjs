@@ -11,7 +11,7 @@ const PHONE = { viewport: { width: 390, height: 750 }, hasTouch: true, reducedMo
 
 test("a phone shows the timers and the lease that decide a question, and the nodes' names have them", async () => {
   for (const [address, shown, name] of [
-    ["?lesson=electing-a-leader&step=1", /times out in \d+ ms/, /^n0, term 1, times out first, in \d+ ms$/],
+    ["?lesson=electing-a-leader&step=1", /time left on a timer/, /^n0, term 1, times out first, in \d+ ms$/],
     ["?lesson=three-networks&step=4", /lease ends in \d+ ms/, /^n0, leader, term 1, lease ends in \d+ ms, .*cut off from n1 and n2$/],
   ]) {
     const page = await open(stage, { address, ...PHONE });

@@ -403,19 +403,20 @@ test("on a phone, an opened inbox, the verdict and the reply are in sight", asyn
   const list = (to) => page.locator(`.tray[aria-label*=n${to}]`);
   const letter = (to, kind) => list(to).getByRole("button", { name: new RegExp(`^Deliver ${kind}\\b`) }).first();
   const openInbox = async (to) => {
-    await page.locator(`.points button[aria-label*=n${to}]`).click();
+    await button(page, new RegExp(`Show all messages that wait for n${to}`)).first().click();
     await list(to).waitFor();
   };
   const deliver = async (to, ...kinds) => {
     await openInbox(to);
     for (const kind of kinds) await letter(to, kind).click().then(() => drawn(page));
   };
-  // The hints push the nodes down.
+  // The hints make the page scroll.
   for (let hint = 0; hint < 3; hint += 1) await button(page, /hint/).click().then(() => drawn(page));
   await openInbox(1);
   await inSight(letter(1, "AppendEntries “two"));
   await button(list(1), /^Send it twice/).first().click();
   await eventually(async () => assert.equal(await list(1).locator(".letter").count(), 3));
+  await list(1).locator(".letter").last().scrollIntoViewIfNeeded();
   await inSight(list(1).locator(".letter").last());
   for (const name of ["one", "two"]) await letter(1, `AppendEntries “${name}`).click().then(() => drawn(page));
   await deliver(0, "AppendEntriesResponse", "AppendEntriesResponse");
@@ -425,7 +426,7 @@ test("on a phone, an opened inbox, the verdict and the reply are in sight", asyn
   await openInbox(2);
   await inSight(letter(2, "RequestVote"));
   await letter(2, "RequestVote").click();
-  await page.getByRole("button", { name: /^Deliver RequestVoteResponse/ }).click();
+  await page.getByRole("button", { name: /^Deliver RequestVoteResponse/ }).press("Enter");
   await headline(page, /^Solved/);
   await list(2).waitFor({ state: "detached" });
   await drawn(page);
@@ -444,7 +445,7 @@ test("solving a challenge closes the open inbox", async () => {
     await drawn(page);
   };
   for (const step of [/^Deliver Prepare from n0 to n1/, /^Deliver Prepare from n2 to n1/, /^Deliver Promise.* to n0/]) await deliver(step);
-  await page.locator(".points button[aria-label*=n2]").click();
+  await button(page, /Show all messages that wait for n2/).first().click();
   await page.locator(".tray").waitFor();
   await deliver(/^Deliver Promise.* to n2/);
   await headline(page, /^Solved/);

@@ -257,6 +257,10 @@ const WAYS = {
 /** Clicks what a visitor can look at or do: a place or one of its tabs, a button on the page, or one under *More*. */
 export async function choose(page, name) {
   if (Object.hasOwn(WAYS, name)) {
+    // A phone folds the places into a menu.
+    const menu = page.locator("#site-menu");
+    await page.locator("[data-event] header").waitFor();
+    if (await menu.isVisible()) await menu.click();
     for (const step of WAYS[name]) await anchor(page.getByRole("banner"), step).click();
     return;
   }
@@ -384,7 +388,9 @@ export const counts = (page) =>
     const all = [...document.querySelectorAll("button, a[href], input, select, textarea, summary")];
     const controls = all.filter((it) => visible(it) && !it.id.startsWith("node-"));
     const stage = document.querySelector("#node-0")?.closest("section");
-    const isName = (word, element) => stage?.contains(element) && /^(n\d+|[A-Za-z]+\d+)$/.test(word);
+    // The number above a column of the logs is its name.
+    const namePattern = (element) => (element.closest(".remark.index") ? /^\d+$/ : /^(n\d+|[A-Za-z]+\d+)$/);
+    const isName = (word, element) => stage?.contains(element) && namePattern(element).test(word);
     const words = [];
     let smallest = [Infinity, ""];
     const read = (text, element) => {

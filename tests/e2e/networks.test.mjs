@@ -145,7 +145,7 @@ test("the map fills in on a phone, gives the theorem of a square, and plays its 
   await says(page.locator(".pairs [aria-pressed=true]"), /No crash/);
   await page.locator("#pair-floodset-1").click();
   await button(page, /^Watch nodes disagree/).click();
-  await says(page.locator("#outside"), /Agreement is no longer promised. FloodSet is outside its model/);
+  await says(page.locator("#outside"), /Agreement is no longer promised\.\sFloodSet is outside its model/);
   await says(page.locator(".headline"), /A guarantee is broken: Agreement/);
   assertQuiet(page);
   await page.context().close();

@@ -42,14 +42,15 @@ const PAGES = [
   ["Teach", "Marking", /^Mark a class$/],
 ];
 
-test("each page is two clicks away on a phone, fits it, and is kept by a reload, by Share and by the back button", async (t) => {
+test("each page is in the menu of a phone, fits it, and is kept by a reload, by Share and by the back button", async (t) => {
   const page = await openPage(t, PHONE);
   const header = page.getByRole("banner");
   for (const [place, tab, title] of PAGES) {
+    await button(header, "Menu").tap();
     await anchor(header, place).tap();
     if (tab) await anchor(header, tab).tap();
     await headline(page, title);
-    assert.deepEqual(await header.locator("[aria-current]").allInnerTexts(), tab ? [place, tab] : [place]);
+    assert.deepEqual(await header.locator("[aria-current]").allTextContents(), tab ? [place, tab] : [place]);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, title);
     await assertAccessible(page);
     assert.equal(await shared(page), page.url());

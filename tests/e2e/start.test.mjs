@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import binaryen from "binaryen";
 import { BINDINGS, FILE_LIST, PART, PART_FILES } from "../../www/scripts/loader/names.mjs";
-import { anchor, assertQuiet, button, details, goesOn, headline, lists, nodes, refused, says, serve, setUp } from "./lib.mjs";
+import { anchor, assertQuiet, button, details, eventually, goesOn, headline, lists, nodes, refused, says, serve, setUp } from "./lib.mjs";
 import { call, elements, frameOf } from "./notes.mjs";
 import { EMBEDDING_PAGES, event, LAST_PARTS_OF_EMBEDS, lastPartOfEmbed, partsAfter, replaceParts, without } from "./parts.mjs";
 import { DIST } from "./server.mjs";
@@ -46,8 +46,14 @@ test("the picture before the program is that of the opening run, and no other ad
   const before = (await texts()).map((text) => text.trim());
   const rows = await page.locator(".first-picture p").evaluateAll((all) => all.map((row) => [...row.children].map((it) => it.textContent)));
   const leader = await page.locator(".first-picture .first b").innerText();
+  const boxes = (selector) => page.locator(selector).evaluateAll((all) => all.flatMap((it) => Object.values(it.getBoundingClientRect().toJSON())));
+  const early = await boxes(".first-picture b");
   page.release();
   await nodes(page, new RegExp(`^${leader}, leader`)).waitFor();
+  await eventually(async () => {
+    const shifts = (await boxes(".rows .node")).map((length, index) => Math.abs(length - early[index]));
+    assert(Math.max(...shifts) < 5, `the nodes move by ${shifts} px`);
+  });
   assert.deepEqual([await texts(), await lists(page)], [before, rows]);
 
   const lesson = await without(t, built, "first.wasm", "?lesson=paxos");

@@ -15,13 +15,13 @@ async function visit(t, options) {
   return page;
 }
 
-/** Asserts that all nodes are above the player, and returns their centres and that of a button. */
+/** Asserts that all nodes are above the player, and returns their boxes and that of a button. */
 async function positions(page) {
   await drawn(page);
   const boxes = await page.locator(".rows .node, #add-fault").evaluateAll((all) => all.map((element) => element.getBoundingClientRect().toJSON()));
   const player = await page.locator(".clock").boundingBox();
   assert.deepEqual(boxes.map(({ top, bottom }) => top >= 0 && bottom <= player.y), Array(6).fill(true));
-  return boxes.map(({ x, y, width, height }) => [Math.round(x + width / 2), Math.round(y + height / 2)]);
+  return boxes.map(({ x, y, width, height }) => [x, y, width, height].map(Math.round));
 }
 
 for (const [name, viewport] of Object.entries(WINDOWS)) {
@@ -30,9 +30,7 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
       const page = await visit(t, { viewport, address: `?protocol=${protocol}` });
       const first = await positions(page);
       await press(page, "ArrowRight");
-      // On a phone, the messages of a beat take some of the log's width.
-      const fixed = (centres) => (name === "phone" ? centres.map(([, y]) => y) : centres);
-      assert.deepEqual(fixed(await positions(page)), fixed(first));
+      assert.deepEqual(await positions(page), first);
       await addFault(page, "Make the network unstable");
       await goTo(page, (await moment(page)).event + 600);
       await page.locator(".outage-label").first().waitFor();
@@ -83,12 +81,17 @@ test("a tile, a stripe, a client and an outage describe themselves on the stage,
   await button(description, "See how it was committed").click();
   await page.getByRole("button", { name: "Back to now" }).click();
 
-  const index = page.locator(".board").getByText("index", { exact: true });
-  assert.equal(await index.count(), 0);
+  const term = page.locator(".cell .epoch").getByText(/^t(erm )?\d/).first();
+  assert.equal(await term.count(), 0);
+  const before = await positions(page);
   await page.locator("#show-details").click();
   await until(page, () => location.hash.includes("&show=details"));
   await page.reload();
-  await index.waitFor();
+  await term.waitFor();
+  assert.deepEqual(await positions(page), before);
+  await page.locator("#node-2").click();
+  await page.locator(".details").waitFor();
+  assert.deepEqual((await positions(page)).slice(1), before.slice(1));
   assertQuiet(page);
 });
 

@@ -29,13 +29,14 @@ export function textFaults({ smallest, fixed }) {
   const shown = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".hidden, select") && !isOnlyRead(element);
   const layer = (element) => {
     const bar = fixed ? null : element.closest(".clock, .try");
-    return bar && getComputedStyle(bar).position !== "static" ? bar : null;
+    return bar && getComputedStyle(bar).position !== "static" ? bar : element.closest(".tray");
   };
   const clipped = new Map([[document.body, []]]);
   /** Returns the boxes outside which nothing of an element is seen. */
   const clips = (element) => {
     if (!clipped.has(element)) {
-      const own = element.matches("canvas") || getComputedStyle(element).overflowX !== "visible";
+      // The list of an inbox scrolls.
+      const own = element.matches("canvas") || (getComputedStyle(element).overflowX !== "visible" && !element.matches(".tray"));
       const inherited = getComputedStyle(element).position === "fixed" ? [] : clips(element.parentElement);
       clipped.set(element, [...inherited, ...(own ? [element.getBoundingClientRect()] : [])]);
     }

@@ -1,7 +1,7 @@
 // The lines that name the messages on the stage, and the stage at a high speed.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, assertQuiet, button, drawn, goesOn, headless, moment, open, says, setUp, speed } from "./lib.mjs";
+import { assertAccessible, assertQuiet, button, drawn, eventually, goesOn, headless, moment, open, says, setUp, speed } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -17,11 +17,11 @@ test("each protocol names its messages in a fixed place on a phone, with Details
       const wave = document.querySelector(".wave");
       if (!wave?.textContent.includes("→")) return null;
       const [lines, text] = [wave.closest(".waves"), wave.lastElementChild].map((element) => element.getBoundingClientRect());
-      return { name: wave.querySelector("b").textContent, isInside: text.right <= lines.right + 1, bottom: lines.bottom };
+      return { name: wave.querySelector("b").textContent, isInside: text.right <= lines.right + 1, top: lines.top };
     });
-    const { name, isInside, bottom } = await shown.jsonValue();
+    const { name, isInside, top } = await shown.jsonValue();
     assert(messages.includes(name), `${id}: ${name}`);
-    assert(isInside && bottom < PHONE.height / 2, `${id}: the line ends at ${bottom} px`);
+    assert(isInside && top < PHONE.height - 128, `${id}: the lines begin at ${top} px`);
     assertQuiet(page);
     await page.context().close();
   }
@@ -33,12 +33,13 @@ test("pointing at a message shows all its fields, and moves nothing", async () =
   await says(page.locator(".waves"), /Prepare n0 → all · ballot 5/);
   await assertAccessible(page);
   const board = await page.locator(".board").boundingBox();
-  const node = await page.locator("#node-2").boundingBox();
+  const [from, to] = await Promise.all(["#node-0", "#node-1"].map((id) => page.locator(id).boundingBox()));
   const pointed = page.locator(".wave.pointed");
-  for (let x = node.x; x > board.x && !(await pointed.count()); x -= 20) {
-    await page.mouse.move(x, node.y - node.height / 2);
+  await eventually(async () => {
+    await page.mouse.move((from.x + to.x + to.width) / 2, (from.y + to.y + to.height) / 2);
     await drawn(page);
-  }
+    assert.equal(await pointed.count(), 1);
+  });
   await says(pointed, /^Prepare n0 → n\d · bal = 5$/);
   assert.deepEqual(await page.locator(".board").boundingBox(), board);
   await page.mouse.move(0, 0);

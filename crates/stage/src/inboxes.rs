@@ -1,5 +1,5 @@
-//! The undelivered messages that are drawn as cards in their receiver's *inbox* instead of moving across the screen:
-//! those that are held back until someone delivers them, and those that wait for a paused node.
+//! The undelivered messages that are drawn as cards instead of moving across the screen: those that are held back until
+//! someone delivers them, and those that wait for a paused node. The cards for one receiver are its *inbox*.
 
 use super::signs::{Glyph, Sign};
 use consensus_engine::protocol::{MessageKind, NodeId};
@@ -18,6 +18,8 @@ pub struct Waiting {
     pub late: bool,
     /// Whether it can have an effect; see [`matters`](super::flights::matters).
     pub matters: bool,
+    /// Whether it waits for someone to deliver it. Otherwise it has reached a paused node.
+    pub(crate) is_held: bool,
 }
 
 /// What the static layout (the rows and the legend) needs to know about the messages. Unlike the coordinates of moving
@@ -41,6 +43,8 @@ pub struct Inboxes {
     pub glyphs: BTreeSet<Glyph>,
     /// Whether a lost message is being drawn.
     pub loses: bool,
+    /// Whether an adversary withholds a message that is drawn on its lane.
+    pub(crate) withholds: bool,
     /// The number of late messages that are still on their way.
     pub(crate) late: usize,
 }

@@ -14,12 +14,16 @@ pub mod evidence;
 pub mod inboxes;
 pub mod layout;
 #[doc(hidden)]
+pub mod links;
+#[doc(hidden)]
 pub mod log_labels;
 mod receiver;
 mod released;
 #[doc(hidden)]
 pub mod scene;
 pub mod signs;
+#[doc(hidden)]
+pub mod topics;
 pub mod traffic;
 mod votes;
 #[doc(hidden)]

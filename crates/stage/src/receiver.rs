@@ -1,10 +1,9 @@
-//! Keeps all-to-all rounds readable. Drawing all n² messages would clutter the picture, so this module picks one
-//! receiver, and only the messages to that node are drawn. The other nodes' quorum tallies show what they have
-//! received.
+//! Keeps all-to-all rounds readable. Icons for all n² messages would clutter the picture, so this module picks one
+//! receiver, and only the messages to that node get icons. The others are small marks in the background.
 //!
 //! The choice differs between normal playback and a *beat*, which is one narrated step of a run.
 //!
-//! For example, if each of five nodes sends a vote to the other four, only the four votes to n0 are drawn, instead of
+//! For example, if each of five nodes sends a vote to the other four, only the four votes to n0 get icons, instead of
 //! all twenty.
 
 use super::scene::Scene;

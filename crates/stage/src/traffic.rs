@@ -17,9 +17,10 @@ use consensus_views::colour::Names;
 use consensus_views::english::short_seconds;
 use consensus_views::network;
 use consensus_views::protocols::payload;
+use consensus_views::state::elections::{ElectionTimer, election_timers};
 use consensus_views::state::flights::{Flight, News, flights, is_answer, is_delivered, is_sampled, matters};
 use consensus_views::state::run;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of moving messages that get full icons. If there are more, all are drawn as arrowheads.
 pub const DETAILED: usize = 80;
@@ -29,6 +30,8 @@ const MAX_LABELLED: usize = 24;
 const MAX_EMPHASISED: usize = 9;
 /// The maximum number of late messages that are drawn. More would only cover each other.
 const MAX_LATE_DRAWN: usize = 80;
+/// The maximum number of messages in the background: two all-to-all rounds among nine nodes.
+const MAX_BACKGROUND: usize = 144;
 /// How long a message stays visible after a cut link has blocked it, ms.
 const BLOCKED_VISIBLE_MS: f64 = 900.0;
 /// The number of recent messages that are searched for blocked ones.
@@ -94,6 +97,17 @@ impl Moving {
     }
 }
 
+/// Why a moving message is not simply on its way.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Trouble {
+    /// It is late. Holds the icon that it would have if there were fewer messages.
+    Late(Glyph),
+    /// An adversary withholds it. Holds the same icon.
+    Withheld(Glyph),
+    /// It was lost. Holds the fraction of the time for which it stays visible that has passed.
+    Lost(f64),
+}
+
 /// The label of one message, or the shared label of several.
 #[derive(Clone, Debug)]
 pub(crate) struct Caption {
@@ -142,12 +156,17 @@ pub struct Traffic {
     pub inboxes: Inboxes,
     #[doc(hidden)]
     pub moving: Vec<Moving>,
+    /// The troubles of the moving messages, by ID.
+    pub(crate) troubles: BTreeMap<u32, Trouble>,
+    /// The messages of an all-to-all round that go to other nodes than the emphasised receiver.
+    pub(crate) background: Vec<Moving>,
+    pub(crate) timers: Vec<ElectionTimer>,
     /// The most important one first.
     pub(crate) captions: Vec<Caption>,
     /// The captions that only name the kind of their messages.
     pub(crate) kind_captions: Vec<Caption>,
     pub(crate) requests: Vec<Request>,
-    /// The links that are drawn even while they carry nothing.
+    /// The links that a column with curved paths draws even while they carry nothing.
     pub(crate) links: Vec<Link>,
     /// The nodes that the beat is about.
     #[doc(hidden)]
@@ -156,7 +175,7 @@ pub struct Traffic {
     pub(crate) selected: Option<u32>,
     /// The message under the pointer.
     pub(crate) pointed: Option<u32>,
-    /// Set if some kinds of message are only drawn for one receiver.
+    /// Set if some kinds of message only have icons for one receiver.
     pub(crate) receiver_filter: Option<ReceiverFilter>,
     /// Whether the messages are at rest, so that the layout may shift them to avoid overlaps.
     pub(crate) still: bool,
@@ -180,16 +199,18 @@ impl Traffic {
         match telling.beat {
             Some(beat) => traffic.add_beat(world, beat, telling, &names),
             None => {
-                traffic.keep_one_receiver(scene, telling, &mut moving);
+                traffic.emphasise_one_receiver(scene, telling, &mut moving, &names);
                 traffic.add_in_flight(scene, &moving, telling, &names);
                 traffic.add_captions(scene, &moving);
-                traffic.add_blocked(scene);
+                traffic.add_blocked(scene, telling);
                 traffic.add_requests(scene);
                 traffic.add_replies(scene, &names);
                 traffic.links = links(world);
             }
         }
         traffic.inboxes.glyphs = traffic.moving.iter().map(|message| message.sign.glyph).collect();
+        traffic.timers = election_timers(world, scene.shown);
+        traffic.inboxes.withholds = traffic.troubles.values().any(|trouble| matches!(trouble, Trouble::Withheld(_)));
         traffic.inboxes.loses = traffic.moving.iter().any(|message| message.lost);
         traffic
     }
@@ -236,6 +257,7 @@ impl Traffic {
                     sign: with_vote(world, &message, frame, Sign::of(&message.contents, names)),
                     late,
                     matters: matters(world, &message),
+                    is_held: flight.held,
                 });
             }
         }
@@ -270,11 +292,17 @@ impl Traffic {
         self.inboxes.tally = support.map(|support| (support.node, support.from.len(), support.need));
         let mut messages: Vec<_> = beat.messages.iter().filter(|message| message.from != message.to).collect();
         if let Some(receiver) = receiver::of_beat(world, beat, frame.receiver) {
-            messages.retain(|message| {
-                message.to == receiver
-                    || !is_all_to_all(world, message.kind)
-                    || is_new_batch(world, message.kind, &message.contents)
-            });
+            let is_in_background = |message: &mut &BeatMessage| {
+                message.to != receiver
+                    && is_all_to_all(world, message.kind)
+                    && !is_new_batch(world, message.kind, &message.contents)
+            };
+            for message in messages.extract_if(.., is_in_background).filter(|message| message.fate != Fate::Lost) {
+                let sign = Sign::of(&message.contents, names);
+                // The emphasised messages come to rest halfway.
+                let part = progress.clamp(0.0, 1.0) / 2.0;
+                self.background.push(Moving::new(message.id, message.from, message.to, sign, part));
+            }
         }
         for message in &messages {
             let BeatMessage { id, from, to, kind, ref contents, .. } = **message;
@@ -309,19 +337,32 @@ impl Traffic {
         }
     }
 
-    /// Leaves out the messages that many nodes send to many others, except for those to one node.
-    fn keep_one_receiver(&mut self, scene: &Scene<'_>, frame: FrameState<'_>, moving: &mut Vec<(Flight<'_>, f64)>) {
+    /// Moves the messages that many nodes send to many others into the background, except for those to one node.
+    fn emphasise_one_receiver(
+        &mut self,
+        scene: &Scene<'_>,
+        frame: FrameState<'_>,
+        moving: &mut Vec<(Flight<'_>, f64)>,
+        names: &Names<'_>,
+    ) {
         if !frame.is_on_page {
             return;
         }
         self.receiver_filter = receiver::in_playback(scene, moving, frame.receiver, self.still);
         let Some(ReceiverFilter { receiver, kinds }) = &self.receiver_filter else { return };
-        moving.retain(|(Flight { flight, contents, .. }, _)| {
-            flight.to == *receiver
-                || scene.message == Some(flight.id)
-                || !kinds.contains(&flight.kind)
-                || is_new_batch(scene.session.world(), flight.kind, contents)
-        });
+        let is_in_background = |(Flight { flight, contents, .. }, _): &mut (Flight<'_>, f64)| {
+            flight.to != *receiver
+                && scene.message != Some(flight.id)
+                && kinds.contains(&flight.kind)
+                && !is_new_batch(scene.session.world(), flight.kind, contents)
+        };
+        let background: Vec<_> = moving.extract_if(.., is_in_background).collect();
+        // In a large cluster, the whole round would hide the emphasised messages.
+        if background.len() <= MAX_BACKGROUND {
+            for (Flight { flight, contents, .. }, part) in background {
+                self.background.push(Moving::new(flight.id, flight.from, flight.to, Sign::of(&contents, names), part));
+            }
+        }
         if frame.receiver.is_some() {
             self.highlighted.insert(*receiver);
         }
@@ -349,6 +390,11 @@ impl Traffic {
             let flight = message.flight;
             let idle = !matters(world, message) || (has_icons && is_delivered(world, message));
             let mut sign = Sign::in_flight(world, message, names);
+            if world.is_withheld(flight.id) {
+                self.troubles.insert(flight.id, Trouble::Withheld(sign.glyph));
+            } else if world.is_late(flight) {
+                self.troubles.insert(flight.id, Trouble::Late(sign.glyph));
+            }
             if idle || !has_icons {
                 sign.glyph = Glyph::Plain;
             } else if is_crowded {
@@ -400,11 +446,12 @@ impl Traffic {
         }
     }
 
-    /// Adds the messages that were recently lost or sent over a cut link, but only one for each sending event.
-    fn add_blocked(&mut self, scene: &Scene<'_>) {
+    /// Adds the messages that were recently lost or sent over a cut link. A figure gets only one for each sending event.
+    fn add_blocked(&mut self, scene: &Scene<'_>, frame: FrameState<'_>) {
         let mut previous_event = None;
         for (id, message, age) in recently_blocked(scene) {
-            if previous_event.replace(message.sent) != Some(message.sent) {
+            if previous_event.replace(message.sent) != Some(message.sent) || frame.is_on_page {
+                self.troubles.insert(id, Trouble::Lost(age));
                 // The message travels during the first half of its visible time, and then rests at the cut.
                 let moving = Moving::new(id, message.from, message.to, Sign::bare(Glyph::Plain), (2.0 * age).min(1.0));
                 self.moving.push(Moving { lost: true, ..moving });
@@ -486,8 +533,10 @@ pub(super) fn recently_blocked<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (u
     let world = scene.session.world();
     let trace = world.trace();
     let shown = scene.shown;
-    let visible_us = (BLOCKED_VISIBLE_MS * 1000.0 * scene.speed).max(1.0);
     let is_reliable = world.network().is_fully_connected() && world.network().config().loss_ppm == 0;
+    // Playback speeds up while messages are late.
+    let speedup = if is_reliable { 1.0 } else { network::least_pace(world).max(1.0) };
+    let visible_us = (BLOCKED_VISIBLE_MS * 1000.0 * scene.speed * speedup).max(1.0);
     let searched = if is_reliable { 0 } else { BLOCKED_SEARCH_LIMIT };
     let with_age = move |id: usize| {
         let message = &trace.messages[id];

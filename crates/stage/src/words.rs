@@ -19,7 +19,7 @@ pub use crate::released::stage_words::says;
 
 pub const LABEL: &str = "The nodes and their logs";
 /// Appended to the explanation of the quorum tallies.
-pub const ONE_RECEIVER: &str = "Select a node to see the arrows to it.";
+pub const ONE_RECEIVER: &str = "Select a node to bring the messages to it forward.";
 /// The label of the commit line: its bold part and its regular part.
 pub const CONFIRMED: (&str, &str) = ("Committed", "up to here");
 /// Replaces "up to here" if no node of this side knows of the commit yet.
@@ -66,9 +66,13 @@ pub(crate) const SENT_TWICE: &str = "sent twice";
 pub(crate) const WITHOUT_COMMAND: &str = "no command";
 pub const VOTES: [&str; 2] = ["votes for it", "does not"];
 pub const OF_CLIENT: &str = "A2: client A’s second command";
-/// Explains two uncommitted entries with the same name.
-pub(crate) const RESENT: &str = "repeated name: the client retried";
 pub const LOST: &str = "lost message";
+/// The legend's labels for the states of links, for a timer, and for a message that its receiver holds back.
+pub(crate) const CUT_LINK: &str = "cut link";
+pub(crate) const SLOW_LINK: &str = "slow link";
+pub(crate) const HELD: &str = "held on its way";
+pub(crate) const TIMER: &str = "time left on a timer";
+pub(crate) const PARKED: &str = "arrived, but held back";
 pub const OLD_LEADER: &str = "old leader";
 pub const NO_COMMAND: &str = "no-op: an entry without a command";
 /// Precedes the log indexes above the columns.
@@ -439,9 +443,14 @@ pub(crate) fn committed_up_to(index_word: &str, index: u64) -> String {
     format!("committed up to {index_word} {index}")
 }
 
-/// Says that only the messages to `receiver` are drawn.
-pub(crate) fn only_arrows_to(receiver: NodeId) -> String {
-    format!("only those to {receiver} are drawn")
+/// Says that the messages to `receiver` are drawn larger than the others.
+pub(crate) fn emphasised_receiver(receiver: NodeId) -> String {
+    format!("those to {receiver} stand out")
+}
+
+/// Says what a node needs before it can deliver the messages that it holds back.
+pub(crate) fn waits_for(awaited: &str) -> String {
+    format!("waits for {awaited}")
 }
 
 /// Formats the extra delay of a slow node.

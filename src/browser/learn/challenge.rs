@@ -399,7 +399,7 @@ fn missing_rule_quiz(cx: &AppContext, library: &CourseState, attempt: &Attempt) 
         let onclick = cx.on_with(Attempt { rule: Some(index), ..attempt.clone() }, |cx, attempt| {
             set_attempt(cx, attempt);
             // The feedback appears above the choices.
-            dom::scroll_to_top();
+            dom::reveal(".say".to_owned());
         });
         let chosen = attempt.rule == Some(index);
         html! {

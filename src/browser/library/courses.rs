@@ -17,7 +17,7 @@ pub use items::{
 pub use saved::{OpenedCourse, store_course, store_file, store_sheet, stored_course, stored_file, stored_sheet};
 
 use super::exercises::{CATALOGUE, CatalogueEntry};
-use super::learner;
+use super::{learner, topics};
 use crate::browser::platform::{address, files, storage};
 use crate::route::{Destination, Route};
 use consensus_engine::learning::deck::Run;
@@ -276,7 +276,7 @@ async fn read_with_folder(folder: Folder<'_>, text: &str, source: &str) -> Resul
         language,
         shipped_ids,
         load_error: None,
-        lessons: parse_groups(&file, Part::Lesson, Lesson::try_from_json)?,
+        lessons: parse_groups(&file, Part::Lesson, topics::read_lesson)?,
         challenges: parse_groups(&file, Part::Challenge, Challenge::try_from_json)?,
         linked_challenges: Vec::new(),
         scenarios,

@@ -6,3 +6,4 @@ pub mod exercises;
 pub mod learner;
 pub mod saved_code;
 pub mod state;
+pub mod topics;

@@ -1,6 +1,8 @@
 //! The headline above the nodes. It describes the current state of the run, and has buttons for the suggested next
 //! actions. Lessons and challenges have *tools*, which inject a fault into the node that the user clicks next.
 
+mod lead;
+
 use super::actions::byzantine::set_twin_audience;
 use super::actions::changes::replay;
 use super::actions::layout::{select_tool, set_details};
@@ -19,14 +21,14 @@ use crate::browser::widgets::symbols::value;
 use crate::route::Layout;
 use consensus_engine::scenario::{Action as RunAction, Verb};
 use consensus_narration::details::Details;
-use consensus_narration::headline::brief::Brief;
 use consensus_narration::headline::{Fact, Headline as Model, Suggestion, Try};
 use consensus_player::controls::Controls;
-use consensus_player::controls::words::{ADD_FAULT, READ_LESS, READ_MORE, make_honest};
+use consensus_player::controls::words::{ADD_FAULT, make_honest};
 use consensus_player::player::changes::{StallReplay, begin_stall_replay, stall_replays};
 use consensus_presentation::learning;
 use consensus_views::labels::act as words;
 use consensus_views::{english, network};
+use lead::Lead;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -62,6 +64,8 @@ pub struct HeadlineProps {
     pub by_hand: bool,
     /// Whether the explanation is shown in full, without a button that opens its rest.
     pub shows_whole_text: bool,
+    /// Whether the text must fit into the space that it is given, so that the picture below it stays in place.
+    pub has_fixed_height: bool,
     /// Whether the Details switch is on.
     pub is_detailed: bool,
     /// The field for the visitor's command.
@@ -115,7 +119,8 @@ pub fn Headline(props: &HeadlineProps) -> Html {
     html! {
         <section class="headline" aria-label={words::LABEL}>
             <h1 lang={title_lang}><Explained text={headline.title.clone()} /></h1>
-            <Lead headline={headline.clone()} lang={lead_lang} shows_whole_text={*shows_whole_text} />
+            <Lead headline={headline.clone()} lang={lead_lang} shows_whole_text={*shows_whole_text}
+                has_fixed_height={props.has_fixed_height} />
             if !headline.facts.is_empty() {
                 <ul class="large-facts">{ for headline.facts.iter().map(fact) }</ul>
             }
@@ -148,39 +153,6 @@ pub fn Headline(props: &HeadlineProps) -> Html {
                     onclick={cx.on_with(Overlay::Faults, open_overlay)}>{ ADD_FAULT }</button>
             }
         </section>
-    }
-}
-
-#[derive(PartialEq, Properties)]
-struct LeadProps {
-    headline: Rc<Model>,
-    lang: Option<String>,
-    shows_whole_text: bool,
-}
-
-/// Renders the first sentences below the title, and a button that opens the rest. Screen readers always get all of them.
-#[component]
-fn Lead(LeadProps { headline, lang, shows_whole_text }: &LeadProps) -> Html {
-    let is_open = use_state(|| false);
-    let Brief { bold, plain, rest } = Brief::of(headline);
-    let is_whole = *is_open || *shows_whole_text;
-    let visible = if is_whole { headline.lead.1.as_str() } else { plain };
-    let expanded = *is_open;
-    html! {
-        <p class="lead" lang={lang.clone()}>
-            if !bold.is_empty() {
-                <b><Explained text={bold.to_owned()} before={headline.title.clone()} /></b>{ " " }
-            }
-            <Explained text={visible.to_owned()} before={format!("{} {bold}", headline.title)} />
-            if !is_whole && !rest.is_empty() {
-                <span class="hidden">{ " " }{ rest }</span>
-            }
-            if !shows_whole_text && !rest.is_empty() {
-                { " " }
-                <button type="button" class="link" id="whole-text" aria-expanded={expanded.to_string()}
-                    onclick={move |_| is_open.set(!expanded)}>{ if expanded { READ_LESS } else { READ_MORE } }</button>
-            }
-        </p>
     }
 }
 

@@ -27,6 +27,9 @@ const PUBLISH_INTERVAL_MS: f64 = 100.0;
 /// The shorter interval used when playback is slow enough, and has few enough messages, to follow each event.
 const SLOW_PUBLISH_INTERVAL_MS: f64 = 33.0;
 
+/// The longer interval used while terms, waits and counts would change faster than anyone can read.
+const READABLE_PUBLISH_INTERVAL_MS: f64 = 500.0;
+
 /// The number of log entries shown per node until a component changes the view options.
 const INITIAL_LOG_COLUMNS: u64 = 12;
 
@@ -285,6 +288,9 @@ impl Inner {
     }
 
     fn publish_interval_ms(&self) -> f64 {
+        if self.player.outruns_reading() {
+            return READABLE_PUBLISH_INTERVAL_MS;
+        }
         let has_few_messages = || self.player.session().world().in_flight().nth(MAX_DETAILED_MESSAGES).is_none();
         if self.player.speed() <= SLOW && has_few_messages() { SLOW_PUBLISH_INTERVAL_MS } else { PUBLISH_INTERVAL_MS }
     }

@@ -1,5 +1,5 @@
-//! The *stage*, the main view of the cluster. Each node has a row, with its inbox on the left and its log on the right.
-//! A canvas underneath animates the messages. [`consensus_stage::layout`] computes all coordinates and
+//! The *stage*, the main view of the cluster. The nodes form a ring, and each has a row with its log on the right.
+//! A canvas underneath draws the links and animates the messages. [`consensus_stage::layout`] computes all coordinates and
 //! returns them as a `Board`.
 
 mod ballots;
@@ -22,12 +22,11 @@ mod votes;
 mod waves;
 mod work;
 
-pub use picture::held_back_notes;
-
 use super::canvas::{Report, Shared};
 use crate::browser::navigation::state::Tool;
 use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
+use crate::browser::play::run::use_run;
 use columns::use_name_width;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_narration::command::CommandView;
@@ -35,9 +34,11 @@ use consensus_narration::details::Details;
 use consensus_stage::detail::{Detail, Topic};
 use consensus_stage::evidence::Evidence;
 use consensus_stage::inboxes::Inboxes;
-use consensus_stage::layout::{Board, Content, Room, Sizes};
+use consensus_stage::layout::{Board, Content, Room};
+use consensus_stage::links::Links;
 use consensus_stage::log_labels::LogLabels;
 use consensus_stage::words;
+use consensus_views::protocols::broadcast::held_back::HeldBack;
 use consensus_views::protocols::faces::TwinStates;
 use consensus_views::protocols::logs::Logs;
 use consensus_views::protocols::logs::overview::Overview;
@@ -72,7 +73,10 @@ pub struct StageProps {
     #[prop_or_default]
     pub evidence: Option<Rc<Evidence>>,
     #[prop_or_default]
-    pub held_back: Vec<Option<String>>,
+    pub held_back: Vec<HeldBack>,
+    /// The state of the links. `None` beside the space–time diagram.
+    #[prop_or_default]
+    pub links: Option<Rc<Links>>,
     /// What the nodes have not delivered yet, if the protocol shows that.
     #[prop_or_default]
     pub work: Option<OpenWork>,
@@ -121,6 +125,8 @@ impl StageProps {
         content.unrolled = self.past.is_some();
         content.commands = Some(&*self.commands);
         content.evidence = self.evidence.as_deref();
+        content.links = self.links.as_deref();
+        content.held_back = &self.held_back;
         content
     }
 
@@ -153,7 +159,8 @@ impl StageProps {
     }
 
     /// Returns the CSS classes for the stage's current layout and mode.
-    fn classes(&self, sizes: &Sizes, report: &Report) -> Classes {
+    fn classes(&self, board: &Board, report: &Report) -> Classes {
+        let sizes = &board.sizes;
         let has_role_above_log = sizes.head > 0.0;
         let has_work_below_row = sizes.below > 0.0;
         classes!(
@@ -166,7 +173,14 @@ impl StageProps {
             report.is_fast.then_some("fast"),
             has_work_below_row.then_some("work-below"),
             self.tool.is_some().then_some("choosing"),
-            self.past.is_some().then_some("unrolled"),
+            if self.past.is_some() { "unrolled" } else { "networked" },
+            board.gutter.is_ring().then_some("ring"),
+            (!sizes.has_line_for_term(board.gutter.font)).then_some("low"),
+            match *self.picture {
+                Picture::Lists | Picture::Orders(_) => None,
+                Picture::Attempts(_) => Some("of-ballots"),
+                Picture::Knowledge(_) | Picture::Votes(_) => Some("of-rounds"),
+            },
         )
     }
 }
@@ -198,22 +212,21 @@ pub fn Stage(props: &StageProps) -> Html {
     let board = use_board(content, space, playing);
     positioning::use_sizes(&stage, &board);
 
-    // Scroll an opened inbox into view. This must come after `use_sizes`, which makes the page tall enough for it.
+    // Scroll an opened inbox into view.
     use_effect_with(board.tray.map(|(node, _)| node), |tray| {
         if tray.is_some() {
             dom::reveal(".tray".to_owned());
         }
     });
-    // Tell the painter the gutter: the area beside the nodes in which messages travel.
+    // Tell the painter the gutter: the area in which messages travel.
     painter::use_gutter(&shared, &board, measured.is_some());
     inbox::use_auto_close(&opened, board.tray.is_some(), props.solved);
-    use_reveal_result(board.sizes.compact && props.solved);
 
     let pictures = (!props.shows_logs())
         .then(|| NodeId::all(cluster.nodes.len()).map(|node| node_row(picture, node)).collect::<Vec<Html>>());
     let shows_everything = props.detail.shows_everything();
     let pointer = PointerHandlers { cx, shared, rows: rows.clone() };
-    let class = props.classes(&board.sizes, &report);
+    let class = props.classes(&board, &report);
     let table = props.table(&content, &board, playing && !report.is_fast);
     let work_key = props.work.as_ref().map(|work| format!("{} {}", work.stage_key, words::ONE_RECEIVER));
     html! {
@@ -234,6 +247,7 @@ pub fn Stage(props: &StageProps) -> Html {
                     counts_replicas={props.detail.shows(Topic::Votes)}
                     asks_for_command={props.asks_for_command} on_open={opened.setter()} />
                 { notes::render(&board, cluster, props.problem) }
+                <p class="hidden" id="links">{ props.links.as_ref().map(|links| links.describe().join(" ")) }</p>
                 <p class="key-hint" id="arrow-keys">{ words::ARROW_KEYS }</p>
                 { commands::render(&board, commands) }
                 // An `if` block always counts as one child. If the number of children changed, Yew would recreate the
@@ -258,26 +272,13 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 }
 
-/// Scrolls the rows into view when a result appears on a phone, where its text pushes the last rows under the playback
-/// controls.
-#[hook]
-fn use_reveal_result(has_result_on_phone: bool) {
-    use_effect_with(has_result_on_phone, |has_result| {
-        // An iframe must not scroll the page that embeds it.
-        if *has_result && dom::may_take_focus() {
-            dom::reveal(".board".to_owned());
-            // Reveal the verdict last, so that it stays visible if there is no space for both.
-            dom::reveal("h1".to_owned());
-        }
-    });
-}
-
 /// Lays out the stage. It remembers the widest name and the recent entries of the legend, so that neither flickers.
 #[hook]
 fn use_board(content: Content<'_>, room: Room, playing: bool) -> Rc<Board> {
+    let run = use_run();
     let (earlier_name, had_long_names) = use_name_width(&content, room.width);
     let recent = use_mut_ref(legend::RecentEntries::default);
-    let earlier_entries = recent.borrow_mut().entries(playing);
+    let earlier_entries = recent.borrow_mut().entries(playing, &run.scenario);
     // The new binding has a lifetime that is short enough to borrow these entries.
     let mut content = content;
     content.earlier_name = earlier_name;

@@ -15,6 +15,8 @@ use consensus_views::labels::{self, top};
 use yew::prelude::*;
 use yewdux::use_store_value;
 
+const MENU: &str = "Menu";
+const MENU_ICON: &str = "M1 3.5h16M1 9h16M1 14.5h16";
 const SEARCH_ICON: &str = "M12 12l5 5M13.5 7.5a6 6 0 1 1-12 0 6 6 0 0 1 12 0z";
 const SHARE_ICON: &str = "M9 12V1.5M5 5l4-4 4 4M2 10v7h14v-7";
 
@@ -25,6 +27,21 @@ pub fn Header() -> Html {
     let library = use_store_value::<CourseState>();
     let state = &*use_store_value::<ScreenState>();
     let current = Section::of(state);
+    let is_menu_open = use_state_eq(|| false);
+    let set_menu_open = is_menu_open.setter();
+    let close_menu = Callback::from(move |()| set_menu_open.set(false));
+    let toggle_menu = {
+        let is_menu_open = is_menu_open.clone();
+        move |_| is_menu_open.set(!*is_menu_open)
+    };
+    let onkeydown = {
+        let close_menu = close_menu.clone();
+        move |event: KeyboardEvent| {
+            if event.key() == "Escape" {
+                close_menu.emit(());
+            }
+        }
+    };
     let section_link = |section: Section| {
         let id = format!("place-{}", section.title().to_lowercase());
         html! {
@@ -45,13 +62,21 @@ pub fn Header() -> Html {
         if shows_sections { Section::ALL.into_iter().filter(is_listed).collect() } else { Vec::new() };
     html! {
         <header>
-            <div class="top">
+            <div class="top" {onkeydown}>
+                // Only a phone folds the sections into a menu.
+                if has_menus {
+                    <button type="button" class="signed" id="site-menu" aria-expanded={is_menu_open.to_string()}
+                        onclick={toggle_menu}>{ icon(MENU_ICON, MENU) }</button>
+                }
                 if let Some(title) = library.course_title() {
                     <Link class="name of-course" to={Page::Lessons}>{ title }</Link>
                 } else {
                     <a class="name" href={address::href(&Route::default())}>{ labels::NAME }</a>
                 }
-                <nav aria-label={top::LABEL}>{ for sections.into_iter().map(section_link) }</nav>
+                <nav aria-label={top::LABEL} class={classes!(is_menu_open.then_some("open"))}
+                    onclick={close_menu.reform(|_| ())}>
+                    <>{ for sections.into_iter().map(section_link) }</>
+                </nav>
                 if has_menus {
                     <Link class="tab signed" id="search" title={words::SEARCH_KEY} to={Page::Search(String::new())}
                         current={is_search_page}>

@@ -29,8 +29,10 @@ use consensus_presentation::deck::internal::may_still_ask;
 use consensus_presentation::deck::internal::words::BROKEN_VARIANT;
 use consensus_presentation::learning::course::Wanted;
 use consensus_stage::evidence::Evidence;
+use consensus_stage::links::Links;
 use consensus_stage::log_labels::LogLabels;
 use consensus_views::labels;
+use consensus_views::protocols::broadcast::held_back::HeldBack;
 use consensus_views::protocols::faces::TwinStates;
 use consensus_views::protocols::work::OpenWork;
 use std::rc::Rc;
@@ -154,7 +156,7 @@ fn command_field(run: &Run, embed: bool) -> Html {
 fn activity_header(cx: &AppContext, run: &Run, state: &ScreenState, activity: &Activity, notes: help::Notes) -> Html {
     let by_hand = delivers_manually(run);
     html! {
-        <>
+        <div class="task-text">
             { match activity {
                 Activity::Lesson(_) => html! { <lesson::Lesson {by_hand} {notes} /> },
                 Activity::Challenge(attempt) => html! {
@@ -163,7 +165,7 @@ fn activity_header(cx: &AppContext, run: &Run, state: &ScreenState, activity: &A
             } }
             { beats::line(run) }
             { for state.notice.iter().map(|notice| notice_line(cx, notice)) }
-        </>
+        </div>
     }
 }
 
@@ -183,6 +185,8 @@ pub fn PlaygroundHeader(PlaygroundHeaderProps { embed }: &PlaygroundHeaderProps)
     let by_hand = delivers_manually(run);
     let field = command_field(run, embed);
     let suggests_actions = state.heading_of(run).is_none() || run.scenario.script.is_empty() || address::has_controls();
+    // An embed grows for the details.
+    let has_fixed_height = fits_window(state) && !(embed && state.layout.is_detailed);
     let mut headline = deck::headline(run, state);
     if embed {
         headline = Rc::new(figure_headline(run, &headline, state.heading_of(run)));
@@ -193,7 +197,7 @@ pub fn PlaygroundHeader(PlaygroundHeaderProps { embed }: &PlaygroundHeaderProps)
             { beats::trail(run) }
             <headline::Headline {headline} notice={state.notice.clone()}
                 shows_whole_text={state.layout.is_detailed || state.lecture_mode} {embed} {by_hand} {field}
-                is_detailed={state.layout.is_detailed} {suggests_actions}>
+                is_detailed={state.layout.is_detailed} {suggests_actions} {has_fixed_height}>
                 if let Some(label) = return_label(state, run) {
                     <button type="button" class="link" id="back-to-item" onclick={cx.on(return_to_item)}>
                         { label }
@@ -227,7 +231,8 @@ fn stage_pane(run: &Run, learn: &LearnState, state: &ScreenState, fits_window: b
         <stage::Stage {work} {twins} {problem} {tool} {detail} fits_window={fits_window && !is_detailed}
             labels={Rc::new(LogLabels::of(run.world(), &view.logs))} overview={run.overview()}
             evidence={Rc::new(Evidence::of(run.world(), &view.cluster, run.shown()))}
-            held_back={stage::held_back_notes(run)}
+            held_back={HeldBack::all(run.world(), view.cluster.perspective)}
+            links={Rc::new(Links::of(run.world(), &view.cluster))}
             commands={run.commands()}
             cluster={view.cluster.clone()} logs={view.logs.clone()} picture={view.picture.clone()}
             details={state.layout.details}

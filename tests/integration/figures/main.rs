@@ -132,7 +132,7 @@ fn the_labels_around_the_rows_match_the_drawing() {
     assert!(in_view_0.contains("PREPARE for it") && !in_view_0.contains("written in view 0"), "{in_view_0}");
     assert!(in_view_0.contains("red has 1 of 3 PREPARE") && in_view_0.contains("has executed red"), "{in_view_0}");
     let long = svg_text(&svg(&shipped("raft-split-brain", 4500), &Request::default()));
-    assert!(long.contains("Index 1–51 52 53") && !in_view_0.contains("1–"), "{long}");
+    assert!(long.contains("Index 1–49 50 51") && !in_view_0.contains("1–"), "{long}");
 }
 
 #[test]

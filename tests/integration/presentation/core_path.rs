@@ -8,17 +8,20 @@ use consensus_engine::protocol::NodeId;
 use consensus_player::glossary;
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
-use consensus_presentation::learning::subject;
+use consensus_presentation::learning::subject::{self, DeclaredTopics};
 use consensus_stage::detail::Topic;
 use consensus_stage::evidence::Evidence;
 use consensus_stage::layout::{Content, Layout, Room, layout};
+use consensus_stage::links::Links;
 use consensus_stage::log_labels::LogLabels;
 use consensus_stage::signs::Glyph;
+use consensus_stage::topics::{NAMES, Topics};
 use consensus_stage::traffic::Traffic;
 use consensus_stage::waves::WaveLines;
-use consensus_views::protocols::broadcast::held_back;
+use consensus_views::protocols::broadcast::held_back::{self, HeldBack};
 use consensus_views::protocols::paxos;
 use consensus_views::protocols::picture::Picture;
+use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -42,6 +45,15 @@ fn core_path() -> Vec<Rc<Lesson>> {
     let all = lessons();
     let lesson = |item: &Item<Lesson>| all.iter().find(|lesson| *item == Item::Id(lesson.id.clone())).unwrap().clone();
     collection.lessons[0].items.iter().map(lesson).collect()
+}
+
+fn file_of(lesson: &Lesson) -> Value {
+    let path = format!("{}/../../www/lessons/{}.json", env!("CARGO_MANIFEST_DIR"), lesson.id);
+    serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap()
+}
+
+fn declared_topics(lesson: &Lesson) -> Option<DeclaredTopics> {
+    DeclaredTopics::of(&file_of(lesson))
 }
 
 /// Returns the explanation that follows a learner's answer or work.
@@ -86,7 +98,7 @@ fn labels(Layout { board, flow, .. }: &Layout) -> Vec<String> {
 /// Returns the terms, kinds of message and signs on a laptop's stage that do not occur in `read`.
 fn untaught(lesson: &Lesson, step: usize, player: &mut Player, read: &str, terms: &[&glossary::Entry]) -> Vec<String> {
     let view = player.view();
-    let detail = subject::detail(lesson, step, player, &view);
+    let detail = subject::detail(lesson, declared_topics(lesson).as_ref(), step, player, &view);
     let overview = player.overview();
     let (scene, frame) = player.narrated_scene();
     let world = scene.session.world();
@@ -94,9 +106,13 @@ fn untaught(lesson: &Lesson, step: usize, player: &mut Player, read: &str, terms
     let traffic = Traffic::of(&scene, frame);
     let evidence = Evidence::of(world, &view.cluster, scene.shown);
     let log_labels = LogLabels::of(world, &view.logs);
+    let links = Links::of(world, &view.cluster);
+    let held_back = HeldBack::all(world, None);
     let mut content = Content::new(&view.cluster, &view.logs, &view.picture, protocol.problem, traffic.inboxes());
     (content.evidence, content.labels) = (Some(&evidence), Some(&log_labels));
     (content.overview, content.detail) = (Some(&*overview), detail);
+    content.links = Some(&links);
+    content.held_back = &held_back;
     let layout = layout(&content, &traffic, Room::new(1286.0, 300.0, 13.5));
 
     let mut shown = labels(&layout);
@@ -219,6 +235,45 @@ fn the_right_choices_are_those_that_the_explanations_give() {
             "Nothing; It can decide safely",
         ]
     );
+}
+
+#[test]
+fn a_translated_lesson_shows_the_same_details() {
+    for lesson in lessons() {
+        let declared = declared_topics(&lesson);
+        assert!(declared.is_some(), "{} declares no topics", lesson.id);
+        let mut translated = (*lesson).clone();
+        translated.steps.iter_mut().for_each(|step| step.text = "Die Terminierung, der Leasingvertrag.".to_owned());
+        for index in 0..lesson.steps.len() {
+            let Some(session) = lesson.try_open(index).unwrap() else { continue };
+            let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
+            let mut player = Player::new(session, options, || 0.0);
+            let view = player.view();
+            let detail = |lesson: &Lesson| subject::detail(lesson, declared.as_ref(), index, &player, &view);
+            assert_eq!(detail(&translated), detail(&lesson));
+        }
+    }
+}
+
+#[test]
+fn a_step_can_declare_every_topic_and_no_other() {
+    let lesson = &core_path()[1];
+    let with = |topics: Value| {
+        let mut file = file_of(lesson);
+        file["steps"][0]["topics"] = topics;
+        Lesson::from_json(&file.to_string()).map(|_| DeclaredTopics::of(&file).unwrap())
+    };
+    let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
+    let mut player = Player::new(lesson.try_open(0).unwrap().unwrap(), options, || 0.0);
+    let view = player.view();
+    let shown = |topics: Value| {
+        let detail = subject::detail(lesson, Some(&with(topics).unwrap()), 0, &player, &view);
+        Topics::from_iter(NAMES.into_iter().map(|(_, topic)| topic).filter(|topic| detail.shows(*topic)))
+    };
+    assert_eq!(shown(json!(NAMES.map(|(name, _)| name))), NAMES.into_iter().map(|(_, topic)| topic).collect());
+    assert!(!shown(json!([])).contains(Topic::NodeTerms));
+    let error = with(json!(["termination"])).unwrap_err();
+    assert!(error.starts_with("steps[0].topics[0]") && error.contains("timers"), "{error}");
 }
 
 #[test]

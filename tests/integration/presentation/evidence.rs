@@ -14,6 +14,7 @@ use consensus_player::player::Player;
 use consensus_player::view::{View, ViewOptions};
 use consensus_stage::evidence::{Evidence, Fact};
 use consensus_stage::layout::{Content, Layout, Room, layout};
+use consensus_stage::links::Links;
 use consensus_stage::signs::Glyph;
 use consensus_stage::traffic::Traffic;
 use consensus_views::protocols::faces::TwinStates;
@@ -27,7 +28,7 @@ use test_support::ensure;
 type Checked = Result<(), String>;
 
 /// The width and height available to the stage in windows 1440 px and 390 px wide, below a long text.
-const STAGE_SIZES: [(f64, f64); 2] = [(1328.0, 400.0), (378.0, 250.0)];
+const STAGE_SIZES: [(f64, f64); 2] = [(1328.0, 400.0), (378.0, 350.0)];
 /// The figure width in pixels at which the smallest font, 11 px, prints as 7 pt on 160 mm.
 const LEGIBLE_WIDTH: f64 = 11.0 / 7.0 * 72.0 * 160.0 / 25.4;
 
@@ -49,19 +50,19 @@ fn on_stage<T>(player: &mut Player, text: &str, size: (f64, f64), inspect: impl 
     let (world, traffic) = (scene.session.world(), Traffic::of(&scene, telling));
     let (twins, work) = (TwinStates::of(world, &view.cluster, &view.logs), OpenWork::of(world, None));
     let problem = world.scenario().protocol.problem;
+    let links = Links::of(world, &view.cluster);
     let mut content = Content::new(&view.cluster, &view.logs, &view.picture, problem, traffic.inboxes());
     (content.evidence, content.broken) = (Some(&evidence), view.broken.as_deref());
     (content.faces, content.work) = (twins.as_ref(), work.as_ref());
+    content.links = Some(&links);
     inspect(&content, &layout(&content, &traffic, Room::new(size.0, size.1, 13.5)))
 }
 
 /// Returns all text in a node's row, including its footnote.
-fn row_text(node: NodeId, Layout { board, flow, .. }: &Layout) -> String {
+fn row_text(node: NodeId, Layout { board, .. }: &Layout) -> String {
     let row = board.rows.iter().find(|row| row.node == node).unwrap();
-    let timers = flow.countdowns.iter().filter(|timer| row.area.contains(timer.area)).map(|timer| &timer.words);
-    let notes = board.notes.iter().filter(|note| row.area.contains(note.area)).flat_map(|note| &note.lines);
     let footnotes = board.footnotes.iter().filter(|note| note.starts_with(&format!("{node}:")));
-    let labels = row.role.iter().map(|line| &line.text).chain(timers).chain(notes.map(|line| &line.1)).chain(footnotes);
+    let labels = row.role.iter().map(|line| &line.text).chain(footnotes);
     labels.cloned().collect::<Vec<_>>().join(" ")
 }
 
@@ -118,7 +119,14 @@ fn check_stage(player: &mut Player, text: &str) -> Checked {
                 let is_shown = match fact {
                     Fact::CutOff(_) => is_forked || !layout.board.walls.is_empty(),
                     Fact::Epoch(_) | Fact::Vote(_) if !speaks_of_epochs && !evidence.shows_node_epochs => true,
-                    Fact::Timeout { .. } if content.inboxes.told && !layout.flow.marks.is_empty() => true,
+                    Fact::Timeout { .. } => {
+                        layout.flow.timers.iter().any(|timer| timer.node == node.id && timer.is_overdue)
+                    }
+                    Fact::Reaches(_) => layout
+                        .flow
+                        .lanes
+                        .iter()
+                        .any(|lane| lane.state.is_cut && [lane.from, lane.to].contains(&node.id)),
                     _ => labels.contains(&evidence.brief(fact)),
                 };
                 ensure!(

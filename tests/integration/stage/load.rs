@@ -8,15 +8,18 @@ use consensus_player::player::Player;
 use consensus_stage::detail::Detail;
 use consensus_stage::evidence::Evidence;
 use consensus_stage::layout::{Content, Layout, NoteKind, Room, layout};
+use consensus_stage::links::Links;
 use consensus_stage::log_labels::{LogLabels, TagForm};
 use consensus_stage::signs::Glyph;
 use consensus_stage::traffic::{FrameState, Traffic};
+use consensus_views::protocols::broadcast::held_back::HeldBack;
+use consensus_views::protocols::faces::TwinStates;
 use consensus_views::protocols::work::OpenWork;
 use consensus_views::setup;
 use test_support::players::{opening, player_of};
 
 /// The space for the rows in windows of 1366 × 680 and 390 × 700.
-const ROOMS: [(f64, f64); 2] = [(1286.0, 295.0), (378.0, 285.0)];
+const ROOMS: [(f64, f64); 2] = [(1286.0, 340.0), (378.0, 350.0)];
 
 pub fn player(id: &str) -> Player {
     player_of(&setup::first_run(&setup::opening(), registry::find(id).unwrap()))
@@ -41,6 +44,11 @@ pub fn frame(player: &mut Player, room: (f64, f64)) -> Layout {
 
 /// Works like [`frame`], but `detail` replaces the level that the player chooses.
 pub fn frame_with(player: &mut Player, (width, height): (f64, f64), detail: Option<Detail>) -> Layout {
+    frame_in(player, Room::new(width, height, 13.5), detail)
+}
+
+/// Works like [`frame_with`], in a room that may have a side panel.
+pub fn frame_in(player: &mut Player, room: Room, detail: Option<Detail>) -> Layout {
     // The layout tells the view how many columns it has room for.
     let mut earlier_name = 0.0;
     loop {
@@ -53,17 +61,23 @@ pub fn frame_with(player: &mut Player, (width, height): (f64, f64), detail: Opti
         let labels = LogLabels::of(world, &view.logs);
         let work = OpenWork::of(world, None);
         let evidence = Evidence::of(world, &view.cluster, player.shown());
+        let links = Links::of(world, &view.cluster);
+        let held_back = HeldBack::all(world, None);
+        let twins = TwinStates::of(world, &view.cluster, &view.logs);
         let problem = world.scenario().protocol.problem;
         let mut content = Content::new(&view.cluster, &view.logs, &view.picture, problem, traffic.inboxes());
         content.commands = Some(&commands);
         content.labels = Some(&labels);
+        content.links = Some(&links);
+        content.held_back = &held_back;
+        content.faces = twins.as_ref();
         content.work = work.as_ref();
         content.evidence = Some(&evidence);
         content.overview = Some(&overview);
         content.detail = detail.unwrap_or_else(|| player.detail(&view, ""));
         content.fits_window = !content.detail.shows_everything();
         content.earlier_name = earlier_name;
-        let layout = layout(&content, &traffic, Room::new(width, height, 13.5));
+        let layout = layout(&content, &traffic, room);
         if !player.set_options(|options| options.columns = layout.board.sizes.columns) {
             return layout;
         }
@@ -85,7 +99,7 @@ fn bad_runs(id: &str) -> [Player; 4] {
 
 #[test]
 fn in_a_bad_network_all_rows_fit_and_no_moving_token_covers_text_or_another() {
-    let mut groups = 0;
+    let mut icons = 0;
     for protocol in registry::ALL.iter().filter(|protocol| protocol.problem == Problem::Replication) {
         for mut player in bad_runs(protocol.id) {
             for room in ROOMS.repeat(15) {
@@ -103,11 +117,11 @@ fn in_a_bad_network_all_rows_fit_and_no_moving_token_covers_text_or_another() {
                     assert!(texts.iter().all(|text| !text.meets(token.area)), "{case}: {token:?}");
                     assert!(tokens[..index].iter().all(|other| !other.area.meets(token.area)), "{case}: {token:?}");
                 }
-                groups += tokens.iter().filter(|token| token.count > 1).count();
+                icons += tokens.len();
             }
         }
     }
-    assert!(groups > 20, "{groups}");
+    assert!(icons > 500, "{icons}");
 }
 
 #[test]

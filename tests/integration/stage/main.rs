@@ -4,4 +4,5 @@
 mod layout;
 mod load;
 mod picture;
+mod ring;
 mod waves;

@@ -5,7 +5,7 @@ use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Lateness, Scenario, Verb, library};
 use consensus_narration::command::words::describe_clients;
-use consensus_narration::headline::brief::Brief;
+use consensus_narration::headline::brief::{Brief, TextBox};
 use consensus_player::player::Player;
 use consensus_stage::detail::{Detail, Topic};
 use consensus_stage::layout::{Board, Layout, NoteKind, Part, Row};
@@ -13,10 +13,11 @@ use consensus_views::colour;
 use consensus_views::geometry::Rect;
 use consensus_views::protocols::logs::EntryStyle;
 use consensus_views::protocols::logs::overview::Fill;
+use std::rc::Rc;
 use test_support::players::{opening, player_of};
 
 /// The space for the rows on pages of 1366 × 680 and 390 × 700, and in embeds of 688 × 560 and 358 × 560.
-const ROOMS: [(f64, f64); 4] = [(1286.0, 305.0), (378.0, 260.0), (648.0, 300.0), (346.0, 230.0)];
+const ROOMS: [(f64, f64); 4] = [(1286.0, 340.0), (378.0, 350.0), (648.0, 290.0), (346.0, 260.0)];
 const LAPTOP: (f64, f64) = ROOMS[0];
 const NARROW_EMBED: (f64, f64) = ROOMS[3];
 
@@ -89,7 +90,8 @@ fn assert_rows_match_the_nodes(player: &mut Player, board: &Board, case: &str) {
                 Part::Segment(number) => match &overview.logs[node.index()].fills[number] {
                     Fill::Band { stored, .. } => drawn.extend((span.first..span.first + stored).map(|at| (at, None))),
                     Fill::Stripes(stripes) => {
-                        assert!(span.width >= 0.8 * stripes.len() as f64, "{case}: {span:?}");
+                        let min_width = if board.sizes.compact { 0.6 } else { 0.8 };
+                        assert!(span.width >= min_width * stripes.len() as f64, "{case}: {span:?}");
                         let present = (span.first..).zip(stripes).filter_map(|(at, stripe)| Some((at, (*stripe)?)));
                         drawn.extend(present.map(|(at, stripe)| (at, Some(stripe.colour))));
                     }
@@ -175,7 +177,10 @@ fn a_pile_of_retries_leaves_most_of_the_stripes_to_the_committed_log() {
     let board = frame(&mut player, NARROW_EMBED).board;
     let line = board.commit_lines[0].area.x;
     assert!(board.spans.last().unwrap().last > player.overview().committed + 3, "{:?}", board.spans);
-    assert!(line - board.sizes.list() > 50.0, "{:?}", board.spans);
+    let stripes = board.spans.iter().filter(|span| matches!(span.part, Part::Segment(_)));
+    let uncommitted: f64 = stripes.clone().filter(|span| span.left > line).map(|span| span.width).sum();
+    let committed = stripes.map(|span| span.width).sum::<f64>() - uncommitted;
+    assert!(committed > 35.0 && committed > 2.0 * uncommitted, "{:?}", board.spans);
 }
 
 #[test]
@@ -250,7 +255,7 @@ fn detail_appears_when_the_run_or_the_text_is_about_it() {
     };
     let mut healthy = after("raft", None);
     assert_eq!(shown(&mut healthy, ""), []);
-    assert_eq!(shown(&mut healthy, "Determine the latest terminal. Please."), []);
+    assert_eq!(shown(&mut healthy, "Determine the latest terminal, and its termination. Please."), []);
     assert_eq!(shown(&mut healthy, "Which terms do the entries have?"), [NodeTerms, EntryTerms]);
     assert_eq!(shown(&mut healthy, "When does the lease end for the client?"), [Leases, Clients]);
     assert_eq!(shown(&mut after("raft", Some(partition())), ""), [NodeTerms, Waits]);
@@ -266,8 +271,8 @@ fn detail_appears_when_the_run_or_the_text_is_about_it() {
 #[test]
 fn the_beats_of_an_election_keep_the_terms_and_the_tally_on_a_narrow_stage() {
     let mut player = opening();
-    let leader = player.view().cluster.leaders()[0].id;
-    perform(&mut player, Verb::Crash { node: leader });
+    let node = leader(&player);
+    perform(&mut player, Verb::Crash { node });
     let mut labels = Vec::new();
     while player.view().cluster.leaders().is_empty() {
         player.next_beat();
@@ -278,20 +283,25 @@ fn the_beats_of_an_election_keep_the_terms_and_the_tally_on_a_narrow_stage() {
         |rows: &[Row], start: &str| rows.iter().flat_map(|row| &row.role).any(|line| line.text.starts_with(start));
     assert!(labels.len() > 2 && labels.iter().all(|rows| has(rows, "term ")), "{labels:?}");
     assert!(labels.iter().any(|rows| has(rows, "●")), "{labels:?}");
-    let committed = player.session().world().max_delivered_index();
+    let world = player.session().world();
+    let (index, count) = (world.max_delivered_index(), world.application(leader(&player)).applied);
     let board = frame(&mut player, ROOMS[1]).board;
-    assert_eq!(notes(&board, NoteKind::Committed), [format!("committed up to index {committed}")]);
+    assert_eq!(notes(&board, NoteKind::Committed), [format!("{count} committed")]);
+    assert!(notes(&board, NoteKind::Index).contains(&index.to_string()), "{:?}", board.notes);
 }
 
 #[test]
-fn late_messages_are_tokens_with_one_count() {
+fn late_messages_are_dots_and_only_the_details_count_them() {
     let mut player = after("raft", Some(long_delays()));
     let Layout { board, flow, .. } = frame(&mut player, NARROW_EMBED);
     let world = player.session().world();
     let overdue = |flight| consensus_views::network::overdue(world, flight, player.shown()).is_some();
     let late = world.in_flight().filter(|(_, flight)| overdue(flight)).count();
-    assert_eq!(notes(&board, NoteKind::Late), [format!("{late} late")]);
-    assert!(board.rows.iter().all(|row| row.inbox.cards.is_empty()) && flow.marks.len() > 30, "{}", flow.marks.len());
+    assert_eq!(notes(&board, NoteKind::Network), ["Every link is slow"]);
+    let dots = flow.marks.iter().filter(|mark| mark.dot.is_some()).count();
+    assert!(board.rows.iter().all(|row| row.inbox.cards.is_empty()) && dots > 30, "{dots}");
+    let detailed = frame_with(&mut player, LAPTOP, Some(Detail::ALL)).board;
+    assert_eq!(notes(&detailed, NoteKind::Network), [format!("Every link is slow: {late} late")]);
 }
 
 #[test]
@@ -311,9 +321,73 @@ fn the_brief_text_has_whole_sentences_and_the_cause_but_not_what_the_buttons_off
 }
 
 #[test]
+fn a_text_that_lacks_space_loses_sentences_and_then_words() {
+    let mut headline = (*opening().view().headline).clone();
+    headline.lead = ("n2 leads the cluster.".to_owned(), "It sends heartbeats. It commits commands too.".to_owned());
+    let within = |width: f64| {
+        let brief = Brief::of(&headline).within(&headline, TextBox { width, lines: 1, font: 10.0 }, "More");
+        (format!("{} {}", brief.bold, brief.plain), brief.ends_in_sentence())
+    };
+    assert_eq!(
+        within(400.0),
+        ("n2 leads the cluster. It sends heartbeats. It commits commands too.".to_owned(), false)
+    );
+    assert_eq!(within(300.0), ("n2 leads the cluster. It sends heartbeats.".to_owned(), false));
+    assert_eq!(within(200.0), ("n2 leads the cluster. ".to_owned(), false));
+    assert_eq!(within(130.0), ("n2 leads the ".to_owned(), true));
+}
+
+#[test]
+fn the_topics_of_a_headline_do_not_depend_on_its_words() {
+    let mut player = opening();
+    let node = leader(&player);
+    perform(&mut player, Verb::Partition { groups: vec![NodeSet::of(node)] });
+    play(&mut player, 1500);
+    let mut view = player.view();
+    assert!(player.detail(&view, "").shows(Topic::Quorums), "{:?}", view.headline);
+    let headline = Rc::make_mut(&mut view.headline);
+    headline.title = "Zwei Knoten führen.".to_owned();
+    headline.lead = ("The lease".to_owned(), String::new());
+    let detail = player.detail(&view, "");
+    assert!(detail.shows(Topic::Quorums) && !detail.shows(Topic::Leases));
+}
+
+#[test]
+fn the_band_and_the_stripes_of_a_restarted_follower_agree_on_what_is_committed() {
+    let mut player = after("raft", None);
+    play(&mut player, 30_000);
+    let node = NodeId((leader(&player).0 + 1) % 5);
+    let partition = Verb::Partition { groups: vec![NodeSet::of(node)] };
+    for verb in [partition, Verb::Crash { node }, Verb::Restart { node, disk_lost: false }] {
+        perform(&mut player, verb);
+        play(&mut player, 20);
+    }
+    frame(&mut player, NARROW_EMBED);
+    let overview = player.overview();
+    let log = &overview.logs[node.index()];
+    let [Fill::Band { agreed, stored }, Fill::Stripes(stripes), ..] = &log.fills[..] else { panic!("{log:?}") };
+    assert!(log.known == 0 && stripes[0].unwrap().is_committed);
+    assert_eq!(agreed, stored);
+}
+
+#[test]
+fn a_retry_is_marked_while_its_original_is_not_committed() {
+    let mut player = opening();
+    let node = leader(&player);
+    perform(&mut player, Verb::Partition { groups: vec![NodeId::all(2).collect(), NodeSet::of(node)] });
+    play(&mut player, 8000);
+    player.set_options(|options| options.columns = 60);
+    let logs = player.view().logs;
+    let waiting = logs.lists[node.index()].cells.iter().flatten().filter(|cell| cell.look == EntryStyle::Waiting);
+    let (repeats, originals): (Vec<_>, Vec<_>) = waiting.partition(|cell| cell.again);
+    let side = player.view().cluster.sides.iter().position(|side| side.nodes.contains(node)).unwrap();
+    assert!(!repeats.is_empty() && originals.len() == logs.lines[side].waiting, "{originals:?}");
+}
+
+#[test]
 fn entries_bands_and_clients_describe_themselves() {
     let mut player = after("raft", None);
-    frame(&mut player, NARROW_EMBED);
+    frame(&mut player, ROOMS[2]);
     let no_op = "A no-op is at index 1 of n0’s log (term 1): an entry without a command, which a new leader adds.";
     assert_eq!(player.describe_entry(NodeId(0), 0, 1).unwrap(), format!("{no_op} It is committed, and n0 knows that."));
     assert!(

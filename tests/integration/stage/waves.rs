@@ -284,8 +284,8 @@ fn a_round_is_drawn_when_its_first_node_is_cut_off() {
         screen.player.act(Action::Step(Verb::Partition { groups: vec![NodeSet::of(NodeId(0))] }));
         let lines = (0..600).flat_map(|_| screen.frame().1.lines).flatten();
         let remarks: BTreeSet<String> =
-            lines.flat_map(|line| line.fields).filter(|field| field.contains("drawn")).collect();
-        assert_eq!(Vec::from_iter(remarks), ["only those to n1 are drawn"], "{protocol}");
+            lines.flat_map(|line| line.fields).filter(|field| field.contains("stand out")).collect();
+        assert_eq!(Vec::from_iter(remarks), ["those to n1 stand out"], "{protocol}");
     }
 }
 

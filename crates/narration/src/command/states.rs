@@ -81,8 +81,14 @@ impl AppliedCommands {
             run::nodes(world).map(|node| self.entries(world, node, &names)).collect();
         let mut states = vec![None; self.nodes.len()];
         for node in world.up().difference(world.byzantine_nodes()).iter() {
+            let mut entries = entries_by_node[node.index()].clone();
+            // The workload's commands change no variable of a plain log, but its state is not empty either.
+            let applied = world.application(node).applied;
+            if entries.is_empty() && applied > 0 && world.clients().machine() == StateMachine::Log {
+                entries.push(format!("{applied} applied"));
+            }
             states[node.index()] = Some(NodeState {
-                entries: entries_by_node[node.index()].clone(),
+                entries,
                 is_updated: latest_command.is_some_and(|command| world.application(node).knows(command)),
                 differs_from: self.diverging_peer(world, node, &entries_by_node),
             });

@@ -2,11 +2,39 @@
 //! request. This module is internal to the playground.
 
 use super::Headline;
+use consensus_views::text;
 
 /// The number of words beyond which no further sentence is shown at once.
 const MAX_WORDS: usize = 30;
 
-/// The text under a title. Each part consists of whole sentences.
+/// The space for the text under a title.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct TextBox {
+    pub width: f64,
+    pub lines: usize,
+    pub font: f64,
+}
+
+impl TextBox {
+    /// Returns whether a text fits, followed by a button with the label `more` unless that is empty.
+    fn holds(self, brief: Brief<'_>, more: &str) -> bool {
+        let bold = brief.bold.split_whitespace().map(|word| text::bold(self.font).width(word));
+        let plain = brief.plain.split_whitespace().map(|word| text::regular(self.font).width(word));
+        let button = (!more.is_empty()).then(|| text::regular(self.font).width(&format!("… {more}")));
+        let space = text::regular(self.font).width(" ");
+        let (mut lines, mut used) = (1, 0.0);
+        for width in bold.chain(plain).chain(button) {
+            if used > 0.0 && used + width > self.width {
+                lines += 1;
+                used = 0.0;
+            }
+            used += width + space;
+        }
+        lines <= self.lines
+    }
+}
+
+/// The text under a title. `rest` is the remainder of the plain part, which is not shown at once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Brief<'a> {
     pub bold: &'a str,
@@ -25,6 +53,37 @@ impl<'a> Brief<'a> {
         let shown = ends.take_while(|(number, end)| fits(*end) || (*number == 0 && needs_sentence));
         let (plain, rest) = body.split_at(shown.last().map_or(0, |(_, end)| end));
         Brief { bold, plain, rest: rest.trim_start() }
+    }
+
+    /// Returns all of a headline's text.
+    pub fn whole(headline: &'a Headline) -> Brief<'a> {
+        Brief { bold: &headline.lead.0, plain: &headline.lead.1, rest: "" }
+    }
+
+    /// Shortens this part of a headline until it fits beside the button `more`: by whole sentences as long as one is
+    /// left, and the cause of a stall, and otherwise by words.
+    pub fn within(self, headline: &'a Headline, text_box: TextBox, more: &str) -> Brief<'a> {
+        if text_box.holds(self, if self.rest.is_empty() { "" } else { more }) {
+            return self;
+        }
+        let (bold, body) = &headline.lead;
+        let plain_up_to = |end: usize| Brief { bold, plain: &body[..end], rest: body[end..].trim_start() };
+        let word_ends = |text: &'a str| text.match_indices(' ').map(|(at, _)| at).rev();
+        let needs_sentence = bold.is_empty() || headline.stalled.is_some();
+
+        let mut sentences = Vec::from_iter(sentence_ends(self.plain));
+        sentences.reverse();
+        let words = word_ends(self.plain).filter(|_| needs_sentence);
+        let shorter_plain = sentences.into_iter().chain(words).chain([0]).map(plain_up_to);
+        let shorter_bold = word_ends(self.bold).map(|end| Brief { bold: &bold[..end], plain: "", rest: body });
+        let mut candidates = shorter_plain.chain(shorter_bold);
+        candidates.find(|brief| text_box.holds(*brief, more)).unwrap_or(Brief { bold: "", plain: "", rest: body })
+    }
+
+    /// Returns whether the shown text stops in the middle of a sentence.
+    pub fn ends_in_sentence(self) -> bool {
+        let shown = if self.plain.is_empty() { self.bold } else { self.plain };
+        !shown.is_empty() && !shown.trim_end_matches(['”', ')', ' ']).ends_with(['.', '?', '!'])
     }
 }
 

@@ -6,10 +6,12 @@
 //! `Player::shown` is the displayed simulation time, which moves smoothly between events. `Player::watch` holds the
 //! conditions that a lesson or a challenge waits for, such as an election. Playback stops when they are met.
 
+use super::pace::SLOW;
 use super::{DEFAULT_SPEED_INDEX, DeliveryPause, Player, SPEEDS};
 use crate::timeline::goal::{self, Goal, RunUntil};
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::{EventKind, InFlight};
+use consensus_views::protocols::broadcast::held_back::nodes_with_gap;
 use consensus_views::state::violation::BrokenGuarantee;
 
 /// The real time that the simulation may use per frame, ms.
@@ -30,6 +32,9 @@ const DELIVERY_DECAY: f64 = 0.65;
 const MIN_DELIVERY_MS: f64 = 20.0;
 /// After this many attempts, messages arrive at least twice as fast as at first.
 const SLOW_ATTEMPTS: usize = 5;
+/// The real time for which slow playback stands still when a node begins to hold a message back, ms. The wait itself
+/// can be too short to see.
+const LINGER_MS: f64 = 900.0;
 /// The number of events after which the search for a goal gives up.
 const MAX_GOAL_EVENTS: u32 = 40_000;
 /// Under the manual scheduler, which plays slowly, a longer wait with no message in flight is skipped, µs.
@@ -53,6 +58,10 @@ impl Player {
         }
         if self.session.world().network().adversarial() {
             return self.advance_deliveries(elapsed_ms);
+        }
+        if self.lingers_ms > 0.0 {
+            self.lingers_ms -= elapsed_ms;
+            return;
         }
         let request_in_flight = !self.ahead.requests().is_empty();
         let factor = self.pace.advance(&self.session, self.shown, elapsed_ms, self.speed, request_in_flight);
@@ -92,6 +101,12 @@ impl Player {
         world.network().adversarial() && world.leaderships().len() > SLOW_ATTEMPTS
     }
 
+    /// Returns whether playback has sped up so much for late messages that text could not be read if it kept up.
+    #[doc(hidden)]
+    pub fn outruns_reading(&self) -> bool {
+        self.speed <= SLOW && self.narrator.is_none() && self.pace.waits_for_late_messages()
+    }
+
     /// Executes the events up to the time `target` (µs), as far as the frame budget allows.
     fn advance_to(&mut self, target: f64) {
         let started = (self.clock)();
@@ -123,6 +138,7 @@ impl Player {
             self.shown = if is_idle && next_at - target > MAX_IDLE_US { next_at } else { target };
             return false;
         }
+        let earlier_gaps = (self.speed <= SLOW).then(|| nodes_with_gap(self.session.world()));
         if !self.session.step() {
             self.stop();
             return false;
@@ -138,6 +154,12 @@ impl Player {
         }
         if self.observe_event() || self.stops_at_violation() || self.has_completed_command() {
             self.stop();
+            return false;
+        }
+        let world = self.session.world();
+        if earlier_gaps.is_some_and(|earlier| !nodes_with_gap(world).difference(earlier).is_empty()) {
+            self.shown = self.shown.max(world.now() as f64);
+            self.lingers_ms = LINGER_MS;
             return false;
         }
         true

@@ -93,6 +93,8 @@ pub struct Player {
     /// The real time until the next delivery under the adversarial scheduler, ms.
     until_delivery: f64,
     pause: DeliveryPause,
+    /// The real time for which playback still stands still on a message that is held back, ms.
+    lingers_ms: f64,
     /// Predicts client requests, so that they can be animated before they arrive.
     ahead: Ahead,
     /// The displayed simulation time, µs. It is at or after the last event.
@@ -164,6 +166,7 @@ impl Player {
             pace: Pace::default(),
             until_delivery: 0.0,
             pause: DeliveryPause::default(),
+            lingers_ms: 0.0,
             ahead: Ahead::default(),
             options,
             cache: ViewCache::default(),

@@ -21,6 +21,8 @@ const INTRODUCTION_US: f64 = 110_000.0;
 const INTRODUCTION_FACTOR: f64 = 0.625;
 /// The factor above which playback counts as fast-forwarding.
 const FAST_FORWARD_THRESHOLD: f64 = 2.0;
+/// The minimum factor from which playback counts as waiting for late messages.
+const ALL_LATE_THRESHOLD: f64 = 8.0;
 /// The time constant for smoothing the factor, ms. An abrupt change would look like a glitch.
 const EASE_MS: f64 = 140.0;
 
@@ -58,6 +60,11 @@ impl Pace {
     /// Returns whether playback is fast-forwarding through an idle period.
     pub fn quiet(&self) -> bool {
         self.factor > FAST_FORWARD_THRESHOLD
+    }
+
+    /// Returns whether playback is much faster than the chosen speed, because all messages that matter are late.
+    pub(super) fn waits_for_late_messages(&self) -> bool {
+        self.min_factor >= ALL_LATE_THRESHOLD
     }
 
     /// Updates the factor after `elapsed_ms` of real time, and returns it. `shown` is the displayed time in µs, and

@@ -3,11 +3,13 @@
 use super::Player;
 use crate::view::View;
 use consensus_engine::protocol::{Command, NodeId};
+use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::World;
 use consensus_narration::details::Details;
 use consensus_narration::headline::brief::Brief;
 use consensus_stage::descriptions;
-use consensus_stage::detail::{Attention, Detail};
+use consensus_stage::detail::{Attention, Detail, Topic};
+use consensus_stage::topics::Topics;
 use consensus_views::colour;
 use consensus_views::perspective::Perspective;
 use consensus_views::protocols::logs::LogsBuilder;
@@ -36,30 +38,52 @@ impl Player {
     /// [`Player::set_task_text`].
     #[doc(hidden)]
     pub fn detail(&self, view: &View, task_text: &str) -> Detail {
-        self.detail_with_headline(view, &shown_text(view), task_text)
-    }
-
-    /// Works like [`Player::detail`] in a lesson, whose text replaces the headline. See [`Detail::in_lesson`].
-    #[doc(hidden)]
-    pub fn lesson_detail(&self, view: &View, task_text: &str, taught: &str) -> Detail {
-        let beat = if self.narrated_beats().is_empty() { String::new() } else { shown_text(view) };
-        self.detail_with_headline(view, &beat, task_text).in_lesson(taught, self.session.scenario().protocol)
-    }
-
-    fn detail_with_headline(&self, view: &View, headline: &str, task_text: &str) -> Detail {
         let mut task = task_text.to_owned();
         if let Some(narration) = self.narration() {
             let stops = narration.stops.iter().map(|stop| &stop.text);
             task.extend([&narration.caption, &narration.text].into_iter().chain(stops).flat_map(|text| [" ", text]));
         }
+        let topics = Topics::guess(&task, self.session.scenario().protocol).union(self.headline_topics(view));
+        self.detail_for(view, topics, !task.is_empty())
+    }
+
+    /// Works like [`Player::detail`] in a lesson, whose text replaces the headline. `topics` are those of the current
+    /// step; see [`Detail::in_lesson`] for `taught`.
+    #[doc(hidden)]
+    pub fn step_detail(&self, view: &View, topics: Topics, taught: Topics) -> Detail {
+        let of_beat = self.narrated_beats().last().map_or(Topics::NONE, Topics::of_beat);
+        self.detail_for(view, topics.union(of_beat), true).in_lesson(taught)
+    }
+
+    /// Works like [`Player::step_detail`], but guesses the topics from the step's text and from that of the lesson so far.
+    #[doc(hidden)]
+    pub fn lesson_detail(&self, view: &View, task_text: &str, taught: &str) -> Detail {
+        let protocol = self.session.scenario().protocol;
+        self.step_detail(view, Topics::guess(task_text, protocol), Topics::guess(taught, protocol))
+    }
+
+    /// Returns the topics of the current beat, or else of the headline.
+    fn headline_topics(&self, view: &View) -> Topics {
+        if let Some(beat) = self.narrated_beats().last() {
+            return Topics::of_beat(beat);
+        }
+        let Scenario { watch, protocol, .. } = self.session.scenario();
+        let shows_hint = !view.headline.lead.0.is_empty() && watch.starts_with(&view.headline.lead.0);
+        if !shows_hint {
+            return Topics::of_headline(&view.headline);
+        }
+        // A scenario's hint only introduces the run, so it does not change the rows.
+        let of_rows = [Topic::EntryTerms, Topic::Indexes, Topic::Work, Topic::Clients];
+        of_rows.into_iter().fold(Topics::guess(&shown_text(view), protocol), Topics::without)
+    }
+
+    fn detail_for(&self, view: &View, topics: Topics, has_task: bool) -> Detail {
         Detail::of(Attention {
             cluster: &view.cluster,
-            index_word: self.session.scenario().protocol.position_word,
-            headline,
-            task: &task,
+            topics,
+            has_task,
             is_stalled: view.headline.stalled.is_some(),
             follows_steps: !self.narrated_beats().is_empty() || self.commands.progress.is_some(),
-            has_sent_command: self.commands.cost.is_some(),
             inspects: matches!(self.options.details, Some(Details::Algorithm(_) | Details::Node(_))),
         })
     }

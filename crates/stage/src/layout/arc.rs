@@ -1,8 +1,6 @@
-//! The curved path along which a message travels from its sender's row to its receiver's row. It consists of two
-//! quarter ellipses that bulge into the gutter, the area to the left of the nodes.
+//! The path along which a message travels from its sender to its receiver. On the page, it is a straight lane. In an
+//! exported figure, it consists of two quarter ellipses that bulge into the gutter, the area to the left of the nodes.
 
-use super::gutter::Gutter;
-use consensus_engine::protocol::NodeId;
 use consensus_views::geometry::Point;
 use std::f64::consts::PI;
 
@@ -10,17 +8,8 @@ use std::f64::consts::PI;
 const SEGMENTS: usize = 16;
 /// The sines of 0°, 11.25°, …, 90°.
 const SINES: [f64; SEGMENTS / 2 + 1] = [0.0, 0.1951, 0.3827, 0.5556, 0.707, 0.8315, 0.9239, 0.9808, 1.0];
-/// The width of a reply's arc relative to its request's. It is flatter, so that the two messages do not collide.
-const REPLY_WIDTH: f64 = 0.78;
 /// The number of points that are sampled to find where an arc crosses a horizontal line.
 const CROSSING_STEPS: u32 = 50;
-/// The vertical distance from an arc's ends to the centres of their nodes, as a fraction of a node's height.
-const END_OFFSET: f64 = 0.13;
-/// An arc takes the first fraction of the available width, plus up to the second in proportion to the rows it spans.
-const BASE_WIDTH_SHARE: f64 = 0.16;
-const SPAN_WIDTH_SHARE: f64 = 0.84;
-/// The gap that an arc leaves to its target and to the left edge of the gutter, px.
-const GAP: f64 = 2.0;
 /// The distance before and after a point over which the direction is measured, px.
 const TANGENT_STEP: f64 = 5.0;
 /// The preferred length of a segment when an arc is drawn as a polyline, px, and the maximum number of segments.
@@ -32,34 +21,21 @@ const MAX_DRAWN_SEGMENTS: f64 = 64.0;
 pub struct Arc {
     from: Point,
     to: Point,
-    /// The x coordinate of the leftmost point, where the arc turns back towards the nodes.
-    turn: f64,
+    /// The x coordinate of the leftmost point, where the arc turns back towards the nodes. A straight path has none.
+    turn: Option<f64>,
     /// The cumulative length at the end of each segment.
     lengths: [f32; SEGMENTS + 1],
 }
 
 impl Arc {
-    /// Returns the arc between two nodes. Even the widest arcs leave `margin` free at the left edge.
-    pub(super) fn between(gutter: &Gutter, from: NodeId, to: NodeId, is_reply: bool, margin: f64) -> Arc {
-        let (start, end) = (gutter.endpoint(from, to), gutter.endpoint(to, from));
-        let (start_y, end_y) = (start.middle().y, end.middle().y);
-        let (top, bottom) = (start_y.min(end_y), start_y.max(end_y));
+    /// Returns the straight path between two points.
+    pub(super) fn straight(from: Point, to: Point) -> Arc {
+        Arc { from, to, turn: None, lengths: [from.distance(to) as f32; SEGMENTS + 1] }
+    }
 
-        // The more rows an arc spans, the further it bulges to the left.
-        let spanned_rows = gutter.discs.iter().filter(|disc| (top..bottom).contains(&disc.middle().y)).count() as f64;
-        let share = BASE_WIDTH_SHARE + SPAN_WIDTH_SHARE * spanned_rows / (gutter.discs.len() - 1).max(1) as f64;
-        let available = (gutter.turn_limit - gutter.area.x - margin).max(0.0);
-        let request_width = (available * share).min(bottom - top + start.height);
-        let width = if is_reply { request_width * REPLY_WIDTH } else { request_width };
-        let min_x = gutter.area.x + GAP;
-        let end_x = (gutter.path_ends[to.index()] - GAP).max(min_x);
-        let turn = (gutter.turn_limit - width.max(gutter.font)).clamp(min_x, end_x);
-
-        // The ends are off-centre, so that arcs from above and from below do not share an arrowhead.
-        let offset = (end_y - start_y).signum() * END_OFFSET * start.height;
-        let from = Point { x: start.x, y: start_y + offset };
-        let to = Point { x: end_x, y: end_y - offset };
-        let mut arc = Arc { from, to, turn, lengths: [0.0; SEGMENTS + 1] };
+    /// Returns the path between two points that bulges to the left as far as the x coordinate `turn`.
+    pub(super) fn curved(from: Point, to: Point, turn: f64) -> Arc {
+        let mut arc = Arc { from, to, turn: Some(turn), lengths: [0.0; SEGMENTS + 1] };
         arc.measure();
         arc
     }
@@ -81,7 +57,7 @@ impl Arc {
     fn point(&self, sine: f64, cosine: f64) -> Point {
         let edge = if cosine >= 0.0 { self.from.x } else { self.to.x };
         let y = (self.from.y + self.to.y) / 2.0 - (self.to.y - self.from.y) / 2.0 * cosine;
-        Point { x: edge - (edge - self.turn) * sine, y }
+        Point { x: edge - (edge - self.turn.unwrap_or(edge)) * sine, y }
     }
 
     /// Returns the length in pixels. It is at least 1, so it is safe to divide by.
@@ -91,6 +67,9 @@ impl Arc {
 
     /// Returns the point at a fraction of the length, from 0 to 1.
     pub fn at(&self, fraction: f64) -> Point {
+        if self.turn.is_none() {
+            return self.from.towards(self.to, fraction.clamp(0.0, 1.0));
+        }
         let distance = (fraction.clamp(0.0, 1.0) * self.length()) as f32;
         let segment = self.lengths.partition_point(|length| *length < distance).clamp(1, SEGMENTS);
         let (start, end) = (self.lengths[segment - 1], self.lengths[segment]);
@@ -117,7 +96,7 @@ impl Arc {
     /// is negative if the arc leads upwards.
     pub fn quarters(&self) -> [(Point, f64, f64); 2] {
         let (y, half) = ((self.from.y + self.to.y) / 2.0, (self.to.y - self.from.y) / 2.0);
-        [self.from.x, self.to.x].map(|x| (Point { x, y }, x - self.turn, half))
+        [self.from.x, self.to.x].map(|x| (Point { x, y }, x - self.turn.unwrap_or(x), half))
     }
 
     /// Returns the fraction of the length at which the arc crosses the horizontal line at `y`, if it does.

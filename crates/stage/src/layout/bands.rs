@@ -59,6 +59,8 @@ pub enum NoteKind {
     Said,
     /// The number of late messages.
     Late,
+    /// What is wrong with all links.
+    Network,
 }
 
 /// A positioned piece of text. Each line is a bold part followed by a regular part.
@@ -140,7 +142,8 @@ impl<'a> Bands<'a> {
     }
 
     fn line_height(&self) -> f64 {
-        let spacing = if self.room.scale() > 1.0 || self.content.fits_window { LINE } else { LOOSE_LINE };
+        let is_tight = self.room.scale() > 1.0 || self.content.fits_window || self.content.shows_network();
+        let spacing = if is_tight { LINE } else { LOOSE_LINE };
         (self.room.font * spacing).ceil()
     }
 
@@ -176,7 +179,7 @@ impl<'a> Bands<'a> {
         let width = width_with(dots.unwrap_or(0));
         let kind = NoteKind::Side(dots.map(|need| (note.have, need)));
         // The paths of lost messages end at the wall, so a note below a wall avoids the message gutter if it can.
-        let avoids_gutter = side_index > 0 && !self.room.is_compact();
+        let avoids_gutter = side_index > 0 && !self.room.is_compact() && !content.shows_network();
         let left = if avoids_gutter { Sizes::of(content, self.room, 0.0).gutter } else { 0.0 };
         let area = Rect::new(left.min(self.room.width - width), y, width, self.line_height());
         if width <= self.room.width { Some(Note { area, lines: vec![line], kind }) } else { None }
@@ -188,6 +191,9 @@ impl<'a> Bands<'a> {
 
     fn part_heights(&self, side: usize) -> BandHeights {
         let content = self.content;
+        if content.shows_network() {
+            return self.constant_heights(side);
+        }
         let shows_everything = content.detail.shows_everything();
         let has_diagram = content.shows_spacetime_diagram();
         let is_top = side == 0 && !has_diagram;
@@ -209,8 +215,27 @@ impl<'a> Bands<'a> {
         }
     }
 
+    /// Returns the heights of a band beside a ring. They do not depend on its labels, so that these move no node.
+    fn constant_heights(&self, side: usize) -> BandHeights {
+        let content = self.content;
+        let line = self.line_height();
+        if side > 0 {
+            let labels = if content.folding < Folding::SideLabels { line } else { 0.0 };
+            return BandHeights { wall: BARE_WALL_HEIGHT, side_note: 0.0, labels, headings: 0.0 };
+        }
+        let has_names = content.is_large_cluster() && content.shows_entries();
+        let heading_lines = u8::from(self.has_commit_lines()) + u8::from(has_names);
+        BandHeights { wall: 0.0, side_note: 0.0, labels: line, headings: f64::from(heading_lines) * line }
+    }
+
     fn numbers_columns(&self) -> bool {
         let content = self.content;
+        if content.shows_network() {
+            // The line that names the messages gives their indexes. A compact stage has no such line.
+            let names_indexes = content.detail.shows(Topic::MessageNames) && !self.room.is_compact();
+            let is_wanted = names_indexes || content.detail.shows(Topic::Indexes) || content.has_tall_entries();
+            return is_wanted && content.can_number_columns() && self.has_commit_lines();
+        }
         let lacks_height = content.fits_window && self.room.is_compact();
         let is_wanted = content.detail.shows(Topic::Indexes) || content.has_tall_entries();
         content.can_number_columns() && is_wanted && !lacks_height
@@ -255,7 +280,7 @@ impl<'a> Bands<'a> {
         if side > 0 {
             self.walls.push(Rect::new(0.0, top, self.room.width, heights.wall));
         }
-        if side > 0 && content.detail.shows_everything() {
+        if side > 0 && content.detail.shows_everything() && !content.shows_network() {
             let explained = (words::NO_MESSAGE_PASSES.to_owned(), words::EXCEPT_FOR_CLIENTS.to_owned());
             let has_space = sizes.list() + self.width(&explained) <= self.room.width;
             let label = if sizes.clients > 0.0 && has_space { explained } else { bold_line(words::NO_MESSAGE_PASSES) };
@@ -263,10 +288,10 @@ impl<'a> Bands<'a> {
         }
         let note_y = top + heights.wall;
         let mut labels_y = note_y + heights.side_note;
-        let headings_y = labels_y + heights.labels;
+        let headings_y = if heights.headings > 0.0 { labels_y + heights.labels } else { labels_y };
         let title = if side == 0 { self.work_title() } else { None };
         let numbers_columns = side == 0 && self.numbers_columns();
-        if title.is_none() && !numbers_columns && !content.is_large_cluster() {
+        if title.is_none() && !numbers_columns && !content.is_large_cluster() && !content.shows_network() {
             labels_y += heights.headings;
         }
 
@@ -280,15 +305,24 @@ impl<'a> Bands<'a> {
         if side == 0 && has_labels && content.problem == Problem::Broadcast && content.detail.shows(Topic::Deliveries) {
             self.count_deliveries(labels_y);
         }
+        if side == 0 && content.shows_network() {
+            self.describe_links(labels_y, headings_y);
+        }
         if heights.side_note > 0.0 || has_labels {
             let y = if heights.side_note > 0.0 { note_y } else { labels_y };
             if let Some(note) = self.side_note(side, y) {
                 // In a short log, the label of the commit line is at the left edge, so the note moves to the right one.
                 let right = Rect { x: self.room.width - note.area.width, ..note.area };
-                if !self.try_add_note(note.clone()) {
-                    self.try_add_note(Note { area: right, ..note });
+                let mut areas = vec![note.area, right];
+                if side == 0 && content.shows_network() {
+                    areas.push(Rect { y: headings_y, ..note.area });
                 }
+                let _ = areas.into_iter().any(|area| self.try_add_note(Note { area, ..note.clone() }));
             }
+        }
+        if side > 0 && has_labels && content.detail.shows_everything() && content.shows_network() {
+            let label = bold_line(words::NO_MESSAGE_PASSES);
+            self.try_add(self.room.width - self.width(&label), labels_y, label, NoteKind::Wall);
         }
         if let Some(title) = title {
             self.try_add(self.room.width - sizes.work + LABEL_GAP, headings_y, bold_line(title), NoteKind::Index);
@@ -298,7 +332,10 @@ impl<'a> Bands<'a> {
         } else if side == 0 && has_labels {
             self.label_bands(labels_y);
         }
-        if !self.content.shows_spacetime_diagram() {
+        if let Some(x) = content.ring.and_then(|ring| ring.senders) {
+            self.name_senders(x, rows);
+        }
+        if !content.shows_spacetime_diagram() && !content.shows_network() {
             // A Byzantine node has two rows (faces 0 and 1), and only the first gets the note.
             for row in rows.iter_mut().filter(|row| row.face == 0) {
                 self.place_reach_note(row, sizes);
@@ -340,14 +377,7 @@ impl<'a> Bands<'a> {
         };
         let labels = words::commit_labels(point.and_then(|point| point.commands), state);
         let skipped = if self.room.is_compact() { labels.len() - 1 } else { 0 };
-        // A beat names entries by their index. If the columns have no numbers, the line gives its own.
-        let needs_index =
-            content.inboxes.is_narrating() && !self.numbers_columns() && matches!(state, LineState::Advancing);
-        let index_word = content.labels.map_or(words::INDEX, |labels| labels.index_word);
-        let with_index = point
-            .filter(|point| needs_index && point.index > 0)
-            .map(|point| words::committed_up_to(index_word, point.index));
-        for label in with_index.into_iter().chain(labels.into_iter().skip(skipped)).map(bold_line) {
+        for label in labels.into_iter().skip(skipped).map(bold_line) {
             if self.try_add(at.x - LABEL_GAP - self.width(&label), at.y, label, NoteKind::Committed) {
                 break;
             }
@@ -380,6 +410,39 @@ impl<'a> Bands<'a> {
         let conflict = self.spans.iter().find(|span| Some(span.first) == self.content.conflict());
         let size = self.line_height();
         self.unequal = conflict.map(|span| Rect::new(span.left + (sizes.column - size) / 2.0, y, size, size));
+    }
+
+    /// Says once above the ring what is wrong with all links, in the first of two lines that has space.
+    fn describe_links(&mut self, first_y: f64, second_y: f64) {
+        let content = self.content;
+        let Some((ring, links)) = content.ring.zip(content.links) else { return };
+        let mut captions = links.captions();
+        if content.detail.shows_everything() && content.inboxes.late > 0 {
+            let [_, count] = words::late_messages(content.inboxes.late);
+            captions.insert(0, captions.first().map_or(count.clone(), |caption| format!("{caption}: {count}")));
+        }
+        let max_width = Sizes::of(content, self.room, 0.0).list();
+        for label in captions.into_iter().map(bold_line) {
+            let width = self.width(&label);
+            let x = ((ring.left + ring.right - width) / 2.0).max(0.0);
+            let mut try_at = |y| self.try_add(x, y, label.clone(), NoteKind::Network);
+            if x + width <= max_width && (try_at(first_y) || try_at(second_y)) {
+                break;
+            }
+        }
+    }
+
+    /// Names each sender's dot, which is at `x`, beside a column of nodes.
+    fn name_senders(&mut self, x: f64, rows: &[Row]) {
+        for row in rows {
+            let label = regular_line(row.node.to_string());
+            let height = self.line_height().min(row.area.height);
+            let width = self.width(&label);
+            let area = Rect::new((x - NOTE_GAP - width).max(0.0), row.disc.middle().y - height / 2.0, width, height);
+            if rows.iter().filter_map(|row| row.inbox.area()).all(|inbox| !inbox.meets(area)) {
+                self.notes.push(Note { area, lines: vec![label], kind: NoteKind::Index });
+            }
+        }
     }
 
     /// Adds the number of late messages to the top left corner, unless the first row needs that space.

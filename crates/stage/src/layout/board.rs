@@ -7,14 +7,16 @@
 use super::bands::{Bands, CommitLine, Note};
 use super::clients::{ClientBox, Clients};
 use super::commands::{self, StateBox};
-use super::content::{Content, Folding};
+use super::content::Content;
 use super::gutter::Gutter;
 use super::legend::Legend;
 use super::row::Row;
+use super::row_plan::RowPlan;
 use super::scale::{self, Span};
-use super::sizes::{self, Room, Sizes};
+use super::sizes::{Room, Sizes};
 use super::twins;
 use super::work::WorkArea;
+use super::{network, parked, ring, tray};
 use crate::detail::Topic;
 use crate::evidence::Fact;
 use consensus_engine::internal::CompactSort;
@@ -22,17 +24,6 @@ use consensus_engine::protocol::NodeId;
 use consensus_views::geometry::Rect;
 use consensus_views::protocols::logs::overview::Overview;
 
-/// The height of one message in the tray (the list of an opened inbox), on a wide and on a compact stage, px.
-const TRAY_ITEM_HEIGHT: f64 = 54.0;
-const COMPACT_TRAY_ITEM_HEIGHT: f64 = 92.0;
-/// The number of messages that the tray shows without scrolling.
-const VISIBLE_TRAY_ITEMS: f64 = 3.5;
-/// The height that the tray needs in addition to its messages, and the part of it that is a gap below the tray, px.
-const TRAY_SPACING: f64 = 18.0;
-const TRAY_GAP: f64 = 6.0;
-const MAX_TRAY_WIDTH: f64 = 900.0;
-/// The maximum number of rows for which details are folded away: five nodes, of which one is Byzantine.
-const MAX_FITTED_ROWS: f64 = 6.0;
 /// The width that message paths leave free for inboxes, px, and its limit as a fraction of the gutter.
 const INBOX_RESERVE: f64 = 100.0;
 const MAX_INBOX_RESERVE_SHARE: f64 = 0.35;
@@ -64,7 +55,7 @@ pub struct Board {
     pub client: Option<ClientBox>,
     /// The clients of the workload.
     pub workload: Vec<ClientBox>,
-    /// The node whose inbox is opened, and the area of its message list below its row.
+    /// The node whose inbox is opened, and the area of its message list.
     pub tray: Option<(NodeId, Rect)>,
     /// The "≠" sign above the first conflicting entries.
     pub unequal: Option<Rect>,
@@ -85,27 +76,13 @@ impl Board {
         let state_width = commands::state_column(content, available).map_or(0.0, |column| column.width);
         let room = Room { width: available.width - state_width, ..available };
         let groups = content.groups();
-        let row_count = groups.iter().flatten().map(|node| content.row_count(*node)).sum::<usize>() as f64;
-        let heights_with = |folding: Folding| {
-            let content = &Content { folding, ..*content };
-            let fixed = FixedHeights::of(content, room, groups.len(), row_count);
-            sizes::row_heights(content, room).map(|row| (fixed.total + row_count * row).ceil())
+        let RowPlan { heights, row_height, top_margin, folding, ring } = if content.shows_network() {
+            RowPlan::beside_ring(content, room, available)
+        } else {
+            RowPlan::in_column(content, room)
         };
-        let mut heights = heights_with(Folding::Nothing);
-        let mut folding = Folding::Nothing;
-        // Folding would not make a larger cluster fit.
-        if content.fits_window && row_count <= MAX_FITTED_ROWS {
-            let fits = |folding: &Folding| heights_with(*folding)[0] <= room.height;
-            folding = [Folding::Nothing, Folding::Work].into_iter().find(fits).unwrap_or(Folding::SideLabels);
-            heights[0] = heights_with(Folding::SideLabels)[0];
-        }
-        let content = &Content { folding, ..*content };
+        let content = &Content { folding, ring, ..*content };
         let mut bands = Bands::new(content, room);
-
-        // The rows share the height that the other parts leave.
-        let FixedHeights { top_margin, total: fixed_height } = FixedHeights::of(content, room, groups.len(), row_count);
-        let [min_row, _, max_row] = sizes::row_heights(content, room);
-        let row_height = ((room.height - fixed_height) / row_count).clamp(min_row, max_row).floor();
         let sizes = Sizes::of(content, room, row_height);
         if content.shows_entries() {
             let no_stripes = Overview::default();
@@ -113,15 +90,23 @@ impl Board {
             bands.spans = scale::spans(&content.logs.columns, overview, &sizes, sizes.log_width(room));
         }
 
-        let RowStack { rows, work, tray, bottom } = stack_rows(content, &groups, room, &sizes, &mut bands, top_margin);
+        let RowStack { mut rows, work, tray, bottom } =
+            stack_rows(content, &groups, room, &sizes, &mut bands, top_margin);
+        for row in &mut rows {
+            row.parked = parked::tiles(content, (row.node, row.area.y), &bands.spans, &sizes, room);
+        }
         let audiences = twins::frames(content, &rows, &sizes, room);
-        let (rows, second_faces): (Vec<Row>, Vec<Row>) = rows.into_iter().partition(|row| row.face == 0);
+        let (mut rows, second_faces): (Vec<Row>, Vec<Row>) = rows.into_iter().partition(|row| row.face == 0);
 
         // Record what the moving messages must avoid.
         let mut gutter = gutter_beside(content, &rows, &second_faces, &sizes, room, bottom);
         gutter.occupied.extend(bands.notes.iter().map(|note| note.area).chain(tray.map(|(_, area)| area)));
         gutter.countdowns = rows.iter().filter_map(|row| row.countdown.clone()).collect();
         gutter.occupied.extend(gutter.countdowns.iter().map(|countdown| countdown.area));
+        if let Some((ring, links)) = ring.zip(content.links) {
+            network::add(content, ring, links, &mut rows, &sizes, &mut gutter);
+        }
+        let tray = tray.or_else(|| tray::over_rows(content, &rows, available, bottom));
         let Clients { followed: client, workload, heading } = Clients::place(content, &rows, &sizes, room, &mut gutter);
         bands.notes.extend(heading);
         let (states, title) = commands::states(content, &rows, &sizes, available);
@@ -162,24 +147,6 @@ impl Board {
     }
 }
 
-/// The heights that do not depend on the height of a row.
-struct FixedHeights {
-    top_margin: f64,
-    total: f64,
-}
-
-impl FixedHeights {
-    fn of(content: &Content<'_>, room: Room, sides: usize, row_count: f64) -> FixedHeights {
-        let bands = Bands::new(content, room);
-        // The heading of the state column needs one line above the first row.
-        let has_states = commands::state_column(content, room).is_some();
-        let top_margin = if has_states { (room.line_height() - bands.height(0)).max(0.0) } else { 0.0 };
-        let tray = opened_inbox(content).map_or(0.0, |node| tray_height(content.inboxes.of(node).count(), room));
-        let all_bands: f64 = (0..sides).map(|side| bands.height(side)).sum();
-        FixedHeights { top_margin, total: top_margin + all_bands + tray + row_count * sizes::work_below(content, room) }
-    }
-}
-
 /// The rows and the parts between them, at their final coordinates.
 struct RowStack {
     rows: Vec<Row>,
@@ -197,7 +164,8 @@ fn stack_rows(
     bands: &mut Bands<'_>,
     top_margin: f64,
 ) -> RowStack {
-    let opened = opened_inbox(content);
+    let opened = if content.ring.is_none() { tray::opened(content) } else { None };
+    let mut slot = 0;
     let mut rows = Vec::new();
     let mut work = Vec::new();
     let mut tray = None;
@@ -207,27 +175,27 @@ fn stack_rows(
         let first_row = rows.len();
         y += bands.height(side);
         for node in group {
-            for face in 0..content.row_count(*node) {
-                let row = Row::new(content, room, sizes, *node, face, y);
-                work.extend(WorkArea::of(content, &row, sizes, room));
-                rows.push(row);
-                y += sizes.row + sizes.below;
+            for face in 0..content.slot_count(*node) {
+                let pitch = sizes.row + sizes.below;
+                if face < content.row_count(*node) {
+                    let mut row = Row::new(content, room, sizes, *node, face, y);
+                    if let Some(ring) = content.ring {
+                        row.disc = ring.disc(slot, y + pitch / 2.0);
+                    }
+                    work.extend(WorkArea::of(content, &row, sizes, room));
+                    rows.push(row);
+                }
+                slot += 1;
+                y += pitch;
             }
             if opened == Some(*node) {
-                let height = tray_height(content.inboxes.of(*node).count(), room);
-                let width = room.width.min(MAX_TRAY_WIDTH * room.scale());
-                tray = Some((*node, Rect::new(0.0, y, width, height - TRAY_GAP)));
-                y += height;
+                tray = Some((*node, tray::between_rows(content, room, y)));
+                y += tray::height(content, room);
             }
         }
         bands.place(side, band_top, &mut rows[first_row..], sizes);
     }
     RowStack { rows, work, tray, bottom: y }
-}
-
-/// Returns the node whose inbox the user has opened, unless that inbox is empty.
-fn opened_inbox(content: &Content<'_>) -> Option<NodeId> {
-    content.opened.filter(|node| content.inboxes.of(*node).next().is_some())
 }
 
 /// Returns the gutter to the left of the rows, whose total height is `height`.
@@ -239,10 +207,11 @@ fn gutter_beside(
     room: Room,
     height: f64,
 ) -> Gutter {
+    let inset = if content.ring.is_some() { ring::MARGIN } else { 0.0 };
     let mut by_node: Vec<&Row> = rows.iter().collect();
     by_node.compact_sort_by_key(|row| row.node);
     let (discs, inboxes): (_, Vec<_>) = by_node.iter().map(|row| (row.disc, &row.inbox)).unzip();
-    let mut gutter = Gutter::new(Rect::new(0.0, 0.0, sizes.gutter, height), room.font, discs, &inboxes);
+    let mut gutter = Gutter::new(Rect::new(0.0, 0.0, sizes.gutter - inset, height), room.font, discs, &inboxes);
     gutter.hides_kinds = !content.detail.shows(Topic::MessageNames);
     if let Some(faces) = content.faces {
         gutter.add_twins(twin_rows.iter().map(|row| (row.node, row.disc)), faces.audiences);
@@ -254,9 +223,4 @@ fn gutter_beside(
         gutter.turn_limit = gutter.turn_limit.min(sizes.gutter - reserved);
     }
     gutter
-}
-
-fn tray_height(messages: usize, room: Room) -> f64 {
-    let item_height = if room.is_compact() { COMPACT_TRAY_ITEM_HEIGHT } else { TRAY_ITEM_HEIGHT };
-    ((messages as f64).min(VISIBLE_TRAY_ITEMS) * item_height * room.scale() + TRAY_SPACING).round()
 }

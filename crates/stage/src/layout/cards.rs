@@ -11,7 +11,7 @@ use crate::signs::{Glyph, Sign};
 use crate::words;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_views::english;
-use consensus_views::geometry::Rect;
+use consensus_views::geometry::{Point, Rect};
 use consensus_views::text;
 use indexmap::IndexMap;
 
@@ -86,13 +86,13 @@ pub struct Card {
 pub struct Inbox {
     /// From the node outwards.
     pub cards: Vec<Card>,
-    /// The arrow from the cards to the node.
+    /// The arrow from the cards to the node. In a ring, this is only the button that opens the inbox.
     pub arrow: Option<Rect>,
 }
 
 /// The level of detail on a card, from highest to lowest.
 #[derive(Clone, Copy, PartialEq)]
-enum Detail {
+pub(super) enum Detail {
     /// The kind of message, and "from n0".
     Full,
     /// The sign, and "from n0".
@@ -112,7 +112,7 @@ struct Arrangement {
 }
 
 /// Builds the cards of one inbox.
-struct CardBuilder {
+pub(super) struct CardBuilder {
     font: f64,
     height: f64,
     min_width: f64,
@@ -186,7 +186,30 @@ impl Inbox {
     }
 }
 
+impl Card {
+    /// Moves the card so that its middle is at `middle`.
+    pub(super) fn centred_on(mut self, middle: Point) -> Card {
+        let from = self.area.middle();
+        for area in self.parts.iter_mut().chain([&mut self.area]) {
+            area.x += middle.x - from.x;
+            area.y += middle.y - from.y;
+        }
+        self
+    }
+}
+
 impl CardBuilder {
+    /// Returns a builder for the cards of a ring, which are at least as wide as they are high.
+    pub(super) fn on_lane(content: &Content<'_>, font: f64, height: f64) -> CardBuilder {
+        let names_kinds = content.detail.shows(Topic::MessageNames);
+        CardBuilder { font, height, min_width: height, kinds_width: 0.0, named_receiver: None, names_kinds }
+    }
+
+    /// Returns the height that a card needs to name its sender below its sign.
+    pub(super) fn two_line_height(font: f64) -> f64 {
+        (TWO_LINE_HEIGHT * font).ceil()
+    }
+
     /// Returns at most `max_cards` cards with as much detail as fits into `max_width`, or else a single summary card.
     /// With `prefer_separate`, it gives up detail before it merges messages.
     fn fit(&self, waiting: &[&Waiting], max_cards: usize, max_width: f64, prefer_separate: bool) -> Vec<Card> {
@@ -222,7 +245,7 @@ impl CardBuilder {
     /// The title first identifies the message: by its kind or as late at full detail, and otherwise only if its icon is
     /// a generic arrowhead (`Plain`). It then adds what the message carries: "+2" for two further commands, or the
     /// subject of a vote request (`Ask`) or a vote (`Yes`).
-    fn message_card(&self, message: &Waiting, detail: Detail) -> Card {
+    pub(super) fn message_card(&self, message: &Waiting, detail: Detail) -> Card {
         let max_name_width = MAX_NAME_WIDTH * self.font;
         let truncate = |name: &str| text::regular(self.font).truncated(name, max_name_width);
         let glyph = message.sign.glyph;
@@ -261,7 +284,7 @@ impl CardBuilder {
     }
 
     /// Returns a card that counts `messages`. `has_other_cards` is set if other messages have cards of their own.
-    fn summary_card(&self, messages: &[&Waiting], has_other_cards: bool, detail: Detail) -> Card {
+    pub(super) fn summary_card(&self, messages: &[&Waiting], has_other_cards: bool, detail: Detail) -> Card {
         let count = messages.len();
         let late = messages.iter().all(|message| message.late);
         let senders: NodeSet = messages.iter().map(|message| message.from).collect();

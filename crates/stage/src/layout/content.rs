@@ -4,15 +4,18 @@
 //! A Byzantine node runs two copies of the protocol, called twins or *faces*. Each honest node hears one of them.
 
 use super::legend_entry::Entry;
+use super::ring::Ring;
 use crate::detail::{Detail, Topic};
 use crate::evidence::{Evidence, Fact};
 use crate::inboxes::Inboxes;
+use crate::links::Links;
 use crate::log_labels::LogLabels;
 use crate::words::is_of_client;
 use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_narration::command::CommandView;
 use consensus_narration::command::client::Client;
+use consensus_views::protocols::broadcast::held_back::HeldBack;
 use consensus_views::protocols::faces::TwinStates;
 use consensus_views::protocols::logs::overview::{LogOverview, Overview};
 use consensus_views::protocols::logs::{Cell, Logs};
@@ -85,7 +88,15 @@ pub struct Content<'a> {
     pub overview: Option<&'a Overview>,
     #[doc(hidden)]
     pub detail: Detail,
+    /// The state of the links. With it, the nodes form a ring, and the links are drawn.
+    #[doc(hidden)]
+    pub links: Option<&'a Links>,
+    /// The messages that the nodes of a broadcast have received, but may not deliver yet.
+    #[doc(hidden)]
+    pub held_back: &'a [HeldBack],
     pub(super) folding: Folding,
+    /// The arrangement of the nodes, once the layout has chosen it.
+    pub(super) ring: Option<Ring>,
 }
 
 impl<'a> Content<'a> {
@@ -119,7 +130,10 @@ impl<'a> Content<'a> {
             fits_window: false,
             overview: None,
             detail: Detail::FIGURE,
+            links: None,
+            held_back: &[],
             folding: Folding::Nothing,
+            ring: None,
         }
     }
 
@@ -160,6 +174,18 @@ impl<'a> Content<'a> {
         self.unrolled
     }
 
+    /// Returns whether the links are drawn, and the nodes hold still.
+    pub(super) fn shows_network(&self) -> bool {
+        self.links.is_some() && !self.shows_spacetime_diagram()
+    }
+
+    /// Returns what a node holds back, if that is parked in its row. In Lamport's protocol, the pending work is the
+    /// same queue.
+    pub(super) fn held_back_by(&self, node: NodeId) -> Option<&'a HeldBack> {
+        let held = self.held_back.iter().find(|held| held.node == node)?;
+        (self.shows_network() && (held.missing.is_some() || self.open_work().is_none())).then_some(held)
+    }
+
     /// Returns whether there are so many nodes that the rows are too short for text in their cells.
     pub(super) fn is_large_cluster(&self) -> bool {
         self.cluster.nodes.len() > NAMED
@@ -187,6 +213,17 @@ impl<'a> Content<'a> {
     pub(super) fn row_count(&self, node: NodeId) -> usize {
         let has_twin_row = self.twins_with_rows().is_some_and(|faces| faces.second_of(node).is_some());
         if has_twin_row { 2 } else { 1 }
+    }
+
+    /// Returns the number of rows for which a node has space. A Byzantine node in a ring keeps that of its second twin
+    /// while it is down.
+    pub(super) fn slot_count(&self, node: NodeId) -> usize {
+        let is_byzantine = self.faces.is_some_and(|faces| faces.liars.contains(node));
+        if is_byzantine && self.shows_network() { 2 } else { self.row_count(node) }
+    }
+
+    pub(super) fn slot_total(&self) -> usize {
+        self.cluster.nodes.iter().map(|node| self.slot_count(node.id)).sum()
     }
 
     /// Returns the nodes' pending work, if it gets an area of its own.
@@ -259,6 +296,9 @@ impl<'a> Content<'a> {
                 let shows_terms = self.detail.shows(Topic::NodeTerms) || self.detail.shows_everything();
                 self.detail.shows(Topic::Work) && shows_terms && evidence.shows_node_epochs
             }
+            // The timers' rings and the lanes show these facts.
+            Fact::Timeout { .. } if self.shows_network() => self.detail.shows_everything(),
+            Fact::Reaches(_) if self.shows_network() => false,
             // During narration, the message paths use the space of the timers.
             Fact::Timeout { .. } if self.inboxes.is_narrating() && !self.inboxes.glyphs.is_empty() => false,
             Fact::Timeout { .. } => self.detail.shows(Topic::Timers),
@@ -273,6 +313,8 @@ impl<'a> Content<'a> {
     /// Returns the distinct names of the visible commands, sorted.
     pub fn names(&self) -> Vec<&'a str> {
         let mut names: Vec<&str> = self.cells().map(|cell| &*cell.text).filter(|name| !name.is_empty()).collect();
+        let held_back = self.cluster.nodes.iter().filter_map(|node| self.held_back_by(node.id));
+        names.extend(held_back.flat_map(|held| held.missing.iter().chain(&held.messages)).map(|name| &*name.text));
         names.compact_sort();
         names.dedup();
         names
@@ -285,6 +327,8 @@ impl<'a> Content<'a> {
         let min_width = |name: &str| {
             let wrapped_widths =
                 name.match_indices(' ').map(|(at, _)| relative_width(&name[..at]).max(relative_width(&name[at + 1..])));
+            // The rows of a ring cannot grow to make space for a second line.
+            let one_line = one_line || (self.shows_network() && relative_width(name) <= MAX_UNWRAPPED_NAME_WIDTH);
             if one_line { relative_width(name) } else { wrapped_widths.fold(relative_width(name), f64::min) }
         };
         self.names().into_iter().map(min_width).fold(self.earlier_name, f64::max).min(MAX_NAME_WIDTH)

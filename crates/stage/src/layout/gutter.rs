@@ -6,6 +6,7 @@
 
 use super::cards::Inbox;
 use super::countdown::Countdown;
+use super::lanes::{self, Lanes};
 use consensus_engine::protocol::{ClientId, Command, NodeId, NodeSet, liars};
 use consensus_views::geometry::{Point, Rect};
 
@@ -13,6 +14,8 @@ use consensus_views::geometry::{Point, Rect};
 pub(super) const BEAT_MARGIN: f64 = 0.42;
 /// An inbox that ends within this distance of the gutter's right edge counts as attached to its node, px.
 const ATTACHED_TOLERANCE: f64 = 1.0;
+/// The length that a path to a node of a ring needs for the icon of a command, as a multiple of the font size.
+const MIN_CLIENT_PATH: f64 = 4.5;
 
 /// The straight line between a client and a node.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -32,7 +35,7 @@ pub struct Gutter {
     /// The bounds for message icons and labels.
     pub area: Rect,
     pub font: f64,
-    /// The disc of each node, indexed by node. For a Byzantine node, this is midway between its twins.
+    /// The disc of each node, indexed by node. For a Byzantine node in a column, this is midway between its twins.
     pub(crate) discs: Vec<Rect>,
     /// The two discs of each Byzantine node.
     twin_discs: Vec<(NodeId, [Rect; 2])>,
@@ -56,6 +59,8 @@ pub struct Gutter {
     pub(super) client_paths: Vec<ClientPath>,
     /// Whether messages go without a label that only names their kind.
     pub(super) hides_kinds: bool,
+    /// The links, if they are drawn. The gutter then includes the nodes.
+    pub(super) lanes: Option<Lanes>,
 }
 
 impl Gutter {
@@ -72,13 +77,36 @@ impl Gutter {
         Gutter { area, font, discs, path_ends, turn_limit, detached_right, occupied, ..Gutter::default() }
     }
 
-    /// Returns the node whose row contains a point. A point inside the gutter belongs to no row.
+    /// Returns the node whose circle or row contains a point. The rest of the gutter belongs to no node.
     pub fn node_at(&self, at: Point) -> Option<NodeId> {
         let discs =
             NodeId::all(self.discs.len()).flat_map(|node| self.discs_of(node).iter().map(move |disc| (node, disc)));
         let y_distance = |disc: &Rect| (disc.middle().y - at.y).abs();
         let (node, disc) = discs.min_by(|(_, one), (_, other)| y_distance(one).total_cmp(&y_distance(other)))?;
-        (at.x >= self.area.right() && y_distance(disc) <= disc.height).then_some(node)
+        let is_in_row = at.x >= self.area.right() && y_distance(disc) <= disc.height;
+        (is_in_row || disc.middle().distance(at) <= disc.width / 2.0).then_some(node)
+    }
+
+    /// Returns whether the nodes form a ring.
+    #[doc(hidden)]
+    pub fn is_ring(&self) -> bool {
+        self.lanes.as_ref().is_some_and(|lanes| lanes.senders.is_none())
+    }
+
+    /// Returns what a resting icon, a label or a card must not cover.
+    pub(super) fn obstacles(&self) -> Vec<Rect> {
+        let inside = self.all_discs().filter(|disc| self.area.meets(**disc));
+        self.occupied.iter().chain(inside).copied().collect()
+    }
+
+    /// Returns the discs of all nodes and twins.
+    pub(super) fn all_discs(&self) -> impl Iterator<Item = &Rect> {
+        NodeId::all(self.discs.len()).flat_map(|node| self.discs_of(node))
+    }
+
+    /// Returns the centres of each Byzantine node's two twins.
+    pub(super) fn twin_pairs(&self) -> impl Iterator<Item = [Point; 2]> {
+        self.twin_discs.iter().map(|(_, discs)| discs.map(Rect::middle))
     }
 
     /// Returns where a client sends and receives, or `None` if it is not drawn.
@@ -86,18 +114,28 @@ impl Gutter {
         self.clients.iter().find(|(other, _)| *other == id).map(|(_, at)| *at)
     }
 
-    /// Returns both ends of a command's path to a node. It begins at the left edge if its client is not drawn.
+    /// Returns both ends of a command's path to a node. If its client is not drawn, it begins at the left edge: level
+    /// with the node, or higher up if the node is too near.
     pub(super) fn client_route(&self, command: Command, node: NodeId) -> [Point; 2] {
         let discs = self.discs_of(node);
-        let y = discs.get(usize::from(liars::twin_for(command))).unwrap_or(&discs[0]).middle().y;
-        [
-            self.client(command.client).unwrap_or(Point { x: self.area.x, y }),
-            Point { x: self.path_ends[node.index()], y },
-        ]
+        let disc = *discs.get(usize::from(liars::twin_for(command))).unwrap_or(&discs[0]);
+        let y = disc.middle().y;
+        let min_length = MIN_CLIENT_PATH * self.font;
+        let is_near_edge = self.is_ring() && disc.x - self.area.x < min_length;
+        let outside =
+            Point { x: self.area.x, y: if is_near_edge { (disc.y - min_length).max(self.area.y) } else { y } };
+        let client = self.client(command.client).unwrap_or(outside);
+        match self.lanes {
+            Some(_) => [client, lanes::edge_towards(disc, client)],
+            None => [client, Point { x: self.path_ends[node.index()], y }],
+        }
     }
 
     /// Returns the width of the inbox in front of a node, or 0 if no message waits there.
     pub(super) fn inbox_width(&self, node: NodeId) -> f64 {
+        if self.lanes.is_some() {
+            return 0.0;
+        }
         self.discs[node.index()].x - self.path_ends[node.index()]
     }
 
@@ -107,7 +145,9 @@ impl Gutter {
         for (node, second) in second_discs {
             let first = self.discs[node.index()];
             self.twin_discs.push((node, [first, second]));
-            self.discs[node.index()].y = (first.y + second.y) / 2.0;
+            if first.x == second.x {
+                self.discs[node.index()].y = (first.y + second.y) / 2.0;
+            }
         }
     }
 

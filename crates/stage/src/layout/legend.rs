@@ -8,13 +8,14 @@ use super::row::Row;
 use super::sizes::Room;
 use crate::detail::Topic;
 use crate::entry_key::TileStyle;
+use crate::evidence::Fact;
 use crate::inboxes::Inboxes;
 use crate::signs::Glyph;
 use crate::words;
 use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::Problem;
 use consensus_views::geometry::{Point, Rect};
-use consensus_views::protocols::logs::{Cell, EntryStyle, List};
+use consensus_views::state::cluster::Node;
 use consensus_views::text;
 use std::collections::BTreeSet;
 
@@ -31,14 +32,23 @@ const MIN_CAPTION_WIDTH: f64 = 60.0;
 const MAX_BRIEF_ENTRIES: usize = 4;
 /// The symbols that a legend of one line explains first, beginning with the abbreviations on inbox cards. The label of
 /// the commit line explains a filled entry too.
-const PRIORITY: [Sample; 6] = [
+const PRIORITY: [Sample; 12] = [
     Sample::Sign(Glyph::Plain),
+    Sample::CutLink,
+    Sample::SlowLink,
+    Sample::Held,
+    Sample::Parked,
+    Sample::Timer,
     Sample::Replaced,
+    Sample::Again,
     Sample::Chosen,
     Sample::Uncommitted,
     Sample::Unheard,
     Sample::Committed,
 ];
+
+/// The icons of the votes in an all-to-all round.
+const VOTES: [Glyph; 2] = [Glyph::Stored, Glyph::Yes];
 
 /// The positioned entries. Coordinates are relative to the legend's top left corner.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -82,6 +92,8 @@ impl Entry {
         let mut glyphs = BTreeSet::new();
         if !content.detail.shows(Topic::MessageNames) {
             glyphs.extend(inboxes.glyphs.iter().filter(|glyph| **glyph != Glyph::Plain));
+        } else if names_votes(content, room) {
+            glyphs.extend(inboxes.glyphs.iter().filter(|glyph| VOTES.contains(glyph)));
         }
         for card in rows.iter().flat_map(|row| &row.inbox.cards) {
             let Some(sign) = &card.face.sign else { continue };
@@ -97,6 +109,22 @@ impl Entry {
             add_if(!meaning.is_empty(), Sample::Sign(glyph), meaning);
         }
         add_if(inboxes.loses, Sample::Lost, words::LOST);
+        if let Some(links) = content.links {
+            let has_timer = |node: &Node| {
+                let facts = content.evidence.map_or(&[][..], |evidence| evidence.facts(node.id));
+                facts.iter().any(|fact| matches!(fact, Fact::Timeout { .. }))
+            };
+            let has_held_card = !inboxes.by_hand && inboxes.waiting.iter().any(|message| message.is_held);
+            add_if(links.has_cut(), Sample::CutLink, words::CUT_LINK);
+            add_if(links.has_slowed_link(), Sample::SlowLink, words::SLOW_LINK);
+            add_if(inboxes.withholds || has_held_card, Sample::Held, words::HELD);
+            add_if(
+                content.detail.shows(Topic::Timers) && cluster.nodes.iter().any(has_timer),
+                Sample::Timer,
+                words::TIMER,
+            );
+            add_if(rows.iter().any(|row| !row.parked.is_empty()), Sample::Parked, words::PARKED);
+        }
 
         // Hints, which have no symbol.
         let has_open_button = inboxes.by_hand && rows.iter().any(|row| row.inbox.has_opener());
@@ -114,12 +142,6 @@ impl Entry {
         }
         add_if(inboxes.tally.is_some(), Sample::Hint, words::TALLY);
         add_if(content.framed_twins().is_some(), Sample::Hint, words::AUDIENCE);
-        let has_waiting = content.cells().any(|cell| cell.look == EntryStyle::Waiting);
-        add_if(
-            has_waiting && content.logs.lists.iter().any(|log| has_retried_command(log)),
-            Sample::Hint,
-            words::RESENT,
-        );
         let has_terms = content.shows_terms() && content.cells().any(|cell| cell.epoch > 0);
         if let Some(labels) = content.labels {
             add_if(has_terms, Sample::Hint, &labels.hint());
@@ -133,6 +155,11 @@ impl Entry {
     }
 }
 
+/// Returns whether the legend names the votes of an all-to-all round, because a compact stage has no line that does.
+fn names_votes(content: &Content<'_>, room: Room) -> bool {
+    content.shows_network() && room.is_compact() && content.work.is_some() && !content.detail.shows_everything()
+}
+
 /// Returns "abbreviation: full name" if a card abbreviates the kind of its message. Only messages without an icon of
 /// their own are abbreviated.
 fn explain_abbreviation(card: &Card, inboxes: &Inboxes) -> Option<String> {
@@ -142,13 +169,6 @@ fn explain_abbreviation(card: &Card, inboxes: &Inboxes) -> Option<String> {
     let kind = inboxes.waiting.iter().find(|message| card.messages == [message.id])?.kind;
     let is_abbreviated = card.face.title == kind.short && kind.short != kind.name;
     is_abbreviated.then(|| format!("{}: {}", kind.short, kind.name))
-}
-
-/// Returns whether a log shows the same client command twice, apart from the cells that are marked as duplicates.
-fn has_retried_command(log: &List) -> bool {
-    let cells = log.cells.iter().flatten().filter(|cell| words::is_of_client(&cell.text) && !cell.again);
-    let is_repeat = |cell: &Cell| cells.clone().any(|other| other.text == cell.text && other.position < cell.position);
-    cells.clone().any(is_repeat)
 }
 
 impl Legend {
@@ -164,7 +184,7 @@ impl Legend {
         let width = room.width - SWITCH_WIDTH * room.font;
         entries.retain(|entry| entry.width(room.font) <= width);
         if !content.detail.shows_everything() {
-            keep_one_line(&mut entries, width, room.font);
+            keep_one_line(&mut entries, width, room.font, names_votes(content, room));
         }
 
         // Fill the lines from left to right.
@@ -184,9 +204,10 @@ impl Legend {
 }
 
 /// Removes the least important entries until the others fit into one line.
-fn keep_one_line(entries: &mut Vec<Entry>, width: f64, font: f64) {
-    entries.compact_sort_by_key(|entry| {
-        PRIORITY.iter().position(|sample| *sample == entry.sample).unwrap_or(PRIORITY.len())
+fn keep_one_line(entries: &mut Vec<Entry>, width: f64, font: f64, prefers_votes: bool) {
+    entries.compact_sort_by_key(|entry| match entry.sample {
+        Sample::Sign(glyph) if prefers_votes && VOTES.contains(&glyph) => 0,
+        _ => PRIORITY.iter().position(|sample| *sample == entry.sample).unwrap_or(PRIORITY.len()),
     });
     entries.truncate(MAX_BRIEF_ENTRIES);
     while entries.iter().map(|entry| entry.width(font) + GAP * font).sum::<f64>() > width + GAP * font {

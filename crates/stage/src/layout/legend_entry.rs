@@ -28,6 +28,16 @@ pub enum Sample {
     Hint,
     /// A log entry that is chosen, although no node knows that yet.
     Chosen,
+    /// A link on which messages take longer than on others.
+    SlowLink,
+    /// A link that is cut.
+    CutLink,
+    /// The double bar at which messages are held back on their link.
+    Held,
+    /// The ring around a node that shows its timer.
+    Timer,
+    /// A message that its receiver holds back.
+    Parked,
 }
 
 /// An entry of the legend.

@@ -11,6 +11,9 @@
 //! Each node has a row. Messages move in the *gutter*, and the *list* is the node's log, with stripes for its older
 //! entries. Rows are grouped by their *side* of a network partition, with a *band* of labels above each group.
 //!
+//! That is the arrangement of exported figures. If the content has the state of the links, as on the page, the nodes
+//! move into the gutter and form a ring, with a straight lane for each direction of each link.
+//!
 //! The [`Board`] holds the static parts, and changes only with the content. The [`Flow`] holds the moving parts, and is
 //! computed for each frame. Coordinates are CSS pixels from the top left corner of the rows.
 
@@ -25,13 +28,21 @@ mod countdown;
 mod fixed;
 mod flow;
 mod gutter;
+mod lane_cards;
+mod lanes;
 mod legend;
 mod legend_entry;
+mod network;
+mod parked;
+mod paths;
+mod ring;
 mod roles;
 mod row;
+mod row_plan;
 mod scale;
 mod sizes;
 mod tallies;
+mod tray;
 mod twins;
 mod work;
 
@@ -48,10 +59,16 @@ pub use content::NAMED;
 pub use countdown::Countdown;
 #[doc(hidden)]
 pub use fixed::Places;
+#[doc(hidden)]
+pub use flow::Timer;
 pub use flow::{End, Flow, Label, Mark, Way, WayKind};
 pub use gutter::{ClientPath, Gutter};
+#[doc(hidden)]
+pub use lanes::Lane;
 pub use legend::Legend;
 pub use legend_entry::{Entry, Sample};
+#[doc(hidden)]
+pub use parked::Parked;
 pub use roles::{RoleKind, RoleLine};
 pub use row::Row;
 #[doc(hidden)]

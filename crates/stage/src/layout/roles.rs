@@ -82,6 +82,9 @@ pub(super) fn lines(
     {
         text_box.add(&words::vote_dots(have, need), RoleKind::Fact);
     }
+    if let Some(held) = content.held_back_by(id) {
+        text_box.add(&words::waits_for(&held.awaited), RoleKind::Status);
+    }
     if let Some(log) = content.log_overview(id, twin)
         && log.behind >= MIN_LAG
     {

@@ -5,6 +5,8 @@ use super::cards::Inbox;
 use super::content::Content;
 use super::countdown::Countdown;
 use super::gutter::BEAT_MARGIN;
+use super::parked::Parked;
+use super::ring;
 use super::roles::{self, RoleLine};
 use super::sizes::{MIN_GUTTER, Room, Sizes};
 use crate::evidence::Fact;
@@ -39,6 +41,9 @@ pub struct Row {
     pub inbox: Inbox,
     #[doc(hidden)]
     pub countdown: Option<Countdown>,
+    /// The messages that the node holds back.
+    #[doc(hidden)]
+    pub parked: Vec<Parked>,
     /// The facts about the node that do not fit into the row.
     pub(crate) unplaced: Vec<Fact>,
 }
@@ -51,12 +56,15 @@ impl Row {
             Rect::around(Point { x: sizes.gutter + sizes.slot / 2.0, y: area.middle().y }, sizes.node, sizes.node);
         let role_area = if sizes.compact {
             let top = y + (sizes.row - sizes.head - sizes.cell) / 2.0;
-            let left = sizes.list() + ROLE_INDENT;
+            let left = sizes.list() + ROLE_INDENT + sizes.row_name;
             Rect::new(left, top, room.width - left, sizes.head)
         } else {
-            Rect::new(sizes.gutter + sizes.slot + ROLE_LEFT_PADDING, y, sizes.role - ROLE_PADDING, sizes.row)
+            let left = sizes.gutter + sizes.slot + ROLE_LEFT_PADDING + sizes.row_name;
+            Rect::new(left, y, sizes.role - ROLE_PADDING - sizes.row_name, sizes.row)
         };
-        let inbox = if face == 0 {
+        // The messages of a ring wait on their lanes, which are laid out later.
+        let is_in_column = content.ring.is_none_or(|ring| ring.senders.is_some());
+        let inbox = if face == 0 && is_in_column {
             let (x, width) = inbox_span(content, room, sizes);
             // Twins share one inbox, which is centred between their rows.
             let top = y + (content.row_count(node) - 1) as f64 * (sizes.row + sizes.below) / 2.0;
@@ -67,14 +75,16 @@ impl Row {
         };
         let mut unplaced = if face == 0 { content.facts(node) } else { Vec::new() };
         let countdown = unplaced.iter().find_map(|fact| match fact {
-            Fact::Timeout { left, .. } if !sizes.compact => Countdown::new(disc, inbox.area(), room.font, *left),
+            Fact::Timeout { left, .. } if !sizes.compact && content.ring.is_none() => {
+                Countdown::new(disc, inbox.area(), room.font, *left)
+            }
             _ => None,
         });
         if countdown.is_some() {
             unplaced.retain(|fact| !matches!(fact, Fact::Timeout { .. }));
         }
         let role = roles::lines(content, (node, face), &mut unplaced, role_area, room.font, sizes);
-        Row { node, face, area, disc, role, role_area, inbox, countdown, unplaced }
+        Row { node, face, area, disc, role, role_area, inbox, countdown, parked: Vec::new(), unplaced }
     }
 }
 
@@ -83,7 +93,10 @@ fn inbox_span(content: &Content<'_>, room: Room, sizes: &Sizes) -> (f64, f64) {
     let gutter = sizes.gutter;
     let min_width = MIN_GUTTER * room.scale();
     let is_narrated = content.inboxes.told;
-    if content.inboxes.are_detached() {
+    if let Some(senders) = content.ring.and_then(|ring| ring.senders) {
+        let left = senders + (1.0 - BUTTONS_SHARE) * (gutter - senders);
+        (left, gutter - left - ring::MARGIN)
+    } else if content.inboxes.are_detached() {
         // The inbox moves to the left edge. It is wider during a question, which may be about the waiting messages.
         let width =
             if is_narrated { (BEAT_MARGIN * gutter).max(min_width).min(gutter) } else { QUESTION_SHARE * gutter };

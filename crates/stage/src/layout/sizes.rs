@@ -9,6 +9,7 @@
 //! are three layouts: ordinary, *compact* for narrow screens, and *dense* for large clusters.
 
 use super::content::Content;
+use crate::detail::{Detail, Topic};
 use crate::log_labels::TagForm;
 use consensus_views::protocols::picture::Picture;
 use consensus_views::text;
@@ -48,6 +49,12 @@ const MIN_INDEXED_ROW_HEIGHT: f64 = 58.0;
 /// buttons in its inbox, and without them.
 const MIN_FITTED_TALL_ROW_HEIGHT: f64 = 36.0;
 const MIN_FITTED_ROW_HEIGHT: f64 = 28.0;
+/// The minimum height of such a row beside a ring. Nine of them fit on a phone.
+const MIN_RING_TALL_ROW_HEIGHT: f64 = 34.0;
+/// The width below which a side panel can make the stage compact.
+const PANEL_BREAKPOINT: f64 = 1000.0;
+/// The width of the node's name at the start of its role, as a multiple of the font size.
+const ROW_NAME_EM: f64 = 2.0;
 /// The row height from which inbox cards on a wide stage use a larger font, and the size of that font, px.
 const LARGE_CARD_ROW_HEIGHT: f64 = 84.0;
 const LARGE_CARD_FONT: f64 = 16.0;
@@ -99,11 +106,19 @@ pub struct Room {
     pub height: f64,
     /// The size of the smallest font.
     pub font: f64,
+    /// The width that an open side panel has taken. The nodes are placed as if it were closed.
+    #[doc(hidden)]
+    pub panel: f64,
 }
 
 impl Room {
     pub fn new(width: f64, height: f64, font: f64) -> Room {
-        Room { width, height, font }
+        Room { width, height, font, panel: 0.0 }
+    }
+
+    /// Returns the space that there is while no side panel is open.
+    pub(super) fn without_panel(self) -> Room {
+        Room { width: self.width + self.panel, panel: 0.0, ..self }
     }
 
     /// Returns the factor by which the font is larger than usual.
@@ -173,6 +188,9 @@ pub struct Sizes {
     pub slot: f64,
     /// The width of the roles' column.
     pub role: f64,
+    /// The width of the name with which a row repeats its node's, or 0.
+    #[doc(hidden)]
+    pub row_name: f64,
     /// The width of the pending work at the right end of a row, and its font size.
     pub work: f64,
     pub work_font: f64,
@@ -231,6 +249,46 @@ pub(super) fn row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
     };
     let max_height = if room.is_compact() { MAX_COMPACT_ROW_HEIGHT } else { MAX_ROW_HEIGHT };
     [min_height, min_height.max(PREFERRED_ROW_HEIGHT * room.scale()), max_height * room.scale()]
+}
+
+/// Returns the minimum, preferred and maximum distance between the rows beside a ring. These do not depend on what the
+/// rows show at the moment. If the page may scroll, they include the space for pending work.
+pub(super) fn ring_row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
+    let view = room.without_panel();
+    if content.is_large_cluster() {
+        return row_heights(content, view);
+    }
+    let mut min_height = min_ring_row_height(view);
+    // A projector cannot scroll, so it has no space to spare for work that is not shown.
+    if !content.fits_window && (view.scale() <= 1.0 || content.detail.shows(Topic::Work)) {
+        min_height = min_height.max(height_with_work(content, view));
+    }
+    let max_height = view.scale() * MAX_ROW_HEIGHT;
+    [min_height, min_height.max(PREFERRED_ROW_HEIGHT * view.scale()), max_height.max(min_height)]
+}
+
+fn min_ring_row_height(room: Room) -> f64 {
+    let may_be_compact = room.without_panel().width < PANEL_BREAKPOINT * room.scale() && room.scale() == 1.0;
+    let is_tall = may_be_compact || room.is_compact();
+    (room.scale() * if is_tall { MIN_RING_TALL_ROW_HEIGHT } else { MIN_FITTED_ROW_HEIGHT }).ceil()
+}
+
+/// Returns the distance between the rows beside a ring at which their pending work fits, whether or not it is shown.
+pub(super) fn height_with_work(content: &Content<'_>, room: Room) -> f64 {
+    let content = &Content { detail: Detail::ALL, ..*content };
+    match WorkLocation::of(content, room) {
+        Some(WorkLocation::End) => work_height(content, room),
+        Some(WorkLocation::Role) => room.line_height() + room.tally_height(),
+        Some(WorkLocation::Below) if content.is_large_cluster() => 0.0,
+        Some(WorkLocation::Below) => min_ring_row_height(room) + work_height(content, room),
+        None => 0.0,
+    }
+}
+
+/// Returns the diameter of a node in a row of this height.
+pub(super) fn node_size(content: &Content<'_>, room: Room, row_height: f64) -> f64 {
+    let gap = if content.is_large_cluster() { 1.0 } else { ROW_GAP };
+    node_column_width(content, room).min(row_height - gap).floor()
 }
 
 /// Returns the height that a node's pending work needs. In a large cluster this is 0, because the work is only a note
@@ -337,7 +395,13 @@ fn role_column_width(content: &Content<'_>, room: Room) -> f64 {
         return COMPACT_LOG_INDENT;
     }
     let base_width = if are_ballots_cramped(content, room) { NARROW_ROLE_WIDTH } else { ROLE_WIDTH };
-    (base_width * room.scale()).round()
+    (base_width * room.scale()).round() + row_name_width(content, room)
+}
+
+/// Returns the width of the name that a row repeats, because its node is at a distance. The role of a large cluster's
+/// node begins with its name anyway.
+fn row_name_width(content: &Content<'_>, room: Room) -> f64 {
+    if content.shows_network() && !content.is_large_cluster() { (ROW_NAME_EM * room.font).round() } else { 0.0 }
 }
 
 /// Returns the size of a cell when the row's height does not limit it.
@@ -382,11 +446,17 @@ impl Sizes {
         let compact = room.is_compact();
         let is_large_cluster = content.is_large_cluster();
         let full_size = full_cell_size(content, room);
-        let gutter = gutter_width(content, room).floor();
-        let slot = node_column_width(content, room);
+        let (gutter, slot) = match content.ring {
+            Some(ring) => (ring.right - ring.node, ring.node),
+            None => (gutter_width(content, room).floor(), node_column_width(content, room)),
+        };
+        let clients = match content.ring {
+            Some(ring) => ring.left,
+            None if content.workload(compact).is_empty() => 0.0,
+            None => clients_width(gutter, room),
+        };
 
         let cell = cell_height(content, room, row);
-        let node_gap = if is_large_cluster { 1.0 } else { ROW_GAP };
         let has_one_line_cells = cell < TWO_LINE_CELL_HEIGHT * room.font;
         let full_name_font =
             if compact || is_large_cluster { room.font } else { (full_size * NAME_SHARE).max(room.font) };
@@ -397,15 +467,16 @@ impl Sizes {
             gutter,
             slot,
             role: role_column_width(content, room),
+            row_name: row_name_width(content, room),
             gap: if is_large_cluster || compact { NARROW_COLUMN_GAP } else { (full_size / CELL_TO_GAP_RATIO).round() },
             row,
             head: role_header_height(content, room),
-            node: slot.min(row - node_gap).floor(),
+            node: content.ring.map_or_else(|| node_size(content, room, row), |ring| ring.node),
             cell: cell.floor(),
             name: full_name_font.min(cell * 0.5).max(room.font),
             card: if has_large_cards { LARGE_CARD_FONT } else { room.font },
             term_beside: content.shows_terms() && (!content.has_unwrapped_names() || has_one_line_cells),
-            clients: if content.workload(room.is_compact()).is_empty() { 0.0 } else { clients_width(gutter, room) },
+            clients,
             work_font: room.font,
             below: work_below(content, room),
             ..Sizes::default()

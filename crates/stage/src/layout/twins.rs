@@ -20,7 +20,7 @@ pub(super) fn frames(content: &Content<'_>, rows: &[Row], sizes: &Sizes, room: R
     // shows.
     let twin_of = |row: &Row| faces.heard_by(row.node).or(faces.second_of(row.node).map(|_| row.face));
     let bottom = |row: &Row| row.area.bottom() + sizes.below;
-    let left = sizes.gutter - MARGIN;
+    let left = content.ring.map_or(sizes.gutter - MARGIN, |ring| ring.left);
     let right = if sizes.work > 0.0 { room.width - sizes.work - MARGIN } else { room.width };
 
     let groups = rows.chunk_by(|above, below| {

@@ -45,7 +45,7 @@ impl WaveLine {
         let has_epoch = epoch_word.zip(fields.first()).is_some_and(|(word, first)| first.starts_with(word));
         let drawn_receiver = if wave.receivers.len() > 1 { wave.drawn_receiver } else { None };
         let remark =
-            if is_past { Some(words::EARLIER_WAVE.to_owned()) } else { drawn_receiver.map(words::only_arrows_to) };
+            if is_past { Some(words::EARLIER_WAVE.to_owned()) } else { drawn_receiver.map(words::emphasised_receiver) };
         let has_remark = remark.is_some();
         fields.extend(remark);
         WaveLine {

@@ -44,7 +44,7 @@ pub struct Cell {
     pub look: EntryStyle,
     /// Whether another node has committed a different command at this index.
     pub differs: bool,
-    /// Whether the command is also committed at an earlier index, because its client retried it. It is executed once.
+    /// Whether the command is also at an earlier index, because its client retried it. It is executed once.
     pub again: bool,
 }
 
@@ -145,6 +145,7 @@ impl Logs {
 mod tests {
     use super::*;
     use crate::setup;
+    use crate::state::deliveries::command_at;
     use consensus_engine::protocol::NodeSet;
     use consensus_engine::scenario::{Model, Scenario, Step, Verb, library};
     use consensus_engine::session::Session;
@@ -239,7 +240,7 @@ mod tests {
     }
 
     #[test]
-    fn under_an_adversary_a_column_is_one_position_and_only_committed_commands_are_repeated() {
+    fn under_an_adversary_a_column_is_one_position_and_repeats_are_marked() {
         let mut session = Session::new(setup::with_model(&setup::opening(), Model::Asynchronous)).unwrap();
         session.advance(2_000_000);
         assert!(session.perform(setup::network_step(session.world()).unwrap()));
@@ -254,13 +255,14 @@ mod tests {
                     let is_original = |other: &Cell| other.text == cell.text && other.position < cell.position;
                     let mut others = logs.lists.iter().flat_map(|list| list.cells.iter().flatten());
                     let is_committed = others.any(|other| is_original(other) && other.look >= EntryStyle::Unheard);
-                    assert!(
-                        cell.look >= EntryStyle::Unheard || cell.text.is_empty() || cell.again == is_committed,
-                        "{cell:?}"
-                    );
-                    let is_copy = |other: &&Cell| other.text == cell.text && other.position < cell.position;
-                    twice +=
-                        u32::from(!cell.text.is_empty() && list.cells.iter().flatten().any(|other| is_copy(&other)));
+                    let is_copy = !cell.text.is_empty() && list.cells.iter().flatten().any(is_original);
+                    let is_repeat = is_copy || (is_committed && !cell.text.is_empty());
+                    assert!(cell.look >= EntryStyle::Unheard || cell.again || !is_repeat, "{cell:?}");
+                    let Some(command) = command_at(session.world(), list.node, *position) else { continue };
+                    let has_original =
+                        |node| (1..*position).any(|at| command_at(session.world(), node, at) == Some(command));
+                    assert!(!cell.again || NodeId::all(5).any(has_original), "{cell:?}");
+                    twice += u32::from(is_copy);
                 }
             }
             let after = logs.lines[0].after;

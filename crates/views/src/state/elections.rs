@@ -25,12 +25,49 @@ pub fn timeouts(world: &World, now: u64, includes_role: fn(NodeRole) -> bool) ->
         let is_included = world.cluster().role(node).is_some_and(includes_role);
         if is_included
             && !has_live_leader(world, node)
-            && let Some(deadline) = election_deadline(world, node)
+            && let Some((_, deadline)) = election_period(world, node)
         {
             timeouts.push((node, deadline.saturating_sub(now)));
         }
     }
     timeouts
+}
+
+/// The election timer of a follower or a candidate. This type is internal to the playground.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ElectionTimer {
+    pub node: NodeId,
+    /// The duration for which it was set, µs.
+    pub length_us: u64,
+    pub left_us: u64,
+    /// Whether no leader reaches the node, or half of the time has passed without a heartbeat.
+    pub is_overdue: bool,
+}
+
+/// Returns the running election timers of a replicated log at the displayed time `now`, µs. Under manual delivery,
+/// only the timers of nodes without a leader count.
+#[doc(hidden)]
+pub fn election_timers(world: &World, now: u64) -> Vec<ElectionTimer> {
+    if world.scenario().protocol.problem != Problem::Replication {
+        return Vec::new();
+    }
+    let timer = |node: NodeId| {
+        let role = world.cluster().role(node)?;
+        if world.paused(node) || !(role == NodeRole::Follower || role.in_election()) {
+            return None;
+        }
+        let (since, deadline) = election_period(world, node)?;
+        let has_leader = has_live_leader(world, node);
+        if has_leader && world.network().manual() {
+            return None;
+        }
+        let length_us = deadline.saturating_sub(since);
+        let left_us = deadline.saturating_sub(now).min(length_us);
+        Some(ElectionTimer { node, length_us, left_us, is_overdue: !has_leader || 2 * left_us < length_us })
+    };
+    world.up().iter().filter_map(timer).collect()
 }
 
 /// Returns whether a leader is up and can reach `node`.
@@ -41,8 +78,9 @@ fn has_live_leader(world: &World, node: NodeId) -> bool {
     })
 }
 
-fn election_deadline(world: &World, node: NodeId) -> Option<u64> {
+/// Returns when the election timer of `node` was set, and when it fires.
+fn election_period(world: &World, node: NodeId) -> Option<(u64, u64)> {
     let is_election_timer = |timer: u8| world.cluster().timer_purpose(node, timer) == TimerPurpose::Election;
-    let (.., deadline) = world.timers(node).find(|(timer, ..)| is_election_timer(*timer))?;
-    Some(deadline)
+    let (_, since, deadline) = world.timers(node).find(|(timer, ..)| is_election_timer(*timer))?;
+    Some((since, deadline))
 }

@@ -166,7 +166,7 @@ fn grade_activity(cx: &AppContext, activity: &Activity) {
     match activity {
         Activity::Lesson(progress) => {
             let Some(progress) = Playback::of(cx).read(|session, _| progress.judged(session)) else { return };
-            // On a phone, the learner may have scrolled down to the answers or to the nodes.
+            // On a phone, the learner may have scrolled down to the answers.
             dom::scroll_to_top();
             show_feedback(cx, progress, Session::world);
         }

@@ -111,7 +111,7 @@ pub fn open_solved(cx: &AppContext, challenge: Rc<Challenge>, link: &str) {
 /// Shows the verdict on a challenge.
 pub fn finish_challenge(cx: &AppContext, mut attempt: Attempt) {
     Playback::of(cx).pause();
-    // On a phone, the learner has scrolled down to the nodes.
+    // On a phone, the learner has scrolled down to the hints.
     dom::scroll_to_top();
     if attempt.met() {
         // Close the details panel to make room for the verdict.

@@ -10,6 +10,7 @@ use consensus_figures::drawing::Path;
 use consensus_stage::layout::Mark;
 use consensus_stage::signs::Glyph;
 use consensus_views::geometry::{Point, Rect};
+use std::f64::consts::TAU;
 
 /// The opacity of a command's colour before the command is committed.
 const UNCOMMITTED_OPACITY: f64 = 0.35;
@@ -18,6 +19,7 @@ const FAINT_OPACITY: f64 = 0.5;
 const HEARTBEAT_OPACITY: f64 = 0.85;
 
 // Lengths in pixels.
+const DOT_RADIUS: f64 = 2.8;
 const SELECTION_PADDING: f64 = 5.0;
 const SELECTION_RADIUS: f64 = 8.0;
 const SELECTION_LINE_WIDTH: f64 = 3.0;
@@ -70,24 +72,18 @@ pub fn paint(surface: &Surface, palette: &Palette, marks: &[Mark]) {
     for mark in marks.iter().filter(|mark| mark.sign.glyph != Glyph::Plain) {
         ctx.set_global_alpha(if mark.faint { FAINT_OPACITY } else { 1.0 });
         paint_icon(surface, palette, mark);
-        if mark.count > 1 {
-            let badge = mark.badge();
-            rounded_rect(surface, badge, badge.height / 2.0);
-            ctx.set_fill_style_str(&palette.ink);
-            ctx.fill();
-            paint_text(surface, palette, &mark.count.to_string(), badge.middle(), mark.font, &palette.paper);
-        }
     }
     ctx.set_global_alpha(1.0);
 }
 
-/// Paints the messages that have no icon.
+/// Paints the messages that have no icon: late ones as dots, and the others as arrowheads.
 fn paint_bare_arrowheads(surface: &Surface, palette: &Palette, marks: &[Mark]) {
     let ctx = &surface.ctx;
     // Changing the colour and filling are slow, so all arrowheads of one colour are filled together.
     let mut plain: Vec<&Mark> = marks.iter().filter(|mark| mark.sign.glyph == Glyph::Plain).collect();
-    plain.sort_by_key(|mark| (mark.faint, mark.sign.colour));
-    for batch in plain.chunk_by(|one, other| (one.faint, one.sign.colour) == (other.faint, other.sign.colour)) {
+    let style = |mark: &Mark| (mark.faint, mark.sign.colour, mark.dot);
+    plain.sort_by_key(|mark| style(mark));
+    for batch in plain.chunk_by(|one, other| style(one) == style(other)) {
         let client_colour = batch[0].sign.colour;
         let opacity = if batch[0].faint {
             FAINT_OPACITY
@@ -97,10 +93,16 @@ fn paint_bare_arrowheads(surface: &Surface, palette: &Palette, marks: &[Mark]) {
             1.0
         };
         ctx.set_global_alpha(opacity);
-        ctx.set_fill_style_str(colour(palette, Glyph::Plain, client_colour));
+        ctx.set_fill_style_str(colour(palette, batch[0].dot.unwrap_or(Glyph::Plain), client_colour));
         ctx.begin_path();
         for mark in batch {
-            arrowhead(surface, point_ahead(mark, mark.area.width / 2.0), mark.direction, mark.area.width);
+            if mark.dot.is_some() {
+                let Point { x, y } = mark.area.middle();
+                ctx.move_to(x + DOT_RADIUS, y);
+                let _ = ctx.arc(x, y, DOT_RADIUS, 0.0, TAU);
+            } else {
+                arrowhead(surface, point_ahead(mark, mark.area.width / 2.0), mark.direction, mark.area.width);
+            }
         }
         ctx.fill();
     }

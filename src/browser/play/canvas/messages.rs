@@ -1,26 +1,25 @@
-//! Paints the messages in flight on the *stage*, the picture of the nodes: their paths, icons and labels, and the timer
-//! countdowns.
+//! Paints the messages in flight on the *stage*, the picture of the nodes: their paths, icons and labels, on top of
+//! the links.
 //!
 //! The geometry of each frame comes from a [`Flow`]. A [`Way`] is an emphasised path between two nodes.
 
-use super::{Paint, Scene, Surface, icons};
+use super::{Paint, Scene, Surface, icons, network};
 use crate::browser::platform::dom;
 use consensus_engine::protocol::NodeId;
 use consensus_player::player::pace::SLOW;
 use consensus_stage::inboxes::Inboxes;
-use consensus_stage::layout::{Arc, ClientPath, End, Flow, Gutter, LINE, Way, WayKind};
+use consensus_stage::layout::{ClientPath, End, Flow, Gutter, LINE, Way, WayKind};
 use consensus_stage::traffic::Traffic;
 use consensus_stage::waves::{WaveLabels, WaveLines};
 use consensus_views::geometry::Point;
 use std::cell::{Cell, RefCell};
-use std::f64::consts::{FRAC_PI_2, PI};
 use std::rc::Rc;
 use yew::Callback;
 
 /// The distance within which the pointer selects a message, in pixels.
 const HIT_RADIUS: f64 = 32.0;
-/// The dash pattern of a network link that is cut.
-const CUT_LINK_DASHES: &[f64] = &[2.0, 7.0];
+/// The dash pattern of the line to a node that keeps its client waiting.
+const HELD_UP_DASHES: &[f64] = &[2.0, 7.0];
 /// The opacity of the ring around a node that the narration is about.
 const RING_OPACITY: f64 = 0.22;
 /// The width of that ring, as a fraction of the node's diameter.
@@ -33,14 +32,15 @@ const TEXT_HALO_WIDTH: f64 = 6.0;
 
 // Sizes as multiples of the line width of a `Way`.
 const THIN_PATH_WIDTH: f64 = 0.8;
-const CROSS_LINE_WIDTH: f64 = 1.7;
-const CROSS_ARM_LENGTH: f64 = 3.6;
+const LOST_PATH_WIDTH: f64 = 0.4;
+const CROSS_LINE_WIDTH: f64 = 1.4;
+const CROSS_ARM_LENGTH: f64 = 2.6;
 const ARROWHEAD_LENGTH: f64 = 5.5;
 
 /// The state shared between the stage component and its painter.
 #[derive(Default)]
 pub struct Shared {
-    /// The area beside the nodes in which messages travel, from the stage's last layout.
+    /// The area in which messages travel, from the stage's last layout.
     pub gutter: RefCell<Gutter>,
     pointer: Cell<Option<Point>>,
     /// The message under the pointer when it last moved. Messages that pass under a stationary pointer are ignored.
@@ -125,13 +125,8 @@ impl MessagePainter {
         ctx.set_line_join("round");
         self.paint_highlights(scene, flow);
         let width = (font_size / FONT_TO_LINE_RATIO).max(MIN_LINE_WIDTH);
-        ctx.set_stroke_style_str(&palette.way);
-        ctx.set_line_width(THIN_PATH_WIDTH * width);
-        ctx.begin_path();
-        for arc in &flow.paths {
-            self.add_arc(arc);
-        }
-        ctx.stroke();
+        network::paint_links(&self.surface, palette, flow, width);
+        icons::paint(&self.surface, palette, &flow.background);
         for way in &flow.ways {
             self.paint_way(scene, way, width);
         }
@@ -139,13 +134,14 @@ impl MessagePainter {
             self.paint_client_path(scene, path, width);
         }
         icons::paint(&self.surface, palette, &flow.marks);
-        self.paint_countdowns_and_labels(scene, flow, font_size);
+        network::paint_timers(&self.surface, palette, &flow.timers, width);
+        self.paint_labels(scene, flow, font_size);
     }
 
     fn paint_highlights(&self, scene: &Scene<'_>, flow: &Flow) {
         let ctx = &self.surface.ctx;
         let palette = scene.palette;
-        ctx.set_fill_style_str(&palette.vote);
+        ctx.set_fill_style_str(&palette.soft);
         ctx.set_global_alpha(RING_OPACITY);
         for disc in &flow.highlighted {
             let ring_width = (RING_WIDTH_RATIO * disc.width).min(MAX_RING_WIDTH);
@@ -155,22 +151,12 @@ impl MessagePainter {
         ctx.set_global_alpha(1.0);
     }
 
-    fn paint_countdowns_and_labels(&self, scene: &Scene<'_>, flow: &Flow, font_size: f64) {
-        let ctx = &self.surface.ctx;
-        let palette = scene.palette;
-        if flow.labels.is_empty() && flow.countdowns.is_empty() {
+    fn paint_labels(&self, scene: &Scene<'_>, flow: &Flow, font_size: f64) {
+        if flow.labels.is_empty() {
             return;
         }
-        ctx.set_font(&format!("400 {font_size:.1}px {}", palette.font));
+        self.surface.ctx.set_font(&format!("400 {font_size:.1}px {}", scene.palette.font));
         let line_height = LINE * font_size;
-        for countdown in &flow.countdowns {
-            let bar = countdown.bar;
-            let area = countdown.area;
-            ctx.set_fill_style_str(&palette.vote);
-            self.surface.rounded_rect(bar.x, bar.y, bar.width, bar.height, bar.height / 2.0);
-            ctx.fill();
-            self.paint_text(scene, &countdown.words, "right", Point { x: area.right(), y: area.y + line_height / 2.0 });
-        }
         for label in &flow.labels {
             let area = label.area;
             let icon = flow.marks[label.mark].area;
@@ -205,8 +191,8 @@ impl MessagePainter {
         let colour = scene.palette.client_line(Some(path.colour));
         ctx.set_stroke_style_str(colour);
         ctx.set_line_width(THIN_PATH_WIDTH * width);
-        self.surface.dash(if path.is_held_up { CUT_LINK_DASHES } else { &[] });
-        self.stroke_polyline([from, to].into_iter());
+        self.surface.dash(if path.is_held_up { HELD_UP_DASHES } else { &[] });
+        self.stroke_line(from, to);
         self.surface.dash(&[]);
         let length = from.distance(to).max(1.0);
         let direction = Point { x: (to.x - from.x) / length, y: (to.y - from.y) / length };
@@ -216,61 +202,39 @@ impl MessagePainter {
         ctx.fill();
     }
 
-    fn paint_way(&self, scene: &Scene<'_>, Way { arc, kind, end, .. }: &Way, width: f64) {
+    fn paint_way(&self, scene: &Scene<'_>, way: &Way, width: f64) {
         let ctx = &self.surface.ctx;
         let palette = scene.palette;
-        let colour = match *kind {
+        let Way { arc, kind, end, faded, .. } = *way;
+        let colour = match kind {
             WayKind::Message(glyph, colour) => icons::colour(palette, glyph, colour),
             _ => &palette.way,
         };
+        let tip = arc.at(way.reach());
+        ctx.set_global_alpha(1.0 - faded);
         ctx.set_stroke_style_str(colour);
-        ctx.set_line_width(width);
-        if let End::Stop(fraction) = *end {
-            // The message is lost partway: end its path with a cross.
-            self.stroke_polyline(arc.points(0.0, fraction));
-            ctx.set_line_width(CROSS_LINE_WIDTH * width);
-            return icons::cross(&self.surface, arc.at(fraction), CROSS_ARM_LENGTH * width, &palette.no);
+        // The line of a lost message must not hide the state of its lane.
+        ctx.set_line_width(if matches!(end, End::Stop(_)) { LOST_PATH_WIDTH * width } else { width });
+        self.stroke_line(arc.at(0.0), tip);
+        match end {
+            End::Stop(_) => {
+                ctx.set_line_width(CROSS_LINE_WIDTH * width);
+                icons::cross(&self.surface, tip, CROSS_ARM_LENGTH * width, &palette.no);
+            }
+            End::Arrowhead => {
+                ctx.begin_path();
+                icons::arrowhead(&self.surface, tip, arc.direction(1.0), ARROWHEAD_LENGTH * width);
+                ctx.set_fill_style_str(colour);
+                ctx.fill();
+            }
+            _ => {}
         }
-        ctx.begin_path();
-        self.add_arc(arc);
-        if *kind == WayKind::Cut {
-            self.surface.dash(CUT_LINK_DASHES);
-            ctx.stroke();
-            return self.surface.dash(&[]);
-        }
-        ctx.stroke();
-        if *end == End::Arrowhead {
-            let length = ARROWHEAD_LENGTH * width;
-            let tip = arc.at(1.0);
-            ctx.begin_path();
-            // Align the arrowhead with the curve at the arrowhead's midpoint.
-            let midpoint_fraction = 1.0 - length / 2.0 / arc.length();
-            icons::arrowhead(&self.surface, tip, arc.direction(midpoint_fraction), length);
-            ctx.set_fill_style_str(colour);
-            ctx.fill();
-        }
+        ctx.set_global_alpha(1.0);
     }
 
-    /// Adds an arc, which consists of two quarter ellipses, to the current path.
-    fn add_arc(&self, arc: &Arc) {
-        let ctx = &self.surface.ctx;
-        let [(first, first_radius_x, signed_radius_y), (second, second_radius_x, _)] = arc.quarters();
-        let radius_y = signed_radius_y.abs();
-        let upwards = signed_radius_y < 0.0;
-        let add_quarter = |centre: Point, radius_x: f64, from: f64, to: f64| {
-            let _ = ctx.ellipse_with_anticlockwise(centre.x, centre.y, radius_x, radius_y, 0.0, from, to, !upwards);
-        };
-        // The canvas measures angles clockwise from the right. The arc starts at the top of the first ellipse (or the
-        // bottom, going upwards), and joins the second ellipse at its leftmost point, the angle π.
-        let start_angle = PI + FRAC_PI_2 * signed_radius_y.signum();
-        ctx.move_to(first.x, first.y - signed_radius_y);
-        add_quarter(first, first_radius_x, start_angle, PI);
-        add_quarter(second, second_radius_x, PI, 2.0 * PI - start_angle);
-    }
-
-    fn stroke_polyline(&self, points: impl Iterator<Item = Point>) {
+    fn stroke_line(&self, from: Point, to: Point) {
         self.surface.ctx.begin_path();
-        points.for_each(|point| self.surface.ctx.line_to(point.x, point.y));
+        self.surface.line(from, to);
         self.surface.ctx.stroke();
     }
 }

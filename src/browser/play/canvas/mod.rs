@@ -3,6 +3,7 @@
 mod drawing;
 mod icons;
 mod messages;
+mod network;
 mod spacetime;
 mod surface;
 

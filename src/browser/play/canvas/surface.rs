@@ -1,6 +1,7 @@
 //! A 2D canvas whose bitmap tracks the element's size and the device's pixel ratio, with helpers for building paths.
 
 use consensus_figures::drawing::{Path, PathCommand};
+use consensus_views::geometry::Point;
 use gloo::utils::window;
 use std::f64::consts::TAU;
 use wasm_bindgen::JsCast;
@@ -54,6 +55,12 @@ impl Surface {
         if self.ctx.round_rect_with_f64(x, y, width, height, radius).is_err() {
             self.ctx.rect(x, y, width, height);
         }
+    }
+
+    /// Adds a straight line to the current path.
+    pub fn line(&self, from: Point, to: Point) {
+        self.ctx.move_to(from.x, from.y);
+        self.ctx.line_to(to.x, to.y);
     }
 
     /// Adds an outline to the current path.

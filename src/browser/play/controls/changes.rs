@@ -44,9 +44,11 @@ pub fn undo_without_run_line(cx: &AppContext, run: &Run, class: &'static str) ->
 
 fn undo(cx: &AppContext, run: &Run, class: &'static str) -> Option<Html> {
     let label = changes::undo_label(run)?;
+    let (verb, change) = label.split_at(label.find(':').unwrap_or(label.len()));
     Some(html! {
-        <button type="button" class={classes!("undo", class)} title={label.clone()} onclick={cx.on(undo_change)}>
-            { label }
+        <button type="button" class={classes!("undo", class)} title={label.clone()} aria-label={label.clone()}
+            onclick={cx.on(undo_change)}>
+            { verb }<span class="change">{ change }</span>
         </button>
     })
 }

@@ -132,12 +132,12 @@ pub fn Curve(CurveProps { story, events, outages, baseline, is_detailed, is_coun
                     <path class="flat" d={format!("M{:.1} {:.1}H{cursor:.1}", axis.x(since), plot.y(story.count))} />
                 }
                 <Annotations {axis} outages={outages.clone()} intervals={story.stretches.clone()} gst={*gst}
-                    is_detailed={*is_detailed} {is_in_outage}
+                    is_detailed={*is_detailed} {is_in_outage} has_newer_stall={stalled_since.is_some()}
                     marks={story.marks.clone()} past_count={story.marks.partition_point(|mark| mark.at <= story.now)} />
                 <path class="now" d={format!("M{cursor:.1} {cursor_top}V{AXIS_Y}")} />
                 <circle class="now" cx={px(cursor)} cy={px(AXIS_Y)} r="5.5" />
                 if shows_label {
-                    <text class={classes!("count", anchor)} x={px(label_x)} y={px(label_y)}>{ &count_label }</text>
+                    <text class={classes!("count", anchor, stalled_since.map(|_| "stalled"))} x={px(label_x)} y={px(label_y)}>{ &count_label }</text>
                 }
             </svg>
             <input id="scrub" type="range" min="0" max={(story.span / 1000).to_string()} step="1"

@@ -80,11 +80,12 @@ pub fn RunSentence(props: &RunSentenceProps) -> Html {
         <>
             <div class="run-line">
                 <p class="run" aria-label={words::LABEL}>
-                    { menu_button("protocol", title, words::PROTOCOLS, Overlay::Protocols) }{ words::ON }
+                    { menu_button("protocol", title, words::PROTOCOLS, Overlay::Protocols) }
+                    <span class="filler">{ words::ON }</span>
                     { menu_button("nodes", words::nodes(scenario.nodes), words::NODES, Overlay::Nodes) }
-                    { words::OVER }
-                    { article }
-                    { menu_button("network", adjective.to_owned(), hint, Overlay::Models) }{ words::NETWORK }
+                    <span class="filler">{ words::OVER }{ article }</span>
+                    { menu_button("network", adjective.to_owned(), hint, Overlay::Models) }
+                    <span class="filler">{ words::NETWORK }</span>
                     <span class="ending">{ ending }</span>
                     // `watch` is the author's description of what to look for in the run.
                     if !scenario.watch.is_empty() {

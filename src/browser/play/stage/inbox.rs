@@ -1,5 +1,5 @@
-//! Renders a node's inbox. Pending messages appear as cards in the node's row, and can be expanded into a full list,
-//! the *tray*, below the row.
+//! Renders a node's inbox. Pending messages appear as cards on their lanes, and can be expanded into a full list, the
+//! *tray*, which covers the other rows.
 
 use super::positioning::use_area;
 use super::row::focus_node;
@@ -95,7 +95,7 @@ pub struct InboxProps {
     pub on_open: UseStateSetter<Option<NodeId>>,
 }
 
-/// Renders the cards and an arrow from them to the node. With manual delivery, clicking the arrow opens the tray.
+/// Renders the cards, and in a column an arrow from them to the node. With manual delivery, a button opens the tray.
 #[component]
 pub fn Inbox(InboxProps { inbox, messages, by_hand, row_top, open, on_open }: &InboxProps) -> Html {
     let cx = use_app_context();

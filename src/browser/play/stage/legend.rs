@@ -6,31 +6,38 @@ use super::positioning::Placed;
 use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
 use crate::browser::play::actions::layout::show_everything;
+use consensus_engine::scenario::Scenario;
 use consensus_stage::layout::{Entry, Legend, Sample};
 use consensus_stage::signs::Sign;
 use consensus_stage::words;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// How long an entry stays in the legend after its symbol has disappeared. This prevents flicker during playback.
 const LINGER_MS: f64 = 8000.0;
 
-/// The recently needed legend entries, each with the wall-clock time when it was last needed, in milliseconds.
+/// The legend entries that a run has recently needed.
 #[derive(Default)]
-pub struct RecentEntries(Vec<(Entry, f64)>);
+pub struct RecentEntries {
+    /// Each with the wall-clock time when it was last needed, in milliseconds.
+    entries: Vec<(Entry, f64)>,
+    scenario: Option<Rc<Scenario>>,
+}
 
 impl RecentEntries {
-    /// Drops the expired entries and returns the rest. Pausing playback expires them all.
-    pub fn entries(&mut self, playing: bool) -> Vec<Entry> {
+    /// Drops the expired entries and returns the rest. A pause or another scenario expires them all.
+    pub fn entries(&mut self, playing: bool, scenario: &Rc<Scenario>) -> Vec<Entry> {
         let now = dom::now();
-        self.0.retain(|(_, last_needed)| playing && now - last_needed < LINGER_MS);
-        self.0.iter().map(|(entry, _)| entry.clone()).collect()
+        let is_same_run = self.scenario.replace(scenario.clone()).is_some_and(|earlier| earlier == *scenario);
+        self.entries.retain(|(_, last_needed)| playing && is_same_run && now - last_needed < LINGER_MS);
+        self.entries.iter().map(|(entry, _)| entry.clone()).collect()
     }
 
     /// Records the entries that `legend` needs now.
     pub fn record(&mut self, legend: &Legend) {
         let now = dom::now();
-        self.0.retain(|(entry, _)| !legend.needed.contains(entry));
-        self.0.extend(legend.needed.iter().map(|entry| (entry.clone(), now)));
+        self.entries.retain(|(entry, _)| !legend.needed.contains(entry));
+        self.entries.extend(legend.needed.iter().map(|entry| (entry.clone(), now)));
     }
 }
 
@@ -70,6 +77,11 @@ fn render_entry(Entry { sample, words, .. }: &Entry) -> Html {
         Sample::NoOp => (cell("begins"), Some(words::NO_COMMAND)),
         Sample::Again => (cell("sample again"), None),
         Sample::Lost => (cell("lost"), None),
+        Sample::SlowLink => (cell("link-sample slow"), None),
+        Sample::CutLink => (cell("link-sample cut"), None),
+        Sample::Held => (cell("link-sample held"), None),
+        Sample::Timer => (cell("timer-sample"), None),
+        Sample::Parked => (cell("sample parked"), None),
         Sample::Sign(glyph) => (message_icon(&Sign::bare(glyph)), None),
         _ => (html! {}, None),
     };

@@ -129,7 +129,7 @@ pub fn List(ListProps { list, table, holders, asked, twin, held_back }: &ListPro
                 <li class="hidden">{ words::entries_behind(log.behind) }</li>
             }
             if let Some(note) = held_back {
-                <li class="held-back">{ note }</li>
+                <li class="hidden held-back">{ note }</li>
             }
             if !log.joins.is_empty() {
                 { orders::joins(&log.joins, &table.spans) }

@@ -59,11 +59,10 @@ fn Remark(RemarkProps { note }: &RemarkProps) -> Html {
         NoteKind::Waits(true) => "waits alarm",
         NoteKind::Waits(false) => "waits",
         NoteKind::Index => "index",
-        NoteKind::Late => "late-count",
-        _ => "reaches",
+        _ => "on-links",
     };
     // Screen readers get the other facts from the entries, the nodes and the notes of the sides.
-    let is_visual_only = !matches!(note.kind, NoteKind::Late | NoteKind::Reaches);
+    let is_visual_only = note.kind != NoteKind::Network;
     html! {
         <Placed class={classes!("remark", class)} area={note.area}>
             for (bold, regular) in &note.lines {

@@ -2,10 +2,8 @@
 //! beside every node, and notes below. Logs and deliveries are rendered by the rows themselves.
 
 use super::{ballots, known_values, orders, votes};
-use crate::browser::play::run::Run;
 use consensus_engine::protocol::NodeId;
 use consensus_stage::detail::{Detail, Topic};
-use consensus_views::protocols::broadcast::held_back;
 use consensus_views::protocols::picture::Picture;
 use yew::prelude::*;
 
@@ -39,10 +37,4 @@ pub fn node_row(picture: &Picture, node: NodeId) -> Html {
         Picture::Knowledge(knowledge) => known_values::node_row(knowledge, node),
         Picture::Votes(votes) => votes::node_row(votes, node),
     }
-}
-
-/// Says for each node of a broadcast which messages it holds back.
-pub fn held_back_notes(run: &Run) -> Vec<Option<String>> {
-    let Picture::Orders(_) = *run.view.picture else { return Vec::new() };
-    NodeId::all(run.view.cluster.nodes.len()).map(|node| held_back::note(run.world(), node)).collect()
 }

@@ -20,7 +20,9 @@ pub fn use_available_space(node: &NodeRef) -> Option<Room> {
     use_effect_with((), move |()| {
         let measure = |element: &Element| {
             let (width, height) = (element.client_width().into(), element.client_height().into());
-            (width > 0.0).then(|| Room::new(width, height, dom::font_size(element).max(MIN_FONT_SIZE)))
+            let mut room = Room::new(width, height, dom::font_size(element).max(MIN_FONT_SIZE));
+            room.panel = panel_width(element);
+            (width > 0.0).then_some(room)
         };
         setter.set(node.cast().as_ref().and_then(measure));
         // A new layout may change the element's height, which is not allowed inside a `ResizeObserver` callback, so
@@ -34,6 +36,12 @@ pub fn use_available_space(node: &NodeRef) -> Option<Room> {
         })
     });
     *space
+}
+
+/// Returns the width that an open side panel takes from the page around `element`, through its right padding.
+fn panel_width(element: &Element) -> f64 {
+    let Ok(Some(page)) = element.closest(".page.with-details:not(.benched)") else { return 0.0 };
+    dom::pixels(&page, "padding-right") - dom::pixels(&page, "padding-left")
 }
 
 /// Sets CSS properties to lengths in pixels whenever one changes. A busy browser may paint between a render and its
@@ -65,6 +73,7 @@ pub fn use_sizes(stage: &NodeRef, board: &Board) {
         ("--past", sizes.gutter),
         ("--slot", sizes.slot),
         ("--role", sizes.role),
+        ("--row-name", sizes.row_name),
         ("--column", sizes.column),
         ("--gap", sizes.gap),
         ("--row", sizes.row),
@@ -81,6 +90,14 @@ pub fn use_sizes(stage: &NodeRef, board: &Board) {
         ("--legend-height", board.legend.height),
     ];
     use_lengths(stage, lengths);
+}
+
+/// Returns a ref that positions a row at `area`, and its node at `disc`.
+#[hook]
+pub fn use_row_area(area: Rect, disc: Rect) -> NodeRef {
+    let node = use_area(area);
+    use_lengths(&node, vec![("--node-left", disc.x - area.x), ("--node-top", disc.y - area.y)]);
+    node
 }
 
 /// Returns a ref that positions its element at `area` within the containing block.

@@ -2,15 +2,16 @@
 //!
 //! A Byzantine node is simulated by two *twins* that talk to different peers. The second twin gets an extra row.
 
-use super::positioning::use_area;
+use super::positioning::{Placed, use_row_area};
 use crate::browser::navigation::state::Tool;
 use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
 use crate::browser::play::actions::layout::set_details;
 use crate::browser::play::actions::run::apply_tool;
+use crate::browser::widgets::symbols::colour_class;
 use consensus_engine::protocol::NodeId;
 use consensus_narration::details::Details;
-use consensus_stage::layout::{RoleKind, RoleLine};
+use consensus_stage::layout::{Parked, RoleKind, RoleLine};
 use consensus_stage::words;
 use consensus_views::geometry::Rect;
 use consensus_views::state::cluster::{Node, Status};
@@ -22,8 +23,12 @@ use yew::prelude::*;
 pub struct RowProps {
     pub node: Node,
     pub area: Rect,
+    /// The box of the node's circle.
+    pub disc: Rect,
     pub role: Vec<RoleLine>,
     pub inbox: Html,
+    /// The messages that the node holds back.
+    pub parked: Vec<Parked>,
     /// The node's description for screen readers.
     pub name: String,
     /// The tool that a click applies to the node. Without one, a click toggles the node's details.
@@ -49,18 +54,20 @@ pub struct RowProps {
 pub struct TwinRowProps {
     pub node: Node,
     pub area: Rect,
+    /// The box of the node's circle.
+    pub disc: Rect,
     pub role: Vec<RoleLine>,
     pub children: Html,
 }
 
 /// Renders the row of a Byzantine node's second twin. The node's button is in the row above.
 #[component]
-pub fn TwinRow(TwinRowProps { node, area, role, children }: &TwinRowProps) -> Html {
-    let element = use_area(*area);
+pub fn TwinRow(TwinRowProps { node, area, disc, role, children }: &TwinRowProps) -> Html {
+    let element = use_row_area(*area, *disc);
     html! {
         <li class={classes!("lane", "second-face", status_class(node.status))} ref={element}>
             <span class="node" aria-hidden="true">{ node.id.to_string() }</span>
-            <span class="role">{ for role.iter().map(role_line) }</span>
+            <span class="role" data-name={node.id.to_string()}>{ for role.iter().map(role_line) }</span>
             { children.clone() }
         </li>
     }
@@ -84,6 +91,16 @@ fn role_line(line: &RoleLine) -> Html {
     }
 }
 
+/// Renders a message that is held back, or the empty slot for a missing one. Screen readers get a sentence instead.
+fn parked_tile(Parked { area, name, is_missing, .. }: &Parked, row: Rect) -> Html {
+    let class = classes!("parked", colour_class(name.colour), is_missing.then_some("missing"));
+    html! {
+        <Placed {class} area={Rect { y: area.y - row.y, ..*area }}>
+            <span aria-hidden="true" translate="no">{ name.text.to_string() }</span>
+        </Placed>
+    }
+}
+
 /// Moves the focus to a node.
 pub fn focus_node(node: NodeId) {
     dom::focus(dom::find(&format!("#node-{}", node.0)));
@@ -102,7 +119,7 @@ fn describe_part(row: &NodeRef, number: u32) {
 #[component]
 pub fn Row(props: &RowProps) -> Html {
     let cx = use_app_context();
-    let element = use_area(props.area);
+    let element = use_row_area(props.area, props.disc);
     let described_count = use_mut_ref(|| 0);
     let RowProps { node, name, tool, node_count, .. } = props;
     let id = node.id;
@@ -156,9 +173,10 @@ pub fn Row(props: &RowProps) -> Html {
                 tabindex={if props.is_tab_stop { "0" } else { "-1" }} aria-expanded={props.is_inspected.to_string()}
                 aria-describedby={props.is_tab_stop.then_some("arrow-keys")}
                 {onclick} {onkeydown}>{ id.to_string() }</button>
-            <span class="role" aria-hidden="true">{ for props.role.iter().map(role_line) }</span>
+            <span class="role" aria-hidden="true" data-name={id.to_string()}>{ for props.role.iter().map(role_line) }</span>
             { props.inbox.clone() }
             { props.children.clone() }
+            <>{ for props.parked.iter().map(|tile| parked_tile(tile, props.area)) }</>
         </li>
     }
 }

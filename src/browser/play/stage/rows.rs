@@ -10,6 +10,7 @@ use consensus_stage::evidence::Evidence;
 use consensus_stage::inboxes::Inboxes;
 use consensus_stage::layout::{self, Board};
 use consensus_stage::words;
+use consensus_views::protocols::broadcast::held_back::HeldBack;
 use consensus_views::protocols::faces::TwinStates;
 use consensus_views::protocols::logs::Logs;
 use consensus_views::state::cluster::{Cluster, Status};
@@ -29,8 +30,8 @@ pub struct RowsProps {
     pub highlights: Highlights,
     pub tool: Option<Tool>,
     pub table: Rc<Table>,
-    /// For each node of a broadcast, a note on the messages that it holds back.
-    pub held_back: Vec<Option<String>>,
+    /// The messages that the nodes of a broadcast hold back.
+    pub held_back: Vec<HeldBack>,
     /// Whether a leader's next entry shows how many nodes store it.
     pub counts_replicas: bool,
     /// Whether playback is running.
@@ -68,8 +69,10 @@ pub fn Rows(props: &RowsProps) -> Html {
             Some(evidence) => evidence.describe(node, |fact| !(*playing && fact.counts_down())),
             None => words::node(node, epoch_word),
         };
+        let held_back = props.held_back.iter().find(|held| held.node == id).map(|held| held.description.clone());
         html! {
-            <Row key={id.0} node={node.clone()} area={row.area} role={row.role.clone()} inbox={inbox(props, row)}
+            <Row key={id.0} node={node.clone()} area={row.area} disc={row.disc} role={row.role.clone()}
+                inbox={inbox(props, row)} parked={row.parked.clone()}
                 {name} tool={*tool} node_count={cluster.nodes.len()}
                 is_tab_stop={*tab_stop == id} set_tab_stop={tab_stop.setter()}
                 twin_description={twins.as_ref().map(|twins| words::hears(twins.heard_by(id), false))}
@@ -82,7 +85,7 @@ pub fn Rows(props: &RowsProps) -> Html {
                     <List list={logs.lists[id.index()].clone()} table={table.clone()}
                         holders={holders.iter().find(|holders| holders.leader == id).copied()}
                         asked={props.asks_for_command && node.status != Status::Crashed}
-                        held_back={props.held_back.get(id.index()).cloned().flatten()} />
+                        {held_back} />
                 }
             </Row>
         }
@@ -91,7 +94,8 @@ pub fn Rows(props: &RowsProps) -> Html {
         let row = board.second_faces.iter().find(|row| row.node == id)?;
         let twin = twins.as_ref()?.second_of(id)?;
         Some(html! {
-            <TwinRow key={format!("second-{id}")} node={twin.node.clone()} area={row.area} role={row.role.clone()}>
+            <TwinRow key={format!("second-{id}")} node={twin.node.clone()} area={row.area} disc={row.disc}
+                role={row.role.clone()}>
                 <List list={twin.list.clone()} table={table.clone()} twin=1 />
             </TwinRow>
         })

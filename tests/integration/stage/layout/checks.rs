@@ -7,7 +7,9 @@ use consensus_engine::protocol::{Contents, NodeId, NodeSet, Problem};
 use consensus_engine::simulation::InFlight;
 use consensus_narration::beats::{BeatMessage, Fate};
 use consensus_stage::entry_key::TileStyle;
-use consensus_stage::layout::{Arc, Board, End, Layout, NoteKind, RoleKind, Row, Sample, WayKind, text_width};
+use consensus_stage::layout::{
+    Arc, Board, End, Lane, Layout, NoteKind, RoleKind, Row, Sample, Way, WayKind, text_width,
+};
 use consensus_stage::signs::Glyph;
 use consensus_views::geometry::{Point, Rect};
 use consensus_views::protocols::logs::EntryStyle;
@@ -53,12 +55,22 @@ fn area_of(moment: &Moment<'_>, node: NodeId) -> Rect {
     Rect::new(areas[0].x, areas[0].y, areas[0].width, areas[areas.len() - 1].bottom() - areas[0].y)
 }
 
+/// Returns the row at which a path begins or ends.
+fn row_at<'a>(moment: &'a Moment<'_>, at: Point) -> Option<&'a Row> {
+    let is_ring = moment.layout.board.gutter.is_ring();
+    let distance =
+        |row: &Row| if is_ring { row.disc.middle().distance(at) } else { (row.disc.middle().y - at.y).abs() };
+    rows(moment).min_by(|one, other| distance(one).total_cmp(&distance(other)))
+}
+
 /// Returns the boxes that must not overlap. Moving messages may pass each other, and pass behind cards and notes.
 fn boxes(moment: &Moment<'_>) -> Vec<(String, Rect)> {
     let Layout { board, flow, .. } = &moment.layout;
     let mut boxes = Vec::new();
     for row in rows(moment) {
-        boxes.push((format!("the node {}", row.node), row.disc));
+        // In a ring, a card may reach into the corners around a node's circle.
+        let corner = if board.gutter.is_ring() { 0.15 * row.disc.width } else { 0.0 };
+        boxes.push((format!("the node {}", row.node), row.disc.grown(-corner)));
         boxes.extend(row.role.first().map(|line| (format!("the role “{}”", line.text), row.role_area)));
         boxes.extend(row.inbox.cards.iter().map(|card| (format!("the card {:?}", card.face), card.area)));
         boxes.extend(row.inbox.arrow.map(|area| ("an arrow".to_owned(), area)));
@@ -69,7 +81,12 @@ fn boxes(moment: &Moment<'_>) -> Vec<(String, Rect)> {
         boxes.extend(work.tallies.iter().map(|tally| (format!("the tally {tally:?}"), tally.area)));
         boxes.extend(work.note.iter().map(|(area, note)| (format!("the note “{note}”"), *area)));
     }
-    let others = [board.tray.map(|(_, area)| area), board.unequal];
+    for row in rows(moment) {
+        boxes.extend(row.parked.iter().map(|tile| (format!("the parked {:?}", tile.name), tile.area)));
+    }
+    // On the page, an open inbox lies on top of the rows.
+    let tray = if moment.content.links.is_some() { None } else { board.tray };
+    let others = [tray.map(|(_, area)| area), board.unequal];
     boxes.extend(["the open inbox", "≠"].iter().zip(others).filter_map(|(name, area)| Some((name.to_string(), area?))));
     boxes.extend(flow.labels.iter().map(|label| (format!("the label {:?}", label.lines), label.area)));
     boxes.extend(
@@ -92,7 +109,9 @@ fn first_overlap(boxes: &[(String, Rect)]) -> Checked {
 
 fn nothing_overlaps(moment: &Moment<'_>) -> Checked {
     let flow = &moment.layout.flow;
-    let kept_free = rows(moment).map(|row| row.disc).chain(flow.labels.iter().map(|label| label.area));
+    // On a lane, a message emerges from under its sender.
+    let discs = rows(moment).map(|row| row.disc).filter(|_| moment.content.links.is_none());
+    let kept_free = discs.chain(flow.labels.iter().map(|label| label.area));
     for area in kept_free {
         let found = flow.marks.iter().find(|mark| mark.area.meets(area.grown(-TOLERANCE)));
         ensure(found.is_none(), || format!("{found:?} meets a node or a label at {area:?}"))?;
@@ -105,6 +124,7 @@ fn inside(moment: &Moment<'_>) -> Checked {
     let stage = Rect::new(0.0, 0.0, moment.room.width, board.height).grown(TOLERANCE);
     let ways = flow.ways.iter().flat_map(|way| [0.0, 0.25, 0.5, 0.75, 1.0].map(|part| way.arc.at(part)));
     let lines = ways.map(|at| Rect::around(at, 0.0, 0.0)).chain(board.commit_lines.iter().map(|line| line.area));
+    let lines = lines.chain(board.tray.map(|(_, area)| area));
     let unnamed =
         lines.chain(flow.marks.iter().map(|mark| mark.area)).map(|area| ("a line or a sign".to_owned(), area));
     let outside = boxes(moment).into_iter().chain(unnamed).find(|(_, area)| !stage.contains(*area));
@@ -144,7 +164,7 @@ fn labels_touch(moment: &Moment<'_>) -> Checked {
     ensure(alone.is_none(), || format!("{alone:?}"))
 }
 
-/// Checks that each held message is on exactly one card in its receiver's row. A card with a count opens the
+/// Checks that each held message is on exactly one card: on its lane, or at its receiver. A card with a count opens the
 /// list of its messages.
 fn reachable(moment: &Moment<'_>) -> Checked {
     let (world, by_hand) = (moment.world, moment.content.cluster.manual && !moment.content.cluster.scripted);
@@ -159,8 +179,24 @@ fn reachable(moment: &Moment<'_>) -> Checked {
         let row = moment.layout.board.rows.iter().find(|row| row.node == flight.to).unwrap();
         let cards: Vec<_> = row.inbox.cards.iter().filter(|card| card.messages.contains(&flight.id)).collect();
         let [card] = cards[..] else { return Err(format!("{flight:?} is on {} cards", cards.len())) };
-        ensure(area_of(moment, row.node).contains(card.area), || format!("{card:?} is not in its row"))?;
-        let min_size = if by_hand && !moment.layout.board.sizes.many { 44.0 } else { 0.0 };
+        let Layout { board, flow, .. } = &moment.layout;
+        let is_on_lane = |lane: &Lane| {
+            (lane.from, lane.to) == (flight.from, flight.to)
+                && lane.distance(card.area.middle()) < card.area.width / 2.0
+        };
+        let is_in_place = if !board.gutter.is_ring() {
+            area_of(moment, row.node).contains(card.area)
+        } else if card.face.sign.is_some() && flight.from != flight.to {
+            flow.lanes.iter().any(is_on_lane)
+        } else {
+            card.area.grown(40.0).meets(row.disc)
+        };
+        ensure(is_in_place, || format!("{card:?} is not where its message waits"))?;
+        // The rows of a ring do not grow for buttons, so these may shrink where the rows are lower than a finger.
+        let scale = moment.room.font / 13.5;
+        let is_cramped = moment.content.links.is_some()
+            && (board.sizes.row < 56.0 * scale || board.gutter.area.width < 150.0 * scale);
+        let min_size = if by_hand && !board.sizes.many && !is_cramped { 44.0 } else { 0.0 };
         // Buttons may be as narrow as WCAG allows if three would not fit otherwise, and then no message is hidden in a count.
         let is_tight = row.inbox.arrow.is_some_and(|arrow| arrow.x - row.area.x < 3.0 * 64.0);
         let min_width = if is_tight && row.inbox.cards.iter().all(|other| other.messages.len() == 1) {
@@ -189,13 +225,10 @@ fn reachable(moment: &Moment<'_>) -> Checked {
 /// Checks that exactly the messages of the beat have arrows from sender to receiver. An all-to-all round of more than
 /// eight messages shows only those to one node.
 fn beat_is_drawn(moment: &Moment<'_>) -> Checked {
-    let (Some(beat), Layout { board, flow, .. }) = (moment.telling.beat, &moment.layout) else { return Ok(()) };
-    let row_at = |y: f64| {
-        let covers = |area: Rect| (area.y..area.bottom()).contains(&y);
-        board.rows.iter().map(|row| row.node).find(|node| covers(area_of(moment, *node)))
-    };
+    let (Some(beat), Layout { flow, .. }) = (moment.telling.beat, &moment.layout) else { return Ok(()) };
+    let node_at = |at: Point| row_at(moment, at).map(|row| row.node);
     let drawn =
-        flow.ways.iter().map(|way| (row_at(way.arc.at(0.0).y), row_at(way.arc.at(1.0).y), way.end != End::Arrowhead));
+        flow.ways.iter().map(|way| (node_at(way.arc.at(0.0)), node_at(way.arc.at(1.0)), way.end != End::Arrowhead));
     let mut drawn: Vec<_> = drawn.collect();
     drawn.sort();
     let messages = beat.messages.iter().filter(|message| message.from != message.to);
@@ -226,11 +259,11 @@ fn beat_is_drawn(moment: &Moment<'_>) -> Checked {
 fn paths_are_drawn(moment: &Moment<'_>) -> Checked {
     let flow = &moment.layout.flow;
     let ways = flow.ways.iter().filter(|way| matches!(way.kind, WayKind::Message(..))).map(|way| &way.arc);
-    let arcs: Vec<&Arc> = ways.chain(&flow.paths).collect();
+    let arcs: Vec<&Arc> = ways.chain(&flow.paths).chain(flow.lanes.iter().map(|lane| &lane.arc)).collect();
     for mark in &flow.marks {
         let Some(id) = mark.message else { continue };
         let record = moment.world.trace().messages[id as usize];
-        let is_in_row = |at: Point, node| (area_of(moment, node).y..area_of(moment, node).bottom()).contains(&at.y);
+        let is_in_row = |at: Point, node| row_at(moment, at).is_some_and(|row| row.node == node);
         let mut matching_arcs =
             arcs.iter().filter(|arc| is_in_row(arc.at(0.0), record.from) && is_in_row(arc.at(1.0), record.to));
         let touches = |at: Point| mark.area.grown(moment.room.font / 2.0).contains(Rect::around(at, 0.0, 0.0));
@@ -307,9 +340,8 @@ fn faces(moment: &Moment<'_>) -> Checked {
             format!("{line:?}")
         })?;
     }
-    let row_at = |at: Point| rows(moment).find(|row| (row.disc.y..row.disc.bottom()).contains(&at.y));
     for way in &flow.ways {
-        let Some((one, other)) = row_at(way.arc.at(0.0)).zip(row_at(way.arc.at(1.0))) else { continue };
+        let Some((one, other)) = row_at(moment, way.arc.at(0.0)).zip(row_at(moment, way.arc.at(1.0))) else { continue };
         for (liar, listener) in [(one, other), (other, one)].into_iter().filter(|(row, _)| split.contains(row.node)) {
             ensure(heard(listener).is_none_or(|face| face == liar.face), || format!("{way:?} of {}", liar.node))?;
         }
@@ -324,9 +356,12 @@ fn ways_are_clear(moment: &Moment<'_>) -> Checked {
         return Ok(());
     }
     let notes = board.notes.iter().filter(|note| matches!(note.kind, NoteKind::Side(_))).map(|note| note.area);
-    for area in notes.chain(board.rows.iter().filter_map(|row| row.inbox.area())) {
+    // The cards of a page are on the lanes.
+    let inboxes = board.rows.iter().filter_map(|row| row.inbox.area()).filter(|_| moment.content.links.is_none());
+    for area in notes.chain(inboxes) {
         let inside = |at: Point| area.grown(-1.0).contains(Rect::around(at, 0.0, 0.0));
-        let way = flow.ways.iter().find(|way| way.arc.points(0.0, 1.0).any(inside));
+        let end = |way: &Way| if let End::Stop(part) = way.end { part } else { 1.0 };
+        let way = flow.ways.iter().find(|way| way.arc.points(0.0, end(way)).any(inside));
         ensure(way.is_none(), || format!("{way:?} runs through {area:?}"))?;
     }
     Ok(())
@@ -359,6 +394,9 @@ fn late_is_behind(moment: &Moment<'_>) -> Checked {
         let mark = flow.marks.iter().find(|mark| mark.id == Some(flight.id))?;
         let face = moment.content.faces.and_then(|faces| faces.heard_by(flight.from));
         let heard = rows(moment).find(|row| (row.node, Some(row.face)) == (flight.to, face));
+        if let Some(lane) = flow.lanes.iter().find(|lane| (lane.from, lane.to) == (flight.from, flight.to)) {
+            return Some(mark.area.middle().distance(lane.arc.at(1.0)));
+        }
         Some((mark.area.middle().y - heard.map_or(area_of(moment, flight.to), |row| row.area).middle().y).abs())
     };
     for (_, late) in world.in_flight().filter(|(_, flight)| world.is_late(flight)) {
@@ -382,7 +420,10 @@ fn late_is_behind(moment: &Moment<'_>) -> Checked {
 fn room_is_used(moment: &Moment<'_>) -> Checked {
     let board = &moment.layout.board;
     let wanted = moment.room.height.clamp(board.heights[0], board.heights[2]);
-    let filled = (wanted - rows(moment).count() as f64 - 1.0..=wanted + TOLERANCE).contains(&board.height);
+    // A ring keeps the space for the wall of a partition.
+    let unused =
+        if moment.content.links.is_some() { 2.5 * moment.room.font } else { 1.0 } + rows(moment).count() as f64;
+    let filled = (wanted - unused..=wanted + TOLERANCE).contains(&board.height);
     ensure(filled, || format!("{} px of {wanted}", board.height))
 }
 
@@ -425,7 +466,10 @@ fn legend(moment: &Moment<'_>) -> Checked {
     let cards = board.rows.iter().flat_map(|row| &row.inbox.cards).filter_map(|card| card.face.sign.as_ref());
     let shown: Vec<Glyph> = cards.map(|sign| sign.glyph).collect();
     for glyph in [Glyph::Ask, Glyph::Yes, Glyph::No] {
-        let (explained, there) = (explains(Sample::Sign(glyph)), shown.contains(&glyph));
+        // A compact stage has no line that names the votes of a round, so its legend does.
+        let is_vote = board.sizes.compact && content.work.is_some() && content.inboxes.glyphs.contains(&glyph);
+        let explained = explains(Sample::Sign(glyph));
+        let there = shown.contains(&glyph) || (is_vote && explained);
         ensure(is_right(explained, there), || format!("{glyph:?}: explained {explained}, shown {there}"))?;
     }
     Ok(())

@@ -8,11 +8,14 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::{Random, World};
 use consensus_narration::beats::{self, Beat};
 use consensus_player::player::scene::Scene;
-use consensus_stage::detail::{Attention, Detail};
+use consensus_stage::detail::{Attention, Detail, Topic};
 use consensus_stage::evidence::Evidence;
 use consensus_stage::layout::{Board, Content, Layout, Room, layout};
+use consensus_stage::links::Links;
+use consensus_stage::topics::Topics;
 use consensus_stage::traffic::{FrameState, Traffic};
 use consensus_views::perspective::Perspective;
+use consensus_views::protocols::broadcast::held_back::HeldBack;
 use consensus_views::protocols::faces::TwinStates;
 use consensus_views::protocols::logs::Logs;
 use consensus_views::protocols::past::Past;
@@ -74,7 +77,8 @@ impl Moment<'_> {
     pub fn features(&self) -> [(&'static str, usize); 15] {
         let Layout { board, flow, .. } = &self.layout;
         let cards = || board.rows.iter().flat_map(|row| &row.inbox.cards);
-        let roomy = self.room.width > 55.0 * self.room.font && board.rows.len() <= 5 && cards().next().is_none();
+        let is_large = self.room.width > 55.0 * self.room.font && self.room.height >= board.height;
+        let roomy = is_large && board.rows.len() <= 5 && cards().next().is_none();
         let beat = self.telling.beat.filter(|beat| roomy && self.is_at_rest() && beat.messages.len() <= 8);
         let sent = beat
             .iter()
@@ -220,16 +224,18 @@ fn lay_out(
     let opened = traffic.inboxes().waiting.first().and_then(|message| (random.below(6) == 0).then_some(message.to));
     let attention = Attention {
         cluster: &cluster,
-        index_word: world.scenario().protocol.position_word,
-        headline: ["", "A quorum is late."][random.below(2) as usize],
-        task: "",
+        topics: [Topics::NONE, [Topic::Quorums, Topic::Votes, Topic::LateMessages].into_iter().collect()]
+            [random.below(2) as usize],
+        has_task: false,
         is_stalled: false,
         follows_steps: beat.is_some(),
-        has_sent_command: named,
         inspects: named,
     };
     let detail = if random.below(2) == 0 { Detail::ALL } else { Detail::of(attention) };
     let (work, evidence) = (OpenWork::of(world, None), Evidence::of(world, &cluster, shown));
+    let (links, held_back) = (Links::of(world, &cluster), HeldBack::all(world, None));
+    // Exported figures and released callers get the column with curved paths.
+    let is_on_page = random.below(4) > 0;
     // The layout tells the view how many columns it has room for.
     let (mut columns, mut earlier_name) = (12, 0.0);
     loop {
@@ -243,6 +249,8 @@ fn lay_out(
         content.evidence = Some(&evidence);
         content.overview = Some(&overview);
         content.detail = detail;
+        content.links = is_on_page.then_some(&links);
+        content.held_back = &held_back;
         let fitting = Board::of(&content, room).sizes.columns;
         if fitting == columns {
             let layout = layout(&content, &traffic, room);

@@ -16,10 +16,30 @@ use serde_json::Value;
 const FIELDS: &[&str] = &["$schema", "version", "id", "title", "summary", "minutes", "steps", "remember"];
 
 /// The fields that every step can have. Each kind of step adds one of the three lists below.
-const STEP_FIELDS: &[&str] = &["text", "scenario", "opens_at_ms"];
+const STEP_FIELDS: &[&str] = &["text", "scenario", "opens_at_ms", "topics"];
 const QUESTION_FIELDS: &[&str] = &["ask", "answer", "until", "right", "reveal"];
 const TASK_FIELDS: &[&str] = &["tasks", "solution", "after", "hints", "withhold_solution", "dead_ends"];
 const CHALLENGE_FIELDS: &[&str] = &["challenges", "practice"];
+
+/// The topics that a step can declare. They only affect the page's picture, which reads them from the file.
+const TOPICS: &[&str] = &[
+    "terms",
+    "entries",
+    "entry-terms",
+    "indexes",
+    "timers",
+    "leases",
+    "votes",
+    "quorums",
+    "work",
+    "chosen",
+    "clients",
+    "states",
+    "waits",
+    "late-messages",
+    "message-names",
+    "gst",
+];
 
 /// Keeps the text of a step short, so that the learner gets to act soon.
 const MAX_STEP_WORDS: usize = 40;
@@ -76,6 +96,13 @@ fn read_practice(json: &Value, path: &Path<'_>) -> Result<Practice, DocumentErro
     Ok(Practice { kind: object.try_required("kind", expected, kind)?, seed })
 }
 
+fn check_topic(json: &Value, path: &Path<'_>) -> Result<(), DocumentError> {
+    if json.as_str().is_some_and(|topic| TOPICS.contains(&topic)) {
+        return Ok(());
+    }
+    Err(FieldError::unexpected(path, format!("one of {}", list(TOPICS)), json).into())
+}
+
 fn read_takeaway(json: &Value, path: &Path<'_>) -> Result<Takeaway, DocumentError> {
     let object = Object::try_open(json, path, "a thing to remember", &["term", "statement", "source"])?;
     Ok(Takeaway {
@@ -130,6 +157,9 @@ fn read_step(json: &Value, path: &Path<'_>, previous: &Option<Scenario>) -> Resu
     let opens_at_us = parse::moment(&object, "opens_at_ms")?;
     if opens_at_us.is_some() && own_scenario.is_none() {
         return Err(object.field_error("opens_at_ms", DocumentProblem::OpeningWithoutScenario).into());
+    }
+    if object.get("topics").and_then(Value::as_array).is_none_or(|topics| !topics.is_empty()) {
+        read_optional_array(&object, "topics", "an array of topics", check_topic)?;
     }
     let practice = read_optional_array(&object, "practice", "an array of kinds of question", read_practice)?;
     Ok(LessonStep { text, scenario: own_scenario, opens_at_us, exercise, help, practice })

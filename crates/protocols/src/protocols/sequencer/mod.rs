@@ -97,6 +97,12 @@ const INFO: &ProtocolInfo = &ProtocolInfo {
 };
 
 impl Sequencer {
+    /// Returns the messages that wait for one with a lower number, in their order.
+    #[doc(hidden)]
+    pub fn held_back(&self) -> impl Iterator<Item = Command> + '_ {
+        self.pending.iter().map(|(_, envelope)| envelope.command)
+    }
+
     /// Assigns the next sequence number to `envelope`, unless it has one, and sends it to all nodes. Only the sequencer
     /// calls this.
     fn assign_seqnum(&mut self, config: &Config, envelope: Envelope<()>, ctx: &mut Context<'_, Self>) {

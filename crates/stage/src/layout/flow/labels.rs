@@ -105,7 +105,7 @@ impl<'a> Labeller<'a> {
     }
 
     /// Returns the candidate areas around an icon for a label of the given size, each with its cost.
-    fn candidates_around(&self, icon: Rect, (width, height): (f64, f64)) -> [(Rect, f64); 8] {
+    fn candidates_around(&self, icon: Rect, (width, height): (f64, f64)) -> Vec<(Rect, f64)> {
         let bounds = self.gutter.area;
         let centre = icon.middle();
         let left_x = icon.x - GAP - width;
@@ -115,7 +115,7 @@ impl<'a> Labeller<'a> {
         let above_y = icon.y - GAP / 2.0 - height;
         let below_y = icon.bottom() + GAP / 2.0;
         let candidate = |x: f64, y: f64, cost: f64| (Rect::new(x, y, width, height), cost);
-        [
+        let mut candidates = vec![
             candidate(left_x, centred_y, 0.0),
             candidate(icon.right() + GAP, centred_y, RIGHT_COST),
             candidate(left_x, centre.y - height, DIAGONAL_COST),
@@ -124,7 +124,16 @@ impl<'a> Labeller<'a> {
             candidate(centred_x, below_y, VERTICAL_COST),
             candidate(right_aligned_x, above_y, VERTICAL_COST),
             candidate(right_aligned_x, below_y, VERTICAL_COST),
-        ]
+        ];
+        // In a ring, the free space can be on any side.
+        if self.gutter.is_ring() {
+            let right_x = icon.right() + GAP;
+            candidates.extend([centre.y - height, centre.y].map(|y| candidate(right_x, y, DIAGONAL_COST)));
+            for y in [above_y, below_y] {
+                candidates.extend([left_x, icon.x, right_x].map(|x| candidate(x, y, VERTICAL_COST)));
+            }
+        }
+        candidates
     }
 }
 

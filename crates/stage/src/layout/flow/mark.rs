@@ -32,6 +32,8 @@ const ICON_GAP: f64 = 3.0;
 const END_GAP: f64 = 14.0;
 /// The size of a command's icon, as a fraction of a node's size.
 const ICON_TO_NODE_RATIO: f64 = 0.68;
+/// The maximum size of a command's icon on a lane, as a multiple of the font size.
+const MAX_LANE_ICON_SIZE: f64 = 2.1;
 /// The maximum fraction of the gutter's width for a command's icon.
 const MAX_ICON_SHARE: f64 = 0.4;
 /// The maximum fraction of the gutter's width for a command's name.
@@ -64,8 +66,11 @@ pub struct Mark {
     pub selected: bool,
     /// The message's ID, even if it has arrived or is lost. `None` for a client request.
     pub message: Option<u32>,
-    /// The number of messages that the icon stands for, because they travel together.
+    /// Always 1, because each message has a mark of its own.
     pub count: usize,
+    /// Set if the message is late, so that it is a dot while it has no icon. Holds the icon, which gives the colour.
+    #[doc(hidden)]
+    pub dot: Option<Glyph>,
     /// Its location on its path. The icon may lie off-centre, to avoid an obstacle or the edge of the gutter.
     pub(super) anchor: Point,
 }
@@ -73,7 +78,8 @@ pub struct Mark {
 /// Returns the size of a command's icon. It scales with the nodes, within limits set by the gutter and the font.
 pub(super) fn sign_size(gutter: &Gutter) -> f64 {
     let node_size = gutter.discs.first().map_or(0.0, |disc| disc.height);
-    (ICON_TO_NODE_RATIO * node_size).min(MAX_ICON_SHARE * gutter.area.width).clamp(MIN_ICON_SIZE, 3.0 * gutter.font)
+    let max_size = if gutter.lanes.is_some() { MAX_LANE_ICON_SIZE } else { 3.0 } * gutter.font;
+    (ICON_TO_NODE_RATIO * node_size).min(MAX_ICON_SHARE * gutter.area.width).clamp(MIN_ICON_SIZE, max_size)
 }
 
 impl Mark {
@@ -110,6 +116,7 @@ impl Mark {
             selected: false,
             message: None,
             count: 1,
+            dot: None,
             anchor: Point { x: 0.0, y: 0.0 },
         }
     }

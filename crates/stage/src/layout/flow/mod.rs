@@ -4,22 +4,25 @@
 //! A location on a path is a fraction of its length, from 0 at the sender to 1 at the receiver. A *beat* is one
 //! narrated step of a run, during which only that step's messages move.
 //!
-//! During playback, an icon shows how far its message has travelled (the message's `part`), and icons that meet
-//! merge. In a *still* picture, which is paused or shows a beat, icons slide along their paths or shrink to avoid
+//! During playback, an icon shows how far its message has travelled (the message's `part`), and an icon that
+//! meets another one shrinks to an arrowhead. In a *still* picture, which is paused or shows a beat, icons slide along their paths or shrink to avoid
 //! each other.
 
 mod labels;
 mod mark;
-mod merging;
+mod network;
+mod overlaps;
 
 pub use labels::Label;
 pub use mark::Mark;
+pub use network::Timer;
 
 use super::arc::Arc;
 use super::countdown::Countdown;
 use super::gutter::{BEAT_MARGIN, ClientPath, Gutter};
+use super::lanes::Lane;
 use crate::signs::{Glyph, Sign};
-use crate::traffic::{DETAILED, Link, Moving, Traffic};
+use crate::traffic::{DETAILED, Link, Moving, Traffic, Trouble};
 use consensus_engine::protocol::NodeId;
 use consensus_views::geometry::{Point, Rect};
 use labels::Labeller;
@@ -54,6 +57,8 @@ pub enum End {
     Arrowhead,
     /// With a cross at this fraction of its length, where the message is lost.
     Stop(f64),
+    /// At its message, which has travelled this fraction of its length.
+    AtMessage(f64),
 }
 
 /// A path that is drawn from one row to another.
@@ -63,13 +68,16 @@ pub struct Way {
     pub arc: Arc,
     pub kind: WayKind,
     pub end: End,
+    /// How far it has faded, from 0 to 1.
+    #[doc(hidden)]
+    pub faded: f64,
 }
 
 impl Way {
     /// Returns the fraction of the path that is drawn.
     #[doc(hidden)]
     pub fn reach(&self) -> f64 {
-        if let End::Stop(fraction) = self.end { fraction } else { 1.0 }
+        if let End::Stop(fraction) | End::AtMessage(fraction) = self.end { fraction } else { 1.0 }
     }
 }
 
@@ -79,7 +87,21 @@ impl Way {
 pub struct Flow {
     /// The nodes that the beat is about.
     pub highlighted: Vec<Rect>,
-    /// The thin lines for the messages that have no emphasised path in `ways`.
+    /// The links, if the layout draws them.
+    #[doc(hidden)]
+    pub lanes: Vec<Lane>,
+    /// The dots from which the lanes of a column start.
+    #[doc(hidden)]
+    pub senders: Vec<Point>,
+    /// The centres of each Byzantine node's two twins, which a bar joins.
+    #[doc(hidden)]
+    pub twins: Vec<[Point; 2]>,
+    #[doc(hidden)]
+    pub timers: Vec<Timer>,
+    /// The small marks for the rest of an all-to-all round.
+    #[doc(hidden)]
+    pub background: Vec<Mark>,
+    /// The thin lines for the messages that have no emphasised path in `ways`, and no lane.
     pub paths: Vec<Arc>,
     pub ways: Vec<Way>,
     pub client_paths: Vec<ClientPath>,
@@ -96,7 +118,7 @@ impl Flow {
             client_paths: gutter.client_paths.clone(),
             ..Flow::default()
         };
-        if highest_node(traffic).is_none_or(|node| node.index() >= gutter.discs.len()) {
+        if highest_node(traffic).is_some_and(|node| node.index() >= gutter.discs.len()) {
             return flow;
         }
         flow.highlighted = traffic.highlighted.iter().flat_map(|node| gutter.discs_of(node)).copied().collect();
@@ -104,16 +126,21 @@ impl Flow {
         let margin_share = if traffic.inboxes.is_narrating() { BEAT_MARGIN } else { DEFAULT_MARGIN };
         let margin = margin_share * (gutter.turn_limit - gutter.area.x);
         let margin = margin.max(gutter.detached_right + sign_size(gutter) / 2.0);
-        for Link { from, to, is_cut } in &traffic.links {
-            let kind = if *is_cut { WayKind::Cut } else { WayKind::Link };
-            flow.ways.push(Way { arc: Arc::between(gutter, *from, *to, false, margin), kind, end: End::Open });
+        if let Some(lanes) = &gutter.lanes {
+            flow.add_network(gutter, lanes, traffic);
+        } else {
+            for Link { from, to, is_cut } in &traffic.links {
+                let kind = if *is_cut { WayKind::Cut } else { WayKind::Link };
+                let arc = gutter.path(*from, *to, false, margin);
+                flow.ways.push(Way { arc, kind, end: End::Open, faded: 0.0 });
+            }
         }
-        let mut occupied = gutter.occupied.clone();
+        let mut occupied = gutter.obstacles();
         flow.place_messages(gutter, traffic, margin, &mut occupied);
         flow.place_requests(gutter, traffic, &mut occupied);
         let is_beat_moving = traffic.inboxes.is_narrating() && traffic.moving.iter().any(|message| message.part < 1.0);
         if !traffic.still || is_beat_moving {
-            merging::merge(&mut flow.marks, &traffic.moving, gutter);
+            overlaps::resolve(&mut flow.marks, gutter);
         }
         let mut labeller = Labeller::new(gutter, &flow, occupied);
         let kinds = if gutter.hides_kinds { &[][..] } else { &traffic.kind_captions };
@@ -132,7 +159,7 @@ impl Flow {
             let [from, to] = if request.is_reply { [node, client] } else { [client, node] };
             let mut mark = Mark::new(gutter, &request.sign);
             // The icon stays clear of both ends.
-            let inset = (mark.area.width / 2.0 / (node.x - client.x).max(1.0)).min(0.5);
+            let inset = (mark.area.width / 2.0 / (node.x - client.x).abs().max(1.0)).min(0.5);
             mark.place(gutter, from.towards(to, inset + (1.0 - 2.0 * inset) * request.part));
             let length = from.distance(to).max(1.0);
             mark.direction = Point { x: (to.x - from.x) / length, y: (to.y - from.y) / length };
@@ -154,9 +181,12 @@ impl Flow {
         let arc_of = |&Moving { from, to, answer, .. }: &Moving| {
             // A reply takes a flatter arc, so that it does not collide with requests between the same nodes.
             let is_flat = answer && !traffic.inboxes.is_narrating();
-            *cache.entry((from, to, answer)).or_insert_with(|| Arc::between(gutter, from, to, is_flat, margin))
+            *cache.entry((from, to, answer)).or_insert_with(|| gutter.path(from, to, is_flat, margin))
         };
         let arcs: Vec<Arc> = traffic.moving.iter().map(arc_of).collect();
+        if gutter.lanes.is_some() {
+            return arcs;
+        }
         let unemphasised = traffic.moving.iter().filter(|message| !message.traced);
         let links: BTreeSet<_> = unemphasised.map(|message| (message.from, message.to, message.answer)).collect();
         self.paths = links.iter().map(|link| cache[link]).collect();
@@ -179,6 +209,7 @@ impl Flow {
 
         let mut marks: Vec<Option<Mark>> = vec![None; traffic.moving.len()];
         let mut placed: Vec<(&Moving, f64)> = Vec::new();
+        let limits = self.queue_limits(traffic);
         // Full icons are placed before plain arrowheads, so that they get the first choice of space.
         let (icons, arrowheads): (Vec<usize>, Vec<usize>) =
             (0..marks.len()).partition(|index| traffic.moving[*index].sign.glyph != Glyph::Plain);
@@ -186,6 +217,7 @@ impl Flow {
             let message = &traffic.moving[index];
             let arc = &arcs[index];
             let stop = stops[index];
+            let trouble = traffic.troubles.get(&message.id).copied();
             let mut mark = Mark::new(gutter, &message.sign);
             let (mut first, last) = mark.clear_range(arc, stop);
             if !traffic.still {
@@ -194,12 +226,15 @@ impl Flow {
             }
             // In a beat, the icon comes to rest halfway. Otherwise, it shows how far the message has travelled.
             let preferred = if in_beat { last.min(0.5) } else { first + (last - first) * message.part };
+            let limit = limits.get(&message.id).map_or(1.0, |limit| limit - mark.area.width / 2.0 / arc.length());
+            let preferred = preferred.min(limit.max(first));
             let mut fraction = preferred;
 
             let avoids_overlap = traffic.still && (message.sign.glyph != Glyph::Plain || marks.len() <= DETAILED);
             if avoids_overlap {
                 let (min, max) = if in_beat { (0.0, 1.0) } else { order_preserving_range(message, &placed) };
-                (mark, fraction) = fit_mark(gutter, &message.sign, arc, stop, preferred, min..=max, occupied);
+                (mark, fraction) =
+                    fit_mark(gutter, &message.sign, arc, stop, preferred, min..=max.min(limit.max(first)), occupied);
                 placed.push((message, fraction));
                 occupied.push(mark.area_at(gutter, arc, fraction));
             }
@@ -215,10 +250,27 @@ impl Flow {
             mark.message = Some(message.id);
             mark.direction = arc.direction(fraction);
             mark.pointed = !in_beat;
+            if let Some(Trouble::Late(glyph) | Trouble::Withheld(glyph)) = trouble {
+                mark.dot = Some(glyph);
+            }
             marks[index] = Some(mark);
-            if message.traced {
-                let end = stop.map_or(End::Arrowhead, End::Stop);
-                self.ways.push(Way { arc: *arc, kind: WayKind::Message(message.sign.glyph, message.sign.colour), end });
+
+            // On a lane, a moving message only has a trail. Entries and requests for votes always have one.
+            let has_trail = gutter.lanes.is_some() && !traffic.still;
+            let is_request = matches!(message.sign.glyph, Glyph::Command | Glyph::Ask) && trouble.is_none();
+            if message.traced || (has_trail && is_request) {
+                let end = match stop {
+                    Some(stop) => End::Stop(stop),
+                    None if has_trail => End::AtMessage(fraction),
+                    None => End::Arrowhead,
+                };
+                let faded = if let Some(Trouble::Lost(age)) = trouble { (2.0 * age - 1.0).max(0.0) } else { 0.0 };
+                self.ways.push(Way {
+                    arc: *arc,
+                    kind: WayKind::Message(message.sign.glyph, message.sign.colour),
+                    end,
+                    faded,
+                });
             }
         }
         self.marks = marks.into_iter().flatten().collect();
@@ -258,23 +310,25 @@ fn order_preserving_range(message: &Moving, placed: &[(&Moving, f64)]) -> (f64, 
     (min, max)
 }
 
-/// Returns the fraction of its path at which a lost message stops: at the wall of a partition, or else shortly before
-/// its receiver. Returns `None` if the message is not lost.
+/// Returns the fraction of its path at which a lost message stops: at the wall of a partition, at the bar of a cut, or
+/// else shortly before its receiver. Returns `None` if the message is not lost.
 fn loss_fraction(gutter: &Gutter, arc: &Arc, message: &Moving) -> Option<f64> {
     if !message.lost {
         return None;
     }
     let at_wall = gutter.walls.iter().filter_map(|wall| arc.crosses(*wall)).reduce(f64::min);
     let before_receiver = (1.0 - LOSS_DISTANCE * gutter.font / arc.length()).max(MIN_LOSS_FRACTION);
-    Some(at_wall.unwrap_or(before_receiver))
+    let at_cut = gutter.lanes.as_ref().and_then(|lanes| lanes.find(message.from, message.to)?.cut_at);
+    Some(at_wall.or(at_cut).unwrap_or(before_receiver))
 }
 
 /// Returns the highest node ID that `traffic` refers to.
 fn highest_node(traffic: &Traffic) -> Option<NodeId> {
-    let message_ends = traffic.moving.iter().flat_map(|message| [message.from, message.to]);
+    let message_ends = traffic.moving.iter().chain(&traffic.background).flat_map(|message| [message.from, message.to]);
     let link_ends = traffic.links.iter().flat_map(|link| [link.from, link.to]);
     let request_targets = traffic.requests.iter().map(|request| request.node);
-    message_ends.chain(link_ends).chain(request_targets).chain(traffic.highlighted.iter()).max()
+    let timers = traffic.timers.iter().map(|timer| timer.node);
+    message_ends.chain(link_ends).chain(request_targets).chain(timers).chain(traffic.highlighted.iter()).max()
 }
 
 /// Returns `sign`, followed by the smaller forms to try if it fits nowhere.

@@ -163,16 +163,19 @@ impl<'a> LogsBuilder<'a> {
         Some(cell)
     }
 
-    /// Returns whether the `command` that `log` has at `index` is also committed at an earlier index, as far as the
-    /// node's side knows.
+    /// Returns whether the `command` that `log` has at `index` is also at an earlier index: among the log's own
+    /// uncommitted entries, or committed as far as the node's side knows.
     fn is_repeat(&self, log: &NodeLog<'_>, command: Command, index: u64) -> bool {
         let mut side_logs = self.cluster_logs.among(self.cluster.side(log.id).nodes);
-        if index <= self.committed_on_side_of(log.id) {
+        let committed = self.committed_on_side_of(log.id);
+        if index <= committed {
             // A committed duplicate is delivered, but not applied.
             let mut deliveries = side_logs.filter_map(|log| delivery(log.world, log.id, index));
             return deliveries.find(|delivery| delivery.command == command).is_some_and(|delivery| !delivery.applied);
         }
-        side_logs.any(|log| log.world.application(log.id).knows(command))
+        let mut uncommitted = (committed + 1..index).take(MAX_SEARCHED_ENTRIES);
+        uncommitted.any(|earlier| log.command(earlier) == Some(command))
+            || side_logs.any(|log| log.world.application(log.id).knows(command))
     }
 
     /// Returns the replica count on which a leader's next commit depends, or `None` if the node is not counting.

@@ -127,6 +127,8 @@ pub struct AnnotationsProps {
     pub is_detailed: bool,
     /// Whether the current time lies in an outage.
     pub is_in_outage: bool,
+    /// Whether the run has stalled again since the last outage, and that stall has a label of its own.
+    pub has_newer_stall: bool,
 }
 
 /// Draws the scale, the outages and the event markers, with as many labels as fit. The GST and the outages are labelled
@@ -148,13 +150,13 @@ pub fn Annotations(props: &AnnotationsProps) -> Html {
     }
     for outage in outages {
         let [left, right] = [outage.from, outage.to].map(|time| axis.x(time));
-        let is_labelled = is_detailed || outages.first() == Some(outage);
+        let is_labelled = is_detailed || (outages.first() == Some(outage) && !props.has_newer_stall);
         let label = if is_labelled { labels.add_outage(*outage, outages, is_in_outage) } else { None };
         elements.push(html! {
             <g data-description={outage.description()}>
                 <rect class="target" x={px(left - TARGET_MARGIN)} y={px(AXIS_Y)}
                     width={px(right - left + 2.0 * TARGET_MARGIN)} height={px(LABELS_Y - AXIS_Y)} />
-                <path class="outage" d={format!("M{left:.1} {AXIS_Y}v9H{right:.1}v-9")} />
+                <path class="outage" d={format!("M{left:.1} {AXIS_Y}v6H{right:.1}v-6")} />
                 { label }
             </g>
         });

@@ -22,6 +22,27 @@ struct Source<'a> {
     command: &'a dyn Fn(u64) -> Option<Command>,
 }
 
+impl Source<'_> {
+    /// Returns whether the entry at `index` is committed, whether or not the log's owner knows that.
+    fn is_committed(&self, index: u64) -> bool {
+        index <= self.known || (self.entry)(index).is_some_and(|(_, status)| status >= EntryStatus::Committed)
+    }
+
+    /// Returns the last index up to `until` whose entry is committed. The committed entries are a prefix of the log.
+    fn last_committed(&self, until: u64) -> u64 {
+        let (mut low, mut high) = (self.known.min(until), self.last.min(until));
+        while low < high {
+            let middle = high - (high - low) / 2;
+            if self.is_committed(middle) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        low
+    }
+}
+
 impl LogsBuilder<'_> {
     /// Describes all entries outside `columns`. `capacity` is the number of columns that tiles and stripes share.
     pub fn overview(&self, columns: &[u64], capacity: u64) -> Overview {
@@ -66,13 +87,16 @@ impl LogsBuilder<'_> {
     fn read(&self, source: &Source<'_>, segments: &[Segment], described: &[u64]) -> LogOverview {
         let stripe = |index: u64| {
             let command = (source.command)(index)?;
-            let is_committed = index <= source.known || (source.entry)(index)?.1 >= EntryStatus::Committed;
-            Some(Stripe { colour: colour::colour(command, self.world.values()), is_committed })
+            Some(Stripe {
+                colour: colour::colour(command, self.world.values()),
+                is_committed: source.is_committed(index),
+            })
         };
         let fill = |segment: &Segment| {
             let count_up_to = |index: u64| (index.min(segment.last) + 1).saturating_sub(segment.first);
             if segment.is_band {
-                Fill::Band { agreed: count_up_to(self.before_conflict(source.known)), stored: count_up_to(source.last) }
+                let agreed = self.before_conflict(source.last_committed(segment.last));
+                Fill::Band { agreed: count_up_to(agreed), stored: count_up_to(source.last) }
             } else {
                 Fill::Stripes((segment.first..=segment.last).map(stripe).collect())
             }

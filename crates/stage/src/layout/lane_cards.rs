@@ -1,0 +1,194 @@
+//! Places the waiting messages of a ring. Each is a card on its lane, as near to its receiver as there is space. The
+//! messages that find no space form a *pile* beside their receiver, which opens their list.
+
+use super::cards::{Card, CardBuilder, Detail, Inbox};
+use super::content::Content;
+use super::gutter::Gutter;
+use super::lanes::Lanes;
+use super::sizes::MIN_TOUCH_TARGET;
+use crate::inboxes::Waiting;
+use crate::signs::Glyph;
+use consensus_engine::internal::CompactSort;
+use consensus_engine::protocol::NodeId;
+use consensus_views::geometry::{Point, Rect};
+use std::f64::consts::TAU;
+
+/// The maximum number of one receiver's messages that get cards of their own.
+const MAX_CARDS: usize = 6;
+/// The size of the button that opens the list of a node without a pile, px.
+const OPENER_SIZE: f64 = 26.0;
+/// The size of a pile if the ring has no space for one that suits a finger, px.
+const SMALL_PILE_SIZE: f64 = 24.0;
+/// The gap between two cards, and between a card and a node, px.
+const GAP: f64 = 2.0;
+const NODE_GAP: f64 = 4.0;
+/// The space between a card and its receiver, for the lane's arrowhead and a bar, px.
+const RECEIVER_GAP: f64 = 12.0;
+/// The distance between the locations that are tried for a card, px.
+const SEARCH_STEP: f64 = 4.0;
+/// The fraction of its lane before which a card would seem to belong to its sender.
+const MIN_FRACTION: f64 = 0.25;
+/// How far a card may be to the right of its lane, px, the preferred distance first. The lane still passes through it.
+const OFFSETS: [f64; 5] = [0.0, 8.0, -8.0, 16.0, -16.0];
+/// The number of directions and of distances from its node at which a pile is tried.
+const DIRECTIONS: u32 = 24;
+const DISTANCES: u32 = 8;
+/// The distance from its node that a pile accepts in order to cover one lane less, px.
+const CROSSING_COST: f64 = 3.0;
+
+/// One way to show the waiting messages.
+#[derive(Clone, Copy)]
+struct Style {
+    detail: Detail,
+    /// The height of a pile, or `None` if every message must have a card of its own.
+    pile: Option<f64>,
+}
+
+/// Returns the inbox of each node, in the richest style that fits.
+pub(super) fn place(content: &Content<'_>, gutter: &Gutter, lanes: &Lanes, font: f64) -> Vec<Inbox> {
+    let height = MIN_TOUCH_TARGET.max(CardBuilder::two_line_height(font));
+    let styles = [
+        Style { detail: Detail::Full, pile: None },
+        Style { detail: Detail::Short, pile: None },
+        Style { detail: Detail::Short, pile: Some(height) },
+        Style { detail: Detail::Short, pile: Some(SMALL_PILE_SIZE) },
+    ];
+    let attempt =
+        |style| Placer { content, gutter, lanes, font, height, style, occupied: gutter.occupied.clone() }.run();
+    styles.into_iter().find_map(attempt).unwrap_or_default()
+}
+
+struct Placer<'a> {
+    content: &'a Content<'a>,
+    gutter: &'a Gutter,
+    lanes: &'a Lanes,
+    font: f64,
+    /// The height of a card.
+    height: f64,
+    style: Style,
+    occupied: Vec<Rect>,
+}
+
+impl Placer<'_> {
+    /// Returns the inboxes, or `None` if the style does not fit.
+    fn run(mut self) -> Option<Vec<Inbox>> {
+        let inboxes = self.content.inboxes;
+        let nodes = || NodeId::all(self.content.cluster.nodes.len());
+        // Just after another run has opened, the inboxes may still be those of a larger cluster.
+        let has_sender = |message: &&Waiting| message.from.index() < self.content.cluster.nodes.len();
+        let queues: Vec<Vec<&Waiting>> = nodes().map(|node| inboxes.of(node).filter(has_sender).collect()).collect();
+
+        // A pile must be beside its node, so it has the first choice of space.
+        let mut reserved = Vec::new();
+        for (node, queue) in nodes().zip(&queues) {
+            let pile = self.style.pile.filter(|_| !queue.is_empty()).map(|height| self.pile(queue, false, height));
+            reserved.push(match pile {
+                Some(pile) => Some(self.claim_beside(node, pile.area)?),
+                None => None,
+            });
+        }
+        let mut placed = Vec::new();
+        for (queue, reserved) in queues.iter().zip(&reserved) {
+            placed.push(self.place_queue(queue, *reserved)?);
+        }
+        for ((node, inbox), reserved) in nodes().zip(&mut placed).zip(reserved) {
+            let has_pile = inbox.cards.iter().any(|card| card.face.sign.is_none());
+            if inboxes.by_hand && !inbox.cards.is_empty() && !has_pile {
+                self.occupied.retain(|area| Some(*area) != reserved);
+                inbox.arrow = Some(self.claim_beside(node, Rect::new(0.0, 0.0, OPENER_SIZE, OPENER_SIZE))?);
+            }
+        }
+        Some(placed)
+    }
+
+    /// Places the cards of one receiver, the oldest first, and the pile of the other messages in `reserved`.
+    fn place_queue(&mut self, queue: &[&Waiting], reserved: Option<Rect>) -> Option<Inbox> {
+        // Messages without an effect are the first to join the pile, followed by those without an icon of their own.
+        let mut ranked = queue.to_vec();
+        ranked.sort_by_key(|message| (!message.matters, message.sign.glyph == Glyph::Plain));
+        let mut piled = ranked.split_off(MAX_CARDS.min(ranked.len()));
+        // A short lane has the least choice.
+        let length = |message: &Waiting| self.gutter.straight_path(message.from, message.to, None).length() as u32;
+        ranked.compact_sort_by_key(|message| (length(message), message.id));
+
+        let mut cards = Vec::new();
+        for message in ranked {
+            let builder = CardBuilder::on_lane(self.content, self.font, self.height);
+            let card = builder.message_card(message, self.style.detail);
+            match self.claim_on_lane(message, card.area) {
+                Some(area) => cards.push(card.centred_on(area.middle())),
+                None => piled.push(message),
+            }
+        }
+        cards.compact_sort_by_key(|card| card.messages[0]);
+        if !piled.is_empty() {
+            let reserved = reserved?;
+            let pile = self.pile(&piled, !cards.is_empty(), reserved.height);
+            cards.push(Card { area: reserved, ..pile.centred_on(reserved.middle()) });
+        }
+        Some(Inbox { cards, arrow: None })
+    }
+
+    fn pile(&self, messages: &[&Waiting], has_other_cards: bool, height: f64) -> Card {
+        let detail = if height < self.height { Detail::Minimal } else { Detail::CountOnly };
+        CardBuilder::on_lane(self.content, self.font, height).summary_card(messages, has_other_cards, detail)
+    }
+
+    fn is_free(&self, area: Rect) -> bool {
+        let covers_node = |disc: &Rect| {
+            let centre = disc.middle();
+            let nearest = Point { x: centre.x.clamp(area.x, area.right()), y: centre.y.clamp(area.y, area.bottom()) };
+            nearest.distance(centre) < disc.width / 2.0 + NODE_GAP
+        };
+        let covers_card = self.occupied.iter().any(|other| other.meets(area.grown(GAP)));
+        self.gutter.area.contains(area) && !covers_card && !self.gutter.all_discs().any(covers_node)
+    }
+
+    /// Finds space of this `size` on the lane of a message, and marks it as occupied.
+    fn claim_on_lane(&mut self, message: &Waiting, size: Rect) -> Option<Rect> {
+        if message.from == message.to {
+            return self.claim_beside(message.to, size);
+        }
+        let lane = self.gutter.straight_path(message.from, message.to, None);
+        let direction = lane.direction(0.0);
+        let area_at = |(offset, fraction): (f64, f64)| {
+            let Point { x, y } = lane.at(fraction);
+            Rect::around(Point { x: x - offset * direction.y, y: y + offset * direction.x }, size.width, size.height)
+        };
+        let fractions = (0..).map(|step| 1.0 - (RECEIVER_GAP + f64::from(step) * SEARCH_STEP) / lane.length());
+        let fractions = fractions.take_while(|fraction| *fraction >= MIN_FRACTION);
+        let locations =
+            OFFSETS.into_iter().flat_map(|offset| fractions.clone().map(move |fraction| (offset, fraction)));
+        let arrowhead = Rect::around(lane.at(1.0), RECEIVER_GAP, RECEIVER_GAP);
+        let area = locations.map(area_at).find(|area| !area.meets(arrowhead) && self.is_free(*area))?;
+        self.occupied.push(area);
+        Some(area)
+    }
+
+    /// Finds space of this `size` that is nearer to `node` than to any other node, and marks it as occupied.
+    fn claim_beside(&mut self, node: NodeId, size: Rect) -> Option<Rect> {
+        let disc = self.gutter.discs[node.index()];
+        let centre = disc.middle();
+        let nearest = (disc.width + size.width.min(size.height)) / 2.0 + NODE_GAP;
+        let mut best: Option<(f64, Rect)> = None;
+        for distance in (0..DISTANCES).map(|step| nearest + f64::from(step) * SEARCH_STEP) {
+            for direction in 0..DIRECTIONS {
+                let (sine, cosine) = (TAU * f64::from(direction) / f64::from(DIRECTIONS)).sin_cos();
+                let middle = Point { x: centre.x + distance * cosine, y: centre.y + distance * sine };
+                let area = Rect::around(middle, size.width, size.height);
+                let is_nearest =
+                    self.gutter.discs.iter().all(|other| other.middle().distance(middle) >= distance - GAP);
+                if !is_nearest || !self.is_free(area) {
+                    continue;
+                }
+                let cost = distance + CROSSING_COST * self.lanes.crossings(area) as f64;
+                if best.is_none_or(|(lowest, _)| cost < lowest) {
+                    best = Some((cost, area));
+                }
+            }
+        }
+        let (_, area) = best?;
+        self.occupied.push(area);
+        Some(area)
+    }
+}

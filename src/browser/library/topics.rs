@@ -1,0 +1,40 @@
+//! Remembers the topics that the files of the loaded lessons declare.
+
+use consensus_engine::learning::{Document, DocumentError, Lesson};
+use consensus_engine::scenario::json;
+use consensus_presentation::learning::subject::DeclaredTopics;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
+thread_local! {
+    /// By the id and the title of the lesson. Of two files that share both, the one that was read last counts.
+    static DECLARED: RefCell<BTreeMap<(String, String), Option<DeclaredTopics>>> = RefCell::default();
+}
+
+fn key(lesson: &Lesson) -> (String, String) {
+    (lesson.id.clone(), lesson.title.clone())
+}
+
+fn remember(lesson: &Lesson, text: &str) {
+    let declared = json::try_parse(text.as_bytes()).ok().and_then(|file| DeclaredTopics::of(&file));
+    DECLARED.with_borrow_mut(|all| all.insert(key(lesson), declared));
+}
+
+/// Reads a lesson, and remembers its topics.
+pub fn read_lesson(text: &str) -> Result<Lesson, DocumentError> {
+    Lesson::try_from_json(text).inspect(|lesson| remember(lesson, text))
+}
+
+/// Reads a file of any kind. If it is a lesson, remembers its topics.
+pub fn read_document(text: &str) -> Result<Document, DocumentError> {
+    let document = Document::try_from_json(text)?;
+    if let Document::Lesson(lesson) = &document {
+        remember(lesson, text);
+    }
+    Ok(document)
+}
+
+/// Returns the topics that the file of a lesson declares, if it has any.
+pub fn declared_by(lesson: &Lesson) -> Option<DeclaredTopics> {
+    DECLARED.with_borrow(|all| all.get(&key(lesson)).cloned().flatten())
+}

@@ -1,0 +1,298 @@
+//! Checks that the picture shows the network: where the nodes are, what their links look like, and where messages wait.
+
+use crate::load::{frame, frame_in, leader, perform, play, player};
+use consensus_engine::protocol::{NodeId, NodeSet, Problem};
+use consensus_engine::protocols::registry;
+use consensus_engine::scenario::{Action, Lateness, Links as LinkOrder, Model, Scenario, Verb, library};
+use consensus_player::player::Player;
+use consensus_stage::detail::Detail;
+use consensus_stage::layout::{Board, Content, End, Flow, Lane, Layout, Room};
+use consensus_stage::links::{Delay, Links};
+use consensus_stage::traffic::{FrameState, Traffic};
+use consensus_views::geometry::Rect;
+use consensus_views::protocols::broadcast::held_back::nodes_with_gap;
+use consensus_views::setup;
+use std::collections::BTreeSet;
+use test_support::players::{opening, player_of};
+
+/// The space for the rows on pages of 1366 × 680 and 390 × 700, and in embeds of 688 × 560 and 358 × 560.
+const ROOMS: [(f64, f64); 4] = [(1286.0, 340.0), (378.0, 350.0), (648.0, 290.0), (346.0, 260.0)];
+const LAPTOP: (f64, f64) = ROOMS[0];
+const PHONE: (f64, f64) = ROOMS[1];
+
+fn discs(board: &Board) -> Vec<(NodeId, Rect)> {
+    board.rows.iter().chain(&board.second_faces).map(|row| (row.node, row.disc)).collect()
+}
+
+fn lane(flow: &Flow, from: u8, to: u8) -> Lane {
+    *flow.lanes.iter().find(|lane| (lane.from.0, lane.to.0) == (from, to)).unwrap()
+}
+
+fn assert_legible(Layout { board, flow, .. }: &Layout, case: &str) {
+    for lane in &flow.lanes {
+        for (node, disc) in discs(board).into_iter().filter(|(node, _)| ![lane.from, lane.to].contains(node)) {
+            assert!(lane.distance(disc.middle()) > disc.width / 2.0, "{case}: {lane:?} crosses {node}");
+        }
+    }
+    let clients = board.workload.iter().chain(&board.client);
+    let mut boxes = Vec::from_iter(board.notes.iter().map(|note| note.area));
+    boxes.extend(clients.flat_map(|client| client.words.iter().map(|(area, _)| *area).chain([client.area])));
+    for row in &board.rows {
+        assert!(row.area.contains(row.disc) || board.sizes.below > 0.0, "{case}: {} has left its row", row.node);
+        boxes.extend([row.disc, row.role_area].into_iter().chain(row.parked.iter().map(|tile| tile.area)));
+    }
+    for (index, area) in boxes.iter().enumerate() {
+        let covered = boxes[..index].iter().find(|other| other.meets(area.grown(-0.01)));
+        assert_eq!(covered, None, "{case}: {area:?}");
+    }
+}
+
+#[test]
+fn no_link_crosses_a_third_node_and_no_label_covers_another() {
+    for protocol in registry::ALL {
+        for nodes in 1..=25 {
+            let mut player = player_of(&setup::resized(&setup::first_run(&setup::opening(), protocol), nodes));
+            let nodes = usize::from(player.session().scenario().nodes);
+            for room in ROOMS {
+                let layout = frame(&mut player, room);
+                let case = format!("{} on {nodes} nodes in {room:?}", protocol.id);
+                assert_legible(&layout, &case);
+                let is_ring = layout.board.gutter.is_ring();
+                assert!(is_ring || nodes > 5 || protocol.id == "floodset", "{case}");
+                assert!(is_ring || nodes > 9 || room != LAPTOP, "{case}");
+                assert!(!is_ring || layout.flow.lanes.len() == nodes * (nodes - 1), "{case}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_nodes_hold_still_through_crashes_commands_beats_and_panels() {
+    for protocol in registry::ALL {
+        let mut player = player(protocol.id);
+        let first = ROOMS.map(|room| discs(&frame(&mut player, room).board));
+        for event in 0..160 {
+            let node = player.view().cluster.leaders().first().map_or(NodeId(1), |leader| leader.id);
+            let verb = match event {
+                10 | 90 => Some(Verb::Propose { node, value: "x = 7 and a long name".to_owned() }),
+                30 => Some(Verb::Crash { node }),
+                70 => Some(Verb::Cut { from: NodeId(0), to: NodeId(2) }),
+                110 => Some(Verb::Pause { node }),
+                _ => None,
+            };
+            verb.map(|verb| player.act(Action::Step(verb)));
+            if event == 130 {
+                player.act(Action::TakeOver { seed: 1 });
+            }
+            if event % 20 == 5 {
+                player.next_beat();
+                player.pause();
+            } else {
+                player.step();
+            }
+            if player.view().cluster.divided() {
+                break;
+            }
+            for (room, first) in ROOMS.into_iter().zip(&first) {
+                assert_eq!(
+                    &discs(&frame(&mut player, room).board),
+                    first,
+                    "{}, event {event} in {room:?}",
+                    protocol.id
+                );
+            }
+        }
+        let mut beside_panel = Room::new(LAPTOP.0 - 424.0, LAPTOP.1, 13.5);
+        beside_panel.panel = 424.0;
+        let mut player = self::player(protocol.id);
+        assert_eq!(discs(&frame_in(&mut player, beside_panel, Some(Detail::ALL)).board), first[0], "{}", protocol.id);
+    }
+}
+
+#[test]
+fn a_partition_moves_the_nodes_once_and_keeps_their_size() {
+    for room in ROOMS {
+        let mut player = opening();
+        let whole = discs(&frame(&mut player, room).board);
+        let minority: NodeSet = [leader(&player), NodeId(4)].into_iter().collect();
+        perform(&mut player, Verb::Partition { groups: vec![minority] });
+        let divided = discs(&frame(&mut player, room).board);
+        assert!(divided != whole && divided.iter().all(|(_, disc)| disc.width == whole[0].1.width), "{room:?}");
+        for step in 0..30 {
+            if step == 10 {
+                perform(&mut player, Verb::Propose { node: NodeId(4), value: "x = 7".to_owned() });
+            }
+            play(&mut player, 50);
+            let layout = frame(&mut player, room);
+            assert_legible(&layout, &format!("{room:?}"));
+            assert_eq!(discs(&layout.board), divided, "{room:?}");
+            assert!(layout.flow.lanes.iter().all(|lane| minority.contains(lane.from) == minority.contains(lane.to)));
+            if step == 10 {
+                let is_above_wall = |area: Rect| area.y < layout.board.walls[0].y;
+                let receiver = divided.iter().find(|(node, _)| *node == NodeId(4)).unwrap().1;
+                assert_eq!(is_above_wall(layout.board.client.unwrap().area), is_above_wall(receiver), "{room:?}");
+            }
+        }
+        perform(&mut player, Verb::Heal);
+        assert_eq!(discs(&frame(&mut player, room).board), whole);
+    }
+}
+
+#[test]
+fn nine_nodes_fit_on_a_phone() {
+    let mut player = player_of(&setup::resized(&setup::opening(), 9));
+    assert!(frame(&mut player, PHONE).board.height <= PHONE.1);
+}
+
+fn with_unordered_links(model: Model) -> Scenario {
+    let mut scenario = setup::with_model(&setup::opening(), model);
+    scenario.network.links = LinkOrder::AnyOrder;
+    scenario
+}
+
+fn running(scenario: &Scenario) -> Player {
+    let mut player = player_of(scenario);
+    player.run_to(setup::OPENING_US);
+    player
+}
+
+fn description(player: &mut Player) -> String {
+    let cluster = player.view().cluster;
+    Links::of(player.session().world(), &cluster).describe().join(" ")
+}
+
+#[test]
+fn each_direction_of_a_link_shows_its_own_fault() {
+    let mut player = running(&with_unordered_links(Model::Synchronous));
+    assert_eq!(description(&mut player), "");
+    perform(&mut player, Verb::Cut { from: NodeId(0), to: NodeId(3) });
+    perform(&mut player, Verb::SlowLink { from: NodeId(1), to: NodeId(4), by_us: 200_000 });
+    for room in ROOMS {
+        let flow = frame(&mut player, room).flow;
+        let is_faulty = |lane: &&Lane| lane.state != Default::default();
+        let faulty = Vec::from_iter(flow.lanes.iter().filter(is_faulty).map(|lane| (lane.from.0, lane.to.0)));
+        assert_eq!(faulty, [(0, 3), (1, 4)]);
+        assert_eq!(lane(&flow, 1, 4).state.delay, Delay::Slowed);
+        let cut = lane(&flow, 0, 3);
+        let bar = cut.arc.at(cut.cut_at.unwrap());
+        let mut others = flow.lanes.iter().filter(|lane| ![(0, 3), (3, 0)].contains(&(lane.from.0, lane.to.0)));
+        assert!(others.all(|lane| lane.distance(bar) > 5.0), "the bar is on another link in {room:?}");
+    }
+    assert_eq!(description(&mut player), "The link from n0 to n3 is cut. The link from n1 to n4 is slower by 200 ms.");
+}
+
+#[test]
+fn unstable_lossy_and_adversarial_networks_look_different() {
+    let mut unstable = opening();
+    perform(&mut unstable, Verb::Destabilize(Lateness { min_us: 1_000_000, max_us: 1_600_000, share_ppm: 1_000_000 }));
+    let mut scenario = with_unordered_links(Model::Asynchronous);
+    scenario.script.clear();
+    let mut adversarial = running(&scenario);
+    perform(&mut adversarial, Verb::StartAdversary);
+    scenario.network.loss_ppm = 300_000;
+    let mut lossy = running(&scenario);
+
+    let signs = |player: &mut Player| {
+        let mut signs = BTreeSet::new();
+        for _ in 0..40 {
+            play(player, 10);
+            let flow = frame(player, PHONE).flow;
+            let present = [
+                ("pipe", flow.lanes.iter().any(|lane| lane.state.delay != Delay::Timely)),
+                ("dots", flow.lanes.iter().any(|lane| lane.state.is_lossy)),
+                ("cross", flow.ways.iter().any(|way| matches!(way.end, End::Stop(_)))),
+                ("bar", flow.lanes.iter().any(|lane| lane.held_at.is_some())),
+            ];
+            signs.extend(present.into_iter().filter(|(_, is_present)| *is_present).map(|(sign, _)| sign));
+        }
+        Vec::from_iter(signs)
+    };
+    assert_eq!(signs(&mut unstable), ["pipe"]);
+    assert_eq!(signs(&mut lossy), ["cross", "dots"]);
+    assert_eq!(signs(&mut adversarial), ["bar"]);
+
+    let flow = frame(&mut adversarial, LAPTOP).flow;
+    let world = adversarial.session().world();
+    for mark in flow.marks.iter().filter(|mark| mark.id.is_some_and(|id| world.is_withheld(id))) {
+        let message = world.trace().messages[mark.id.unwrap() as usize];
+        let Lane { arc, held_at, .. } = lane(&flow, message.from.0, message.to.0);
+        assert!(arc.at(0.0).distance(mark.area.middle()) < held_at.unwrap() * arc.length(), "{mark:?} is past its bar");
+    }
+}
+
+#[test]
+fn the_timer_with_the_shortest_ring_fires_first() {
+    for id in ["raft", "multi-paxos", "zab", "vr"] {
+        let mut player = player(id);
+        assert!(frame(&mut player, PHONE).flow.timers.iter().all(|timer| !timer.is_overdue), "{id}");
+        let node = leader(&player);
+        perform(&mut player, Verb::Crash { node });
+        play(&mut player, 30);
+        let timers = frame(&mut player, PHONE).flow.timers;
+        assert!(timers.len() == 4 && timers.iter().all(|timer| timer.is_overdue && timer.fraction <= 1.0), "{id}");
+        let shortest = timers.iter().min_by(|one, other| one.fraction.total_cmp(&other.fraction)).unwrap();
+        let world = player.session().world();
+        let first = consensus_views::state::elections::elections(world, player.shown())
+            .into_iter()
+            .min_by_key(|(_, left)| *left);
+        assert_eq!(shortest.node, first.unwrap().0, "{id}");
+    }
+}
+
+#[test]
+fn a_message_that_is_held_back_parks_behind_the_missing_one_and_playback_lingers() {
+    for (scenario, missing, held) in [("causal-reply", "question", "reply"), ("fifo-overtaken", "first", "second")] {
+        let mut player = player_of(&library::find(scenario).unwrap().scenario().unwrap());
+        player.home();
+        player.play();
+        let mut frames = (0..20_000).map(|frame| f64::from(frame) * 16.0);
+        while nodes_with_gap(player.session().world()).is_empty() {
+            player.advance(frames.next().unwrap());
+        }
+        let node = nodes_with_gap(player.session().world()).iter().next().unwrap();
+        let shown = player.shown();
+        frames.take(40).for_each(|now| player.advance(now));
+        assert!(player.shown() == shown && nodes_with_gap(player.session().world()).contains(node), "{scenario}");
+
+        for room in ROOMS {
+            let layout = frame(&mut player, room);
+            assert_legible(&layout, scenario);
+            let row = layout.board.rows.iter().find(|row| row.node == node).unwrap();
+            let tiles = Vec::from_iter(row.parked.iter().map(|tile| (&*tile.name.text, tile.is_missing)));
+            assert_eq!(tiles, [(missing, true), (held, false)], "{scenario} in {room:?}");
+            let role = Vec::from_iter(row.role.iter().map(|line| &*line.text)).join(" ");
+            // A narrow embed cuts the name off.
+            assert!(role.starts_with(&format!("waits for “{}", &missing[..5])), "{role} in {room:?}");
+        }
+    }
+}
+
+#[test]
+fn a_round_of_pbft_is_drawn_whole() {
+    let mut player = player("pbft");
+    let mut links = BTreeSet::new();
+    for _ in 0..600 {
+        play(&mut player, 1);
+        let flow = frame(&mut player, LAPTOP).flow;
+        let lane_of = |area: Rect| flow.lanes.iter().find(|lane| lane.distance(area.middle()) < 0.01);
+        links.extend(flow.background.iter().filter_map(|mark| lane_of(mark.area)).map(|lane| (lane.from, lane.to)));
+    }
+    assert!(links.len() >= 16, "{links:?}");
+}
+
+#[test]
+fn the_inboxes_of_an_earlier_run_with_more_nodes_are_ignored() {
+    let json = r#"{"version": 1, "protocol": "best-effort", "nodes": 4, "stop": {"events": 100},
+        "network": {"model": "asynchronous", "scheduler": "manual"},
+        "script": [{"do": "propose", "node": 3, "value": "red"}]}"#;
+    let mut earlier = player_of(&Scenario::from_json(json).unwrap());
+    play(&mut earlier, 20);
+    let traffic = Traffic::of(&earlier.scene(), FrameState::new(None, 0.0, false));
+    assert!(traffic.inboxes().of(NodeId(0)).any(|message| message.from.0 >= 2));
+
+    let view = player_of(&setup::resized(&setup::opening(), 2)).view();
+    let links = Links::default();
+    let mut content = Content::new(&view.cluster, &view.logs, &view.picture, Problem::Replication, traffic.inboxes());
+    content.links = Some(&links);
+    assert_eq!(Board::of(&content, Room::new(LAPTOP.0, LAPTOP.1, 13.5)).rows.len(), 2);
+}
