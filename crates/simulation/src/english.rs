@@ -37,3 +37,9 @@ pub fn capitalized(text: &str) -> String {
     let mut characters = text.chars();
     characters.next().into_iter().flat_map(char::to_uppercase).chain(characters).collect()
 }
+
+/// Formats parts per million as an exact percentage, as in "30 %" or "0.25 %".
+pub fn percent(ppm: u32) -> String {
+    let with_all_decimals = format!("{}.{:04}", ppm / 10_000, ppm % 10_000);
+    format!("{} %", with_all_decimals.trim_end_matches('0').trim_end_matches('.'))
+}

@@ -1,5 +1,6 @@
 //! Reads the state of each direction of each link: cut, slow or lossy. This module is internal to the playground.
 
+use consensus_engine::internal::english::percent;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Lateness, Model};
 use consensus_engine::simulation::World;
@@ -7,7 +8,6 @@ use consensus_views::english::{self, short_seconds};
 use consensus_views::state::cluster::Cluster;
 use consensus_views::state::run;
 
-const PPM_PER_PERCENT: u32 = 10_000;
 const ALL_PPM: u32 = 1_000_000;
 
 /// How long the messages on a link take.
@@ -101,8 +101,7 @@ impl Links {
 
     /// Returns the labels for what is wrong with all links, the longest first. There are none if nothing is.
     pub(crate) fn captions(&self) -> Vec<String> {
-        let percent = |ppm: u32| format!("{}\u{a0}%", ppm.div_ceil(PPM_PER_PERCENT));
-        let loss = percent(self.loss_ppm);
+        let loss = percent(self.loss_ppm).replace(' ', "\u{a0}");
         let is_lossy = self.loss_ppm > 0;
         let delays = match self.lateness {
             _ if self.has_adversary => ["Messages are held at the bars".to_owned(), "messages held".to_owned()],
@@ -132,7 +131,7 @@ impl Links {
             sentences.push("Messages can be late on every link.".to_owned());
         }
         if self.loss_ppm > 0 {
-            sentences.push(format!("Every link loses {} % of its messages.", self.loss_ppm.div_ceil(PPM_PER_PERCENT)));
+            sentences.push(format!("Every link loses {} of its messages.", percent(self.loss_ppm)));
         }
         let senders: NodeSet = self.cuts.iter().map(|(from, _)| *from).collect();
         for sender in senders.iter() {

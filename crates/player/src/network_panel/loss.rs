@@ -1,6 +1,7 @@
 //! The dial for the share of lost messages.
 
 use super::{Dial, Unavailable, delay, words};
+use consensus_engine::internal::english;
 use consensus_engine::scenario::{Links, Model, Scenario, Step};
 use consensus_engine::simulation::World;
 use consensus_views::setup::restart::is_authored;
@@ -24,7 +25,7 @@ pub(super) fn dial(world: &World) -> Result<Dial, Unavailable> {
     Ok(Dial {
         stops: STOPS_PERCENT.to_vec(),
         value: config.loss_ppm.div_ceil(PPM_PER_PERCENT).into(),
-        text: words::percent(config.loss_ppm),
+        text: english::percent(config.loss_ppm),
         note: broken_assumption.unwrap_or_else(|| note.to_owned()),
     })
 }

@@ -42,10 +42,6 @@ pub fn range(min_us: u64, max_us: u64) -> String {
     format!("{} to {max}", min.trim_end_matches(shared_unit))
 }
 
-pub(super) fn percent(ppm: u32) -> String {
-    format!("{} %", f64::from(ppm) / 1e4)
-}
-
 /// Names the assumption that lost messages break, for a protocol that relies on its links to retransmit them.
 pub(crate) fn assumes_tcp(scenario: &Scenario) -> Option<String> {
     let is_broken =

@@ -4,7 +4,7 @@ use super::{between, duration, range, sentence};
 use crate::diagnosis::stall::faults::Fault;
 use crate::diagnosis::stall::leaders;
 use crate::diagnosis::{is_or_are, names};
-use crate::english;
+use crate::english::{self, percent};
 use crate::scenario::bounds;
 use crate::simulation::{MessageRule, TimingAssumption, World};
 use consensus_protocols::protocol::growing_timeouts;
@@ -158,11 +158,4 @@ fn describe_rule(world: &World, MessageRule { pattern, delay_us }: MessageRule) 
     let to = pattern.to.map(|node| format!(" to {node}")).unwrap_or_default();
     let verb = if delay_us.is_some() { "delays" } else { "drops" };
     format!("the script {verb} {kind}messages{from}{to}")
-}
-
-fn percent(ppm: u32) -> String {
-    match (ppm / 10_000, ppm / 1000 % 10) {
-        (whole, 0) => format!("{whole} %"),
-        (whole, tenths) => format!("{whole}.{tenths} %"),
-    }
 }
