@@ -7,12 +7,12 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 thread_local! {
-    /// By the id and the title of the lesson. Of two files that share both, the one that was read last counts.
-    static DECLARED: RefCell<BTreeMap<(String, String), Option<DeclaredTopics>>> = RefCell::default();
+    /// By the texts of the lesson's steps. Of two files that share them, the one that was read last counts.
+    static DECLARED: RefCell<BTreeMap<Vec<String>, Option<DeclaredTopics>>> = RefCell::default();
 }
 
-fn key(lesson: &Lesson) -> (String, String) {
-    (lesson.id.clone(), lesson.title.clone())
+fn key(lesson: &Lesson) -> Vec<String> {
+    lesson.steps.iter().map(|step| step.text.clone()).collect()
 }
 
 fn remember(lesson: &Lesson, text: &str) {
