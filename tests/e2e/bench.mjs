@@ -108,11 +108,18 @@ async function inFlight(page) {
   return count;
 }
 
-/** Plays the scenario `crates/engine/benches/crowd.json` in the page up to event `events`. */
-async function crowd(events) {
+/** Opens the scenario `crates/engine/benches/crowd.json`, with `changes` to its fields. */
+async function openCrowd(changes = {}) {
   const page = await open(stage, { first: stopwatch, reducedMotion: "reduce" });
-  await openFile(page, readFileSync(new URL("crates/engine/benches/crowd.json", ROOT)));
+  const scenario = JSON.parse(readFileSync(new URL("crates/engine/benches/crowd.json", ROOT), "utf8"));
+  await openFile(page, JSON.stringify({ ...scenario, ...changes }));
   await page.waitForFunction(() => document.querySelectorAll("[id^=node-]").length === 25);
+  return page;
+}
+
+/** Plays that scenario up to event `events`. */
+async function crowd(events) {
+  const page = await openCrowd();
   await speed(page, "Real time");
   await button(page, "Play").click();
   const reached = (events) => Number(document.querySelector("[data-event]").dataset.event) >= events;
@@ -122,16 +129,15 @@ async function crowd(events) {
 }
 
 /** Measures frames with 25 nodes at the opening speed. */
-async function crowded() {
-  const page = await crowd(20_000);
+async function crowded(page, messages) {
   const before = await inFlight(page);
   await speed(page, "50 times slower");
   await button(page, "Play").click();
   await page.waitForTimeout(1000);
   const seen = await frames(page, 4000);
   await button(page, "Pause").click();
-  row("in flight meanwhile, 25 nodes: before, after", [before, await inFlight(page)].join(", "), "about 1000");
-  frameRows("25 nodes", seen);
+  row("in flight meanwhile, 25 nodes: before, after", [before, await inFlight(page)].join(", "), `about ${messages}`);
+  frameRows(`25 nodes, ${messages} messages`, seen);
   await page.context().close();
 }
 
@@ -203,7 +209,9 @@ try {
   await moving.context().close();
   const away = await hidden(stage.host.url);
   row(`CPU in motion, ${away.state} behind another tab`, [away.front, away.behind].map(percent).join(", "), "near 0");
-  await crowded();
+  await crowded(await crowd(20_000), 1000);
+  const slowNetwork = { model: "partially-synchronous", min_ms: 1800, delta_ms: 4800 };
+  await crowded(await openCrowd({ network: slowNetwork, opens_at_ms: 5150 }), 60_000);
   await scrubbing();
   await map();
 

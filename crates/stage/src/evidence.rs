@@ -11,7 +11,7 @@ use consensus_engine::simulation::{EventKind, World};
 use consensus_views::english::{nodes, short_seconds};
 use consensus_views::state::cluster::{Cluster, Node, Status};
 use consensus_views::state::elections::timeouts;
-use consensus_views::state::flights::flights;
+use consensus_views::state::flights::sample;
 use consensus_views::state::origin::may_be_leaderless;
 use consensus_views::state::run;
 
@@ -189,7 +189,7 @@ impl Evidence {
             status => status == Status::Follows,
         });
         let is_vote_request_or_vote = |purpose| matches!(purpose, Purpose::AskToLead | Purpose::Support);
-        let is_voting = || flights(world).any(|message| is_vote_request_or_vote(message.contents.purpose));
+        let is_voting = || sample(world).any(|message| is_vote_request_or_vote(message.contents.purpose));
         let are_fixed = !world.scenario().settings.contains(&growing_timeouts::ENABLED);
         if timeouts.is_empty() || (are_fixed && is_voting()) {
             return;

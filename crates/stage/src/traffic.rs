@@ -11,14 +11,14 @@ use super::signs::{Glyph, Sign};
 use super::votes::Vote;
 use super::words;
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
-use consensus_engine::simulation::{ClientOperation, InFlight, MessageRecord, MessageStatus, World};
+use consensus_engine::simulation::{ClientOperation, EventKind, InFlight, MessageRecord, MessageStatus, World};
 use consensus_narration::beats::{Beat, BeatMessage, Fate};
 use consensus_views::colour::Names;
 use consensus_views::english::short_seconds;
 use consensus_views::network;
 use consensus_views::protocols::payload;
 use consensus_views::state::elections::{ElectionTimer, election_timers};
-use consensus_views::state::flights::{Flight, News, flights, is_answer, is_delivered, is_sampled, matters};
+use consensus_views::state::flights::{Flight, News, is_answer, is_delivered, is_sampled, matters, sample};
 use consensus_views::state::run;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -205,6 +205,10 @@ impl Traffic {
                 traffic.add_blocked(scene, telling);
                 traffic.add_requests(scene);
                 traffic.add_replies(scene, &names);
+                // During a question, a cross would seem to predict the loss of a message on its lane.
+                if telling.is_on_page && !scene.question {
+                    traffic.add_dropped(scene);
+                }
                 traffic.links = links(world);
             }
         }
@@ -232,15 +236,15 @@ impl Traffic {
         let by_hand = self.inboxes.by_hand;
         let is_in_beat = |id: u32| frame.beat.is_some_and(|beat| beat.messages.iter().any(|message| message.id == id));
         // With manual delivery, the user must also deliver the messages that a node sends to itself.
-        let to_itself = world.oldest_first(|flight| by_hand && flight.held && flight.from == flight.to);
+        let to_itself = by_hand.then(|| world.oldest_first(|flight| flight.held && flight.from == flight.to));
+        let to_itself = to_itself.into_iter().flatten();
         let to_itself =
             to_itself.map(|(slot, flight)| Flight { flight, contents: world.message_contents(slot), news: News::Yes });
         let is_late = |flight: &InFlight| network::overdue(world, flight, scene.shown).is_some();
         self.inboxes.late = world.in_flight().filter(|(_, flight)| !flight.held && is_late(flight)).count();
-        // A power of two keeps the same messages in the picture while their number changes.
         let late_stride = self.inboxes.late.div_ceil(MAX_LATE_DRAWN).next_power_of_two() as u32;
         let mut moving = Vec::new();
-        for message in flights(world).chain(to_itself) {
+        for message in sample(world).chain(to_itself) {
             let flight = message.flight;
             let late = is_late(flight);
             let progress = flight_progress(scene, flight);
@@ -459,6 +463,20 @@ impl Traffic {
         }
     }
 
+    /// Adds a fading cross for each message that the user or the script has just dropped.
+    fn add_dropped(&mut self, scene: &Scene<'_>) {
+        let visible_us = loss_visible_us(scene);
+        for event in scene.session.world().trace().events.iter().rev().take(BLOCKED_SEARCH_LIMIT) {
+            let age = scene.shown.saturating_sub(event.at) as f64 / visible_us;
+            if event.kind == EventKind::Drop && age <= 1.0 {
+                // It skips the first half of a lost message's visible time, in which that travels to its cross.
+                self.troubles.insert(event.data, Trouble::Lost((1.0 + age) / 2.0));
+                let moving = Moving::new(event.data, event.peer, event.node, Sign::bare(Glyph::Plain), 1.0);
+                self.moving.push(Moving { lost: true, ..moving });
+            }
+        }
+    }
+
     /// Adds the commands that are travelling from their clients to the nodes.
     fn add_requests(&mut self, scene: &Scene<'_>) {
         let travel_us = CLIENT_MS * 1000.0 * scene.speed;
@@ -536,7 +554,7 @@ pub(super) fn recently_blocked<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (u
     let is_reliable = world.network().is_fully_connected() && world.network().config().loss_ppm == 0;
     // Playback speeds up while messages are late.
     let speedup = if is_reliable { 1.0 } else { network::least_pace(world).max(1.0) };
-    let visible_us = (BLOCKED_VISIBLE_MS * 1000.0 * scene.speed * speedup).max(1.0);
+    let visible_us = loss_visible_us(scene) * speedup;
     let searched = if is_reliable { 0 } else { BLOCKED_SEARCH_LIMIT };
     let with_age = move |id: usize| {
         let message = &trace.messages[id];
@@ -552,6 +570,11 @@ pub(super) fn recently_blocked<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (u
             _ => false,
         }
     })
+}
+
+/// Returns the virtual time for which a lost message stays visible at the chosen speed, µs.
+fn loss_visible_us(scene: &Scene<'_>) -> f64 {
+    (BLOCKED_VISIBLE_MS * 1000.0 * scene.speed).max(1.0)
 }
 
 /// Returns the progress of a message, from 0 to 1.

@@ -3,7 +3,7 @@
 pub use crate::released::area::Area;
 
 /// A point. `y` grows downwards.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
     pub x: f64,
     pub y: f64,

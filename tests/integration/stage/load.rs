@@ -18,8 +18,10 @@ use consensus_views::protocols::work::OpenWork;
 use consensus_views::setup;
 use test_support::players::{opening, player_of};
 
-/// The space for the rows in windows of 1366 × 680 and 390 × 700.
-const ROOMS: [(f64, f64); 2] = [(1286.0, 340.0), (378.0, 350.0)];
+/// The space for the rows on pages of 1366 × 680 and 390 × 700, and in embeds of 688 × 560 and 358 × 560.
+pub const ROOMS: [(f64, f64); 4] = [(1286.0, 340.0), (378.0, 350.0), (648.0, 290.0), (346.0, 260.0)];
+pub const LAPTOP: (f64, f64) = ROOMS[0];
+pub const PHONE: (f64, f64) = ROOMS[1];
 
 pub fn player(id: &str) -> Player {
     player_of(&setup::first_run(&setup::opening(), registry::find(id).unwrap()))
@@ -102,7 +104,7 @@ fn in_a_bad_network_all_rows_fit_and_no_moving_token_covers_text_or_another() {
     let mut icons = 0;
     for protocol in registry::ALL.iter().filter(|protocol| protocol.problem == Problem::Replication) {
         for mut player in bad_runs(protocol.id) {
-            for room in ROOMS.repeat(15) {
+            for room in [LAPTOP, PHONE].repeat(15) {
                 play(&mut player, 47);
                 let Layout { board, flow, .. } = frame(&mut player, room);
                 let case = format!("{} at {} µs in {room:?}", protocol.id, player.shown());
@@ -128,7 +130,7 @@ fn in_a_bad_network_all_rows_fit_and_no_moving_token_covers_text_or_another() {
 fn columns_are_numbered_in_the_terms_of_the_protocol() {
     for (id, word) in [("raft", "index"), ("multi-paxos", "slot"), ("vr", "op-number")] {
         let mut player = player(id);
-        let notes = frame_with(&mut player, ROOMS[0], Some(Detail::ALL)).board.notes;
+        let notes = frame_with(&mut player, LAPTOP, Some(Detail::ALL)).board.notes;
         let has = |text: &str| notes.iter().any(|note| note.kind == NoteKind::Index && note.lines[0].1 == text);
         assert!(has(word) && player.view().logs.columns.iter().all(|index| has(&index.to_string())), "{id}");
     }
@@ -152,7 +154,7 @@ fn a_command_leaves_its_client_and_the_reply_returns_there() {
     let mut beside_client = Vec::new();
     for _ in 0..400 {
         play(&mut player, 1);
-        let Layout { board, flow, .. } = frame(&mut player, ROOMS[0]);
+        let Layout { board, flow, .. } = frame(&mut player, LAPTOP);
         let near = flow.marks.iter().filter(|mark| mark.area.meets(board.workload[0].area.grown(35.0)));
         beside_client.extend(near.filter_map(|mark| mark.sign.name.clone()).filter(|name| name.starts_with("A4")));
     }
@@ -165,11 +167,11 @@ fn under_an_adversary_the_clients_say_how_long_they_wait() {
     let mut player = player_of(&setup::with_model(&setup::opening(), Model::Asynchronous));
     perform(&mut player, Verb::StartAdversary);
     play(&mut player, 12_000);
-    for client in frame(&mut player, ROOMS[0]).board.workload {
+    for client in frame(&mut player, LAPTOP).board.workload {
         let (_, [command, state]) = client.words.unwrap();
         assert!(command.is_empty() && state.starts_with('1') && state.ends_with(" s"), "{command} {state}");
     }
-    for client in frame_with(&mut player, ROOMS[0], Some(Detail::ALL)).board.workload {
+    for client in frame_with(&mut player, LAPTOP, Some(Detail::ALL)).board.workload {
         let (_, [command, state]) = client.words.unwrap();
         assert!(command.starts_with(&client.name) && state.starts_with("waits 1"), "{command} {state}");
     }

@@ -1,6 +1,6 @@
 //! Checks that the stage shows the whole log, and only the detail that matters, in the windows that people use.
 
-use crate::load::{frame, frame_with, leader, perform, play, player};
+use crate::load::{LAPTOP, ROOMS, frame, frame_with, leader, perform, play, player};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Lateness, Scenario, Verb, library};
@@ -16,9 +16,6 @@ use consensus_views::protocols::logs::overview::Fill;
 use std::rc::Rc;
 use test_support::players::{opening, player_of};
 
-/// The space for the rows on pages of 1366 × 680 and 390 × 700, and in embeds of 688 × 560 and 358 × 560.
-const ROOMS: [(f64, f64); 4] = [(1286.0, 340.0), (378.0, 350.0), (648.0, 290.0), (346.0, 260.0)];
-const LAPTOP: (f64, f64) = ROOMS[0];
 const NARROW_EMBED: (f64, f64) = ROOMS[3];
 
 /// Returns the ids of the replicated logs and the broadcasts.
@@ -326,7 +323,7 @@ fn a_text_that_lacks_space_loses_sentences_and_then_words() {
     headline.lead = ("n2 leads the cluster.".to_owned(), "It sends heartbeats. It commits commands too.".to_owned());
     let within = |width: f64| {
         let brief = Brief::of(&headline).within(&headline, TextBox { width, lines: 1, font: 10.0 }, "More");
-        (format!("{} {}", brief.bold, brief.plain), brief.ends_in_sentence())
+        (format!("{} {}", brief.bold, brief.plain), brief.ends_mid_sentence())
     };
     assert_eq!(
         within(400.0),

@@ -1,6 +1,6 @@
 //! Checks that the picture shows the network: where the nodes are, what their links look like, and where messages wait.
 
-use crate::load::{frame, frame_in, leader, perform, play, player};
+use crate::load::{LAPTOP, PHONE, ROOMS, frame, frame_in, leader, perform, play, player};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Lateness, Links as LinkOrder, Model, Scenario, Verb, library};
@@ -12,13 +12,9 @@ use consensus_stage::traffic::{FrameState, Traffic};
 use consensus_views::geometry::Rect;
 use consensus_views::protocols::broadcast::held_back::nodes_with_gap;
 use consensus_views::setup;
+use consensus_views::state::flights;
 use std::collections::BTreeSet;
 use test_support::players::{opening, player_of};
-
-/// The space for the rows on pages of 1366 × 680 and 390 × 700, and in embeds of 688 × 560 and 358 × 560.
-const ROOMS: [(f64, f64); 4] = [(1286.0, 340.0), (378.0, 350.0), (648.0, 290.0), (346.0, 260.0)];
-const LAPTOP: (f64, f64) = ROOMS[0];
-const PHONE: (f64, f64) = ROOMS[1];
 
 fn discs(board: &Board) -> Vec<(NodeId, Rect)> {
     board.rows.iter().chain(&board.second_faces).map(|row| (row.node, row.disc)).collect()
@@ -179,6 +175,69 @@ fn each_direction_of_a_link_shows_its_own_fault() {
         assert!(others.all(|lane| lane.distance(bar) > 5.0), "the bar is on another link in {room:?}");
     }
     assert_eq!(description(&mut player), "The link from n0 to n3 is cut. The link from n1 to n4 is slower by 200 ms.");
+}
+
+#[test]
+fn the_share_of_lost_messages_is_not_rounded() {
+    for (loss_ppm, share) in [(1_000, "0.1 %"), (25_000, "2.5 %"), (300_000, "30 %"), (1, "0.0001 %")] {
+        let mut scenario = with_unordered_links(Model::Asynchronous);
+        scenario.script.clear();
+        scenario.network.loss_ppm = loss_ppm;
+        assert_eq!(description(&mut running(&scenario)), format!("Every link loses {share} of its messages."));
+    }
+}
+
+#[test]
+fn a_dropped_message_leaves_a_cross_on_its_lane_for_a_moment() {
+    let mut player = running(&with_unordered_links(Model::Synchronous));
+    let travelling = |player: &Player| player.session().world().in_flight().map(|(_, message)| *message).next();
+    while travelling(&player).is_none() {
+        player.step();
+    }
+    let message = travelling(&player).unwrap();
+    assert!(player.act(Action::DropMessage { id: message.id }));
+    let crossed =
+        |flow: &Flow| Vec::from_iter(flow.ways.iter().filter(|way| matches!(way.end, End::Stop(_))).map(|way| way.arc));
+    let flow = frame(&mut player, LAPTOP).flow;
+    assert_eq!(crossed(&flow), [lane(&flow, message.from.0, message.to.0).arc]);
+    play(&mut player, 30);
+    assert_eq!(crossed(&frame(&mut player, LAPTOP).flow), []);
+}
+
+#[test]
+fn only_a_sample_of_many_thousand_messages_is_drawn() {
+    let json = r#"{"version": 1, "protocol": "reliable", "nodes": 25, "stop": {"events": 100000},
+        "network": {"model": "synchronous", "min_ms": 1800, "delta_ms": 4800},
+        "clients": {"count": 1, "operations": 1000, "think_ms": 70}}"#;
+    let mut player = player_of(&Scenario::from_json(json).unwrap());
+    player.run_to(3_500_000);
+    let world = player.session().world();
+    assert!(flights::flights(world).count() > 4000);
+    let sample = Vec::from_iter(flights::sample(world).map(|message| *message.flight));
+    assert!((900..=2200).contains(&sample.len()), "{}", sample.len());
+    assert_eq!(NodeSet::from_iter(sample.iter().map(|message| message.to)), NodeSet::all(25));
+    let marks = frame(&mut player, LAPTOP).flow.marks;
+    let is_sampled = |id: u32| sample.iter().any(|message| message.id == id);
+    assert!(!marks.is_empty() && marks.iter().filter_map(|mark| mark.id).all(is_sampled));
+}
+
+#[test]
+fn every_waiting_message_has_a_button_however_crowded_the_ring_is() {
+    for nodes in [5, 7, 9, 25] {
+        let mut player =
+            player_of(&setup::resized(&setup::first_run(&setup::opening(), registry::find("pbft").unwrap()), nodes));
+        while player.session().world().in_flight().count() < usize::from(nodes) * 3 {
+            player.step();
+        }
+        player.act(Action::TakeOver { seed: 1 });
+        let world = player.session().world();
+        let waiting = world.in_flight().filter(|(_, message)| message.held).count();
+        for room in ROOMS {
+            let rows = frame(&mut player, room).board.rows;
+            let on_cards: usize = rows.iter().flat_map(|row| &row.inbox.cards).map(|card| card.messages.len()).sum();
+            assert_eq!(on_cards, waiting, "{nodes} nodes in {room:?}");
+        }
+    }
 }
 
 #[test]

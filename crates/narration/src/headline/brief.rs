@@ -81,7 +81,7 @@ impl<'a> Brief<'a> {
     }
 
     /// Returns whether the shown text stops in the middle of a sentence.
-    pub fn ends_in_sentence(self) -> bool {
+    pub fn ends_mid_sentence(self) -> bool {
         let shown = if self.plain.is_empty() { self.bold } else { self.plain };
         !shown.is_empty() && !shown.trim_end_matches(['”', ')', ' ']).ends_with(['.', '?', '!'])
     }

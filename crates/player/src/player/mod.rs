@@ -387,6 +387,7 @@ impl Player {
         self.playing = true;
         self.run_until = None;
         self.last_frame = None;
+        self.lingers_ms = 0.0;
     }
 
     /// Pauses the run.

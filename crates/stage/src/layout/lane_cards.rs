@@ -42,16 +42,21 @@ struct Style {
     detail: Detail,
     /// The height of a pile, or `None` if every message must have a card of its own.
     pile: Option<f64>,
+    /// Whether a button that finds no space covers the edge of its node.
+    may_overlap: bool,
 }
 
 /// Returns the inbox of each node, in the richest style that fits.
 pub(super) fn place(content: &Content<'_>, gutter: &Gutter, lanes: &Lanes, font: f64) -> Vec<Inbox> {
     let height = MIN_TOUCH_TARGET.max(CardBuilder::two_line_height(font));
+    let style = |detail, pile| Style { detail, pile, may_overlap: false };
+    let smallest = style(Detail::Short, Some(SMALL_PILE_SIZE));
     let styles = [
-        Style { detail: Detail::Full, pile: None },
-        Style { detail: Detail::Short, pile: None },
-        Style { detail: Detail::Short, pile: Some(height) },
-        Style { detail: Detail::Short, pile: Some(SMALL_PILE_SIZE) },
+        style(Detail::Full, None),
+        style(Detail::Short, None),
+        style(Detail::Short, Some(height)),
+        smallest,
+        Style { may_overlap: true, ..smallest },
     ];
     let attempt =
         |style| Placer { content, gutter, lanes, font, height, style, occupied: gutter.occupied.clone() }.run();
@@ -187,7 +192,8 @@ impl Placer<'_> {
                 }
             }
         }
-        let (_, area) = best?;
+        let on_edge = Rect::around(Point { x: disc.x, y: centre.y }, size.width, size.height);
+        let area = best.map(|(_, area)| area).or(self.style.may_overlap.then_some(on_edge))?;
         self.occupied.push(area);
         Some(area)
     }

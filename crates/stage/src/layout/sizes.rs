@@ -252,14 +252,14 @@ pub(super) fn row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
 }
 
 /// Returns the minimum, preferred and maximum distance between the rows beside a ring. These do not depend on what the
-/// rows show at the moment. If the page may scroll, they include the space for pending work.
+/// rows show at the moment, except that a projector adds the space for pending work only while that is shown.
 pub(super) fn ring_row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
     let view = room.without_panel();
     if content.is_large_cluster() {
         return row_heights(content, view);
     }
     let mut min_height = min_ring_row_height(view);
-    // A projector cannot scroll, so it has no space to spare for work that is not shown.
+    // A page that may scroll reserves space for the pending work. A projector, which has larger text, cannot spare it.
     if !content.fits_window && (view.scale() <= 1.0 || content.detail.shows(Topic::Work)) {
         min_height = min_height.max(height_with_work(content, view));
     }

@@ -17,7 +17,7 @@ use consensus_narration::beats::BeatMessage;
 use consensus_views::colour::Names;
 use consensus_views::protocols::narration::MessageRole;
 use consensus_views::protocols::{self, payload};
-use consensus_views::state::flights::{Flight, News, flights, matters};
+use consensus_views::state::flights::{Flight, News, matters, sample};
 use consensus_views::state::run;
 use std::borrow::Cow;
 use std::cmp::Reverse;
@@ -152,7 +152,7 @@ pub(super) fn messages<'a>(scene: &Scene<'a>, telling: FrameState<'a>, traffic: 
     }
     let mut waiting: Vec<u32> = traffic.inboxes.waiting.iter().map(|message| message.id).collect();
     waiting.sort_unstable();
-    let in_flight = flights(world).map(|message| {
+    let in_flight = sample(world).map(|message| {
         let flight = message.flight;
         let priority = if waiting.binary_search(&flight.id).is_ok() {
             Priority::Waiting

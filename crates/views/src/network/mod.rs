@@ -16,7 +16,7 @@ pub mod words;
 
 pub use timing::{Outlook, Timing};
 
-use crate::state::flights::{News, flights};
+use crate::state::flights::{News, sample};
 use crate::state::run;
 use consensus_engine::protocol::TimingModel;
 use consensus_engine::scenario::{Model, Verb};
@@ -200,6 +200,6 @@ fn is_recovering(world: &World) -> bool {
 
 /// Returns whether messages with new information are in flight, and all of them are late.
 fn all_relevant_messages_are_late(world: &World) -> bool {
-    let mut relevant = flights(world).filter(|message| message.news != News::No).peekable();
+    let mut relevant = sample(world).filter(|message| message.news != News::No).peekable();
     relevant.peek().is_some() && relevant.all(|message| world.is_late(message.flight))
 }

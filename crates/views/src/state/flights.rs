@@ -11,8 +11,8 @@ use consensus_engine::simulation::{InFlight, World};
 
 /// The maximum simulated time for which [`next`] searches for an interesting message, in µs.
 const MAX_LOOKAHEAD_US: u64 = 1_000_000;
-/// The number of messages beyond which those that an adversary has piled up are only sampled.
-const MAX_PILED_UP: usize = 2000;
+/// The maximum size of a [`sample`] of the messages in flight.
+const MAX_SAMPLED: usize = 2000;
 
 /// An in-flight message with its contents and its classification.
 pub struct Flight<'a> {
@@ -42,8 +42,23 @@ struct LinkProgress {
 /// Returns the in-flight messages, oldest first, except for loopback messages and those on a cut link. If an adversary
 /// has piled up thousands of retransmissions, returns only a sample.
 pub fn flights<'a>(world: &'a World) -> impl Iterator<Item = Flight<'a>> {
-    let piled_up = if world.adversary_periods().is_empty() { 0 } else { world.in_flight().count() };
-    let stride = piled_up.div_ceil(MAX_PILED_UP).next_power_of_two() as u32;
+    one_in(world, if world.adversary_periods().is_empty() { 1 } else { sampling_stride(world) })
+}
+
+/// Works like [`flights`], but returns only a sample whenever there are thousands. Use it for work that is repeated in
+/// each frame.
+#[doc(hidden)]
+pub fn sample(world: &World) -> impl Iterator<Item = Flight<'_>> {
+    one_in(world, sampling_stride(world))
+}
+
+fn sampling_stride(world: &World) -> u32 {
+    // A power of two keeps the same messages in the sample while their number changes.
+    world.in_flight().count().div_ceil(MAX_SAMPLED).next_power_of_two() as u32
+}
+
+/// Classifies the held messages, and one in `stride` of the others.
+fn one_in<'a>(world: &'a World, stride: u32) -> impl Iterator<Item = Flight<'a>> {
     let travels = move |flight: &InFlight| {
         (flight.held || is_sampled(flight, stride))
             && flight.from != flight.to
@@ -80,7 +95,7 @@ pub fn flights<'a>(world: &'a World) -> impl Iterator<Item = Flight<'a>> {
 #[doc(hidden)]
 pub fn is_sampled(flight: &InFlight, stride: u32) -> bool {
     // Consecutive messages belong to one broadcast, so a sample by ID alone could miss a receiver.
-    (flight.sent + u32::from(flight.to.0)).is_multiple_of(stride)
+    (flight.sent + u32::from(flight.to.0)) & (stride - 1) == 0
 }
 
 /// Returns whether the receiver of `flight` already has the sender's command at `index`.
@@ -103,7 +118,7 @@ pub fn command_shown_to(world: &World, node: NodeId, peer: NodeId, position: u64
 
 /// Returns whether any in-flight message carries new information. If none does, playback may fast-forward.
 pub fn busy(world: &World) -> bool {
-    flights(world).any(|flight| flight.news != News::No)
+    sample(world).any(|flight| flight.news != News::No)
 }
 
 /// Returns whether a message answers another one.

@@ -49,7 +49,7 @@ pub fn Lead(LeadProps { headline, lang, shows_whole_text, has_fixed_height }: &L
                 }
                 if has_more {
                     { " " }
-                    <button type="button" class={classes!("link", shown.ends_in_sentence().then_some("continues"))}
+                    <button type="button" class={classes!("link", shown.ends_mid_sentence().then_some("continues"))}
                         id="whole-text" aria-expanded={expanded.to_string()} onclick={move |_| is_open.set(!expanded)}>
                         { if expanded { READ_LESS } else { READ_MORE } }
                     </button>

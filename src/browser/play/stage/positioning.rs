@@ -2,8 +2,9 @@
 //! forbids `style` attributes in markup, so the styles are set through the DOM API.
 
 use crate::browser::platform::dom;
+use consensus_engine::protocol::NodeSet;
 use consensus_stage::layout::{Board, Room};
-use consensus_views::geometry::Rect;
+use consensus_views::geometry::{Point, Rect};
 use gloo::timers::callback::Timeout;
 use web_sys::Element;
 use yew::prelude::*;
@@ -98,6 +99,33 @@ pub fn use_row_area(area: Rect, disc: Rect) -> NodeRef {
     let node = use_area(area);
     use_lengths(&node, vec![("--node-left", disc.x - area.x), ("--node-top", disc.y - area.y)]);
     node
+}
+
+/// Where a row was last rendered, and how it came there.
+#[derive(Default)]
+struct Slide {
+    sides: Vec<NodeSet>,
+    position: Point,
+    /// The position before the last change of the sides, relative to the one after it.
+    offset: Point,
+    count: u32,
+}
+
+/// Returns the class that slides a row and its node to `disc` whenever the `sides` of the network change.
+#[hook]
+pub fn use_slide(row: &NodeRef, sides: &[NodeSet], disc: Rect) -> Option<&'static str> {
+    let slide = use_mut_ref(Slide::default);
+    let mut slide = slide.borrow_mut();
+    let position = disc.middle();
+    let node_count = |sides: &[NodeSet]| sides.iter().map(|side| side.len()).sum::<usize>();
+    if slide.sides != sides && node_count(&slide.sides) == node_count(sides) {
+        slide.offset = Point { x: slide.position.x - position.x, y: slide.position.y - position.y };
+        slide.count += 1;
+    }
+    slide.sides = sides.to_vec();
+    slide.position = position;
+    use_lengths(row, vec![("--slide-x", slide.offset.x), ("--slide-y", slide.offset.y)]);
+    (slide.count > 0).then_some(if slide.count.is_multiple_of(2) { "slides-even" } else { "slides-odd" })
 }
 
 /// Returns a ref that positions its element at `area` within the containing block.

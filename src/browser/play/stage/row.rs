@@ -2,14 +2,14 @@
 //!
 //! A Byzantine node is simulated by two *twins* that talk to different peers. The second twin gets an extra row.
 
-use super::positioning::{Placed, use_row_area};
+use super::positioning::{Placed, use_row_area, use_slide};
 use crate::browser::navigation::state::Tool;
 use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
 use crate::browser::play::actions::layout::set_details;
 use crate::browser::play::actions::run::apply_tool;
 use crate::browser::widgets::symbols::colour_class;
-use consensus_engine::protocol::NodeId;
+use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_narration::details::Details;
 use consensus_stage::layout::{Parked, RoleKind, RoleLine};
 use consensus_stage::words;
@@ -25,6 +25,8 @@ pub struct RowProps {
     pub area: Rect,
     /// The box of the node's circle.
     pub disc: Rect,
+    /// The sides of the network, which decide the order of the rows.
+    pub sides: Vec<NodeSet>,
     pub role: Vec<RoleLine>,
     pub inbox: Html,
     /// The messages that the node holds back.
@@ -120,6 +122,7 @@ fn describe_part(row: &NodeRef, number: u32) {
 pub fn Row(props: &RowProps) -> Html {
     let cx = use_app_context();
     let element = use_row_area(props.area, props.disc);
+    let slide = use_slide(&element, &props.sides, props.disc);
     let described_count = use_mut_ref(|| 0);
     let RowProps { node, name, tool, node_count, .. } = props;
     let id = node.id;
@@ -160,6 +163,7 @@ pub fn Row(props: &RowProps) -> Html {
     };
     let class = classes!(
         "lane",
+        slide,
         status_class(node.status),
         node.is_leader_elect().then_some("leader-elect"),
         props.is_spare.then_some("spare"),

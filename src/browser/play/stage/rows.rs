@@ -61,6 +61,7 @@ pub fn Rows(props: &RowsProps) -> Html {
     // The protocol's word for an epoch, such as "term". Protocol-specific content labels its own epochs.
     let epoch_word = if pictures.is_none() { cluster.epoch_word } else { "" };
     let holders = if props.counts_replicas { &logs.holders[..] } else { &[] };
+    let sides = Vec::from_iter(cluster.sides.iter().map(|side| side.nodes));
     let node_row = |row: &layout::Row| {
         let id = row.node;
         let node = &cluster.nodes[row.node.index()];
@@ -72,7 +73,7 @@ pub fn Rows(props: &RowsProps) -> Html {
         let held_back = props.held_back.iter().find(|held| held.node == id).map(|held| held.description.clone());
         html! {
             <Row key={id.0} node={node.clone()} area={row.area} disc={row.disc} role={row.role.clone()}
-                inbox={inbox(props, row)} parked={row.parked.clone()}
+                inbox={inbox(props, row)} parked={row.parked.clone()} sides={sides.clone()}
                 {name} tool={*tool} node_count={cluster.nodes.len()}
                 is_tab_stop={*tab_stop == id} set_tab_stop={tab_stop.setter()}
                 twin_description={twins.as_ref().map(|twins| words::hears(twins.heard_by(id), false))}

@@ -7,9 +7,7 @@ use consensus_engine::protocol::{Contents, NodeId, NodeSet, Problem};
 use consensus_engine::simulation::InFlight;
 use consensus_narration::beats::{BeatMessage, Fate};
 use consensus_stage::entry_key::TileStyle;
-use consensus_stage::layout::{
-    Arc, Board, End, Lane, Layout, NoteKind, RoleKind, Row, Sample, Way, WayKind, text_width,
-};
+use consensus_stage::layout::{Arc, Board, End, Lane, Layout, NoteKind, RoleKind, Row, Sample, WayKind, text_width};
 use consensus_stage::signs::Glyph;
 use consensus_views::geometry::{Point, Rect};
 use consensus_views::protocols::logs::EntryStyle;
@@ -360,8 +358,7 @@ fn ways_are_clear(moment: &Moment<'_>) -> Checked {
     let inboxes = board.rows.iter().filter_map(|row| row.inbox.area()).filter(|_| moment.content.links.is_none());
     for area in notes.chain(inboxes) {
         let inside = |at: Point| area.grown(-1.0).contains(Rect::around(at, 0.0, 0.0));
-        let end = |way: &Way| if let End::Stop(part) = way.end { part } else { 1.0 };
-        let way = flow.ways.iter().find(|way| way.arc.points(0.0, end(way)).any(inside));
+        let way = flow.ways.iter().find(|way| way.arc.points(0.0, way.reach()).any(inside));
         ensure(way.is_none(), || format!("{way:?} runs through {area:?}"))?;
     }
     Ok(())

@@ -4,9 +4,9 @@
 //! A location on a path is a fraction of its length, from 0 at the sender to 1 at the receiver. A *beat* is one
 //! narrated step of a run, during which only that step's messages move.
 //!
-//! During playback, an icon shows how far its message has travelled (the message's `part`), and an icon that
-//! meets another one shrinks to an arrowhead. In a *still* picture, which is paused or shows a beat, icons slide along their paths or shrink to avoid
-//! each other.
+//! During playback, an icon shows how far its message has travelled (the message's `part`), and an icon that meets
+//! another one shrinks to an arrowhead. In a *still* picture, which is paused or shows a beat, icons slide along their
+//! paths or shrink to avoid each other.
 
 mod labels;
 mod mark;
