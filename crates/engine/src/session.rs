@@ -163,7 +163,7 @@ impl Session {
     fn has_pending_work(&mut self) -> bool {
         let world = self.world();
         let writing = world.is_writing();
-        let manual = world.scenario().network.scheduler == Scheduler::Manual;
+        let manual = world.scenario().network.scheduler == Scheduler::Manual || world.is_suspended();
         let now = world.now();
         (manual && writing) || self.next_at() == Some(now)
     }

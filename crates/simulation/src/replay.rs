@@ -5,6 +5,7 @@ mod roles;
 
 pub use roles::substitute_leader;
 
+use crate::scenario::control::Control;
 use crate::scenario::{Action, Pattern, Scenario, Step, Verb, bounds};
 use crate::simulation::{Attempt, StepOrigin, World};
 use crate::sorting::CompactSort;
@@ -53,7 +54,9 @@ impl FaultSchedule {
                 attempt.origin == StepOrigin::User && attempt.at_us > 0 && attempt.at_us.is_multiple_of(1000);
             let at_us = attempt.at_us + u64::from(must_follow);
             match action {
-                Action::Step(verb) => script.push(Step { at_us: Some(at_us), verb, optional: true }),
+                Action::Step(verb) if Control::of(&verb).is_none_or(Control::is_scriptable) => {
+                    script.push(Step { at_us: Some(at_us), verb, optional: true })
+                }
                 action => unscriptable.push(Omission::Action { at_us, action }),
             }
         }

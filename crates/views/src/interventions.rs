@@ -3,6 +3,7 @@
 use crate::english::{lower, nodes};
 use crate::message_actions;
 use consensus_engine::diagnosis::Diagnosis;
+use consensus_engine::internal::Control;
 use consensus_engine::protocol::known_settings::PRE_VOTE;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocol::{SettingValue, growing_timeouts};
@@ -11,6 +12,9 @@ use consensus_engine::scenario::{Action, Model, Pattern, Scenario, Verb};
 
 /// The button that ends all partitions.
 pub const HEAL: &str = "Heal the network";
+/// The switch with which the visitor delivers each message and fires each timer.
+#[doc(hidden)]
+pub const TAKE_OVER: &str = "Take over";
 
 /// Returns the label for crashing the leader. `role` is the protocol's name for it, such as "primary".
 pub fn crash_the(role: &str) -> String {
@@ -96,6 +100,14 @@ pub fn action_in(scenario: &Scenario, intervention: &Action) -> String {
 
 /// Returns the label for one step of a scenario's script.
 pub fn verb(verb: &Verb) -> String {
+    if let Some(control) = Control::of(verb) {
+        let label = match control {
+            Control::DisableTcp => "Switch off TCP’s repairs",
+            Control::Suspend => TAKE_OVER,
+            Control::HandBack => "Hand back",
+        };
+        return label.to_owned();
+    }
     match verb {
         Verb::Propose { node, value } | Verb::ProposeOnce { node, value } => format!("Write {value} to {node}"),
         Verb::Crash { node } => format!("Crash {node}"),

@@ -82,7 +82,7 @@ pub mod dialog {
         (",  .", "one event back or forward"),
         ("Home  End", "to the start, or to the newest event"),
         ("↑  ↓", "on a node: to another node"),
-        ("Enter", "on a node: its state, and what you can do with it"),
+        ("Enter", "on a node: what you can do with it and with its links"),
         ("Page up / down", "one beat, step of a lesson, or slide back or forward"),
         ("c", "crash the leader"),
         ("l", "play until a node leads"),

@@ -6,3 +6,5 @@ mod dials;
 mod networks;
 mod planning;
 mod replays;
+mod stories;
+mod take_over;

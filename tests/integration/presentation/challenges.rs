@@ -125,6 +125,13 @@ fn made_from(seed: u64, session: &Session, mark: Option<u32>) -> Option<Goal> {
 }
 
 #[test]
+fn a_cut_of_one_direction_in_the_picture_makes_a_fair_challenge() {
+    let mut player = test_support::players::opening();
+    test_support::hands::click(&mut player, test_support::hands::node(2), &["Its links", "Cut what it sends"]);
+    assert!(made_from(0, player.session(), None).is_some());
+}
+
+#[test]
 fn random_runs_make_fair_challenges() {
     assert_fair_challenges(TestEffort::new(40, 200).count as usize, 7, 12);
 }

@@ -16,6 +16,8 @@ pub mod examples;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod generated;
 #[cfg(not(target_arch = "wasm32"))]
+pub mod hands;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod harness;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod players;

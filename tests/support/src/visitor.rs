@@ -2,6 +2,7 @@
 //! along the way, and passed to a callback as a `Moment`.
 
 use crate::cases::Case;
+use crate::hands;
 use crate::witness::Witness;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocols::registry;
@@ -11,6 +12,7 @@ use consensus_engine::simulation::{Random, World};
 use consensus_narration::details::Details;
 use consensus_narration::headline::summary::Summary;
 use consensus_player::player::status::PlaybackStatus;
+use consensus_player::player::take_over;
 use consensus_player::view::{View, ViewCache, ViewOptions};
 use consensus_views::perspective::Perspective;
 use consensus_views::setup;
@@ -190,6 +192,24 @@ pub fn visit_and_wait(Case { protocol, model, seed }: Case, watch_us: u64, mut e
             sampled_at = visit.session.world().now();
             visit.sample(ViewOptions { details: None, ..OPTIONS }, &mut examine);
         }
+    }
+}
+
+/// Plays a visit in which the visitor clicks in the picture, takes over, and hands the run back.
+pub fn visit_by_hand(case: Case, mut examine: impl FnMut(&Moment<'_>)) {
+    let (mut player, mut random) = hands::random_start(case);
+    let mut visit = Visit::new(case.seed, player.session().scenario().clone());
+    for _ in 0..SAMPLES / 2 {
+        hands::random_click(&mut player, &mut random);
+        if !take_over::is_on(&player) {
+            player.run_to(player.shown() + random.below(2) * random.below(400_000));
+        }
+        // The witness must see every event, and a click can cause many.
+        let (seen, now) = (visit.session.world().events(), player.session().world().events());
+        visit.session = Session::open(player.session().recording()).unwrap();
+        visit.session.seek(seen);
+        visit.play((now - seen).into());
+        visit.sample(ViewOptions { details: None, ..OPTIONS }, &mut examine);
     }
 }
 

@@ -16,6 +16,7 @@ use super::solution;
 use crate::session::{ScriptError, Session};
 use consensus_protocols::protocol::{NodeId, SettingsError};
 use consensus_simulation::properties::Assumption;
+use consensus_simulation::scenario::control::Control;
 use consensus_simulation::scenario::fields::list;
 use consensus_simulation::scenario::{Action, Condition, Intervention, Recording, Scenario, Scheduler, Step, Verb};
 
@@ -241,6 +242,9 @@ impl Challenge {
 
 /// Returns the entry of `allow` that permits `action`.
 pub fn verb(action: &Action) -> &'static str {
+    if let Some(control) = Control::of_action(action) {
+        return control.name();
+    }
     match action {
         Action::DeliverMessage { .. } => "deliver",
         Action::HoldMessage { .. } | Action::ReleaseMessage { .. } => "hold",

@@ -1,6 +1,7 @@
 //! Reconstructs from the trace what the client of one command has done: which node it contacted, how often it retried,
 //! and which reply it received. The page draws this client next to the nodes.
 
+use super::reads::Reading;
 use consensus_engine::properties::Reply;
 use consensus_engine::protocol::{ClientId, Command, NodeId};
 use consensus_engine::simulation::{ClientOperation, Event, EventKind, FIRST_ONE_SHOT, World};
@@ -40,6 +41,9 @@ pub struct Client {
     pub reply: Option<String>,
     /// The time from its first request until the reply, or until now, µs.
     pub elapsed: u64,
+    /// The answer, if the visitor has sent a read.
+    #[doc(hidden)]
+    pub reading: Option<Reading>,
 }
 
 /// Who sent a command: the page's user, the scenario's script, or a client of the workload.
@@ -97,6 +101,7 @@ impl Client {
             is_stranded: is_stranded && answered.is_none(),
             reply: answered.map(|(.., reply)| reply_text(world, reply)),
             elapsed: end_us.saturating_sub(invoked_at),
+            reading: None,
         }
     }
 
@@ -115,6 +120,12 @@ impl Client {
     #[doc(hidden)]
     pub fn is_held_up(&self) -> bool {
         self.reply.is_none() && (self.is_stranded || self.elapsed >= LONG_WAIT_US)
+    }
+
+    /// Returns whether the client has read a value that misses an acknowledged write.
+    #[doc(hidden)]
+    pub fn has_stale_answer(&self) -> bool {
+        self.reading.as_ref().is_some_and(|reading| reading.missed.is_some())
     }
 
     /// Returns the client of the latest command if the node that it first contacted crashed before any reply.

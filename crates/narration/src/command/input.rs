@@ -109,6 +109,7 @@ pub fn proposal(world: &World, typed: &str, node: Option<NodeId>) -> Result<Verb
     // Translate an assignment into the syntax of the engine's register or key–value store, because the engine executes
     // those commands and checks the replies.
     let value = match (world.clients().machine(), Assignment::parse(&text)) {
+        (StateMachine::Register, None) if super::reads::variable_in(&text).is_some() => "read".to_owned(),
         (StateMachine::Log, _) | (_, None) => text.clone(),
         (StateMachine::Kv, Some(Assignment { name, operator: '=', operand })) => format!("put {name} {operand}"),
         (_, Some(Assignment { operator: '=', operand, .. })) => format!("write {operand}"),

@@ -15,6 +15,8 @@ pub mod client;
 pub mod cost;
 pub mod input;
 pub mod progress;
+#[doc(hidden)]
+pub mod reads;
 pub mod states;
 mod suggestions;
 mod tracker;
@@ -48,6 +50,9 @@ pub struct CommandView {
     pub progress: Option<CommandProgress>,
     /// The client of that command, and the cost so far. They stay until the visitor changes the run again.
     pub cost: Option<(Client, Cost)>,
+    /// Whether the visitor has got the answer to a read, and has not changed the run since.
+    #[doc(hidden)]
+    pub has_answer: bool,
     /// The client and the progress of each command, the oldest first, if the visitor follows several.
     pub(crate) overlapping: Vec<(Client, CommandProgress)>,
 }
@@ -76,7 +81,11 @@ impl CommandViewBuilder {
 
         if let Some(tracker) = tracker {
             let follow = |tracker: &CommandTracker| {
-                let visitor = Client::of(world, &tracker.operation(world), now_us, Sender::Visitor);
+                let mut visitor = Client::of(world, &tracker.operation(world), now_us, Sender::Visitor);
+                if let Some(reading) = tracker.reading(world) {
+                    visitor.reply = Some(reading.value.clone());
+                    visitor.reading = Some(reading.clone());
+                }
                 let progress = CommandProgress::of(world, &visitor, &view.states, tracker.was_logged(world));
                 (visitor, progress)
             };
@@ -84,8 +93,12 @@ impl CommandViewBuilder {
                 view.overlapping = self.trackers.iter().map(follow).collect();
             }
             let (visitor, progress) = follow(tracker);
-            if tracker.is_current(world) {
+            view.has_answer = visitor.reading.is_some() && !tracker.has_change_after_reply(world);
+            // Under manual delivery, playback cannot pause at the answer.
+            if tracker.is_current(world) || (view.has_answer && world.network().manual()) {
                 view.progress = Some(progress);
+            }
+            if tracker.is_current(world) || view.has_answer {
                 view.client = Some(visitor.clone());
             }
             view.cost = Some((visitor, tracker.cost_at(world.events())));
@@ -140,7 +153,7 @@ pub fn is_followed(world: &World) -> bool {
 #[doc(hidden)]
 pub fn report_progress(headline: &mut Headline, view: &CommandView, world: &World) {
     let Some((progress, client)) = view.progress.as_ref().zip(view.client.as_ref()) else { return };
-    if headline.broken.is_some() || (headline.stalled.is_some() && !progress.is_complete()) {
+    if headline.broken.is_some() || (headline.stalled.is_some() && !progress.is_complete() && !view.has_answer) {
         return;
     }
     let (title, lead) = words::progress(progress, client, world);

@@ -170,7 +170,7 @@ fn evaluate(world: &World, names: &[&str], commands: &[Command]) -> Vec<String> 
             && let Some(index) = names.iter().position(|name| *name == assignment.name)
         {
             numbers[index] = assignment.apply(numbers[index]);
-        } else {
+        } else if super::reads::variable_in(&text).is_none() {
             last_text = Some(format!("“{text}”"));
         }
     }

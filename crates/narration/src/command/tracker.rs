@@ -6,6 +6,7 @@
 
 use super::cost::{Cost, Meter};
 use super::input;
+use super::reads::Reading;
 use consensus_engine::internal::trace::Tracer;
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
 use consensus_engine::scenario::Intervention;
@@ -37,6 +38,8 @@ pub(super) struct CommandTracker {
     completed_after: Option<u32>,
     /// The number of events after which the command was first in a log.
     logged_after: Option<u32>,
+    /// The answer, if the command is a read.
+    reading: Option<Reading>,
 }
 
 impl CommandTracker {
@@ -70,6 +73,7 @@ impl CommandTracker {
             costs: Vec::new(),
             completed_after: None,
             logged_after: None,
+            reading: None,
         }
     }
 
@@ -96,8 +100,11 @@ impl CommandTracker {
                 self.costs.push((world.events(), self.meter.cost));
             }
 
-            let answered = requests::invoked_in(world, request_event).and_then(|operation| operation.answered);
-            let Some((answered_at, ..)) = answered else { continue };
+            let Some(operation) = requests::invoked_in(world, request_event) else { continue };
+            let Some((answered_at, reply_event, _)) = operation.answered else { continue };
+            if reply_event + 1 == world.events() {
+                self.reading = Reading::of_reply(world, operation);
+            }
             let has_finished = are_applied_everywhere(world, &self.commands) && self.meter.is_settled();
             if has_finished || world.now() > answered_at + COMPLETION_TIMEOUT_US {
                 self.completed_after.get_or_insert(world.events());
@@ -111,6 +118,17 @@ impl CommandTracker {
     /// Returns whether the command has been in a log at some time up to `world`.
     pub fn was_logged(&self, world: &World) -> bool {
         self.logged_after.is_some_and(|after| after <= world.events())
+    }
+
+    /// Returns the answer if the command is a read, and has its reply in `world`.
+    pub fn reading(&self, world: &World) -> Option<&Reading> {
+        self.operation(world).answered.and(self.reading.as_ref())
+    }
+
+    /// Returns whether an intervention has followed the reply.
+    pub fn has_change_after_reply(&self, world: &World) -> bool {
+        let reply = self.operation(world).answered.zip(world.interventions().last());
+        reply.is_some_and(|((_, reply_event, _), last)| last.event > reply_event.into())
     }
 
     pub fn command(&self) -> Command {

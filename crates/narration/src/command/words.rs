@@ -5,6 +5,7 @@ use super::CommandView;
 use super::client::Client;
 use super::cost::Cost;
 use super::progress::CommandProgress;
+use super::reads::Reading;
 use super::states::NodeState;
 use consensus_engine::properties::Name;
 use consensus_engine::protocol::{ClientId, NodeId, NodeSet};
@@ -13,7 +14,7 @@ use consensus_views::english::{count, have, nodes, number, short_seconds, thousa
 use consensus_views::state::run;
 
 pub const FIELD: &str = "Your command";
-pub const HINT: &str = "x = 5, x + 1, x * 2, or any text";
+pub const HINT: &str = "x = 5, x + 1, x * 2, get x, or any text";
 pub const WITH_SPARE_NODE: &str = "Start a run that has it as a spare node";
 pub const SEND: &str = "Send";
 pub const SINGLE_DECISION: &str = "These nodes decide one value, and keep no log of commands.";
@@ -70,12 +71,30 @@ pub fn brief_exchange(client: &Client, is_narrow: bool) -> [String; 2] {
     let tenths = client.elapsed / 100_000;
     let time = if tenths < 100 { format!("{}.{} s", tenths / 10, tenths % 10) } else { format!("{} s", tenths / 10) };
     let state = match client.reply {
-        Some(_) => "✓".to_owned(),
+        Some(_) => client.reading.as_ref().map_or_else(|| "✓".to_owned(), brief_answer),
         None if !client.is_held_up() => String::new(),
         None if is_narrow => time,
         None => format!("waits {time}"),
     };
     [client.name.clone(), state]
+}
+
+fn brief_answer(Reading { value, missed, .. }: &Reading) -> String {
+    if missed.is_some() { format!("stale: {value}") } else { format!("→ {value}") }
+}
+
+/// Returns the title and the explanation for the answer to a read.
+fn answer(Reading { node, variable, value, missed }: &Reading, progress: &CommandProgress) -> (String, String) {
+    if let Some(write) = missed {
+        let explanation = format!("“{write}” was acknowledged before you asked, but {node} had not applied it.");
+        return (format!("A stale read: {node} says that {variable} is {value}."), explanation);
+    }
+    let explanation = if progress.is_committed {
+        format!("Your read was ordered like a write, and {node} answered when it applied it.")
+    } else {
+        format!("{node} answered from its own state, without a log entry.")
+    };
+    (format!("{variable} is {value}."), explanation)
 }
 
 /// Works like [`brief_exchange`], but keeps only one of its two parts. A wait appears only if `shows_wait` is set.
@@ -94,6 +113,9 @@ pub fn describe_clients(view: &CommandView) -> Vec<(ClientId, String)> {
         let Some(client) = client else { return format!("{name} has sent nothing yet.") };
         let (command, node) = (&client.name, client.node);
         match &client.reply {
+            Some(reply) if let Some(Reading { missed: Some(write), .. }) = &client.reading => {
+                format!("{name}: {command} was answered with “{reply}”, which is stale: it misses “{write}”.")
+            }
             Some(reply) if reply == "OK" => format!("{name}: {command} was answered."),
             Some(reply) => format!("{name}: {command} was answered with “{reply}”."),
             None if client.is_held_up() => {
@@ -114,6 +136,9 @@ pub fn describe_clients(view: &CommandView) -> Vec<(ClientId, String)> {
 
 /// Returns the labels of the client that the visitor follows: the request and the reply.
 pub fn exchange(client: &Client) -> [String; 2] {
+    if let Some(reading) = &client.reading {
+        return [client.name.clone(), brief_answer(reading)];
+    }
     let time = short_seconds(client.elapsed);
     let request = if client.timeouts > 0 { format!("retry: {}", client.name) } else { client.name.clone() };
     [
@@ -193,6 +218,9 @@ pub fn fates(view: &CommandView, world: &World) -> Vec<(String, String)> {
 
 /// Returns a title and an explanation that report a command's progress.
 pub(super) fn progress(progress: &CommandProgress, client: &Client, world: &World) -> (String, String) {
+    if let Some(reading) = &client.reading {
+        return answer(reading, progress);
+    }
     if let Some((one, other)) = progress.apart {
         let explanation = format!("{one} and {other} have applied the same commands in different orders.");
         let promise = if promises_total_order(world) { "" } else { " This protocol does not promise total order." };
@@ -244,12 +272,13 @@ fn before_reply(progress: &CommandProgress, client: &Client, world: &World) -> (
     let Client { ref name, node, .. } = *client;
     let is_log = run::is_log(world);
     let so_far = replication_status(progress);
+    let will_retry = is_log && world.clients().retries(client.command.client);
 
     if client.timeouts > 0 {
         let title = format!("You have timed out, and sent “{name}” again.");
         (title, format!("Its serial number is unchanged, so the nodes can detect a duplicate. {so_far}"))
     } else if client.is_stranded {
-        let retry = if is_log { ", so you will send it again after a timeout" } else { "" };
+        let retry = if will_retry { ", so you will send it again after a timeout" } else { "" };
         let fault = if world.up().contains(node) { "has restarted" } else { "has crashed" };
         (
             format!("{node} {fault}, and you have no reply."),
@@ -259,8 +288,9 @@ fn before_reply(progress: &CommandProgress, client: &Client, world: &World) -> (
         let status = if is_log { "committed" } else { "delivered" };
         (format!("“{name}” is {status}."), format!("{so_far} You are still waiting for a reply."))
     } else if progress.is_removed {
-        let explanation = "It was not committed, so it has not taken effect. You will send it again.";
-        (format!("“{name}” is no longer in any log."), explanation.to_owned())
+        let retry = if will_retry { " You will send it again." } else { "" };
+        let explanation = format!("It was not committed, so it has not taken effect.{retry}");
+        (format!("“{name}” is no longer in any log."), explanation)
     } else if client.requests > 1 {
         (format!("You were redirected, and have sent “{name}” to {node}."), so_far)
     } else {

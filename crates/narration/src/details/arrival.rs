@@ -63,10 +63,9 @@ impl Obstacle {
             Obstacle::CutLink => {
                 format!("The message cannot arrive while the link from {from} to {to} is cut.")
             }
-            Obstacle::Retransmission => format!(
-                "You dropped it. The link retransmits it, as TCP does, and it arrives in {in_ms} ms. To lose messages for \
-                 good, set Links to “messages in any order” under All settings."
-            ),
+            Obstacle::Retransmission => {
+                format!("You dropped it. The link retransmits it, as TCP does, and it arrives in {in_ms} ms.")
+            }
         }
     }
 }

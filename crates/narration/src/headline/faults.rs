@@ -1,6 +1,8 @@
 //! Lists the faults and repairs of a run so far, so that the headline can relate the current state to them.
 
+use consensus_engine::internal::CompactSort;
 use consensus_engine::simulation::{Event, EventKind, World};
+use consensus_views::setup::by_hand::is_told_by_hand;
 use consensus_views::state::run;
 
 /// The events that crash, pause or restart a node, change a link or a clock, drop a message or switch to manual
@@ -17,14 +19,23 @@ struct Fault {
 impl Faults {
     pub fn of(world: &World) -> Faults {
         use EventKind::*;
+        // The visitor who tells a story by hand has not broken anything by taking over.
+        let counts_take_over = !is_told_by_hand(world);
         let is_fault = |event: &Event| {
             matches!(
                 event.kind,
-                Crash | Wipe | Start | Pause | Resume | Partition | Heal | Cut | Join | Drop | Rule | Skew | TakeOver
-            )
+                Crash | Wipe | Start | Pause | Resume | Partition | Heal | Cut | Join | Drop | Rule | Skew
+            ) || (event.kind == TakeOver && counts_take_over)
         };
-        let faults = run::faults(world).filter(|(_, event)| is_fault(event));
-        Faults { events: faults.map(|(trace_index, event)| Fault { trace_index, event }).collect() }
+        // The trace's list of faults omits single messages, of which a script can drop any number.
+        let dropped = world.interventions().iter().filter_map(|intervention| {
+            let event = world.trace().events.get(intervention.event as usize)?;
+            (event.kind == Drop).then_some((intervention.event as u32, *event))
+        });
+        let faults = run::faults(world).filter(|(_, event)| is_fault(event)).chain(dropped);
+        let mut events = Vec::from_iter(faults.map(|(trace_index, event)| Fault { trace_index, event }));
+        events.compact_sort_by_key(|fault| fault.trace_index);
+        Faults { events }
     }
 
     /// Returns the latest fault or repair.

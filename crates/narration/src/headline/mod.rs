@@ -9,6 +9,7 @@ mod ben_or;
 pub mod brief;
 mod broadcast;
 mod byzantine;
+mod change;
 mod decision;
 mod faults;
 mod floodset;
@@ -225,7 +226,7 @@ fn ongoing(
         _ if !world.byzantine_nodes().is_empty() => byzantine::summary(situation, diagnosis),
         _ => {
             let summary = network::add_adversary_bound(world, progressing(situation, logs, picture, diagnosis));
-            network::add_suggestion(world, summary)
+            change::notice(situation, network::add_suggestion(world, summary))
         }
     }
 }

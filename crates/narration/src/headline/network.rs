@@ -127,7 +127,7 @@ pub(super) fn suspicion(situation: Situation<'_>, faults: &Faults) -> Option<Net
 }
 
 /// Returns the latest leadership if it has ended or a candidate is challenging it, and otherwise its predecessor.
-fn last_contested_leadership(situation: Situation<'_>) -> Option<&LeadershipInterval> {
+pub(super) fn last_contested_leadership(situation: Situation<'_>) -> Option<&LeadershipInterval> {
     let Situation { world, cluster } = situation;
     let mut leaderships = world.leaderships().iter().rev();
     let last = leaderships.next()?;

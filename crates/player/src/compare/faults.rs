@@ -2,6 +2,7 @@
 //! comparison chart. Times are in µs.
 
 use super::{Fault, NEVER, words};
+use consensus_engine::internal::Control;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{LEADER, Lateness, Model, Network, Scenario, Step, Verb};
 use consensus_engine::simulation::{EventKind, World};
@@ -48,6 +49,7 @@ pub(super) fn of_script(scenario: &Scenario) -> Vec<Fault> {
     let mut faults = Vec::new();
     for (index, &(from, verb)) in steps.iter().enumerate() {
         let to = match verb {
+            _ if Control::of(verb).is_some() => continue,
             Verb::Slow { by_us: 0, .. } | Verb::SlowLink { by_us: 0, .. } => continue,
             Verb::Crash { .. }
             | Verb::Pause { .. }

@@ -1,5 +1,6 @@
 //! The labels of the buttons that add and repair faults, undo a change, and start again.
 
+use consensus_engine::internal::Control;
 use consensus_engine::protocol::{NodeSet, ProtocolInfo};
 use consensus_engine::scenario::{Action, Model, Scenario, Verb};
 use consensus_views::english::{joined, lower, nodes};
@@ -7,7 +8,7 @@ use consensus_views::interventions;
 
 pub const REPAIR_ALL: &str = "Repair everything";
 pub const ADD_FAULT: &str = "Add a fault";
-pub const FAULTY_NODE: &str = "At a node";
+pub const FAULTS_IN_PICTURE: &str = "For the faults of a node, a link or a message, click it in the picture.";
 pub const FAULTY_NETWORK: &str = "In the network";
 pub const FAULTY_ALGORITHM: &str = "In the algorithm";
 pub const STRIKE_OUT: &str = "Strike out a rule, to really break it";
@@ -17,10 +18,15 @@ pub const READ_LESS: &str = "Read less";
 pub const START_AGAIN: &str = "Start again";
 pub const START_AGAIN_HINT: &str = "Start without your changes. The protocol, the nodes and the network stay.";
 pub const REPLAY: &str = "Replay the same faults";
+pub const TAKE_OVER_HINT: &str = "Stop the clients and the timers, and deliver each message yourself.";
+pub(crate) const NO_TAKE_OVER: &str =
+    "In a synchronous network, no message may wait longer than Δ. Choose another network to take over.";
+pub const START_BLANK: &str = "Start from empty logs";
 pub(super) const STOP_DRIFT: &str = "Stop the clock drift";
 
 // What the Undo button calls the changes that replace the whole run.
 pub(crate) const REPLAYED_FAULTS: &str = "replay the faults";
+pub(crate) const STARTED_BLANK: &str = "empty logs";
 pub(crate) const REMOVED_CRASH: &str = "go back";
 pub(crate) const ADDED_BYZANTINE: &str = "Byzantine fault";
 pub(crate) const REMOVED_BYZANTINE: &str = "make it honest";
@@ -68,17 +74,14 @@ pub(crate) fn change(scenario: &Scenario, actions: &[Action]) -> String {
     if !restarted.is_empty() {
         parts.push(for_nodes("restart", restarted));
     }
-    parts.extend(
-        actions
-            .iter()
-            .filter(|action| restarted_node(action).is_none())
-            .map(|action| describe_action(scenario, action)),
-    );
+    // Switching off TCP only prepares the action after it.
+    let is_listed = |action: &&Action| restarted_node(action).is_none() && **action != Control::DisableTcp.into();
+    parts.extend(actions.iter().filter(is_listed).map(|action| describe_action(scenario, action)));
     parts.dedup();
     match &parts[..] {
         [_] | [_, _] => joined(&parts),
         [first, rest @ ..] => format!("{first} and {} more", rest.len()),
-        [] => String::new(),
+        [] => actions.iter().map(|action| describe_action(scenario, action)).collect(),
     }
 }
 
@@ -107,6 +110,7 @@ fn describe_step(verb: &Verb) -> String {
         Verb::Slow { node, by_us: 0 } => format!("speed {node} up"),
         Verb::SlowLink { from, to, by_us: 0 } => format!("speed up {from} → {to}"),
         Verb::SlowLink { from, to, .. } => format!("slow down {from} → {to}"),
+        Verb::Fire { node, .. } => format!("timer of {node}"),
         Verb::Skew { node, .. } => format!("change {node}’s clock"),
         Verb::Destabilize(_) => "unstable network".to_owned(),
         Verb::Stabilize => "stabilise".to_owned(),

@@ -13,7 +13,7 @@ use crate::network_panel::{Baseline, timeout};
 use consensus_engine::internal::CompactSort;
 use consensus_engine::internal::replay::{self, FaultReplay, FaultSchedule, Omission};
 use consensus_engine::protocol::SettingsError;
-use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Step, Verb};
+use consensus_engine::scenario::{Action, Intervention, Model, Recording, Scenario, Step, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, World};
 use consensus_views::setup::{self, OPENING_US, restart};
@@ -82,7 +82,7 @@ impl Player {
     }
 
     /// Replaces the run by calling `open`, and records a revision. Opening clears the undo history, so it is restored.
-    fn revise_by<E>(
+    pub(super) fn revise_by<E>(
         &mut self,
         description: &'static str,
         open: impl FnOnce(&mut Player) -> Result<(), E>,
@@ -224,6 +224,10 @@ pub fn act_together(player: &mut Player, actions: &[Action]) -> Outcome {
     if group.len() > 1 {
         player.changes.groups.push(Group { interventions: group.to_vec(), description: None });
     }
+    if outcome == Outcome::Changed && player.tells_story() {
+        player.pause();
+        player.rest();
+    }
     outcome
 }
 
@@ -271,9 +275,40 @@ pub fn start_again(player: &mut Player) -> Result<(), StartError> {
 }
 
 /// Applies `change` to the current scenario and starts the result without faults, saving them for [`replay_faults`].
+/// A visitor who has taken over stays in control, and gets empty logs.
 pub fn start_changed(player: &mut Player, change: impl FnOnce(&Scenario) -> Scenario) -> Result<(), StartError> {
     player.finish_replay();
     let next = change(&restart::without_faults(player.original_scenario()));
+    let stays_by_hand = player.tells_story() && next.network.model != Model::Synchronous;
+    start_saving_faults(player, &next, Player::start_at_opening)?;
+    if stays_by_hand { start_blank(player) } else { Ok(()) }
+}
+
+/// Replaces the run by the same cluster at its start, in which nothing happens by itself. This can be undone.
+#[doc(hidden)]
+pub fn start_blank(player: &mut Player) -> Result<(), StartError> {
+    let blank = setup::by_hand::blank(player.session.scenario());
+    player.revise_by(words::STARTED_BLANK, |player| player.try_start(&blank))?;
+    player.pause();
+    player.rest();
+    Ok(())
+}
+
+/// Starts a scenario whose settings the visitor has edited. Saves the faults for [`replay_faults`], unless the network's
+/// settings have changed, which a replay would undo.
+pub fn start_edited(player: &mut Player, next: &Scenario) -> Result<(), StartError> {
+    player.finish_replay();
+    if next.network != player.session.scenario().network {
+        return player.try_start(next);
+    }
+    start_saving_faults(player, next, Player::try_start)
+}
+
+fn start_saving_faults(
+    player: &mut Player,
+    next: &Scenario,
+    start: fn(&mut Player, &Scenario) -> Result<(), StartError>,
+) -> Result<(), StartError> {
     // A visitor can change the protocol and then the network, and still replay the faults from before both.
     let faults = match &player.changes.earlier_faults {
         Some(earlier) if player.last_change().is_none() => Some(earlier.clone()),
@@ -282,9 +317,9 @@ pub fn start_changed(player: &mut Player, change: impl FnOnce(&Scenario) -> Scen
         }
         _ => None,
     };
-    player.start_at_opening(&next)?;
+    start(player, next)?;
     player.changes.replay = faults.as_ref().and_then(|faults| {
-        let mut replay = restart::with_earlier_faults(faults, &next)?;
+        let mut replay = restart::with_earlier_faults(faults, next)?;
         timeout::equalize(&mut replay.scenario, faults.source());
         Some(replay)
     });

@@ -20,7 +20,7 @@ impl Player {
     /// Returns whether a command may control the headline and the playback speed. It may not in a lesson or a
     /// challenge.
     fn follows_commands(&self) -> bool {
-        self.watch.is_empty() && self.task.challenge.is_none() && command::is_followed(self.session.world())
+        !self.has_task() && command::is_followed(self.session.world())
     }
 
     /// Updates the command view, and writes the command's progress into the headline. The view is empty from a single
@@ -32,7 +32,8 @@ impl Player {
             Some(_) => CommandView::default(),
         };
         self.commands = Rc::new(commands);
-        if self.commands.progress.is_some() && self.follows_commands() && self.narrated_beats().is_empty() {
+        let is_reported = self.follows_commands() || (self.commands.has_answer && !self.has_task());
+        if self.commands.progress.is_some() && is_reported && self.narrated_beats().is_empty() {
             command::report_progress(Rc::make_mut(&mut view.headline), &self.commands, self.session.world());
         }
     }

@@ -24,6 +24,8 @@ mod replay;
 pub mod scene;
 mod stall;
 mod stops;
+#[doc(hidden)]
+pub mod take_over;
 mod task;
 mod watch;
 
@@ -424,7 +426,7 @@ impl Player {
             self.playing = false;
         }
         self.run_until = None;
-        let is_command = matches!(action, Action::Step(Verb::Propose { .. }));
+        let is_command = matches!(action, Action::Step(Verb::Propose { .. } | Verb::ProposeOnce { .. }));
         self.changes.dragged = None;
         self.session.act(action);
         self.reevaluate_conditions();

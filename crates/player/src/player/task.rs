@@ -7,6 +7,7 @@ use consensus_engine::evaluation::Stretches;
 use consensus_engine::learning::Challenge;
 use consensus_engine::scenario::{Action, Condition};
 use consensus_engine::session::Session;
+use consensus_views::setup::by_hand::is_told_by_hand;
 use std::rc::Rc;
 
 /// The longest real time that a learner should wait for the run to answer a lesson's question, s.
@@ -24,6 +25,21 @@ impl Player {
     pub fn set_challenge(&mut self, challenge: Rc<Challenge>) {
         self.task.first_move = challenge.first_move();
         self.task.challenge = Some(challenge);
+    }
+
+    pub(crate) fn has_challenge(&self) -> bool {
+        self.task.challenge.is_some()
+    }
+
+    /// Returns whether a lesson or a challenge controls the run.
+    pub(super) fn has_task(&self) -> bool {
+        !self.watch.is_empty() || self.has_challenge()
+    }
+
+    /// Returns whether the visitor tells a story by hand. Each action then takes effect at once, without playback.
+    #[doc(hidden)]
+    pub fn tells_story(&self) -> bool {
+        !self.has_task() && is_told_by_hand(self.session.world())
     }
 
     /// Returns whether the current challenge, if there is one, allows interventions of this kind.

@@ -212,7 +212,8 @@ pub enum Verb {
     Skew { node: NodeId, by_us: i64, ppm: i32 },
     /// Messages arrive now. Manual scheduler only.
     Deliver { pattern: Pattern, count: Count },
-    /// A timer of `node` fires now. `timer` is its index in the protocol's `Timer::ALL`. Manual scheduler only.
+    /// A timer of `node` fires now. `timer` is its index in the protocol's `Timer::ALL`. Under the random
+    /// scheduler, firing early is a fault of the node's clock.
     Fire { node: NodeId, timer: u8 },
     /// Messages are delivered until none is in flight, without firing any timer. Manual scheduler only.
     Settle,

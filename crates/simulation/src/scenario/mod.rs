@@ -14,6 +14,8 @@ mod clause;
 pub mod condition;
 #[doc(hidden)]
 pub mod condition_words;
+#[doc(hidden)]
+pub mod control;
 mod defaults;
 mod error;
 mod field_error;

@@ -4,6 +4,7 @@
 //! fields.
 
 use super::condition;
+use super::control::Control;
 use super::error::ScenarioError;
 use super::fields::{FieldError, Object, list, pick, probability, try_array};
 use super::format::{Count, Lateness, Pattern, Step, Verb, bounds};
@@ -22,7 +23,7 @@ pub struct Context<'a> {
     pub names: &'a Names,
     /// The values that may be proposed. If this is empty, any value is allowed.
     pub values: &'static [&'static str],
-    /// Whether `deliver`, `fire` and `settle` are allowed.
+    /// Whether `deliver` and `settle` are allowed.
     pub manual: bool,
 }
 
@@ -62,8 +63,9 @@ const VERBS: &[Syntax] = &[
     verb("start-adversary", &[]),
     verb("stop-adversary", &[]),
     manual_verb("deliver", &["match", "count"]),
-    manual_verb("fire", &["node", "timer"]),
+    verb("fire", &["node", "timer"]),
     manual_verb("settle", &[]),
+    verb(Control::DisableTcp.name(), &[]),
 ];
 
 /// The verb that only scripts have.
@@ -78,6 +80,8 @@ const ACTIONS: &[Syntax] = &[
     verb("duplicate-message", &["id"]),
     verb("drop-message", &["id"]),
     verb("take-over", &["seed"]),
+    verb(Control::Suspend.name(), &[]),
+    verb(Control::HandBack.name(), &[]),
 ];
 
 /// Reads a script.
@@ -110,7 +114,7 @@ pub fn interventions(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Re
     }
     let mut interventions = Vec::with_capacity(items.len());
     let mut earliest = 0;
-    // After `take-over` the run goes on under the manual scheduler.
+    // After `take-over` or `suspend` the run goes on under the manual scheduler.
     let mut context = Context { ..*context };
     for (i, item) in items.iter().enumerate() {
         let path = Path::Index(path, i);
@@ -118,7 +122,7 @@ pub fn interventions(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Re
         let expected = format_args!("an event from {earliest} to {} (they do not decrease)", bounds::EVENTS);
         earliest = object.try_required("event", expected, |json| unsigned(json, earliest, bounds::EVENTS))?;
         let action = Reader { object, path: &path, context: &context }.action(syntax)?;
-        context.manual |= matches!(action, Action::TakeOver { .. });
+        context.manual |= matches!(action, Action::TakeOver { .. }) || action == Control::Suspend.into();
         interventions.push(Intervention { event: earliest, action });
     }
     Ok(interventions)
@@ -215,6 +219,9 @@ impl Reader<'_> {
         if syntax.manual && !self.context.manual {
             let path = self.object.path_of("do").to_string();
             return Err(ScenarioError::NeedsManualScheduler { path, verb: syntax.name });
+        }
+        if let Some(control) = Control::ALL.into_iter().find(|control| control.name() == syntax.name) {
+            return Ok(control.into());
         }
         let node = || self.node("node");
         Ok(match syntax.name {

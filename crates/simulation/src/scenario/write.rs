@@ -1,6 +1,7 @@
 //! Serialises scenarios and the user's recorded actions (*interventions*) as JSON that parses back to equal values.
 //! Most fields with default values are omitted, to keep files and shareable links short.
 
+use super::control::Control;
 use super::error::ScenarioError;
 use super::fields::{as_probability, keyword_for};
 use super::format::{
@@ -212,6 +213,9 @@ fn insert_action(fields: &mut Map<String, Value>, action: &Action, names: &Names
 
 /// Adds the `do` field and the arguments of a script action to `fields`.
 fn insert_verb(fields: &mut Map<String, Value>, verb: &Verb, names: &Names) {
+    if let Some(control) = Control::of(verb) {
+        return insert_action_json(fields, control.name(), Vec::new());
+    }
     let (name, arguments) = match verb {
         Verb::Propose { node, value } => ("propose", vec![node_field(node), ("value", json!(value))]),
         Verb::ProposeOnce { node, value } => {

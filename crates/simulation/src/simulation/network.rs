@@ -70,6 +70,8 @@ pub struct Network {
     latest: Option<Vec<u64>>,
     /// By link, if links are first-in, first-out: the id of the newest message that has arrived, plus one.
     arrived: Vec<u32>,
+    /// Whether a delayed message holds up the later ones of its link. This outlasts the connections of in-order links.
+    pub(super) delays_in_order: bool,
     /// The connections that a partition or a cut has stalled. Only in-order links have connections.
     pub(super) stalled: Vec<StalledConnection>,
     /// The delays that a `destabilize` step has set.
@@ -104,6 +106,7 @@ impl Network {
             slow_links: Vec::new(),
             latest: fifo.then(|| vec![0; MAX_NODES * MAX_NODES]),
             arrived: if fifo { vec![0; MAX_NODES * MAX_NODES] } else { Vec::new() },
+            delays_in_order: config.links == Links::InOrder,
             stalled: Vec::new(),
             lateness: None,
             loses_after_gst: false,

@@ -49,6 +49,8 @@ pub(super) enum FollowUp {
     Lose { id: u32, slot: u32 },
     /// Start the node again. Its disk was lost in the event `cause`.
     Boot { node: NodeId, cause: u32 },
+    /// Fire a timer before it is due.
+    Fire { node: NodeId, timer: u8 },
 }
 
 /// Counts the client retries under the manual scheduler since the last script step or reply.

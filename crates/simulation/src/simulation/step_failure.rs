@@ -31,7 +31,7 @@ pub enum StepError {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum VerbError {
-    #[error("deliver, fire and settle are for the manual scheduler")]
+    #[error("deliver and settle are for the manual scheduler")]
     NeedsManualScheduler,
     #[error("destabilize, stabilize and the steps of the adversary are for the random scheduler")]
     NeedsRandomScheduler,

@@ -49,9 +49,10 @@ pub enum EventKind {
     Slow,
     /// The clock of a node jumps or changes its rate.
     Skew,
-    /// A `drop`, `duplicate` or `delay` step will apply to the next `data` matching messages.
+    /// A `drop`, `duplicate` or `delay` step will apply to the next `data` matching messages. If `data` is 0, the links
+    /// stop working as TCP does.
     Rule,
-    /// The run switches to the manual scheduler.
+    /// The run switches to the manual scheduler or, if `data` is 1, back from it.
     TakeOver,
     /// The network starts to delay messages. `data` is the fraction affected, in parts per million.
     Destabilize,
@@ -95,6 +96,9 @@ impl Event {
     pub(super) const REPEATED: u8 = 1;
     /// The bit of `aux` that marks a request to a node that does not respond.
     pub(super) const UNHEARD: u8 = 2;
+
+    /// The `data` of an [`EventKind::TakeOver`] in which the run continues by itself.
+    pub(crate) const HANDED_BACK: u32 = 1;
 
     /// Returns whether a node starts again after a crash.
     pub(crate) fn is_restart(&self) -> bool {

@@ -25,6 +25,7 @@ mod quiescence;
 mod requests;
 mod roles;
 mod stability;
+mod suspension;
 mod timers;
 mod timing;
 mod verbs;
@@ -62,6 +63,7 @@ use lapses::Lapses;
 use membership::Configuration;
 use quiescence::QuiescenceCheck;
 use std::sync::Arc;
+use suspension::Suspension;
 use withholding::Withholding;
 
 /// Evaluates the condition of an `expect` step. It is a callback because conditions can refer to the diagnosis of a
@@ -113,6 +115,8 @@ pub struct World {
     scheduler: AdversaryScheduler,
     /// The adversary of a `start-adversary` step, which only delays messages.
     withholding: Withholding,
+    /// Set while the user has suspended the clients, the timers and the script.
+    suspension: Option<Suspension>,
 
     // Recording and property checking.
     trace: Trace,
@@ -143,7 +147,7 @@ impl World {
         self.ledger.broke(assumption, self.last_event(), self.now, || cause.to_owned());
     }
 
-    /// Executes exactly one event. Returns false if the run has ended.
+    /// Executes exactly one event. Returns false if the run has ended, or is suspended and waits for the user.
     pub fn step(&mut self) -> bool {
         let before = self.events;
         while self.events == before && self.ended.is_none() {
@@ -158,6 +162,8 @@ impl World {
                 self.execute_follow_up(follow_up);
             } else if let Some(node) = self.next_node_to_start() {
                 self.boot(node, BootKind::FirstStart, self.events);
+            } else if self.is_suspended() && self.next_at().is_none() {
+                break;
             } else {
                 self.advance();
             }
@@ -264,7 +270,7 @@ impl World {
                     flight.live && flight.seq == entry.seq
                 }
                 Due::Written { node } => self.nodes[NodeId(node)].disk.expects(entry.seq),
-                _ if entry.seq < self.script.ignored_below => false,
+                _ if entry.seq < self.script.ignored_below || self.suspension.is_some() => false,
                 Due::Client { client } => self.clients.expects(client, entry.seq),
                 Due::Timer { node, timer } => self.timer_due(entry, node, timer),
             };
@@ -381,9 +387,9 @@ impl World {
         has_effect
     }
 
-    /// Returns whether steps of the script are still to come or under way.
+    /// Returns whether steps of the script are still to come or under way. A suspended script has none to come.
     pub fn scripted(&self) -> bool {
-        !self.script.done(&self.scenario)
+        if self.is_suspended() { self.script.under_way() > 0 } else { !self.script.done(&self.scenario) }
     }
 
     /// Appends a step to the script, and resumes the run if it had run out of events.

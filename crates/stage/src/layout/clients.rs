@@ -40,7 +40,7 @@ pub struct ClientBox {
     pub is_stacked: bool,
     pub name: String,
     pub colour: u8,
-    /// Whether the client has waited unusually long, or for a node that has crashed.
+    /// Whether the client has waited unusually long or for a node that has crashed, or has read a stale value.
     pub is_held_up: bool,
     #[doc(hidden)]
     pub id: ClientId,
@@ -189,7 +189,7 @@ impl Placer<'_> {
 
     fn add_status(&mut self, placed: &mut ClientBox, client: &Client, [command, state]: [String; 2], slot: Rect) {
         let style = text::regular(self.font);
-        placed.is_held_up = client.is_held_up();
+        placed.is_held_up = client.is_held_up() || client.has_stale_answer();
         placed.is_stacked &= placed.area.bottom() + self.status_height() <= slot.bottom();
         // A low row has no space for two lines, so a single line may be wider.
         let is_widened = self.is_stacked && !placed.is_stacked;

@@ -63,6 +63,16 @@ pub(super) fn place(content: &Content<'_>, gutter: &Gutter, lanes: &Lanes, font:
     styles.into_iter().find_map(attempt).unwrap_or_default()
 }
 
+/// Returns how soon a message joins the pile: first those without an effect, then heartbeats, then acknowledgements.
+fn pile_rank(message: &Waiting) -> u8 {
+    match message.sign.glyph {
+        _ if !message.matters => 3,
+        Glyph::Plain => 2,
+        Glyph::Stored => 1,
+        _ => 0,
+    }
+}
+
 struct Placer<'a> {
     content: &'a Content<'a>,
     gutter: &'a Gutter,
@@ -92,10 +102,7 @@ impl Placer<'_> {
                 None => None,
             });
         }
-        let mut placed = Vec::new();
-        for (queue, reserved) in queues.iter().zip(&reserved) {
-            placed.push(self.place_queue(queue, *reserved)?);
-        }
+        let mut placed = self.place_queues(&queues, &reserved)?;
         for ((node, inbox), reserved) in nodes().zip(&mut placed).zip(reserved) {
             let has_pile = inbox.cards.iter().any(|card| card.face.sign.is_none());
             if inboxes.by_hand && !inbox.cards.is_empty() && !has_pile {
@@ -106,32 +113,39 @@ impl Placer<'_> {
         Some(placed)
     }
 
-    /// Places the cards of one receiver, the oldest first, and the pile of the other messages in `reserved`.
-    fn place_queue(&mut self, queue: &[&Waiting], reserved: Option<Rect>) -> Option<Inbox> {
-        // Messages without an effect are the first to join the pile, followed by those without an icon of their own.
-        let mut ranked = queue.to_vec();
-        ranked.sort_by_key(|message| (!message.matters, message.sign.glyph == Glyph::Plain));
-        let mut piled = ranked.split_off(MAX_CARDS.min(ranked.len()));
-        // A short lane has the least choice.
+    /// Places the cards of each receiver, and the pile of its other messages in the space that is `reserved` for it.
+    fn place_queues(&mut self, queues: &[Vec<&Waiting>], reserved: &[Option<Rect>]) -> Option<Vec<Inbox>> {
+        let mut candidates = Vec::new();
+        let mut piles = Vec::new();
+        for queue in queues {
+            let mut ranked = queue.clone();
+            ranked.compact_sort_by_key(|message| (pile_rank(message), message.id));
+            piles.push(ranked.split_off(MAX_CARDS.min(ranked.len())));
+            candidates.extend(ranked);
+        }
+        // If space is short, the messages that matter have the first choice. A short lane has the least choice.
+        let rank = |message: &Waiting| self.style.pile.map(|_| pile_rank(message));
         let length = |message: &Waiting| self.gutter.straight_path(message.from, message.to, None).length() as u32;
-        ranked.compact_sort_by_key(|message| (length(message), message.id));
+        candidates.compact_sort_by_key(|message| (rank(message), message.to, length(message), message.id));
 
-        let mut cards = Vec::new();
-        for message in ranked {
+        let mut inboxes = Vec::from_iter(queues.iter().map(|_| Inbox { cards: Vec::new(), arrow: None }));
+        for message in candidates {
             let builder = CardBuilder::on_lane(self.content, self.font, self.height);
             let card = builder.message_card(message, self.style.detail);
             match self.claim_on_lane(message, card.area) {
-                Some(area) => cards.push(card.centred_on(area.middle())),
-                None => piled.push(message),
+                Some(area) => inboxes[message.to.index()].cards.push(card.centred_on(area.middle())),
+                None => piles[message.to.index()].push(message),
             }
         }
-        cards.compact_sort_by_key(|card| card.messages[0]);
-        if !piled.is_empty() {
-            let reserved = reserved?;
-            let pile = self.pile(&piled, !cards.is_empty(), reserved.height);
-            cards.push(Card { area: reserved, ..pile.centred_on(reserved.middle()) });
+        for ((Inbox { cards, .. }, piled), reserved) in inboxes.iter_mut().zip(piles).zip(reserved) {
+            cards.compact_sort_by_key(|card| card.messages[0]);
+            if !piled.is_empty() {
+                let reserved = (*reserved)?;
+                let pile = self.pile(&piled, !cards.is_empty(), reserved.height);
+                cards.push(Card { area: reserved, ..pile.centred_on(reserved.middle()) });
+            }
         }
-        Some(Inbox { cards, arrow: None })
+        Some(inboxes)
     }
 
     fn pile(&self, messages: &[&Waiting], has_other_cards: bool, height: f64) -> Card {

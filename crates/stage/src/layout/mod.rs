@@ -35,6 +35,7 @@ mod legend_entry;
 mod network;
 mod parked;
 mod paths;
+mod pointing;
 mod ring;
 mod roles;
 mod row;

@@ -5,6 +5,7 @@
 //! kinds of fault an assumption rules out.
 
 use super::Culprit;
+use consensus_engine::internal::Control;
 use consensus_engine::properties::Assumption::{self, *};
 use consensus_engine::protocol::SettingValue;
 use consensus_engine::protocol::liars::{LIARS, is_byzantine_setting};
@@ -117,7 +118,10 @@ fn restore_settings(scenario: &mut Scenario, assumption: Assumption) {
 /// Removes the script steps and user actions that break `assumption`.
 fn remove_faults(recording: &mut Recording, assumption: Assumption, tolerated_crashes: usize) {
     let mut crashes = 0;
+    let has_timed_timers = recording.scenario.network.scheduler == Scheduler::Random;
     retain_actions(recording, |action| match action {
+        _ if Control::of_action(action) == Some(Control::DisableTcp) => true,
+        _ if Control::of_action(action).is_some() => !forbids_delays(assumption),
         Action::Step(Verb::Restart { disk_lost, .. }) => {
             if assumption == StableStorage {
                 *disk_lost = false;
@@ -136,6 +140,7 @@ fn remove_faults(recording: &mut Recording, assumption: Assumption, tolerated_cr
         | Action::HoldMessage { .. }
         | Action::TakeOver { .. } => !forbids_delays(assumption),
         Action::Step(Verb::Pause { .. }) => !forbids_slow_nodes(assumption),
+        Action::Step(Verb::Fire { .. }) if has_timed_timers => !forbids_clock_faults(assumption),
         Action::Step(Verb::Skew { .. }) => !forbids_clock_faults(assumption),
         _ => true,
     });

@@ -6,6 +6,8 @@
 //! that neither the user nor the scenario's script intervenes.
 
 pub mod broadcast;
+#[doc(hidden)]
+pub mod change;
 pub mod decision;
 pub mod liars;
 pub mod log;

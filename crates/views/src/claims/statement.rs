@@ -3,7 +3,7 @@
 
 use super::{
     BroadcastClaim, DecisionClaim, LiarClaim, LogClaim, NetworkClaim, NodeClaim, OrderClaim, PaxosClaim, RoundClaim,
-    StallClaim, Verdict, decision::DuelClaim,
+    StallClaim, Verdict, change::ChangeClaim, decision::DuelClaim,
 };
 use consensus_engine::protocol::ProtocolInfo;
 
@@ -36,6 +36,7 @@ statement!(
     Order(OrderClaim),
     Liars(LiarClaim),
     Stall(StallClaim),
+    Change(ChangeClaim),
     Verdict(Verdict)
 );
 
@@ -54,6 +55,7 @@ impl Statement {
             Statement::Order(claim) => claim.sentence(),
             Statement::Liars(claim) => claim.sentence(),
             Statement::Stall(claim) => claim.sentence(),
+            Statement::Change(claim) => claim.sentence(),
             Statement::Verdict(claim) => claim.sentence(protocol),
         }
     }

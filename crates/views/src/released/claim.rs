@@ -32,6 +32,7 @@ macro_rules! claim {
                     Statement::Duel(claim) => Claim::Verdict(Verdict::Because(claim.sentence())),
                     Statement::Order(claim) => Claim::Verdict(Verdict::Because(claim.sentence())),
                     Statement::Stall(claim) => Claim::Verdict(Verdict::Because(claim.sentence())),
+                    Statement::Change(claim) => Claim::Verdict(Verdict::Because(claim.sentence())),
                     Statement::Liars(claim) => Claim::Verdict(Verdict::Because(claim.sentence())),
                 }
             }

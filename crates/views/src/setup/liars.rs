@@ -44,13 +44,16 @@ pub fn are_possible(scenario: &Scenario) -> bool {
     scenario.protocol.allows_byzantine_nodes() && scenario.nodes >= 3
 }
 
-/// Returns a recording of the run so far, in which the leader turns Byzantine at the next millisecond.
+/// Returns a recording of the run so far, in which the leader turns Byzantine within a millisecond.
 pub fn try_with_lying_leader(session: &Session) -> Result<Recording, NoLeaderError> {
     let world = session.world();
     let leader = world.try_node_named(LEADER, NodeState::Up).ok().filter(|node| world.leadership(*node).is_some());
     let leader = leader.ok_or(NoLeaderError { role: world.scenario().protocol.leader_word() })?;
     let mut recording = recording_up_to(session, world.events());
-    add(&mut recording.scenario, leader, world.now() / 1000 + 1);
+    // Under manual delivery without a script, no time passes before the visitor's next action.
+    let is_unscripted = world.is_suspended() || world.scenario().script.is_empty();
+    let delay_ms = if world.network().manual() && is_unscripted { 0 } else { 1 };
+    add(&mut recording.scenario, leader, world.now() / 1000 + delay_ms);
     // Drop upcoming unstable periods, which would depose the leader before its conflicting messages arrive.
     let is_upcoming = |step: &Step| {
         matches!(step.verb, Verb::Destabilize(_) | Verb::Stabilize) && step.at_us.is_some_and(|at| at > world.now())

@@ -1,6 +1,8 @@
 //! Builds the scenario that the page shows on load, and applies the user's changes to a scenario: its protocol,
 //! network, size and settings.
 
+#[doc(hidden)]
+pub mod by_hand;
 mod choices;
 pub mod delays;
 mod families;

@@ -19,7 +19,9 @@ pub fn is_retry(event: &Event) -> bool {
 /// Returns the commands that the user has submitted so far, as (event index, command text).
 pub fn sent(world: &World) -> impl DoubleEndedIterator<Item = (u32, &str)> {
     world.interventions().iter().filter_map(|intervention| match &intervention.action {
-        Action::Step(Verb::Propose { value, .. }) => Some((u32::try_from(intervention.event).ok()?, value.as_str())),
+        Action::Step(Verb::Propose { value, .. } | Verb::ProposeOnce { value, .. }) => {
+            Some((u32::try_from(intervention.event).ok()?, value.as_str()))
+        }
         _ => None,
     })
 }

@@ -65,6 +65,10 @@ pub fn message(moment: &Moment<'_>) -> Checked {
     let Some(role) = role else { return Ok(()) };
     // A message that waited for the disk was made by one of the handlers since the write began.
     let event = world.trace().events[flight.sent as usize];
+    if event.kind == EventKind::Duplicate {
+        // The sender's role may have changed since it sent the original.
+        return Ok(());
+    }
     let first = if event.kind == EventKind::Write { event.cause } else { flight.sent };
     let mut world = moment.session.at(first);
     while world.cluster().role(sender) != Some(role) {

@@ -32,10 +32,11 @@ pub fn check(claim: &LogClaim, moment: &Moment<'_>) -> Checked {
             leads(node)
                 && (world.leaderships().len() > 1
                     || !faults.is_empty()
-                    || !times(world, &[EventKind::Rule, EventKind::Skew]).is_empty())
+                    || !times(world, &[EventKind::Rule, EventKind::Skew, EventKind::TakeOver]).is_empty())
         ),
         LogClaim::StillLeads(node) => {
-            let changes = faults.into_iter().chain(times(world, &[EventKind::Rule, EventKind::Skew]));
+            let changes = times(world, &[EventKind::Rule, EventKind::Skew, EventKind::TakeOver]);
+            let changes = faults.into_iter().chain(changes);
             ensure!(leads(node) && elected_at(node) < changes.max());
         }
         LogClaim::LeadsWithout { leader, others } => {

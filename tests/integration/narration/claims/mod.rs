@@ -5,6 +5,7 @@
 //! `FIRST_VISITOR` sets the first seed.
 
 mod broadcast;
+mod change;
 mod compare;
 mod decision;
 mod details;
@@ -80,6 +81,7 @@ fn check(claim: &Statement, moment: &Moment<'_>) -> Checked {
         Statement::Order(claim) => order::check(claim, moment),
         Statement::Liars(claim) => liars::check(claim, moment),
         Statement::Stall(claim) => root_causes::check(claim, moment),
+        Statement::Change(claim) => change::check(claim, moment),
         Statement::Verdict(claim) => stage::verdict(claim, moment),
     }
 }
@@ -175,6 +177,17 @@ fn what_random_visitors_are_told_is_true() {
     println!("{moments} moments: {:#?}", findings.checked);
     findings.assert_none();
     assert!(wanted < QUICK_MOMENTS || findings.checked.len() >= 70, "only {} kinds were met", findings.checked.len());
+}
+
+#[test]
+fn what_visitors_who_act_in_the_picture_are_told_is_true() {
+    let mut findings = Findings::default();
+    for case in cases(TestEffort::new(96, 960).overridden_by("VISITORS").seeds_from("FIRST_VISITOR", 0)) {
+        visitor::visit_by_hand(case, |moment| findings.examine(moment));
+    }
+    findings.assert_none();
+    let changes = Vec::from_iter(findings.checked.keys().filter(|kind| kind.starts_with("Change::")));
+    assert!(changes.len() >= 8, "{changes:?}");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use crate::claims::Checked;
 use crate::claims::future::Future;
 use consensus_engine::internal::stall::Stall;
-use consensus_engine::protocol::Problem;
+use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_narration::headline::Try;
@@ -96,6 +96,15 @@ fn makes_progress(moment: &Moment<'_>, future: &mut Future) -> bool {
 
 /// Returns whether the run delivers something new without a further proposal.
 fn progresses_unaided(moment: &Moment<'_>, future: &mut Future) -> bool {
+    let world = future.session.world();
+    let has_only_one_shot_clients = world.scenario().clients.is_none_or(|clients| clients.count == 0);
+    let is_sent_once = |action: &Action| matches!(action, Action::Step(Verb::ProposeOnce { .. }));
+    if has_only_one_shot_clients && world.interventions().iter().any(|intervention| is_sent_once(&intervention.action))
+    {
+        // A command of a story that was told by hand may be lost for good, so another one must show the progress.
+        let node = world.largest_group(future.witness.taking_part(world)).iter().next().unwrap_or(NodeId(0));
+        future.perform(Verb::Propose { node, value: "1".to_owned() });
+    }
     let idle = |future: &Future| future.session.world().clients().all_answered();
     future.eventually(|future| {
         idle(future)

@@ -19,7 +19,7 @@ fn a_script_that_is_too_long_is_rejected() {
 #[test]
 fn unknown_verbs_are_rejected_with_the_valid_choices() {
     let verbs = "propose, crash, restart, pause, resume, partition, heal, cut, join, drop, duplicate, delay, slow, \
-                 skew, destabilize, stabilize, start-adversary, stop-adversary, deliver, fire, settle, expect";
+                 skew, destabilize, stabilize, start-adversary, stop-adversary, deliver, fire, settle, disable-tcp, expect";
     assert_rejected_with(
         "/script/2/do",
         json!("mend"),
@@ -170,9 +170,7 @@ fn kinds_and_timers_that_the_protocol_does_not_have_are_rejected() {
 
 #[test]
 fn manual_steps_are_rejected_under_other_schedulers() {
-    for step in
-        [json!({ "do": "deliver" }), json!({ "do": "fire", "node": 0, "timer": "Election" }), json!({ "do": "settle" })]
-    {
+    for step in [json!({ "do": "deliver" }), json!({ "do": "settle" })] {
         let name = step["do"].as_str().unwrap();
         let message = format!("script[0].do: {name} needs the scheduler \"manual\" or \"adversary\"");
         assert_rejected(&with(documented(), "/script", json!([step])), &message);

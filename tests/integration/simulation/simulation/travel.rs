@@ -263,7 +263,7 @@ fn an_impossible_action_changes_nothing() {
         Action::Step(Verb::Restart { node, disk_lost: true }),
         Action::Step(Verb::Resume { node }),
         Action::Step(Verb::Settle),
-        Action::Step(Verb::Fire { node, timer: 0 }),
+        Action::Step(Verb::Fire { node, timer: u8::MAX }),
         Action::Step(Verb::Drop {
             pattern: Pattern { from: Some(node), to: Some(node), kind: None, skip: 0 },
             count: Count::All,

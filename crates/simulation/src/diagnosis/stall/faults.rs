@@ -3,7 +3,7 @@
 use crate::diagnosis::crashed_nodes;
 use crate::scenario::{Action, Model, Scenario, Verb};
 use crate::simulation::{MessageRule, World};
-use consensus_protocols::protocol::{NodeId, SettingKind, SettingValue, SettingsError};
+use consensus_protocols::protocol::{NodeId, Problem, SettingKind, SettingValue, SettingsError};
 use consensus_protocols::protocols::flooding;
 
 /// A disk is suspected if a write can take this long, µs.
@@ -55,7 +55,7 @@ impl Fault {
         faults.extend((world.is_unstable() || network.lateness().is_some()).then_some(Fault::Lateness));
         faults.extend(nodes().filter(|node| network.slowness(*node, *node) > 0).map(Fault::SlowNode));
         faults.extend(network.slow_links().iter().map(|&(from, to, _)| Fault::SlowLink(from, to)));
-        faults.extend((!network.is_fully_connected()).then_some(Fault::Cuts));
+        faults.extend(has_relevant_cuts(world).then_some(Fault::Cuts));
         faults.extend((!held.is_empty()).then_some(Fault::HeldMessages(held)));
         faults.extend(world.message_rules().map(Fault::Rule));
         faults.extend(nodes().filter(drifts).map(Fault::Drift));
@@ -169,4 +169,14 @@ pub(super) fn longer_timeouts(world: &World, delay_us: u64) -> Settings {
         settings.push((setting.name, value));
     }
     settings
+}
+
+/// Returns whether links are cut, other than those of crashed nodes that the protocol can do without.
+fn has_relevant_cuts(world: &World) -> bool {
+    let (network, up) = (world.network(), world.up());
+    if world.can_progress() && world.scenario().protocol.problem != Problem::Broadcast {
+        up.iter().any(|from| up.iter().any(|to| from != to && network.blocked(from, to)))
+    } else {
+        !network.is_fully_connected()
+    }
 }

@@ -2,8 +2,10 @@
 //! stalls, resumes or breaks. Only scenarios with in-order links have connections.
 
 use super::World;
+use crate::scenario::Links;
 use crate::simulation::network::{StalledConnection, Transmission};
 use crate::simulation::script::FollowUp;
+use crate::simulation::trace::EventKind;
 use crate::simulation::traffic::MessageHandle;
 use consensus_protocols::protocol::NodeId;
 
@@ -21,6 +23,24 @@ impl World {
                 self.retransmit(b, a);
             }
         }
+    }
+
+    /// Executes a `disable-tcp` step.
+    pub(super) fn disable_tcp(&mut self) {
+        if self.network.in_order() {
+            self.record_event(EventKind::Rule, NodeId(0), NodeId(0), 0, 0, self.events);
+            self.close_connections();
+        }
+    }
+
+    /// Leaves the links without connections. The messages that wait in a stalled one are lost.
+    pub(super) fn close_connections(&mut self) {
+        for StalledConnection { nodes: (a, b), .. } in std::mem::take(&mut self.network.stalled) {
+            self.break_connection(a, b);
+            self.note_unreliable_links("partition or cut");
+        }
+        self.network.config.links = Links::AnyOrder;
+        self.check_network_assumptions();
     }
 
     /// Returns when the connection of the message in `slot` will time out, in µs, if it is currently stalled.
@@ -46,7 +66,7 @@ impl World {
     pub(super) fn postpone(&mut self, slot: u32, at: u64) {
         let flight = self.traffic[slot];
         self.schedule_arrival(slot, at);
-        if !self.network.in_order() {
+        if !self.network.delays_in_order || self.network.manual() {
             return;
         }
         self.network.enforce_fifo(flight.from, flight.to, at);

@@ -128,7 +128,7 @@ impl World {
     pub(super) fn skew(&mut self, node: NodeId, by_us: i64, ppm: i32) {
         self.trace.details.push((self.events, format!("by {} ms and {ppm} ppm", by_us / 1000)));
         self.record_fault(EventKind::Skew, node, node, ppm as u32);
-        self.check_assumptions_after_skew(by_us, ppm);
+        self.check_assumptions_after_clock_fault(by_us, ppm, "skew");
 
         let now = self.now;
         self.nodes[node].clock.skew(now, by_us, ppm);
@@ -150,18 +150,37 @@ impl World {
         }
     }
 
+    /// Fires an armed timer of a running node. Under the random scheduler, firing it early is a fault of the node's
+    /// clock, which is an event of its own, so the timer fires in the next one.
+    pub(super) fn force_timeout(&mut self, node: NodeId, timer: u8) {
+        const CAUSE: &str = "a timer that fired early";
+        let early_us = self.nodes[node].timers[usize::from(timer)].at.saturating_sub(self.now);
+        if early_us > 0 && !self.network.manual() {
+            self.trace.details.push((self.events, "so that a timer fires early".to_owned()));
+            self.record_fault(EventKind::Skew, node, node, self.nodes[node].clock.ppm() as u32);
+            self.check_assumptions_after_clock_fault(early_us as i64, 0, CAUSE);
+            self.note_momentary(LapseCause::Clock(node));
+            return self.script.follow_ups.push_back(FollowUp::Fire { node, timer });
+        }
+        self.fire_now(node, timer);
+        // Timers have no schedule under the other schedulers, but leases still rely on them.
+        if early_us > 0 && self.lease_drift().is_some() {
+            self.break_assumption(Assumption::LeaseClocks, CAUSE);
+        }
+    }
+
     /// Records the assumptions about clocks that a jump of `by_us` or a drift of `ppm` breaks.
-    fn check_assumptions_after_skew(&mut self, by_us: i64, ppm: i32) {
+    fn check_assumptions_after_clock_fault(&mut self, by_us: i64, ppm: i32, cause: &str) {
         let exceeds = |max_drift_ppm: u32| by_us != 0 || ppm.unsigned_abs() > max_drift_ppm;
         let NetworkConfig { model, drift_ppm, .. } = *self.network.config();
         if model == Model::Synchronous {
-            self.break_assumption(Assumption::PerfectClocks, "skew");
+            self.break_assumption(Assumption::PerfectClocks, cause);
         }
         if model == Model::PartiallySynchronous && exceeds(drift_ppm) {
-            self.break_assumption(Assumption::DriftWithinRho, "skew");
+            self.break_assumption(Assumption::DriftWithinRho, cause);
         }
         if self.lease_drift().is_some_and(exceeds) {
-            self.break_assumption(Assumption::LeaseClocks, "skew");
+            self.break_assumption(Assumption::LeaseClocks, cause);
         }
     }
 }

@@ -63,6 +63,7 @@ impl World {
             byzantine: ByzantineNodes::new(byzantine),
             scheduler: Default::default(),
             withholding: Default::default(),
+            suspension: None,
             trace: Default::default(),
             notes: Default::default(),
             chosen: Default::default(),
@@ -89,7 +90,7 @@ impl World {
     }
 
     /// Records the assumptions that the network configuration breaks from the start.
-    fn check_network_assumptions(&mut self) {
+    pub(super) fn check_network_assumptions(&mut self) {
         let config = *self.network.config();
         if self.scenario.protocol.timing == TimingModel::Synchronous && config.model != Model::Synchronous {
             let cause =

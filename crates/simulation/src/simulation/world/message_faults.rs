@@ -50,7 +50,7 @@ impl World {
 
     /// Applies the pending `drop`, `duplicate` and `delay` rules to a message that was just sent.
     pub(super) fn apply_message_rules(&mut self, slot: u32) {
-        if !self.script.rules.is_empty() {
+        if !self.script.rules.is_empty() && !self.is_suspended() {
             self.script.apply_rules(slot, &self.traffic[slot]);
         }
     }
@@ -72,7 +72,10 @@ impl World {
         self.disturbances.note_fault(self.now);
         match fault {
             MessageFault::Drop => {
-                self.note_unreliable_links("drop");
+                // A node can crash while it is sending, so reliable links promise nothing about its last messages.
+                if self.nodes[from].up {
+                    self.note_unreliable_links("drop");
+                }
                 self.note_dropped(&flight);
                 self.lose(slot, EventKind::Drop);
             }

@@ -304,7 +304,7 @@ impl World {
     /// Returns whether only manual steps can continue the run: the script is done, no disk is writing, and every
     /// message in flight is held or waits at a paused node.
     pub fn only_manual_steps_left(&self) -> bool {
-        self.script.done(&self.scenario)
+        !self.scripted()
             && self.nodes.iter().all(|node| !node.disk.is_writing())
             && self.in_flight().all(|(_, flight)| flight.held || self.paused(flight.to))
     }

@@ -34,6 +34,20 @@ impl World {
         }
     }
 
+    /// Gives a new wake-up to each client that has something left to do.
+    pub(super) fn resume_clients(&mut self) {
+        let regular = 0..self.clients.regular.len() as u32;
+        let one_shot = (FIRST_ONE_SHOT..).take(self.clients.one_shot.len());
+        for id in regular.chain(one_shot) {
+            if self.clients.client(id).is_some_and(|client| client.waiting.is_some()) {
+                self.schedule_client(id, self.clients.timeout(id));
+            } else if id < FIRST_ONE_SHOT {
+                let think_us = self.clients.draw_think_time();
+                self.schedule_client(id, think_us);
+            }
+        }
+    }
+
     fn schedule_client(&mut self, id: u32, delay_us: u64) {
         let seq = self.queue.add(self.now + delay_us, Due::Client { client: id });
         self.clients.client_mut(id).seq = seq;

@@ -66,6 +66,10 @@ impl World {
         self.nodes.timeout_changes.iter()
     }
 
+    pub(super) fn is_armed(&self, node: NodeId, timer: u8) -> bool {
+        self.nodes[node].timers.get(usize::from(timer)).is_some_and(|state| state.is_armed)
+    }
+
     /// Returns the range with which a timer was last armed, or `None` if it never was.
     pub(crate) fn last_timer_range_us(&self, node: NodeId, timer: u8) -> Option<(u64, u64)> {
         Some(self.nodes[node].timers[usize::from(timer)].range).filter(|(_, max)| *max > 0)

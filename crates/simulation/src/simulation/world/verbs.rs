@@ -7,6 +7,7 @@
 use super::World;
 use crate::properties::Assumption;
 use crate::scenario::condition::NodeState;
+use crate::scenario::control::Control;
 use crate::scenario::{Action, LEADER, Model, Pattern, Verb};
 use crate::simulation::clients::RetryPolicy;
 use crate::simulation::queue::Due;
@@ -21,7 +22,7 @@ impl World {
     /// Returns the time of the script's next action, in µs. `next_due` is the time of the next entry in the queue.
     pub(super) fn script_due(&self, next_due: Option<u64>) -> Option<u64> {
         let under_way = self.script.under_way() > 0;
-        if !under_way && self.script.next >= self.scenario.script.len() {
+        if !under_way && (self.script.next >= self.scenario.script.len() || self.is_suspended()) {
             return None;
         }
         let scheduled_at = if under_way { None } else { self.scenario.script[self.script.next].at_us };
@@ -95,7 +96,10 @@ impl World {
                 let disk_lost = true;
                 self.reboot(node, disk_lost, cause);
             }
-            FollowUp::Fault { .. } | FollowUp::Lose { .. } | FollowUp::Boot { .. } => {}
+            FollowUp::Fire { node, timer } if self.nodes[node].is_running() && self.is_armed(node, timer) => {
+                self.fire(node, timer)
+            }
+            FollowUp::Fault { .. } | FollowUp::Lose { .. } | FollowUp::Boot { .. } | FollowUp::Fire { .. } => {}
         }
     }
 
@@ -156,6 +160,10 @@ impl World {
 
     /// Executes an instruction, or returns why it is impossible.
     fn perform(&mut self, verb: &Verb) -> Result<(), VerbError> {
+        if let Some(control) = Control::of(verb) {
+            self.execute_control(control);
+            return Ok(());
+        }
         self.check_network_allows(verb)?;
         let verb = self.resolve_roles(verb)?;
         if !matches!(verb, Verb::Propose { .. } | Verb::ProposeOnce { .. }) {
@@ -226,9 +234,17 @@ impl World {
         Ok(())
     }
 
+    fn execute_control(&mut self, control: Control) {
+        match control {
+            Control::DisableTcp => self.disable_tcp(),
+            Control::Suspend => self.suspend(),
+            Control::HandBack => self.hand_back(),
+        }
+    }
+
     /// Rejects an instruction that needs another scheduler or network model.
     fn check_network_allows(&self, verb: &Verb) -> Result<(), VerbError> {
-        if matches!(verb, Verb::Deliver { .. } | Verb::Fire { .. } | Verb::Settle) && !self.network.manual() {
+        if matches!(verb, Verb::Deliver { .. } | Verb::Settle) && !self.network.manual() {
             return Err(VerbError::NeedsManualScheduler);
         }
         if (verb.changes_stability() || verb.changes_adversary()) && self.network.manual() {
@@ -239,13 +255,13 @@ impl World {
 
     fn try_fire(&mut self, node: NodeId, timer: u8) -> Result<(), VerbError> {
         let name = self.scenario.protocol.timers().get(usize::from(timer)).copied().unwrap_or("no such");
-        if !self.nodes[node].timers[usize::from(timer)].is_armed {
+        if !self.is_armed(node, timer) {
             return Err(VerbError::TimerNotArmed { node, timer: name });
         }
         if self.nodes[node].paused {
             return Err(VerbError::TimerOfPausedNode { node });
         }
-        self.fire_now(node, timer);
+        self.force_timeout(node, timer);
         Ok(())
     }
 

@@ -156,7 +156,12 @@ impl World {
         if moves_gst {
             self.postpone_gst();
         }
-        self.withholding.has_moved_gst = moves_gst;
+        self.begin_withholding(moves_gst);
+    }
+
+    /// Activates the adversary, which also withholds the messages in flight.
+    pub(super) fn begin_withholding(&mut self, has_moved_gst: bool) {
+        self.withholding.has_moved_gst = has_moved_gst;
         self.withholding.start(self.now);
         let slots: Vec<u32> = self.oldest_first(|flight| !flight.held).map(|(slot, _)| slot).collect();
         for slot in slots {

@@ -10,6 +10,7 @@
 use super::allowed::is_move;
 use super::{ChallengeError, words};
 use consensus_engine::internal::CompactSort;
+use consensus_engine::internal::Control;
 use consensus_engine::learning::solution;
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Scheduler, Step, Stop, Verb, bounds};
 use consensus_engine::session::Session;
@@ -88,8 +89,13 @@ pub(super) fn split_run(run: &Recording, takeover: Option<u32>) -> Result<SplitR
     let setup_count = run.interventions.partition_point(|intervention| intervention.event < takeover.into());
     let mut world = Session::initial_world(run.clone())?;
     let is_manual = run.scenario.network.scheduler == Scheduler::Manual;
-    let setup_steps = interventions_as_steps(&mut world, run, setup_count)?;
+    let mut setup_steps = interventions_as_steps(&mut world, run, setup_count)?;
     step_to(&mut world, takeover);
+    // Students cannot switch off TCP, so their moves need links without it from the start.
+    let disable_tcp = Verb::from(Control::DisableTcp);
+    if run.interventions[setup_count..].iter().any(|later| later.action == Control::DisableTcp.into()) {
+        setup_steps.push(Step { at_us: Some(world.now()), verb: disable_tcp.clone(), optional: false });
+    }
 
     // Build the scenario. Drop its title and description, which would reveal what students must bring about.
     let mut scenario = Scenario { title: String::new(), watch: String::new(), ..run.scenario.clone() };
@@ -104,6 +110,7 @@ pub(super) fn split_run(run: &Recording, takeover: Option<u32>) -> Result<SplitR
 
     // Complete the solution with the lecturer's moves.
     steps.extend(interventions_as_steps(&mut world, run, usize::MAX)?);
+    steps.retain(|step| step.verb != disable_tcp);
     if let Some(step) = steps.iter().find(|step| !is_move(&step.verb)) {
         return Err(ChallengeError::UnavailableMove { verb: step.verb.clone() });
     }

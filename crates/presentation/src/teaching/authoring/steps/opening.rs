@@ -7,6 +7,7 @@
 //! 1 µs lets the step open between them. Otherwise the step opens one event late, which `late_by` reports.
 
 use super::LessonStepError;
+use consensus_engine::internal::Control;
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Scheduler, bounds};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, World};
@@ -34,6 +35,9 @@ impl Opening {
         for intervention in session.interventions() {
             match intervention.action {
                 Action::TakeOver { .. } => return Err(LessonStepError::SchedulerChanged),
+                ref action if Control::of_action(action).is_some_and(|control| !control.is_scriptable()) => {
+                    return Err(LessonStepError::SchedulerChanged);
+                }
                 Action::HoldMessage { .. } | Action::ReleaseMessage { .. } => return Err(LessonStepError::MessageHeld),
                 Action::DeliverMessage { .. } if session.scenario().network.scheduler == Scheduler::Random => {
                     return Err(LessonStepError::MessageDeliveredEarly);

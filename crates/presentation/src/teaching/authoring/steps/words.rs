@@ -17,9 +17,10 @@ pub const NO_QUESTION: &str =
 pub const TEXT_ALONE: &str = "No question, only a text";
 pub const TEXT_ALONE_NOTE: &str =
     "Students read your text above the run. It can ask any question of your own, but the page takes no answer.";
-pub const TAKEN_OVER: &str = "A lesson cannot switch to delivery by hand in the middle of a run; choose the manual scheduler in \
-    the settings, and deliver by hand from the start.";
-pub const DELIVERED_EARLY: &str = "A lesson can deliver a single message only under the manual scheduler; undo that delivery, or choose that scheduler in the settings.";
+pub const TAKEN_OVER: &str = "A lesson cannot take over in the middle of a run, or hand one back; choose Take over and Start from \
+    empty logs, and deliver by hand from there.";
+pub const DELIVERED_EARLY: &str = "A lesson can deliver a single message only in a run that is delivered by hand; undo that delivery, \
+    or choose Take over and Start from empty logs.";
 pub const HELD: &str = "A lesson cannot hold a single message back; undo that, and delay or drop the message instead.";
 pub const NOT_REPEATABLE: &str = "A lesson cannot repeat one of your changes at exactly its place among the events; undo it, or add a slide instead.";
 pub const REALIGNED: &str = "A lesson cannot act between the events of one instant, so your changes now come just after them. \

@@ -81,6 +81,7 @@ pub(super) fn describe_fault(event: &Event) -> Option<String> {
         EventKind::Drop => "a message will be dropped".to_owned(),
         EventKind::Duplicate => "a message will be duplicated".to_owned(),
         EventKind::Delay => "a message will be delayed".to_owned(),
+        EventKind::Rule if event.data == 0 => "the links no longer repair losses".to_owned(),
         EventKind::Rule => "some messages will be tampered with".to_owned(),
         EventKind::Slow => format!("the delays of {node} will change"),
         EventKind::Skew => format!("the clock of {node} will change"),
