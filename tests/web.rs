@@ -288,15 +288,15 @@ async fn an_intervention_in_the_past_begins_a_branch() {
 }
 
 #[wasm_bindgen_test]
-async fn one_direction_of_a_link_is_cut_and_slowed_in_its_dialog() {
+async fn one_direction_of_a_link_is_cut_in_its_menu() {
     let page = Page::open(false).await;
-    page.click_node(0).await;
-    page.click("Its links").await;
-    page.click("Cut: n0 → n1").await;
-    page.click("+200 ms: n2 → n0").await;
-    assert_eq!(page.button("+200 ms: n2 → n0").get_attribute("aria-pressed").as_deref(), Some("true"));
-    page.click("Reconnect: n0 → n1").await;
-    page.button("Cut: n0 → n1");
+    for last in ["Cut n0 → n1", "Cut n1 → n0", "Mend it"] {
+        page.click_node(0).await;
+        for label in ["Its links", "Link to n1", last] {
+            page.click(label).await;
+        }
+    }
+    assert!(page.text(".undo").contains("reconnect"), "{}", page.text(".undo"));
 }
 
 #[wasm_bindgen_test]

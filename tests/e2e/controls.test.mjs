@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { pick } from "./choosers.mjs";
 import {
-  assertAccessible, assertQuiet, button, choose, details, drawn, eventually, leaders, moment, node, nodes, open, playUntil, press, says, setUp, until,
+  actOn, assertAccessible, assertQuiet, button, drawn, leaders, moment, nodes, open, playUntil, press, says, setUp, until,
 } from "./lib.mjs";
 
 let stage;
@@ -121,9 +121,7 @@ test("a crash can be repaired during its beats, and a partition after a violatio
   await nodes(page, /crashed/).waitFor({ state: "detached" });
 
   await pick(page, "protocol", "floodset-log");
-  await node(page, 4).click();
-  await button(details(page), "Cut it off").click();
-  await button(details(page), "Close").click();
+  await actOn(page, 4, "Cut it off");
   await playUntil(page, /a guarantee is broken/);
   await says(page.locator(".headline"), /A guarantee is broken/);
   await button(page, "Heal the network").click();
@@ -147,18 +145,6 @@ test("another protocol starts without the faults, and replays them on request", 
   await button(page, "Undo: replay the faults").click();
   await replay.waitFor();
   assertQuiet(page);
-});
-
-test("a dropped message says that its link retransmits it", async (t) => {
-  const page = await visit(t);
-  await choose(page, "Messages in flight");
-  const drops = details(page).getByRole("button", { name: /^Drop it/ });
-  await details(page).waitFor();
-  while ((await drops.count()) === 0) await press(page, ".");
-  await drops.first().click();
-  await says(details(page).getByRole("listitem").first(), /dropped; retransmission due in \d+ ms/);
-  await eventually(async () => assert.match(await page.locator("#announcements").textContent(), /The link retransmits it/));
-  await assertAccessible(page);
 });
 
 test("More explains the Byzantine fault, and the main screen takes it back", async (t) => {

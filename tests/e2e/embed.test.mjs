@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import {
-  assertAccessible, assertQuiet, button, details, drawn, eventually, goesOn, headline, moment, node, nodes, open, press, reaches, record, setUp,
+  actions, assertAccessible, assertQuiet, button, drawn, eventually, goesOn, headline, moment, node, nodes, open, press, reaches, record, setUp,
 } from "./lib.mjs";
 
 const [SANDBOX] = readFileSync(new URL("../../docs/embedding.md", import.meta.url), "utf8").match(/sandbox=".*?"/);
@@ -76,7 +76,7 @@ test("a link in a frame opens its run at its event, and nodes have their details
   await button(inside, "Crash it").click();
   await nodes(inside, /^n1, crashed/).waitFor();
   await node(inside, 0).click();
-  await details(inside).getByRole("textbox").fill("x = 7");
+  await actions(inside).getByRole("textbox").fill("x = 7");
   await page.keyboard.press("Enter");
   await headline(inside, /x = 7/);
   assertQuiet(page);

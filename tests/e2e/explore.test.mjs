@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
-  assertAccessible, assertQuiet, button, choose, clickMessage, details, drawn, eventually, fingers, goesOn, goTo, headless, headline, leaders,
-  lists, moment, node, nodes, open, openScenario, playUntil, press, reaches, record, refused, says, setUp, speed, until,
+  actions, actOn, assertAccessible, assertQuiet, button, choose, clickInPicture, details, drawn, eventually, fingers, goesOn, goTo, headless,
+  headline, inspect, leaders, lists, moment, node, nodes, open, openScenario, playUntil, press, reaches, record, refused, says, setUp, speed, until,
 } from "./lib.mjs";
 
 let stage;
@@ -12,37 +12,30 @@ after(() => stage?.tearDown());
 
 const openPaused = (options = {}) => open(stage, { reducedMotion: "reduce", ...options });
 
-test("a node shows its disk and its memory, and what can be done to it", async () => {
+test("a node shows its disk and its memory, and its menu acts on it and on its links", async () => {
   const page = await openPaused();
-  const act = (name) => button(details(page), name).click();
-  await node(page, 1).click();
+  const act = (...names) => actOn(page, 1, ...names);
+  await inspect(page, 1);
   for (const name of [/^Last event/, /^On its disk/, /^In its memory/]) await details(page).getByRole("heading", { name }).waitFor();
-  // The focus must not stay on a button that now does something else.
-  await button(details(page), "Crash it").focus();
-  await page.keyboard.press("Enter");
+  await act("Crash it");
   await nodes(page, /^n1, crashed/).waitFor();
-  await until(page, () => document.activeElement.id === "details-body");
   await details(page).getByText("It has crashed: its memory is lost, but its disk is not.").waitFor();
   await act("Restart it");
-  await act("Pause it");
-  await nodes(page, /^n1, paused/).waitFor();
-  await act("Resume it");
-  await act("Slow it down");
+  await act("Its links", "Slow it down");
   await nodes(page, /^n1, .*\+200 ms/).waitFor();
-  await act("Remove the slowdown");
-  const { event } = await moment(page);
-  await act("Set its clock ahead by 200 ms");
-  await reaches(page, event + 1);
-  // One direction of a link can be cut or slowed down.
-  await act("Its links");
-  const links = page.getByRole("dialog", { name: "Links of n1" });
-  await button(links, "+200 ms: n1 → n2").click();
-  await button(links, "Cut: n3 → n1").click();
-  await button(links, "Reconnect: n3 → n1").waitFor();
-  assert.equal(await button(links, "+200 ms: n1 → n2").getAttribute("aria-pressed"), "true");
-  await press(page, "Escape");
-  await act("Heal the network");
-  await act("Cut it off");
+  await act("Its links", "Link to n3", "Cut n3 → n1");
+  await act("Its links", "Link to n3");
+  assert.deepEqual(await button(actions(page), /^Cut/).allInnerTexts(), ["Cut n1 → n3"]);
+  await assertAccessible(page);
+  await button(actions(page), "Mend it").click();
+
+  // A drag from the top of the ring to its bottom partitions it.
+  const boxes = await Promise.all([0, 1, 2, 3, 4].map((id) => node(page, id).boundingBox()));
+  const x = Math.min(...boxes.map((box) => box.x + box.width)) + 6;
+  await page.mouse.move(x, boxes[0].y - 4);
+  await page.mouse.down();
+  await page.mouse.move(x, boxes[4].y + boxes[4].height, { steps: 4 });
+  await page.mouse.up();
   await page.getByText("no message passes").first().waitFor();
   assertQuiet(page);
   await page.context().close();
@@ -50,18 +43,16 @@ test("a node shows its disk and its memory, and what can be done to it", async (
 
 test("from the perspective of one node, a crashed node looks like a slow one", async () => {
   const page = await openPaused();
-  await node(page, 1).click();
+  await inspect(page, 1);
   await button(details(page), "See only what it knows").click();
   await headline(page, /^This is all that n1 can know/);
   const others = () => nodes(page, /^n[034],/).evaluateAll((all) => all.map((it) => it.ariaLabel));
   const before = await others();
   for (const label of before) assert.match(label, /ago/);
-  await node(page, 3).click();
-  await button(details(page), "Crash it").click();
+  await actOn(page, 3, "Crash it");
   await drawn(page);
   assert.deepEqual(await others(), before, "a crash is not visible");
   // A shared link keeps the perspective.
-  await button(page, "Close").click();
   await button(page, "Share").click();
   const address = new URL(await page.getByLabel("Link").inputValue()).hash;
   await press(page, "Escape");
@@ -74,17 +65,16 @@ test("from the perspective of one node, a crashed node looks like a slow one", a
   await page.context().close();
 });
 
-test("a message on the stage opens its details by a click, and can be held, delayed, lost and delivered", async () => {
+test("a click on a link or a message opens its actions", async () => {
   const page = await openPaused();
-  for (let i = 0; i < 20 && !(await clickMessage(page)); i += 1) await press(page, ".", 3);
-  for (const name of [/^Hold it/, /^Release it/, /^Delay it/, /^Drop it/, /^Deliver it now/]) {
-    const { event } = await moment(page);
-    await details(page).getByRole("button", { name }).first().click();
-    await reaches(page, event + 1);
-  }
-  // There is nothing more to say about it.
-  await details(page).waitFor({ state: "detached" });
-  // The same for all messages, by keyboard. The focus stays in the list. On links without order, a lost message is gone.
+  assert(await clickInPicture(page, /^Link between/));
+  await button(actions(page), "Slow it down").click();
+  await says(page.locator(".lead"), /take 200 ms longer/);
+  const message = /n\d → n\d$/;
+  for (let i = 0; i < 20 && !(await clickInPicture(page, message)); i += 1) await press(page, ".", 3);
+  await button(actions(page), "Drop it").click();
+  await says(page.locator(".lead"), /^One \w+ from n\d to n\d is lost/);
+  // The same for all messages, by keyboard. The focus stays in the list.
   await openScenario(page, "raft-first-run");
   await choose(page, "Messages in flight");
   const drops = details(page).getByRole("button", { name: /^Drop it/ });
@@ -330,11 +320,9 @@ test("three crashes stop five nodes: the page says why, and offers the smallest 
   const [leader] = await leaders(page);
   const others = [0, 1, 2, 3, 4].filter((id) => id !== leader).slice(0, 3);
   for (const id of others) {
-    await node(page, id).click();
-    await button(details(page), "Crash it").click();
+    await actOn(page, id, "Crash it");
     await nodes(page, new RegExp(`^n${id}, crashed`)).waitFor();
   }
-  await button(details(page), "Close").click();
   await headline(page, /^No quorum: a command sent now cannot be committed/);
   await goTo(page, (await moment(page)).event + 150);
   await page.locator("#show-details").click();
@@ -344,31 +332,64 @@ test("three crashes stop five nodes: the page says why, and offers the smallest 
   // With all nodes down, no term 0 is named.
   for (const id of [0, 1, 2, 3, 4]) {
     if ((await nodes(page, new RegExp(`^n${id}, crashed`)).count()) > 0) continue;
-    await node(page, id).click();
-    await button(details(page), "Crash it").click();
+    await actOn(page, id, "Crash it");
     await nodes(page, new RegExp(`^n${id}, crashed`)).waitFor();
   }
-  await button(details(page), "Close").click();
   assert.doesNotMatch(await page.locator("main").innerText(), /term 0/);
   assertQuiet(page);
   await page.context().close();
 });
 
-test("with the manual scheduler, timers and deliveries lead to an election", async () => {
+test("Figure 8 of the Raft paper is told in the picture, to both of its endings", async (t) => {
   const page = await openPaused();
-  await choose(page, "All settings");
-  const dialog = page.getByRole("dialog", { name: "Settings of the run" });
-  await dialog.getByLabel("Scheduler").selectOption("manual");
-  await button(dialog, "Start the run").click();
-  await button(page, "Let all arrive").waitFor();
-  await press(page, ".", 6);
-  await node(page, 3).click();
-  await button(details(page), "Let its Election timer fire").click();
-  for (let i = 0; i < 6 && (await nodes(page, /^n3, leader/).count()) === 0; i += 1) {
-    await button(page, "Let all arrive").click();
-    await press(page, ".", 20);
-  }
-  await nodes(page, /^n3, leader/).waitFor();
+  await page.evaluate(() => addEventListener("pointerdown", () => (window.clicks = (window.clicks ?? 0) + 1), true));
+  const click = (name) => button(page, name).click();
+  const timeOut = (id) => actOn(page, id, "Time out now");
+  const send = async (id, command) => {
+    await node(page, id).click();
+    await actions(page).getByRole("textbox").fill(command);
+    await click(`Send to n${id}`);
+  };
+  const shows = (logs) => eventually(async () => assert.deepEqual((await lists(page)).map((log) => log.join()), logs));
+  const committed = page.locator(".list .cell.confirmed");
+
+  await page.getByRole("switch", { name: "Take over" }).click();
+  await click("Start from empty logs");
+  await timeOut(0);
+  await click("Let all arrive");
+  await send(0, "a");
+  await actOn(page, 1, "Deliver all to it");
+  await actOn(page, 0, "Crash it");
+  await click("Drop all");
+  await timeOut(4);
+  await click("Let all arrive");
+  await send(4, "b");
+  await actOn(page, 4, "Crash it");
+  await click("Drop all");
+  await shows(["a", "a", "", "", "b"]);
+  await assertAccessible(page);
+
+  // n0 has missed a term, so its first campaign fails.
+  await actOn(page, 0, "Restart it");
+  await timeOut(0);
+  await timeOut(0);
+  await click("Let all arrive");
+  await shows(["a", "a", "a", "a", "b"]);
+  assert.equal(await committed.count(), 0);
+
+  await send(0, "c");
+  await click("Let all arrive");
+  await shows(["a,c", "a,c", "a,c", "a,c", "b"]);
+  await committed.first().waitFor();
+
+  await press(page, "z", 2);
+  await actOn(page, 0, "Crash it");
+  await actOn(page, 4, "Restart it");
+  await timeOut(4);
+  await timeOut(4);
+  await click("Let all arrive");
+  await shows(["a", "b", "b", "b", "b"]);
+  t.diagnostic(`${await page.evaluate(() => window.clicks)} clicks`);
   assertQuiet(page);
   await page.context().close();
 });

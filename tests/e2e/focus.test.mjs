@@ -81,14 +81,21 @@ for (const reducedMotion of ["reduce", "no-preference"]) {
   });
 }
 
-test("a panel takes the focus under its name, and gives it back when it closes", async (t) => {
+test("a menu or a panel takes the focus under its name, and gives it back when it closes", async (t) => {
   const page = await visit(t, {});
   await enter(node(page, 0));
-  await hasFocus(page.getByRole("region", { name: "n0", exact: true }));
+  await hasFocus(page.getByRole("dialog", { name: "n0", exact: true }));
   await assertAccessible(page);
   await tabTo(button(page, "Crash it"));
   await press(page, "Enter");
-  await tabTo(button(details(page), "Restart it"));
+  await hasFocus(node(page, 0));
+  await press(page, "Enter");
+  await tabTo(button(page, "Restart it"));
+  await press(page, "Escape");
+  await hasFocus(node(page, 0));
+  await press(page, "Enter");
+  await enter(button(page, "Look inside"));
+  await hasFocus(page.getByRole("region", { name: "n0", exact: true }));
   await press(page, "Escape");
   await hasFocus(node(page, 0));
 

@@ -61,10 +61,8 @@ async function hears(page, pattern) {
  */
 async function choose(page, name, action) {
   await nodes(page, name).first().click();
-  const details = page.getByRole("complementary");
-  await details.getByRole("button", { name: new RegExp(`^${action}(?! without)`) }).click();
+  await button(page.getByRole("dialog"), action).click();
   await drawn(page);
-  if (await details.count()) await button(details, "Close").click();
 }
 
 /**

@@ -1,7 +1,7 @@
 // What is on the screen: a link keeps it, and a small phone has room for it.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertQuiet, button, choose, details, drawn, goTo, leaders, moment, node, open, playUntil, setUp, until } from "./lib.mjs";
+import { assertQuiet, button, choose, details, drawn, goTo, inspect, leaders, moment, node, open, playUntil, setUp, until } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -14,7 +14,7 @@ async function assertHistoryWithNode(page) {
 
 test("Share and a reload keep the open node and the history", async () => {
   const page = await open(stage);
-  await node(page, 2).click();
+  await inspect(page, 2);
   await choose(page, "Diagram");
   // The run is still playing.
   await until(page, () => location.hash.endsWith("&screen=history&details=n2"));

@@ -4,8 +4,8 @@ import { readFileSync } from "node:fs";
 import { after, afterEach, before, test } from "node:test";
 import { IS_QUICK } from "./effort.mjs";
 import {
-  addressed, anchor, assertAccessible, assertQuiet, button, choose, closePages, drawn, eventually, headless, headline, node, nodes, open, openFile,
-  reaches, refused, says, setUp, speed,
+  actOn, addressed, anchor, assertAccessible, assertQuiet, button, choose, closePages, drawn, eventually, headless, headline, inspect, node, nodes,
+  open, openFile, reaches, refused, says, setUp, speed,
 } from "./lib.mjs";
 
 let stage;
@@ -389,7 +389,7 @@ test("a double click counts once, and a node's panel draws its log as the stage 
   await button(page, "Let all arrive").dblclick();
   await says(page.locator(".dead-end"), /a majority will keep it/);
   assert.equal(await page.locator(".notice").count(), 0);
-  await node(page, 1).click();
+  await inspect(page, 1);
   await page.locator(".newest").waitFor();
   assert.deepEqual(await page.locator(".newest .unheard").allTextContents(), ["one", "two"]);
 });
@@ -454,8 +454,8 @@ test("solving a challenge closes the open inbox", async () => {
 
 test("a node that has fallen behind still has the end of its log in its panel", async () => {
   const page = await openPage();
-  await node(page, 0).click();
-  await button(page, /^Pause it/).click();
+  await actOn(page, 0, "Pause it");
+  await inspect(page, 0);
   await speed(page, "Real time");
   await page.locator("#play").click();
   await page.locator(".lane", { has: node(page, 0) }).locator(".role").getByText(/^\d\d behind$/).waitFor();
@@ -469,8 +469,7 @@ test("a run at its event limit says that it has ended", async () => {
   await speed(page, "Real time");
   await page.locator("#play").click();
   await reaches(page, 40);
-  await node(page, 0).click();
-  await button(page, /^Crash/).last().click();
+  await actOn(page, 0, "Crash it");
   await refused(page, /^The run has ended/);
 });
 

@@ -50,6 +50,7 @@ test("Undo takes back a lie, and then the crash before it", async (t) => {
   await page.locator(".down").waitFor();
   await page.locator("#play").click();
   await page.locator(".leads .node").click();
+  await button(page, "More actions").click();
   await page.locator("#lie-node").click();
   await page.locator(".second-face").waitFor();
   await button(page, "Undo: Byzantine fault").click();

@@ -271,13 +271,23 @@ export async function choose(page, name) {
   await direct.click();
 }
 
-/** Clicks a button of *Add a fault*, for the node `id` or the preselected one. */
-export async function addFault(page, name, id) {
+/** Clicks a button of *Add a fault*. */
+export async function addFault(page, name) {
   await button(page, "Add a fault").click();
-  const dialog = page.getByRole("dialog");
-  if (id !== undefined) await dialog.getByLabel(`n${id}`, { exact: true }).check();
-  await button(dialog, name).click();
+  await button(page.getByRole("dialog"), name).click();
 }
+
+/** Returns the pop-up with the actions on a node, a link or a message. */
+export const actions = (page) => page.locator("#actions");
+
+/** Clicks a node, and then these buttons of its menu. */
+export async function actOn(page, number, ...names) {
+  await node(page, number).click();
+  for (const name of names) await button(actions(page), name).click();
+}
+
+/** Opens the panel with the state of a node. */
+export const inspect = (page, number) => actOn(page, number, "Look inside");
 
 /** Returns what is open beside the stage: a node, a message, the guarantees, the events. */
 export const details = (page) => page.getByRole("complementary").filter({ has: button(page, "Close") });
@@ -339,32 +349,32 @@ export function scenarioFile(stem) {
   return readFileSync(names.find((file) => existsSync(file)), "utf8");
 }
 
-/** Clicks on the first message that is found on the stage: its details open. */
-export async function clickMessage(page) {
-  // Clicks by script find a message quickly; then a real click goes to the same place.
-  const at = await page.evaluate(async () => {
+/** Clicks the first message or link in the picture whose menu's title matches. Returns whether there is one. */
+export async function clickInPicture(page, title) {
+  // Clicks by script find it quickly; then a real click goes to the same place.
+  const at = await page.evaluate(async (pattern) => {
     const stage = document.querySelector("#node-0").closest("section");
-    const { left, top, width, height } = stage.getBoundingClientRect();
-    const right = Math.min(width, document.querySelector("#node-0").getBoundingClientRect().right - left);
-    for (let y = 8; y < height; y += 10) {
-      for (let x = 8; x < right; x += 10) {
-        const [clientX, clientY] = [left + x, top + y];
+    const { left, top, height } = stage.getBoundingClientRect();
+    const right = Math.max(...[...stage.querySelectorAll(".node")].map((node) => node.getBoundingClientRect().right));
+    const rendered = () => new Promise((done) => setTimeout(done));
+    for (let clientY = top + 8; clientY < top + height; clientY += 10) {
+      for (let clientX = left + 8; clientX < right; clientX += 10) {
         const target = document.elementFromPoint(clientX, clientY);
-        if (!stage.contains(target) || target.closest("button")) continue;
-        target.dispatchEvent(new MouseEvent("click", { clientX, clientY, bubbles: true }));
-        await new Promise((done) => setTimeout(done));
-        if (document.querySelector("#close-details")) return [clientX, clientY];
+        if (!stage.contains(target) || target.closest("button, [data-description]")) continue;
+        for (const type of ["pointerdown", "click"]) target.dispatchEvent(new PointerEvent(type, { clientX, clientY, bubbles: true }));
+        await rendered();
+        const found = document.querySelector("#actions-title")?.textContent;
+        if (!found) continue;
+        document.querySelector("#actions").dispatchEvent(new KeyboardEvent("keydown", { key: "Escape", bubbles: true }));
+        await rendered();
+        if (pattern.test(found)) return [clientX, clientY];
       }
     }
     return null;
-  });
+  }, title);
   if (!at) return false;
-  await button(details(page), "Close").click();
-  await details(page).waitFor({ state: "detached" });
-  // A click meets the messages where they were last painted. The stage takes three frames to paint them at its full width.
-  await drawn(page, 6);
   await page.mouse.click(...at);
-  await details(page).waitFor();
+  await actions(page).getByRole("heading", { name: title }).waitFor();
   return true;
 }
 

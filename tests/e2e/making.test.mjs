@@ -9,7 +9,7 @@ import { chooseForm, download, handOut, openFile, upload } from "./homework.mjs"
 import * as lib from "./lib.mjs";
 import { DIST } from "./server.mjs";
 
-const { addFault, anchor, assertAccessible, assertQuiet, button, choose, eventually, headless, headline, refused, says, speed } = lib;
+const { actOn, anchor, assertAccessible, assertQuiet, button, choose, eventually, headless, headline, refused, says, speed } = lib;
 const folder = mkdtempSync(join(tmpdir(), "making-"));
 
 let stage;
@@ -146,7 +146,7 @@ test("a copy of a shipped challenge gets another solution on the stage, and keep
   await button(page, "Edit a copy").click();
   await page.getByLabel("Title").fill("<i>Mine</i>");
   await button(page, "Change it on the stage").click();
-  await addFault(page, "Crash it", 1);
+  await actOn(page, 1, "Crash it");
   await page.locator("#replace-run").click();
   await headline(page, /^<i>Mine<\/i>$/);
   await eventually(async () => assert.match((await page.locator(".solution-steps li").allInnerTexts()).join("|"), /^[^|]*Crash n1$/));

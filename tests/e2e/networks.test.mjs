@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { IS_QUICK } from "./effort.mjs";
 import { clock, pick, playUntil } from "./choosers.mjs";
-import { addFault, assertAccessible, assertQuiet, button, choose, details, drawn, eventually, headline, node, open, openFile, says, setUp, speed } from "./lib.mjs";
+import { actOn, addFault, assertAccessible, assertQuiet, button, choose, details, drawn, eventually, headline, open, openFile, says, setUp, speed } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -172,13 +172,6 @@ test("a comparison opens on a crash, and its address keeps another fault", async
   assertQuiet(page);
   await page.context().close();
 });
-
-/** Clicks a node, and then one of the buttons in its details. */
-async function actOn(page, number, name) {
-  await node(page, number).click();
-  await button(details(page), name).click();
-  await button(details(page), "Close").click();
-}
 
 test("a cut ends synchrony in the header and in the guarantees, and takes GST back", async () => {
   const page = await open(stage, { reducedMotion: "reduce" });

@@ -2,8 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
-  addFault,
-  assertQuiet, button, choose, counts, drawn, eventually, goesOn, headless, headline, leaders, lists, moment, node, nodes, open, playUntil,
+  actOn, assertQuiet, button, choose, counts, drawn, eventually, goesOn, headless, headline, leaders, lists, moment, node, nodes, open, playUntil,
   press, reaches, record, says, setUp, speed, until,
 } from "./lib.mjs";
 
@@ -29,7 +28,7 @@ test("the opening screen shows five equal lists, and little else", async () => {
   for (const list of others) assert.deepEqual(list.slice(0, 5), first.slice(0, 5));
   const { controls, words, smallest, smallestText } = await counts(page);
   // These bounds catch a crowded screen.
-  assert(controls.length <= 26, `${controls.length} controls: ${controls.join(" · ")}`);
+  assert(controls.length <= 27, `${controls.length} controls: ${controls.join(" · ")}`);
   assert(words.length <= 100, `${words.length} words: ${words.join(" ")}`);
   assert(smallest >= 13.5, `${smallest} px: ${smallestText}`);
   assertQuiet(page);
@@ -118,13 +117,13 @@ test("each fault applies to the chosen node, and Undo takes it back", async () =
   await press(page, "c");
   await nodes(page, /crashed/).waitFor();
   const [one, other, third] = [0, 1, 2, 3, 4].filter((id) => id !== 2);
-  await addFault(page, /^Slow it/, one);
+  await actOn(page, one, "Its links", "Slow it down");
   await nodes(page, new RegExp(`^n${one}.*\\+200 ms`)).waitFor();
-  await addFault(page, "Crash it", other);
+  await actOn(page, other, "Crash it");
   await nodes(page, new RegExp(`^n${other}, crashed`)).waitFor();
   await button(page, `Undo: crash n${other}`).click();
   await until(page, (id) => !/crashed/.test(document.querySelector(`#node-${id}`).ariaLabel), other);
-  await addFault(page, /^Cut it off/, third);
+  await actOn(page, third, "Cut it off");
   await page.getByText("no message passes").first().waitFor();
   await press(page, "z");
   await page.getByText("no message passes").waitFor({ state: "detached" });
@@ -155,18 +154,18 @@ test("keys play, step, crash the leader, undo, and move between nodes", async ()
   await nodes(page, new RegExp(`^n${leader}, crashed`)).waitFor();
   await press(page, "z");
   await leaders(page);
-  // Arrow keys lead from node to node. Enter opens the details of a node, and does nothing else to it.
+  // Arrow keys lead from node to node. Enter opens the menu of a node, and does nothing else to it.
   await node(page, 0).focus();
   await press(page, "ArrowDown", 2);
   assert.equal(await focused(page), "n2");
   await press(page, "Enter");
-  await page.getByRole("complementary", { name: "n2" }).waitFor();
+  await page.getByRole("dialog", { name: "n2" }).waitFor();
   await press(page, "Escape");
   await press(page, "ArrowDown", 2);
   await press(page, "Enter");
-  await page.getByRole("complementary", { name: "n4" }).waitFor();
+  await page.getByRole("dialog", { name: "n4" }).waitFor();
   assert.equal(await nodes(page, /crashed/).count(), 0);
-  await button(page.getByRole("complementary"), "Close").click();
+  await press(page, "Escape");
   // The list of keys can switch them off.
   await press(page, "?");
   const dialog = page.getByRole("dialog", { name: "Keys" });

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { unsplit } from "../../tools/bundler/split/index.mjs";
 import { stampProgram, unstampProgram } from "../../tools/bundler/stamps.mjs";
 import { FILE_LIST, PART, PART_FILES, PROGRAM } from "../../www/scripts/loader/names.mjs";
-import { nodes, open } from "./lib.mjs";
+import { inspect, open } from "./lib.mjs";
 import { call, elements, frameOf } from "./notes.mjs";
 
 /** @import { TestContext } from "node:test" */
@@ -75,7 +75,7 @@ export async function lastPartOfEmbed(stage, name) {
   stage.host.requests.length = 0;
   const reading = await open(stage, { url: `${stage.host.url}${name}.html` });
   for (const method of ["load", "next", "getFigure"]) await call(elements(reading), method);
-  await nodes(await frameOf(elements(reading)), /^n0/).first().click();
+  await inspect(await frameOf(elements(reading)), 0);
   await call(elements(reading), "pause");
   const lastPart = PART_FILES.findLast((file) => stage.host.requests.some((path) => path.endsWith(file)));
   await reading.context().close();

@@ -1,7 +1,7 @@
 // In a low window, all five nodes stay in view, and neither they nor the buttons move when the text changes.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { addFault, anchor, assertAccessible, assertQuiet, button, drawn, goTo, moment, open, press, says, setUp, until } from "./lib.mjs";
+import { actOn, addFault, anchor, assertAccessible, assertQuiet, button, drawn, goTo, inspect, moment, open, press, says, setUp, until } from "./lib.mjs";
 
 const WINDOWS = { laptop: { width: 1366, height: 680 }, phone: { width: 390, height: 700 } };
 
@@ -89,7 +89,7 @@ test("a tile, a stripe, a client and an outage describe themselves on the stage,
   await page.reload();
   await term.waitFor();
   assert.deepEqual(await positions(page), before);
-  await page.locator("#node-2").click();
+  await inspect(page, 2);
   await page.locator(".details").waitFor();
   assert.deepEqual((await positions(page)).slice(1), before.slice(1));
   assertQuiet(page);
@@ -101,7 +101,7 @@ test("Enter on a section's link moves the focus to its heading", async (t) => {
   await until(page, () => document.activeElement.matches("main h1"));
 });
 
-test("a spare node is marked, its panel adds it, and a beat narrates the change", async (t) => {
+test("a spare node is marked, its menu adds it, and a beat narrates the change", async (t) => {
   const page = await visit(t);
   await page.locator("#nodes").click();
   await page.locator(".numbers .card", { hasText: /^7/ }).click();
@@ -113,8 +113,7 @@ test("a spare node is marked, its panel adds it, and a beat narrates the change"
   await members.press("Enter");
   await until(page, () => document.querySelectorAll(".rows .spare").length === 2);
   await goTo(page, 400);
-  await page.locator("#node-5").click();
-  await button(page, "Add it to the cluster").click();
+  await actOn(page, 5, "More actions", "Add it to the cluster");
   const leads = [];
   for (let beat = 0; beat < 8; beat++) {
     await page.locator("#next-beat").click();

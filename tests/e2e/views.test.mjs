@@ -2,8 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
-  assertAccessible, assertQuiet, button, choose, counts, details, drawn, headline, node, open, openFile, openScenario, press,
-  setUp, until,
+  assertAccessible, assertQuiet, button, choose, counts, details, drawn, headline, inspect, node, open, openFile, openScenario, press, setUp, until,
 } from "./lib.mjs";
 
 let stage;
@@ -19,7 +18,7 @@ const dialog = (name) => [name, (page) => choose(page, name), (page) => press(pa
 const VIEWS = [
   ["opening screen"],
   ["protocols", (page) => button(page, "Raft").click(), (page) => press(page, "Escape")],
-  ["node", (page) => node(page, 1).click(), closeDetails],
+  ["node", (page) => inspect(page, 1), closeDetails],
   ["messages", (page) => choose(page, "Messages in flight"), closeDetails],
   ["guarantees", (page) => choose(page, "Guarantees"), closeDetails],
   ["events", (page) => choose(page, "Events"), closeDetails],

@@ -1,7 +1,7 @@
 // The lines that name the messages on the stage, and the stage at a high speed.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, assertQuiet, button, drawn, eventually, goesOn, headless, moment, open, says, setUp, speed } from "./lib.mjs";
+import { actOn, assertAccessible, assertQuiet, button, drawn, eventually, goesOn, headless, inspect, moment, open, says, setUp, speed } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -48,11 +48,12 @@ test("pointing at a message shows all its fields, and moves nothing", async () =
   await page.context().close();
 });
 
-test("on a phone, the headline is in sight again after a node was crashed in its panel", async () => {
+test("on a phone, the headline is in sight again after the panel of a node was closed", async () => {
   const page = await open(stage, { address: "?protocol=lamport", viewport: PHONE, reducedMotion: "reduce" });
-  await page.locator("#node-1").click();
+  await inspect(page, 1);
   await page.waitForFunction(() => scrollY > 0);
-  await button(page, "Crash it").click();
+  await page.locator("#close-details").click();
+  await actOn(page, 1, "Crash it");
   await says(page.locator("h1"), /Without n1/);
   await page.waitForFunction(() => scrollY === 0);
   assertQuiet(page);

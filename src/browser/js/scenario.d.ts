@@ -175,7 +175,7 @@ export interface Step {
   count?: Field<"all" | number>;
   /** Whether the contents of the disk survive. */
   disk?: Field<"kept" | "lost">;
-  do?: Field<"crash" | "cut" | "delay" | "deliver" | "destabilize" | "drop" | "duplicate" | "expect" | "fire" | "heal" | "join" | "partition" | "pause" | "propose" | "restart" | "resume" | "settle" | "skew" | "slow" | "stabilize" | "start-adversary" | "stop-adversary">;
+  do?: Field<"crash" | "cut" | "delay" | "deliver" | "destabilize" | "disable-tcp" | "drop" | "duplicate" | "expect" | "fire" | "heal" | "join" | "partition" | "pause" | "propose" | "restart" | "resume" | "settle" | "skew" | "slow" | "stabilize" | "start-adversary" | "stop-adversary">;
   /** The sender. */
   from?: Field<"follower" | "leader" | number>;
   /** One array of node numbers or roles per group, as in `[[0, 1], [2]]`. Unlisted nodes form one additional group. */

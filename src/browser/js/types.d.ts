@@ -35,7 +35,8 @@ export type Intervention =
   | { do: "skew"; node: NodeName; by_ms?: number; ppm?: number }
   | { do: "destabilize"; min_ms: number; max_ms: number; share?: number }
   | { do: "fire"; node: NodeName; timer: string }
-  | { do: "heal" | "stabilize" | "start-adversary" | "stop-adversary" | "settle" }
+  | { do: "heal" | "stabilize" | "start-adversary" | "stop-adversary" | "settle" | "disable-tcp" }
+  | { do: "suspend" | "hand-back" }
   | { do: "deliver-message" | "hold-message" | "release-message" | "duplicate-message" | "drop-message"; id: number }
   | { do: "delay-message"; id: number; by_ms: number }
   | { do: "take-over"; seed: number };

@@ -10,7 +10,6 @@ use crate::browser::library::topics;
 use crate::browser::platform::context::store;
 use crate::route::{Destination, Layout, Page, Route};
 use consensus_engine::learning::{Challenge, Lesson};
-use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Recording;
 use consensus_player::clients::history_file::JudgedHistory;
 use consensus_player::player::Player;
@@ -44,8 +43,6 @@ pub enum Overlay {
     Partition,
     /// The choice of which nodes hear each twin of a Byzantine node.
     Twins,
-    /// The network links of one node.
-    Links(NodeId),
     /// The tree of the run's alternative histories.
     Branches,
     /// The model checker.

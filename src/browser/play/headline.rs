@@ -103,8 +103,10 @@ pub fn Headline(props: &HeadlineProps) -> Html {
     let cx = use_app_context();
     let run = use_run();
     let controls = &Controls::of(run.world(), &run.view.headline);
-    let suggestions = if props.suggests_actions { suggestion_buttons(&cx, &run, controls) } else { Vec::new() };
     let has_violation = headline.broken.is_some();
+    let is_told_by_hand = run.tells_story() && !has_violation;
+    let has_suggestions = props.suggests_actions && !is_told_by_hand;
+    let suggestions = if has_suggestions { suggestion_buttons(&cx, &run, controls) } else { Vec::new() };
     let byzantine_tool = byzantine_tool(&cx, &run);
     // An embed links to its run in the full page. The link is not updated during playback.
     let paused_hash = (!run.view.clock.playing).then(|| run.view.hash.clone());
@@ -127,15 +129,22 @@ pub fn Headline(props: &HeadlineProps) -> Html {
             { field.clone() }
             <div class="try">
                 <>{ for suggestions }</>
-                { deliver_all_button(&cx, &run, *by_hand) }
-                if !embed {
+                if is_told_by_hand {
+                    { controls::take_over::buttons(&cx, &run) }
+                } else {
+                    { deliver_all_button(&cx, &run, *by_hand) }
+                }
+                if is_told_by_hand && !run.world().network().is_fully_connected() {
+                    { controls::take_over::heal_button(&cx) }
+                }
+                if !embed && !is_told_by_hand {
                     { repair(&cx, controls) }
                     if let Some(button) = byzantine_tool && offers_byzantine_tool {
                         <p class="tools">{ button }</p>
                     }
                 }
                 // A scenario step that makes the network unstable or adds an adversary.
-                if let Some(verb) = &controls.disturbance && props.suggests_actions {
+                if let Some(verb) = &controls.disturbance && has_suggestions {
                     { controls::network::step_button(&cx, verb, Some("network-step"), "button second") }
                 }
                 { children.clone() }

@@ -32,9 +32,9 @@ pub struct RunOptions {
     pub labels_steps: bool,
     pub can_start_again: bool,
     pub can_add_byzantine_node: bool,
-    /// Whether a node's panel has the button for Byzantine faults.
-    pub inspector_offers_byzantine: bool,
-    /// The kinds of action that solve a lesson's tasks. A node's panel folds everything else away.
+    /// Whether a node's menu has the button for Byzantine faults.
+    pub node_offers_byzantine: bool,
+    /// The kinds of action that solve a lesson's tasks. A node's menu offers them at once.
     pub task_verbs: Vec<&'static str>,
 }
 

@@ -97,7 +97,7 @@ pub fn SpacetimeDiagram(props: &SpacetimeDiagramProps) -> Html {
                 { for clock_reading }
             </section>
             <Stage cluster={cluster.clone()} logs={logs.clone()} picture={Rc::new(Picture::Lists)} problem={*problem}
-                overview={run.overview()} detail={run.detail(&run.view, "")} tool={None} details={None}
+                overview={run.overview()} detail={run.detail(&run.view, "")} tool={None}
                 violation={None} {twins} {past} />
             <Printed request={figure} />
         </>

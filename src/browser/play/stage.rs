@@ -22,6 +22,7 @@ mod votes;
 mod waves;
 mod work;
 
+use super::actions::menu;
 use super::canvas::{Report, Shared};
 use crate::browser::navigation::state::Tool;
 use crate::browser::platform::context::use_app_context;
@@ -30,7 +31,7 @@ use crate::browser::play::run::use_run;
 use columns::use_name_width;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_narration::command::CommandView;
-use consensus_narration::details::Details;
+use consensus_player::controls::menu::Target;
 use consensus_stage::detail::{Detail, Topic};
 use consensus_stage::evidence::Evidence;
 use consensus_stage::inboxes::Inboxes;
@@ -65,8 +66,6 @@ pub struct StageProps {
     pub problem: Problem,
     /// The action, such as a crash, that a click on a node applies.
     pub tool: Option<Tool>,
-    /// The details panel that is open beside the stage.
-    pub details: Option<Details>,
     /// The violated property to show with the logs.
     pub violation: Option<Rc<BrokenGuarantee>>,
     /// Facts about the nodes, such as terms and timers. `None` beside the space–time diagram.
@@ -150,9 +149,12 @@ impl StageProps {
         })
     }
 
-    fn highlights(&self) -> Highlights {
+    fn highlights(&self, menu: Option<Target>) -> Highlights {
         Highlights {
-            inspected: if let Some(Details::Node(node)) = self.details { Some(node) } else { None },
+            with_menu: match menu {
+                Some(Target::Node(node) | Target::LinksOf(node) | Target::MoreOf(node)) => Some(node),
+                _ => None,
+            },
             predicted_nodes: self.predicted_nodes.clone(),
             correct: self.correct_nodes.clone(),
         }
@@ -203,6 +205,8 @@ pub fn Stage(props: &StageProps) -> Html {
     let shared = use_memo((), |()| Shared::default());
     // The canvas painter tracks the messages, and reports back which are waiting in each inbox.
     let report = painter::use_painter(&canvas, &shared);
+    let menu = menu::use_target();
+    painter::use_menu_target(&shared, menu);
     let inboxes = &report.inboxes;
     let playing = report.is_playing;
 
@@ -225,13 +229,13 @@ pub fn Stage(props: &StageProps) -> Html {
     let pictures = (!props.shows_logs())
         .then(|| NodeId::all(cluster.nodes.len()).map(|node| node_row(picture, node)).collect::<Vec<Html>>());
     let shows_everything = props.detail.shows_everything();
-    let pointer = PointerHandlers { cx, shared, rows: rows.clone() };
+    let pointer = PointerHandlers { cx, shared, rows: rows.clone(), is_picking_node: tool.is_some() };
     let class = props.classes(&board, &report);
     let table = props.table(&content, &board, playing && !report.is_fast);
     let work_key = props.work.as_ref().map(|work| format!("{} {}", work.stage_key, words::ONE_RECEIVER));
     html! {
-        <section {class} aria-label={words::LABEL} ref={stage} onclick={pointer.on_click(tool.is_some())}
-            onpointermove={pointer.on_move()} onpointerleave={pointer.on_leave()}>
+        <section {class} aria-label={words::LABEL} ref={stage} onclick={pointer.on_click()}
+            onpointerdown={pointer.on_press()} onpointermove={pointer.on_move()} onpointerleave={pointer.on_leave()}>
             { diagram.clone() }
             if diagram.is_none() && props.detail.shows(Topic::MessageNames) {
                 <waves::Waves labels={report.waves.clone()} has_two_lines={shows_everything} />
@@ -243,7 +247,7 @@ pub fn Stage(props: &StageProps) -> Html {
                 }
                 <Rows board={board.clone()} cluster={cluster.clone()} logs={logs.clone()} twins={twins.clone()}
                     evidence={props.evidence.clone()} inboxes={inboxes.clone()} {pictures} {table} tool={*tool}
-                    highlights={props.highlights()} held_back={props.held_back.clone()} {playing}
+                    highlights={props.highlights(menu)} held_back={props.held_back.clone()} {playing}
                     counts_replicas={props.detail.shows(Topic::Votes)}
                     asks_for_command={props.asks_for_command} on_open={opened.setter()} />
                 { notes::render(&board, cluster, props.problem) }

@@ -21,7 +21,7 @@ use crate::browser::platform::preferences::Preferences;
 use crate::browser::platform::storage::use_storage;
 use crate::browser::platform::{address, dom, panic_panel};
 use crate::browser::play::actions::planning::cancel_planning;
-use crate::browser::play::controls::{branches, byzantine, faults, network_links, partition, playback_bar, settings};
+use crate::browser::play::controls::{branches, byzantine, faults, menu, partition, playback_bar, settings};
 use crate::browser::play::panels::{details, network};
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::{Run, use_run};
@@ -177,6 +177,7 @@ fn Page(properties: &AppProps) -> Html {
                     </aside>
                 }
                 { announcements }
+                <menu::MenuPopup />
                 <description::DescriptionPopup />
                 <glossary::OpenEntry />
                 <OpenDialog />
@@ -235,7 +236,6 @@ fn OpenDialog() -> Html {
         Overlay::Faults => html! { <faults::Faults /> },
         Overlay::Partition => html! { <partition::Partition cluster={view.cluster.clone()} /> },
         Overlay::Twins => html! { <byzantine::TwinsDialog /> },
-        Overlay::Links(node) => network_links::links(cx, run, &view.cluster, *node),
         Overlay::Check => html! { <check::Check scenario={run.scenario.clone()} /> },
         Overlay::Branches => branches::branches(cx, &view.clock),
         Overlay::Share(playing) => html! { <share::Share playing={*playing} /> },

@@ -38,6 +38,7 @@ const REASON_FORM: &str = ".lesson form";
 /// The line of a question that has the learner's answer, or the button that answers with the present moment.
 const ANSWER_LINE: &str = ".lesson .say";
 const MAIN_BUTTON: &str = ".lesson .try .button:not(.second)";
+const MENU: &str = "#actions";
 const PANEL: &str = ".details";
 const PANEL_BODY: &str = "#details-body";
 /// A waiting message that the visitor can deliver, and that can have an effect.
@@ -53,6 +54,8 @@ struct Focused {
     /// The row of a node on the stage.
     row: Option<Element>,
     panel: Option<Element>,
+    /// Whether it is in the menu of a node, a link or a message.
+    is_in_menu: bool,
     /// For a term of the glossary: the text that contains it.
     text: Option<Element>,
 }
@@ -65,7 +68,8 @@ impl Focused {
             Some((list, index))
         });
         let text = closest(&element, ".explained").filter(|text| *text != element);
-        Focused { list, row: closest(&element, ".lane"), panel: closest(&element, PANEL), text, element }
+        let is_in_menu = closest(&element, MENU).is_some();
+        Focused { list, row: closest(&element, ".lane"), panel: closest(&element, PANEL), is_in_menu, text, element }
     }
 
     /// Returns the button that has taken this one's index in its list of messages, or else the list's last button.
@@ -88,7 +92,7 @@ enum Successor {
 struct Tracker {
     /// `None` until the visitor has focused something. The page does not take the focus before that.
     last: Option<Focused>,
-    /// The last focused element outside the panel and the dialogs.
+    /// The last focused element outside the panel, the menu and the dialogs.
     panel_opener: Option<Element>,
     /// Whether the focus should move to the next deliverable message as soon as one appears.
     awaits_message: bool,
@@ -98,7 +102,7 @@ struct Tracker {
 
 impl Tracker {
     fn record_focus(&mut self, element: Element) {
-        if closest(&element, &format!("{PANEL}, dialog")).is_none() {
+        if closest(&element, &format!("{PANEL}, {MENU}, dialog")).is_none() {
             self.panel_opener = Some(element.clone());
         }
         self.last = Some(Focused::new(element));
@@ -124,6 +128,14 @@ impl Tracker {
         }
         if let Some(row) = connected(&last.row) {
             return message_or(row, ".node");
+        }
+        if last.is_in_menu
+            && let Some(row) = connected(&self.panel_opener).and_then(|opener| closest(opener, ".lane"))
+        {
+            // The node may just have crashed, and the stage marks its messages as idle only in the next frame.
+            let mut messages = query_all(&document_element(), MESSAGE).into_iter();
+            let for_other_node = messages.find(|message| !row.contains(Some(message)));
+            return for_other_node.map(Successor::Final).or_else(|| message_or(&row, ".node"));
         }
         if let Some(panel) = connected(&last.panel) {
             return message_or(panel, PANEL_BODY);

@@ -96,7 +96,7 @@ pub fn RunScreen(RunScreenProps { embed, notes }: &RunScreenProps) -> Html {
             if shows_run_settings && (!embed || address::has_controls()) {
                 <run_sentence::RunSentence overlay={state.overlay.clone()}
                     shows_global_state={state.layout.perspective.is_none()}
-                    is_network_open={state.layout.network} has_network_button={embed} />
+                    is_network_open={state.layout.network} has_run_buttons={embed} />
             } else if shows_run_settings && !in_workbench {
                 { run_sentence::caption(&run.scenario) }
             }
@@ -235,7 +235,6 @@ fn stage_pane(run: &Run, learn: &LearnState, state: &ScreenState, fits_window: b
             links={Rc::new(Links::of(run.world(), &view.cluster))}
             commands={run.commands()}
             cluster={view.cluster.clone()} logs={view.logs.clone()} picture={view.picture.clone()}
-            details={state.layout.details}
             predicted_nodes={state.lesson().map(LessonProgress::bets).unwrap_or_default()}
             asks_for_command={wanted_answer == Some(Wanted::Command)} {solved}
             correct_nodes={learn.right_answer.as_ref().map(|answer| answer.nodes()).unwrap_or_default()}
@@ -287,7 +286,7 @@ pub fn shown_run(state: &ScreenState, play: &PlayState, player: Rc<Player>) -> R
         can_start_again: !matches!(state.screen, Screen::Slide(_)),
         can_add_byzantine_node: state.lesson().is_none(),
         task_verbs: state.lesson().map(lesson::task_verbs).unwrap_or_default(),
-        inspector_offers_byzantine: matches!(state.screen, Screen::Run),
+        node_offers_byzantine: matches!(state.screen, Screen::Run),
     };
     Run { player, view: play.view.clone(), scenario: play.scenario.clone(), options }
 }

@@ -84,8 +84,8 @@ async function crashAfter(events) {
 async function useOpeningControls() {
   await driver.settle();
   const rounds = [
-    "#next-beat #next-beat #next-beat #next-beat #previous-beat #node-2 #node-0 #close-details #network #nodes #nodes",
-    "#suggestion.intervenes #node-2 #node-1 #close-details .undo #network-step",
+    "#next-beat #next-beat #next-beat #next-beat #previous-beat #node-2 #node-0 #actions>.options>:last-child #close-details #network #nodes #nodes",
+    "#suggestion.intervenes #node-2 #actions>.options>.opens #node-1 #actions>.options>:first-child .undo #network-step",
     "#whole-text #network #network #next-beat #suggestion.intervenes #start-again",
     "#algorithm #next-beat",
     "#properties #suggestion.intervenes",
@@ -93,6 +93,7 @@ async function useOpeningControls() {
     "#history #start-again #network .three>:first-child",
     "#network .three>:last-child #network-step",
     "#network .three>:nth-child(2) #nodes .numbers>:last-child",
+    "#take-over #deliver-round #settle #take-over #take-over #start-blank #take-over #start-again",
     "#nodes .numbers>:nth-child(5) #dials",
   ];
   for (const round of rounds) {
@@ -106,13 +107,14 @@ async function useOpeningControls() {
 /** Controls of the opening run, each with an element that its click brings up. */
 export const OPENING_CLICKS = [
   ["#next-beat", ".trail"],
-  ["#node-2", "#see-as"],
+  ["#node-2", "#actions"],
+  ["#actions > .options > :last-child", "#see-as"],
   ["#algorithm", ".algorithm .code"],
   ["#dials", ".network-panel"],
   ["#close-details", ".page:not(.with-details)"],
   ["#network-step", ".undo"],
   [".undo", "#network-step"],
-  ["#add-fault", ".faulty-node"],
+  ["#add-fault", "dialog .action-list"],
   ["dialog button:text('from the others') >> nth=-1", ".wall"],
   ["#network", ".cards.three"],
   [".three > :last-child", "#network:text('asynchronous')"],
@@ -133,7 +135,7 @@ async function addEachFault() {
   await driver.settle();
   for (let index = 0; ; index++) {
     for (const selector of ["dialog .icon", "#start-again", "#add-fault"]) await driver.click(selector);
-    const choice = driver.all("dialog :is(.action-list button, label:last-child input)")[index];
+    const choice = driver.all("dialog .action-list button")[index];
     if (!choice) return;
     await driver.click(choice);
     await driver.play(8000);

@@ -63,7 +63,8 @@ pub fn turn_dial(cx: &AppContext, turn: Turn) {
     }
 }
 
-fn show_revision(cx: &AppContext) {
+/// Shows the run that has replaced the earlier one in the player.
+pub fn show_revision(cx: &AppContext) {
     let scenario = Rc::new(Playback::of(cx).scenario());
     cx.update(|play: &mut PlayState| play.scenario = scenario);
     cx.update(|state: &mut ScreenState| {

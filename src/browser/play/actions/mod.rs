@@ -3,6 +3,7 @@
 pub mod byzantine;
 pub mod changes;
 pub mod layout;
+pub mod menu;
 pub mod planning;
 pub mod run;
 pub mod screens;

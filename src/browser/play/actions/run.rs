@@ -9,6 +9,7 @@ use crate::browser::navigation::router::navigate;
 use crate::browser::navigation::state::Tool;
 use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
+use crate::browser::play::actions::menu;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::RunHandlers;
 use crate::route::{Destination, Filter, Page};
@@ -20,13 +21,12 @@ use consensus_engine::scenario::{self, Scenario, Scheduler, Verb, library};
 use consensus_narration::command;
 use consensus_narration::details::arrival;
 use consensus_narration::headline::{self, Try};
-use consensus_player::player::Player;
+use consensus_player::controls::menu::SLOW_US;
 use consensus_player::player::changes::{Outcome, act_together, restart_with};
+use consensus_player::player::{Player, take_over};
 use consensus_views::network::cuts;
 use consensus_views::{labels, setup};
 
-/// The delay that *Slow down* adds to each message of a node, in microseconds.
-pub const SLOW_US: u64 = 200_000;
 const NO_EFFECT: &str = "That has no effect at this moment.";
 
 /// Executes one step of the scenario script language at the cursor. Shows a notice if it has no effect.
@@ -41,16 +41,13 @@ pub fn intervene(cx: &AppContext, action: scenario::Action) {
 
 /// Executes interventions at the cursor as one undo step. Shows a notice if they are forbidden or have no effect.
 pub fn intervene_together(cx: &AppContext, steps: &[scenario::Action]) {
-    match Playback::of(cx).change(|player| act_together(player, steps)) {
-        Outcome::Changed => {}
-        Outcome::NoEffect => return report_no_effect(cx),
-        Outcome::Forbidden(reason) => {
-            return show_error(cx, consensus_presentation::learning::words::refused(&reason));
-        }
+    let outcome = Playback::of(cx).change(|player| act_together(player, steps));
+    let has_changed = outcome == Outcome::Changed;
+    report_outcome(cx, outcome);
+    if !has_changed {
+        return;
     }
-
     advance_to_pending_message(cx);
-    set_notice(cx, None);
     // Dropping a message seems to do nothing if it is retransmitted, so tell the user.
     if let [scenario::Action::DropMessage { id }] = steps
         && Playback::of(cx).read(|session, _| arrival::is_retransmitted(session.world(), *id))
@@ -59,11 +56,21 @@ pub fn intervene_together(cx: &AppContext, steps: &[scenario::Action]) {
     }
 }
 
+/// Shows why a change was not made, or else clears the notice.
+pub fn report_outcome(cx: &AppContext, outcome: Outcome) {
+    match outcome {
+        Outcome::Changed => set_notice(cx, None),
+        Outcome::NoEffect => report_no_effect(cx),
+        Outcome::Forbidden(reason) => show_error(cx, consensus_presentation::learning::words::refused(&reason)),
+    }
+}
+
 /// Runs until the next message is pending, if the user delivers messages manually. A node may have to finish a disk
 /// write before it replies.
 fn advance_to_pending_message(cx: &AppContext) {
     let scheduler = Playback::of(cx).read(|session, _| session.world().network().config().scheduler);
     match scheduler {
+        _ if Playback::of(cx).query(Player::tells_story) => {}
         // `rest` skips to that point without an animation.
         Scheduler::Manual if dom::reduced_motion() => Playback::of(cx).change(Player::rest),
         Scheduler::Manual | Scheduler::Adversary => resume_playback(cx),
@@ -152,8 +159,16 @@ pub fn apply_tool(cx: &AppContext, tool: Tool, node: NodeId) {
 
 /// Sends a typed command to `node`, or to the default node.
 pub fn send_command(cx: &AppContext, typed: &str, node: Option<NodeId>) -> Result<(), command::input::CommandError> {
-    perform(cx, Playback::of(cx).read(|session, _| command::input::proposal(session.world(), typed, node))?);
-    resume_playback(cx);
+    let playback = Playback::of(cx);
+    let proposal = playback.query(|player| take_over::proposal(player, typed, node))?;
+    menu::close(cx);
+    perform(cx, proposal);
+    // A leader with a lease answers a read at once, and playing on would hide the answer.
+    if playback.query(|player| player.commands().has_answer || player.tells_story()) {
+        playback.pause();
+    } else {
+        resume_playback(cx);
+    }
     Ok(())
 }
 

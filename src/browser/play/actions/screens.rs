@@ -15,8 +15,8 @@ use crate::browser::play::playback::{self, Playback};
 use crate::browser::play::state::{PlayState, SuspendedRun};
 use crate::route::{Layout, Route};
 use consensus_engine::protocol::Problem;
-use consensus_engine::scenario::{RecordingError, Scenario, json, link, program};
-use consensus_player::player::{Player, StartError};
+use consensus_engine::scenario::{RecordingError, Scenario, Scheduler, json, link, program};
+use consensus_player::player::{Player, StartError, changes};
 use consensus_presentation::workbench;
 use std::rc::Rc;
 
@@ -184,6 +184,15 @@ pub fn start_scenario(cx: &AppContext, scenario: Scenario) -> Result<(), ActionE
         return Ok(());
     }
     start_with(cx, |player| player.try_start(&scenario))
+}
+
+/// Starts a scenario from the settings dialog, and offers to replay the faults of the current run in it.
+pub fn start_edited(cx: &AppContext, scenario: Scenario) -> Result<(), ActionError> {
+    // The FLP scheduler must plan its run first, and has no faults to replay.
+    if scenario.network.scheduler == Scheduler::Adversary {
+        return start_scenario(cx, scenario);
+    }
+    start_with(cx, |player| changes::start_edited(player, &scenario))
 }
 
 /// Calls `start` to load a new run into the player, then shows and plays that run.

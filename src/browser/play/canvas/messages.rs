@@ -3,21 +3,19 @@
 //!
 //! The geometry of each frame comes from a [`Flow`]. A [`Way`] is an emphasised path between two nodes.
 
-use super::{Paint, Scene, Surface, icons, network};
+use super::{Paint, Scene, Shared, Surface, icons, network};
 use crate::browser::platform::dom;
 use consensus_engine::protocol::NodeId;
+use consensus_player::controls::menu::Target;
 use consensus_player::player::pace::SLOW;
 use consensus_stage::inboxes::Inboxes;
-use consensus_stage::layout::{ClientPath, End, Flow, Gutter, LINE, Way, WayKind};
+use consensus_stage::layout::{ClientPath, End, Flow, LINE, Way, WayKind};
 use consensus_stage::traffic::Traffic;
 use consensus_stage::waves::{WaveLabels, WaveLines};
 use consensus_views::geometry::Point;
-use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::Callback;
 
-/// The distance within which the pointer selects a message, in pixels.
-const HIT_RADIUS: f64 = 32.0;
 /// The dash pattern of the line to a node that keeps its client waiting.
 const HELD_UP_DASHES: &[f64] = &[2.0, 7.0];
 /// The opacity of the ring around a node that the narration is about.
@@ -36,31 +34,6 @@ const LOST_PATH_WIDTH: f64 = 0.4;
 const CROSS_LINE_WIDTH: f64 = 1.4;
 const CROSS_ARM_LENGTH: f64 = 2.6;
 const ARROWHEAD_LENGTH: f64 = 5.5;
-
-/// The state shared between the stage component and its painter.
-#[derive(Default)]
-pub struct Shared {
-    /// The area in which messages travel, from the stage's last layout.
-    pub gutter: RefCell<Gutter>,
-    pointer: Cell<Option<Point>>,
-    /// The message under the pointer when it last moved. Messages that pass under a stationary pointer are ignored.
-    pointed: Cell<Option<u32>>,
-    /// The geometry of the last frame, for hit testing.
-    flow: RefCell<Flow>,
-}
-
-impl Shared {
-    /// Returns the message in flight near a point.
-    pub fn hit(&self, point: Point) -> Option<u32> {
-        self.flow.borrow().hit(point, HIT_RADIUS)
-    }
-
-    /// Records the position of the pointer. `None` means that it has left the stage.
-    pub fn point_at(&self, point: Option<Point>) {
-        self.pointer.set(point);
-        self.pointed.set(point.and_then(|point| self.flow.borrow().pointed(point, HIT_RADIUS)));
-    }
-}
 
 /// The data that the painter passes to the stage component, which renders it as DOM elements.
 #[derive(Clone, Default, PartialEq)]
@@ -93,11 +66,12 @@ impl MessagePainter {
 impl Paint for MessagePainter {
     fn paint(&mut self, scene: &Scene<'_>) {
         let mut narration = scene.narration;
-        let pointer = self.shared.pointer.get();
-        self.receiver = pointer.and_then(|point| self.shared.gutter.borrow().node_at(point).or(self.receiver));
-        narration.pointed = self.shared.pointed.get();
+        let pointer = *self.shared.pointer.borrow();
+        self.receiver = pointer.at.and_then(|point| self.shared.gutter.borrow().node_at(point).or(self.receiver));
+        narration.pointed = if let Some(Target::Message(id)) = pointer.selected { Some(id) } else { pointer.message };
         narration.receiver = self.receiver.or(narration.receiver);
-        let traffic = Traffic::of(scene, narration);
+        let mut traffic = Traffic::of(scene, narration);
+        traffic.highlighted = self.shared.dragged_side().unwrap_or(traffic.highlighted);
         // A paused run is painted only when something has changed, such as the pointer.
         if scene.publishes || !narration.playing {
             self.on_report.emit(Report {
@@ -125,6 +99,7 @@ impl MessagePainter {
         ctx.set_line_join("round");
         self.paint_highlights(scene, flow);
         let width = (font_size / FONT_TO_LINE_RATIO).max(MIN_LINE_WIDTH);
+        self.paint_pointer(scene, flow, width);
         network::paint_links(&self.surface, palette, flow, width);
         icons::paint(&self.surface, palette, &flow.background);
         for way in &flow.ways {
@@ -136,6 +111,16 @@ impl MessagePainter {
         icons::paint(&self.surface, palette, &flow.marks);
         network::paint_timers(&self.surface, palette, &flow.timers, width);
         self.paint_labels(scene, flow, font_size);
+    }
+
+    /// Paints the partition that is being drawn, or else highlights the link that is selected or pointed at.
+    fn paint_pointer(&self, scene: &Scene<'_>, flow: &Flow, width: f64) {
+        let pointer = *self.shared.pointer.borrow();
+        if let Some(wall) = self.shared.drag().filter(|_| self.shared.dragged_side().is_some()) {
+            network::paint_wall(&self.surface, scene.palette, wall, width);
+        } else if let Some(Target::Link(one, other)) = pointer.selected.or(pointer.hovered) {
+            network::highlight_link(&self.surface, scene.palette, flow, [one, other], width);
+        }
     }
 
     fn paint_highlights(&self, scene: &Scene<'_>, flow: &Flow) {

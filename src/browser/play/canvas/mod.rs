@@ -4,10 +4,12 @@ mod drawing;
 mod icons;
 mod messages;
 mod network;
+mod shared;
 mod spacetime;
 mod surface;
 
-pub use messages::{MessagePainter, Report, Shared};
+pub use messages::{MessagePainter, Report};
+pub use shared::{Press, Shared};
 pub use spacetime::{INITIAL_WIDTH_US, LEFT, STEP, SpaceTime, TOP, Viewport};
 pub use surface::Surface;
 

@@ -9,6 +9,7 @@
 //! | held | a line with a double bar |
 
 use super::{Palette, Surface, icons};
+use consensus_engine::protocol::NodeId;
 use consensus_stage::layout::{Flow, Lane, Timer};
 use consensus_stage::links::Delay;
 use consensus_views::geometry::Point;
@@ -26,6 +27,8 @@ const BAR_EXTENT: [f64; 2] = [1.6, 4.4];
 const BAR_SPACING: f64 = 2.6;
 const ARROWHEAD_LENGTH: f64 = 5.0;
 const TWIN_BAR_WIDTH: f64 = 5.0;
+const HIGHLIGHT_WIDTH: f64 = 6.0;
+const WALL_DASHES: [f64; 2] = [4.0, 4.0];
 const SENDER_RADIUS: f64 = 1.5;
 const TIMER_GAP: f64 = 1.7;
 const TIMER_WIDTH: f64 = 1.3;
@@ -36,6 +39,7 @@ const UNUSED_OPACITY: f64 = 0.13;
 const LOSSY_OPACITY: f64 = 0.8;
 const PIPE_OPACITY: f64 = 0.2;
 const SLOWED_PIPE_OPACITY: f64 = 0.42;
+const HIGHLIGHT_OPACITY: f64 = 0.2;
 const TIMER_OPACITY: f64 = 0.22;
 
 /// How a group of lines is stroked.
@@ -109,6 +113,20 @@ pub fn paint_links(surface: &Surface, palette: &Palette, flow: &Flow, unit: f64)
         surface.circle(dot.x, dot.y, SENDER_RADIUS * unit);
         ctx.fill();
     }
+}
+
+/// Paints a broad band behind both lanes of the link between two nodes.
+pub fn highlight_link(surface: &Surface, palette: &Palette, flow: &Flow, ends: [NodeId; 2], unit: f64) {
+    let lanes = flow.lanes.iter().filter(|lane| ends.contains(&lane.from) && ends.contains(&lane.to));
+    let band = Stroke { colour: &palette.ink, width: HIGHLIGHT_WIDTH * unit, opacity: HIGHLIGHT_OPACITY };
+    stroke(surface, band, lanes.map(|lane| [lane.arc.at(0.0), lane.arc.at(1.0)]));
+}
+
+/// Paints the line along which the user is about to partition the nodes.
+pub fn paint_wall(surface: &Surface, palette: &Palette, ends: [Point; 2], unit: f64) {
+    surface.dash(&WALL_DASHES.map(|length| length * unit));
+    stroke(surface, Stroke { colour: &palette.no, width: BAR_WIDTH * unit, opacity: 1.0 }, [ends].into_iter());
+    surface.dash(&[]);
 }
 
 /// Returns the ends of a bar across a lane.

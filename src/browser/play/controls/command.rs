@@ -31,7 +31,7 @@ pub fn field(run: &Run, node: Option<NodeId>) -> Html {
     if node.is_none() && run.view.cluster.divided() {
         let mut by_size = Vec::from_iter(&run.view.cluster.sides);
         by_size.compact_sort_by_key(|side| Reverse(side.up));
-        // Two buttons fit. Each node's panel has the same field.
+        // Two buttons fit. Each node's menu has the same field.
         sides.extend(by_size.iter().filter_map(|side| input::target_among(run.world(), side.nodes)).take(2));
     }
     html! { <Field {node} {sides} example={input::example(run.world())} /> }
@@ -57,7 +57,7 @@ fn Field(FieldProps { node, example, sides }: &FieldProps) -> Html {
             let outcome = send_command(&cx, &text, node);
             if outcome.is_ok() {
                 text.set(String::new());
-                // On a phone, the keyboard and the details panel would hide the command's effect.
+                // On a phone, the keyboard and a side panel would hide the command's effect.
                 if dom::media_matches("(max-width: 640px)") {
                     if let Some(field) = dom::find::<web_sys::HtmlElement>(".command :focus") {
                         let _ = field.blur();

@@ -1,7 +1,7 @@
 //! The playback bar at the bottom of the page: play and pause, Back and Next, the timeline slider, the speed menu and
 //! the buttons that open the detail panels.
 
-use super::{changes, curve, network};
+use super::{changes, curve, network, take_over};
 use crate::browser::navigation::actions::open_overlay;
 use crate::browser::navigation::state::{Overlay, ScreenState};
 use crate::browser::platform::context::{AppContext, use_app_context};
@@ -74,6 +74,9 @@ pub fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html {
                     // A protocol written in JavaScript has no pseudocode; the editor shows its source.
                     if !consensus_presentation::workbench::is_javascript(run.scenario.protocol) {
                         if run.options.has_run_line && state.layout.perspective.is_none() {
+                            if state.layout.pane == Pane::Stage {
+                                { take_over::switch(cx, run, "take-over") }
+                            }
                             { network::panel_button(cx, state.layout.network, "tool") }
                         }
                         <button type="button" class="link" id="algorithm" aria-expanded={shows_algorithm.to_string()}

@@ -3,7 +3,7 @@
 
 mod panels;
 
-use super::{changes, network};
+use super::{changes, network, take_over};
 use crate::browser::navigation::actions::{close_overlay, open_overlay};
 use crate::browser::navigation::state::Overlay;
 use crate::browser::platform::context::use_app_context;
@@ -25,8 +25,8 @@ pub struct RunSentenceProps {
     /// Whether the page shows the global state, rather than what a single node knows.
     pub shows_global_state: bool,
     pub is_network_open: bool,
-    /// Whether the button of the Network panel belongs in this line.
-    pub has_network_button: bool,
+    /// Whether the switch *Take over* and the button of the Network panel belong in this line.
+    pub has_run_buttons: bool,
 }
 
 /// Names the protocol and the network model, for an embedded run.
@@ -43,7 +43,7 @@ fn protocol_title(scenario: &Scenario) -> String {
 /// Renders the sentence and, below it, the panel that is open.
 #[component]
 pub fn RunSentence(props: &RunSentenceProps) -> Html {
-    let RunSentenceProps { overlay, shows_global_state, is_network_open, has_network_button } = props;
+    let RunSentenceProps { overlay, shows_global_state, is_network_open, has_run_buttons } = props;
     let cx = use_app_context();
     let run = use_run();
     let scenario = &run.scenario;
@@ -97,8 +97,14 @@ pub fn RunSentence(props: &RunSentenceProps) -> Html {
                         { network::status(status, lapse, indicators) }
                     }
                     { changes::buttons(&cx, &run) }
-                    if *has_network_button && *shows_global_state && !is_javascript(scenario.protocol) {
-                        { network::panel_button(&cx, *is_network_open, "tool") }
+                    if *shows_global_state && !is_javascript(scenario.protocol) {
+                        if *has_run_buttons {
+                            { take_over::switch(&cx, &run, "take-over") }
+                            { network::panel_button(&cx, *is_network_open, "tool") }
+                        } else {
+                            // Only a phone shows this one, because its playback bar is full.
+                            { take_over::switch(&cx, &run, "take-over-top") }
+                        }
                     }
                 </div>
             </div>

@@ -5,7 +5,7 @@ mod form;
 
 use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::screens::start_scenario;
+use crate::browser::play::actions::screens::start_edited;
 use crate::browser::widgets::dialog::Dialog;
 use consensus_engine::protocol::known_settings::INITIAL_MEMBERS;
 use consensus_engine::protocol::{Problem, Setting, SettingKind, SettingValue};
@@ -74,7 +74,7 @@ pub fn Settings(SettingsProps { scenario }: &SettingsProps) -> Html {
             event.prevent_default();
             let next = draft.finished();
             let conflict = Conflict::of(&next).or_else(|| {
-                let error = start_scenario(&cx, next).err()?;
+                let error = start_edited(&cx, next).err()?;
                 Some(Conflict { label: None, message: error.to_string() })
             });
             if let Some(conflict) = conflict {
@@ -92,7 +92,7 @@ pub fn Settings(SettingsProps { scenario }: &SettingsProps) -> Html {
             <form onsubmit={apply}>
                 <p class="soft">{ words::NOTE }</p>
                 <div class="form">
-                    { form.network(draft.has_had_gst) }
+                    { form.network(draft.has_had_gst, scenario.network.scheduler) }
                     { form.protocol() }
                     { form.workload() }
                 </div>
@@ -111,7 +111,7 @@ impl Form<'_> {
     /// Renders the fields that apply to the network model. An asynchronous network has no delay bound Δ, and a
     /// synchronous one has no late, lost or duplicated messages. Only a partially synchronous one has a global
     /// stabilisation time (GST), from which Δ holds.
-    fn network(&self, has_had_gst: bool) -> Html {
+    fn network(&self, has_had_gst: bool, original_scheduler: Scheduler) -> Html {
         let network = self.draft.network;
 
         let is_partially_synchronous = network.model == Model::PartiallySynchronous;
@@ -152,30 +152,25 @@ impl Form<'_> {
                 if network.model != Model::Synchronous {
                     { self.percent(loss_label, network.loss_ppm, |next, ppm| next.network.loss_ppm = ppm) }
                     { duplication }
-                    { self.scheduler() }
+                    { self.scheduler(original_scheduler) }
                 }
                 { self.select(words::LINKS, &[words::ANY_ORDER, words::IN_ORDER], links_index, set_links) }
             </fieldset>
         }
     }
 
-    /// Renders the menu that selects who decides when messages arrive.
-    fn scheduler(&self) -> Html {
-        const SCHEDULERS: [Scheduler; 3] = [Scheduler::Random, Scheduler::Manual, Scheduler::Adversary];
-        let chosen = SCHEDULERS.iter().position(|candidate| *candidate == self.draft.network.scheduler).unwrap_or(0);
-        let mut names = vec![words::RANDOM, words::MANUAL];
-        if self.draft.network.scheduler == Scheduler::Adversary {
-            names.push(words::ADVERSARY);
-        }
-        let set_scheduler = |next: &mut Scenario, index: usize| {
-            next.network.scheduler = SCHEDULERS[index];
-            // With manual delivery the user picks the order, so links cannot guarantee one.
-            if next.network.scheduler == Scheduler::Manual {
-                next.network.links = Links::AnyOrder;
-                setup::set_late_messages(next, None);
-            }
+    /// Renders the menu that gives a run with another scheduler the random one. *Take over* leads the other way.
+    fn scheduler(&self, original: Scheduler) -> Html {
+        let name = match original {
+            Scheduler::Random => return html! {},
+            Scheduler::Manual => words::MANUAL,
+            Scheduler::Adversary => words::ADVERSARY,
         };
-        self.select(words::SCHEDULER, &names, chosen, set_scheduler)
+        let chosen = usize::from(self.draft.network.scheduler != Scheduler::Random);
+        let set_scheduler = move |next: &mut Scenario, index: usize| {
+            next.network.scheduler = [Scheduler::Random, original][index];
+        };
+        self.select(words::SCHEDULER, &[words::RANDOM, name], chosen, set_scheduler)
     }
 
     /// Renders the fields that control when and by how much messages are late.

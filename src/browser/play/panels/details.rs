@@ -61,7 +61,7 @@ pub fn Details(DetailsProps { opened, lookahead }: &DetailsProps) -> Html {
         Opened::Node(id) => {
             let node = &cluster.nodes[id.index().min(cluster.nodes.len() - 1)];
             let node_log = &view.logs.lists[node.id.index()];
-            (id.to_string(), inspector(&cx, &run, node, cluster, node_log, view.node.as_deref()))
+            (id.to_string(), inspector(&cx, node.id, cluster, node_log, view.node.as_deref()))
         }
         Opened::Message(_) | Opened::Messages => {
             let is_single = matches!(opened, Opened::Message(_));

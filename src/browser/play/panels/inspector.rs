@@ -1,91 +1,29 @@
-//! The node inspector: buttons that inject or repair faults at one node, and the node's durable and volatile state.
+//! The node inspector: the durable and volatile state of one node.
 
 use super::algorithm;
-use crate::browser::navigation::actions::open_overlay;
-use crate::browser::navigation::state::Overlay;
 use crate::browser::platform::context::AppContext;
-use crate::browser::platform::dom;
-use crate::browser::play::actions::layout::{see_as, set_details};
-use crate::browser::play::controls::{byzantine, command, faults};
-use crate::browser::play::run::Run;
+use crate::browser::play::actions::layout::see_as;
 use crate::browser::play::stage::logs;
 use crate::browser::widgets::symbols::colour_class;
-use consensus_engine::learning::challenge;
-use consensus_engine::protocol::Datum;
-use consensus_engine::scenario::{Action as Intervention, Verb};
-use consensus_narration::command::input::membership_change;
+use consensus_engine::protocol::{Datum, NodeId};
 use consensus_narration::details::node::{NodeDetail, PendingTimer, Variable};
 use consensus_narration::details::words;
 use consensus_views::protocols::logs::List;
-use consensus_views::state::cluster::{Cluster, Node, Status};
+use consensus_views::state::cluster::Cluster;
 use yew::prelude::*;
 
-/// Renders the available actions for `node`, followed by its state.
-pub fn inspector(
-    cx: &AppContext,
-    run: &Run,
-    node: &Node,
-    cluster: &Cluster,
-    log: &List,
-    detail: Option<&NodeDetail>,
-) -> Html {
-    let action_button = |action| {
-        faults::action_button(cx, action, |cx| {
-            // On a phone, the panel would hide the action's effect.
-            if dom::media_matches("(max-width: 640px)") {
-                set_details(cx, None);
-            }
-        })
-    };
-    let id = node.id;
-    let mut actions = faults::node_actions(run, node, cluster);
-    let change = membership_change(run.world(), id).filter(|(_, verb)| run.allows(&Intervention::Step(verb.clone())));
-    actions.extend(change.map(|(label, verb)| (label.to_owned(), vec![verb])));
-    let open_links = cx.on_with(Overlay::Links(id), open_overlay);
-    let see_as = cx.on_with(Some(id), see_as);
-    let has_byzantine_nodes = run.session().scenario().setup().has_byzantine_nodes();
-    let is_byzantine = run.world().byzantine_nodes().contains(id);
-    // The button configures an existing Byzantine node or, if there is none, makes the leader Byzantine.
-    let is_eligible = if has_byzantine_nodes { is_byzantine } else { node.status == Status::Leads };
-    let is_offered = is_eligible && run.options.inspector_offers_byzantine;
-    let byzantine_button = if is_offered { byzantine::explained_button(cx, run, "lie-node") } else { None };
-    let proposal = Intervention::Step(Verb::Propose { node: id, value: String::new() });
-    let takes_commands = node.up() && run.allows(&proposal);
-    let task_verbs = &run.options.task_verbs;
-    let is_for_task = |action: &Intervention| task_verbs.contains(&challenge::verb(action));
-    let (task_actions, actions): (Vec<_>, Vec<_>) = actions
-        .into_iter()
-        .partition(|(_, verbs)| verbs.iter().any(|verb| is_for_task(&Intervention::Step(verb.clone()))));
-    let rest = html! {
+/// Renders the state of `node`, below the button that shows the cluster from its perspective.
+pub fn inspector(cx: &AppContext, node: NodeId, cluster: &Cluster, log: &List, detail: Option<&NodeDetail>) -> Html {
+    html! {
         <>
-            <ul class="action-list">
-                { for actions.into_iter().map(action_button) }
-                if let Some(byzantine_button) = byzantine_button {
-                    <li>{ byzantine_button }</li>
-                }
-                if cluster.nodes.len() > 1 {
-                    <li><button type="button" onclick={open_links}>{ words::LINKS }</button></li>
-                    <li><button type="button" id="see-as" onclick={see_as}>{ words::SEE_AS }</button></li>
-                }
-            </ul>
-            if takes_commands && !is_for_task(&proposal) {
-                { command::field(run, Some(id)) }
+            if cluster.nodes.len() > 1 {
+                <p class="action-list">
+                    <button type="button" id="see-as" onclick={cx.on_with(Some(node), see_as)}>{ words::SEE_AS }</button>
+                </p>
             }
             if let Some(detail) = detail {
                 { state(detail, log) }
             }
-        </>
-    };
-    if task_verbs.is_empty() {
-        return rest;
-    }
-    html! {
-        <>
-            <ul class="action-list">{ for task_actions.into_iter().map(action_button) }</ul>
-            if takes_commands && is_for_task(&proposal) {
-                { command::field(run, Some(id)) }
-            }
-            <details class="more-actions"><summary>{ words::MORE_ACTIONS }</summary>{ rest }</details>
         </>
     }
 }

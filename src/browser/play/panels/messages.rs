@@ -1,8 +1,7 @@
 //! The panel that lists the messages in flight, with buttons to deliver, drop, hold, delay or duplicate each one.
 
 use crate::browser::platform::context::AppContext;
-use crate::browser::play::actions::layout::set_details;
-use crate::browser::play::actions::run::intervene;
+use crate::browser::play::actions::run::intervene_together;
 use crate::browser::play::lookahead::{LatestReport, effect_of_delivery, other_steps};
 use crate::browser::play::run::Run;
 use crate::browser::widgets::symbols::colour_class;
@@ -10,6 +9,7 @@ use consensus_engine::scenario::Action;
 use consensus_narration::details::arrival::Obstacle;
 use consensus_narration::details::messages::{Field, MessageLine, Messages};
 use consensus_narration::details::{message_words, words};
+use consensus_player::controls::menu::{Choice, message_choices};
 use yew::prelude::*;
 
 /// Renders the list of messages or, if `is_single`, the details of the one message that the user selected.
@@ -17,14 +17,13 @@ pub fn list(cx: &AppContext, run: &Run, messages: &Messages, lookahead: &LatestR
     // With manual delivery, the messages are grouped into one inbox per receiver.
     let manual = messages.inboxes;
     if is_single && let [line] = &messages.lines[..] {
-        return message_details(cx, run, line, manual, lookahead);
+        return message_details(run, line, manual, lookahead);
     }
     let mut previous_receiver = None;
     let list_item = |line: &MessageLine| {
         let starts_inbox = manual && previous_receiver != Some(line.to);
         previous_receiver = Some(line.to);
-        let available = message_actions(run, line, manual);
-        let buttons = available.into_iter().map(|action| action_button(cx, run, line, action, ButtonKind::InList));
+        let buttons = message_choices(run, line).into_iter().map(|choice| action_button(cx, line, choice));
         html! {
             <>
                 if starts_inbox {
@@ -69,10 +68,8 @@ fn obstacle(run: &Run, line: &MessageLine) -> Option<Obstacle> {
     Obstacle::of(run.world(), line)
 }
 
-/// Renders one message's arrival status, action buttons and fields. The panel's title already describes the message.
-fn message_details(cx: &AppContext, run: &Run, line: &MessageLine, manual: bool, lookahead: &LatestReport) -> Html {
-    let mut offered = message_actions(run, line, manual).into_iter();
-    let first = offered.next();
+/// Renders one message's arrival status and fields. The panel's title already describes the message.
+fn message_details(run: &Run, line: &MessageLine, manual: bool, lookahead: &LatestReport) -> Html {
     // Fields without a label, which only have their name from the protocol's paper, come last.
     let (labelled, unlabelled): (Vec<&Field>, Vec<&Field>) =
         line.fields.iter().partition(|field| !field.label.is_empty());
@@ -84,10 +81,6 @@ fn message_details(cx: &AppContext, run: &Run, line: &MessageLine, manual: bool,
                 <p>{ message_words::arrives(line.held, manual, line.in_ms) }</p>
             }
             { effect_of_delivery(lookahead, line.id) }
-            <p class="try">
-                { for first.map(|action| action_button(cx, run, line, action, ButtonKind::Primary)) }
-                { for offered.map(|action| action_button(cx, run, line, action, ButtonKind::Secondary)) }
-            </p>
             <dl class="box message-fields">{ for labelled.into_iter().chain(unlabelled).map(field_row) }</dl>
             <p class="soft">{ message_words::paper(line.kind) }</p>
         </div>
@@ -114,76 +107,22 @@ fn field_row(field: &Field) -> Html {
     }
 }
 
-/// Renders the action buttons of a message in an open inbox. If a click on the message itself delivers it,
-/// there is no button for delivery.
+/// Renders the action buttons of a message in an open inbox. If a click on the message itself delivers it, there is no
+/// button for delivery. Otherwise a click opens the message's menu, which has all of them.
 pub fn other_actions(cx: &AppContext, run: &Run, line: &MessageLine, click_delivers: bool) -> Html {
-    let manual = run.world().network().manual();
-    let needs_button = |(_, action): &(&str, Action)| match action {
-        Action::DeliverMessage { .. } => !click_delivers,
-        Action::DropMessage { .. } => true,
-        // Without `click_delivers`, a click opens the details panel, which offers the remaining actions.
+    let needs_button = |choice: &Choice| match choice.actions().last() {
+        Some(Action::DeliverMessage { .. }) => !click_delivers,
+        Some(Action::DropMessage { .. }) => true,
         _ => click_delivers,
     };
-    let others = message_actions(run, line, manual).into_iter().filter(needs_button);
-    others.map(|action| action_button(cx, run, line, action, ButtonKind::InList)).collect()
+    message_choices(run, line).into_iter().filter(needs_button).map(|choice| action_button(cx, line, choice)).collect()
 }
 
 /// The largest number of commands that are drawn as cells.
 const MAX_COMMAND_CELLS: usize = 4;
 
-/// How long the delay button postpones a message, in microseconds.
-const DELAY_US: u64 = 100_000;
-
-/// Returns the labelled actions that are allowed on a message, most useful first. A challenge may forbid some. With
-/// `manual` delivery, every message already waits for the user, so it cannot be held or delayed.
-fn message_actions(run: &Run, line: &MessageLine, manual: bool) -> Vec<(&'static str, Action)> {
-    let id = line.id;
-    let drop = (words::DROP, Action::DropMessage { id });
-    let deliver = (words::DELIVER, Action::DeliverMessage { id });
-    let duplicate = (words::DUPLICATE, Action::DuplicateMessage { id });
-    let release = (words::RELEASE, Action::ReleaseMessage { id });
-    let hold = if line.held { release } else { (words::HOLD, Action::HoldMessage { id }) };
-    let delay = (words::DELAY, Action::DelayMessage { id, by_us: DELAY_US });
-    let all = if manual { vec![deliver, drop, duplicate] } else { vec![drop, deliver, hold, delay, duplicate] };
-    all.into_iter().filter(|(_, action)| run.refuses(action).is_none()).collect()
-}
-
-#[derive(Clone, Copy, PartialEq)]
-enum ButtonKind {
-    /// A button in a list of messages.
-    InList,
-    /// The first button in the panel of a single message.
-    Primary,
-    /// Any other button in that panel.
-    Secondary,
-}
-
-fn action_button(
-    cx: &AppContext,
-    run: &Run,
-    line: &MessageLine,
-    (label, action): (&'static str, Action),
-    kind: ButtonKind,
-) -> Html {
-    // In-order links discard duplicates, as TCP does.
-    let in_order = run.world().network().in_order();
-    if in_order && matches!(action, Action::DuplicateMessage { .. }) {
-        return html! {};
-    }
-    let cx = cx.clone();
-    let name = words::message(line.kind, line.from, line.to);
-    let class = match kind {
-        ButtonKind::InList => None,
-        ButtonKind::Primary => Some("button"),
-        ButtonKind::Secondary => Some("tool"),
-    };
-    // A list stays open after a delivery, because it has other messages to show.
-    let closes_panel = kind != ButtonKind::InList && matches!(action, Action::DeliverMessage { .. });
-    let onclick = move |_| {
-        intervene(&cx, action.clone());
-        if closes_panel {
-            set_details(&cx, None);
-        }
-    };
-    html! { <button type="button" {class} aria-label={format!("{label}: {name}")} {onclick}>{ label }</button> }
+fn action_button(cx: &AppContext, line: &MessageLine, choice: Choice) -> Html {
+    let label = format!("{}: {}", choice.label, words::message(line.kind, line.from, line.to));
+    let onclick = cx.on_with(choice.actions().to_vec(), |cx, actions| intervene_together(cx, &actions));
+    html! { <button type="button" aria-label={label} {onclick}>{ choice.label }</button> }
 }

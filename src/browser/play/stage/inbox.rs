@@ -6,6 +6,7 @@ use super::row::focus_node;
 use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom::use_first_focus;
 use crate::browser::play::actions::layout::set_details;
+use crate::browser::play::actions::menu;
 use crate::browser::play::actions::run::intervene;
 use crate::browser::play::panels::messages::other_actions;
 use crate::browser::play::playback::Playback;
@@ -15,6 +16,7 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Action;
 use consensus_narration::details::messages::{MessageLine, Messages};
 use consensus_narration::details::{self, Details};
+use consensus_player::controls::menu::Target;
 use consensus_stage::inboxes::Waiting;
 use consensus_stage::signs::{Glyph, Sign};
 use consensus_stage::{layout, words};
@@ -65,17 +67,16 @@ fn relative_to_row(area: Rect, row_top: f64) -> Rect {
 }
 
 /// Returns the accessible name and the click handler of a message's button. A click delivers the message if the user
-/// may do so, and otherwise opens its details.
+/// may do so, and otherwise opens its menu.
 fn message_button(cx: &AppContext, run: &Run, message: &Waiting, by_hand: bool) -> (String, Callback<MouseEvent>) {
     let cx = cx.clone();
     let id = message.id;
     let delivers = by_hand && run.allows(&Action::DeliverMessage { id });
-    let onclick = Callback::from(move |_: MouseEvent| {
+    let onclick = Callback::from(move |event: MouseEvent| {
         if delivers {
             intervene(&cx, Action::DeliverMessage { id });
         } else {
-            Playback::of(&cx).pause();
-            set_details(&cx, Some(Details::Message(id)));
+            menu::open_at_button(&cx, Target::Message(id), &event);
         }
     });
     (words::card(message, delivers), onclick)

@@ -3,6 +3,7 @@
 
 use crate::browser::play::canvas::{MessagePainter, Report, Shared, Surface};
 use crate::browser::play::playback::use_playback;
+use consensus_player::controls::menu::Target;
 use consensus_stage::layout::Board;
 use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
@@ -39,6 +40,17 @@ pub fn use_gutter(shared: &Rc<Shared>, board: &Board, is_measured: bool) {
     use_effect_with((board.gutter.clone(), is_measured.then_some(board.sizes.columns)), move |(gutter, columns)| {
         shared.gutter.replace(gutter.clone());
         playback.set_options(|options| options.columns = columns.unwrap_or(options.columns));
+        playback.repaint();
+    });
+}
+
+/// Keeps the painter informed of the target of the open menu, which it highlights.
+#[hook]
+pub fn use_menu_target(shared: &Rc<Shared>, target: Option<Target>) {
+    let playback = use_playback();
+    let shared = shared.clone();
+    use_effect_with(target, move |target| {
+        shared.pointer.borrow_mut().selected = *target;
         playback.repaint();
     });
 }

@@ -6,11 +6,11 @@ use super::positioning::{Placed, use_row_area, use_slide};
 use crate::browser::navigation::state::Tool;
 use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::layout::set_details;
+use crate::browser::play::actions::menu;
 use crate::browser::play::actions::run::apply_tool;
 use crate::browser::widgets::symbols::colour_class;
 use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_narration::details::Details;
+use consensus_player::controls::menu::Target;
 use consensus_stage::layout::{Parked, RoleKind, RoleLine};
 use consensus_stage::words;
 use consensus_views::geometry::Rect;
@@ -33,14 +33,14 @@ pub struct RowProps {
     pub parked: Vec<Parked>,
     /// The node's description for screen readers.
     pub name: String,
-    /// The tool that a click applies to the node. Without one, a click toggles the node's details.
+    /// The tool that a click applies to the node. Without one, a click opens the node's menu.
     pub tool: Option<Tool>,
     /// Whether the Tab key stops at this node. The arrow keys reach the others.
     pub is_tab_stop: bool,
     pub set_tab_stop: UseStateSetter<NodeId>,
     pub node_count: usize,
-    /// Whether the node's details panel is open.
-    pub is_inspected: bool,
+    /// Whether the node's menu is open.
+    pub has_menu: bool,
     /// Whether the node is not a member of the cluster.
     pub is_spare: bool,
     /// Whether the learner picked this node as a prediction.
@@ -62,13 +62,19 @@ pub struct TwinRowProps {
     pub children: Html,
 }
 
-/// Renders the row of a Byzantine node's second twin. The node's button is in the row above.
+/// Renders the row of a Byzantine node's second twin. The node's button is in the row above, and gets its clicks.
 #[component]
 pub fn TwinRow(TwinRowProps { node, area, disc, role, children }: &TwinRowProps) -> Html {
     let element = use_row_area(*area, *disc);
+    let id = node.id;
+    let onclick = move |_: MouseEvent| {
+        if let Some(button) = dom::find::<web_sys::HtmlElement>(&format!("#node-{}", id.0)) {
+            button.click();
+        }
+    };
     html! {
         <li class={classes!("lane", "second-face", status_class(node.status))} ref={element}>
-            <span class="node" aria-hidden="true">{ node.id.to_string() }</span>
+            <span class="node" aria-hidden="true" {onclick}>{ node.id.to_string() }</span>
             <span class="role" data-name={node.id.to_string()}>{ for role.iter().map(role_line) }</span>
             { children.clone() }
         </li>
@@ -130,12 +136,11 @@ pub fn Row(props: &RowProps) -> Html {
     let node_count = *node_count;
     let onclick = {
         let set_tab_stop = props.set_tab_stop.clone();
-        let is_inspected = props.is_inspected;
-        move |_: MouseEvent| {
+        move |event: MouseEvent| {
             set_tab_stop.set(id);
             match tool {
                 Some(tool) => apply_tool(&cx, tool, id),
-                None => set_details(&cx, (!is_inspected).then_some(Details::Node(id))),
+                None => menu::open_at_button(&cx, Target::Node(id), &event),
             }
         }
     };
@@ -174,7 +179,7 @@ pub fn Row(props: &RowProps) -> Html {
     html! {
         <li {class} ref={element}>
             <button type="button" class="node" id={format!("node-{}", id.0)} aria-label={label} title={tooltip}
-                tabindex={if props.is_tab_stop { "0" } else { "-1" }} aria-expanded={props.is_inspected.to_string()}
+                tabindex={if props.is_tab_stop { "0" } else { "-1" }} aria-haspopup="dialog" aria-expanded={props.has_menu.to_string()}
                 aria-describedby={props.is_tab_stop.then_some("arrow-keys")}
                 {onclick} {onkeydown}>{ id.to_string() }</button>
             <span class="role" aria-hidden="true" data-name={id.to_string()}>{ for props.role.iter().map(role_line) }</span>

@@ -45,8 +45,8 @@ pub struct RowsProps {
 /// The nodes whose rows are highlighted.
 #[derive(PartialEq)]
 pub struct Highlights {
-    /// The node whose details panel is open.
-    pub inspected: Option<NodeId>,
+    /// The node whose menu is open.
+    pub with_menu: Option<NodeId>,
     /// The nodes that the learner picked as a prediction.
     pub predicted_nodes: Vec<NodeId>,
     /// The nodes that are the correct answer to a question.
@@ -78,7 +78,7 @@ pub fn Rows(props: &RowsProps) -> Html {
                 is_tab_stop={*tab_stop == id} set_tab_stop={tab_stop.setter()}
                 twin_description={twins.as_ref().map(|twins| words::hears(twins.heard_by(id), false))}
                 is_spare={cluster.is_spare(id)}
-                is_inspected={highlights.inspected == Some(id)}
+                has_menu={highlights.with_menu == Some(id)}
                 is_predicted={highlights.predicted_nodes.contains(&id)} is_correct={highlights.correct.contains(&id)}>
                 if let Some(pictures) = pictures {
                     { pictures[id.index()].clone() }
