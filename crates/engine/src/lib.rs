@@ -70,7 +70,7 @@ mod released;
 #[doc(hidden)]
 pub mod internal {
     pub use consensus_protocols::protocols::paxos::owners::Owners as BallotOwners;
-    pub use consensus_simulation::scenario::control::Control;
+    pub use consensus_simulation::scenario::control::{Control, FixedDelay};
     pub use consensus_simulation::simulation::step_failure::{StepError, StepFailure};
     pub use consensus_simulation::sorting::CompactSort;
     pub use consensus_simulation::{english, replay};

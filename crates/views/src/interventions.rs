@@ -105,6 +105,7 @@ pub fn verb(verb: &Verb) -> String {
             Control::DisableTcp => "Switch off TCP’s repairs",
             Control::Suspend => TAKE_OVER,
             Control::HandBack => "Hand back",
+            Control::FixDelay(_) => "Set the delay of new messages",
         };
         return label.to_owned();
     }

@@ -175,8 +175,7 @@ export interface Step {
   count?: Field<"all" | number>;
   /** Whether the contents of the disk survive. */
   disk?: Field<"kept" | "lost">;
-  do?: Field<"crash" | "cut" | "delay" | "deliver" | "destabilize" | "disable-tcp" | "drop" | "duplicate" | "expect" | "fire" | "heal" | "join" | "partition" | "pause" | "propose" | "restart" | "resume" | "settle" | "skew" | "slow" | "stabilize" | "start-adversary" | "stop-adversary">;
-  /** The sender. */
+  do?: Field<"crash" | "cut" | "delay" | "deliver" | "destabilize" | "disable-tcp" | "drop" | "duplicate" | "expect" | "fire" | "fix-delay" | "heal" | "join" | "partition" | "pause" | "propose" | "restart" | "resume" | "settle" | "skew" | "slow" | "stabilize" | "start-adversary" | "stop-adversary">;
   from?: Field<"follower" | "leader" | number>;
   /** One array of node numbers or roles per group, as in `[[0, 1], [2]]`. Unlisted nodes form one additional group. */
   groups?: Field<readonly Field<readonly Field<"follower" | "leader" | number>[]>[]>;
@@ -194,6 +193,8 @@ export interface Step {
   max_ms?: Field<number>;
   /** The minimum delay of a late message, in milliseconds. */
   min_ms?: Field<number>;
+  /** The delay in milliseconds; 0 removes it. */
+  ms?: Field<number>;
   /** The node. */
   node?: Field<"follower" | "leader" | number>;
   optional?: Field<boolean>;
@@ -207,7 +208,6 @@ export interface Step {
   that?: Fields<Condition>;
   /** The name of the timer. */
   timer?: Field<string>;
-  /** The receiver. */
   to?: Field<"follower" | "leader" | number>;
   /** The value or command to send, at most 256 bytes. */
   value?: Field<string>;

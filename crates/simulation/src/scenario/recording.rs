@@ -1,6 +1,7 @@
 //! A *recording* holds what is needed to replay a run: its scenario, the actions that the user took (*interventions*),
 //! and how far it was played. It stores no simulation state, because the replay is deterministic.
 
+use super::control::Control;
 use super::format::{Scenario, Verb};
 
 /// The version of the simulation's behaviour. It increases whenever the same recording would produce a different trace.
@@ -37,6 +38,19 @@ pub struct Intervention {
     pub action: Action,
 }
 
+impl Control {
+    /// Returns the control that an intervention stands for, if any.
+    pub fn of_action(action: &Action) -> Option<Control> {
+        if let Action::Step(verb) = action { Control::of(verb) } else { None }
+    }
+}
+
+impl From<Control> for Action {
+    fn from(control: Control) -> Action {
+        Action::Step(control.into())
+    }
+}
+
 impl Intervention {
     /// Returns whether the user cut or restored links. Later script steps that change links are then skipped.
     pub fn changes_links(&self) -> bool {
@@ -48,7 +62,7 @@ impl Intervention {
     pub fn overrides(&self, step: &Verb) -> bool {
         let Action::Step(verb) = &self.action else { return false };
         (verb.changes_links() && step.changes_links())
-            || (verb.changes_stability() && step.changes_stability())
+            || (verb.changes_stability() && (step.changes_stability() || Control::fixes_delay(step)))
             || (verb.changes_adversary() && step.changes_adversary())
     }
 }

@@ -4,7 +4,7 @@
 //! fields.
 
 use super::condition;
-use super::control::Control;
+use super::control::{Control, FixedDelay};
 use super::error::ScenarioError;
 use super::fields::{FieldError, Object, list, pick, probability, try_array};
 use super::format::{Count, Lateness, Pattern, Step, Verb, bounds};
@@ -66,6 +66,7 @@ const VERBS: &[Syntax] = &[
     verb("fire", &["node", "timer"]),
     manual_verb("settle", &[]),
     verb(Control::DisableTcp.name(), &[]),
+    verb(FixedDelay::NAME, &["from", "to", "ms"]),
 ];
 
 /// The verb that only scripts have.
@@ -220,7 +221,7 @@ impl Reader<'_> {
             let path = self.object.path_of("do").to_string();
             return Err(ScenarioError::NeedsManualScheduler { path, verb: syntax.name });
         }
-        if let Some(control) = Control::ALL.into_iter().find(|control| control.name() == syntax.name) {
+        if let Some(control) = Control::WITHOUT_FIELDS.into_iter().find(|control| control.name() == syntax.name) {
             return Ok(control.into());
         }
         let node = || self.node("node");
@@ -245,6 +246,7 @@ impl Reader<'_> {
             "duplicate" => Verb::Duplicate { pattern: self.pattern()?, count: self.count()? },
             "delay" => Verb::Delay { pattern: self.pattern()?, count: self.count()?, by_us: self.delay_us(1)? },
             "slow" => self.slow()?,
+            FixedDelay::NAME => Control::FixDelay(self.fixed_delay()?).into(),
             "skew" => self.skew()?,
             "destabilize" => Verb::Destabilize(self.lateness()?),
             "stabilize" => Verb::Stabilize,
@@ -353,6 +355,13 @@ impl Reader<'_> {
             return Ok(Verb::SlowLink { from, to, by_us });
         }
         Ok(Verb::Slow { node: self.node("node")?, by_us })
+    }
+
+    fn fixed_delay(&self) -> Result<FixedDelay, FieldError> {
+        let node = |name| self.object.get(name).map(|_| self.node(name)).transpose();
+        let expected = format_args!("a number of milliseconds from 0 to {}", bounds::DELAY_MS);
+        let ms = self.object.try_required("ms", expected, |json| unsigned(json, 0, bounds::DELAY_MS))?;
+        Ok(FixedDelay { from: node("from")?, to: node("to")?, us: ms * 1000 })
     }
 
     fn pattern(&self) -> Result<Pattern, FieldError> {

@@ -1,7 +1,7 @@
 //! Serialises scenarios and the user's recorded actions (*interventions*) as JSON that parses back to equal values.
 //! Most fields with default values are omitted, to keep files and shareable links short.
 
-use super::control::Control;
+use super::control::{Control, FixedDelay};
 use super::error::ScenarioError;
 use super::fields::{as_probability, keyword_for};
 use super::format::{
@@ -214,7 +214,7 @@ fn insert_action(fields: &mut Map<String, Value>, action: &Action, names: &Names
 /// Adds the `do` field and the arguments of a script action to `fields`.
 fn insert_verb(fields: &mut Map<String, Value>, verb: &Verb, names: &Names) {
     if let Some(control) = Control::of(verb) {
-        return insert_action_json(fields, control.name(), Vec::new());
+        return insert_action_json(fields, control.name(), control_fields(control));
     }
     let (name, arguments) = match verb {
         Verb::Propose { node, value } => ("propose", vec![node_field(node), ("value", json!(value))]),
@@ -270,6 +270,13 @@ fn insert_verb(fields: &mut Map<String, Value>, verb: &Verb, names: &Names) {
 
 fn node_field(node: &NodeId) -> Field {
     ("node", node_name::write(node))
+}
+
+fn control_fields(control: Control) -> Vec<Field> {
+    let Control::FixDelay(FixedDelay { from, to, us }) = control else { return Vec::new() };
+    let ends = [("from", from), ("to", to)].into_iter();
+    let named = ends.filter_map(|(name, node)| Some((name, node_name::write(&node?))));
+    named.chain([("ms", json!(us / 1000))]).collect()
 }
 
 fn link_fields(from: &NodeId, to: &NodeId) -> Vec<Field> {

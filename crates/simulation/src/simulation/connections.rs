@@ -35,7 +35,9 @@ impl Network {
             sent_at = (sent_at + self.retransmit_timeout()).min(gst_us);
         }
 
-        let arrival = self.draw_late(first_success?).unwrap_or(earliest_arrival);
+        let sent_at = first_success?;
+        let chosen = self.fixed_arrival(sent_at, from, to).or_else(|| self.draw_late(sent_at));
+        let arrival = chosen.unwrap_or(earliest_arrival);
         Some(arrival + self.slowness(from, to))
     }
 

@@ -8,6 +8,7 @@
 
 use super::random::Random;
 use super::types::Stream;
+use crate::scenario::control::FixedDelay;
 use crate::scenario::{Lateness, Links, Model, Network as NetworkConfig, Scheduler};
 use consensus_protocols::protocol::{MAX_NODES, NodeId, NodeSet};
 
@@ -74,6 +75,8 @@ pub struct Network {
     pub(super) delays_in_order: bool,
     /// The connections that a partition or a cut has stalled. Only in-order links have connections.
     pub(super) stalled: Vec<StalledConnection>,
+    /// The delays that `fix-delay` steps have set. The last one that covers a link applies.
+    pub(super) fixed_delays: Vec<FixedDelay>,
     /// The delays that a `destabilize` step has set.
     pub(super) lateness: Option<Lateness>,
     /// The start and end of each period in which Δ does not hold, in µs. The last end is GST, which may be in the
@@ -108,6 +111,7 @@ impl Network {
             arrived: if fifo { vec![0; MAX_NODES * MAX_NODES] } else { Vec::new() },
             delays_in_order: config.links == Links::InOrder,
             stalled: Vec::new(),
+            fixed_delays: Vec::new(),
             lateness: None,
             loses_after_gst: false,
             suppresses_loss: false,
@@ -277,8 +281,28 @@ impl Network {
     /// Draws the time of arrival of a message that is sent now.
     #[inline]
     pub fn arrival(&mut self, now: u64, from: NodeId, to: NodeId) -> u64 {
-        let arrival = self.draw_late(now).unwrap_or_else(|| self.draw_arrival(now)) + self.slowness(from, to);
+        let chosen = self.fixed_arrival(now, from, to).or_else(|| self.draw_late(now));
+        let arrival = chosen.unwrap_or_else(|| self.draw_arrival(now)) + self.slowness(from, to);
         self.enforce_fifo(from, to, arrival)
+    }
+
+    /// Replaces the fixed delays of the links that `delay` covers.
+    pub(super) fn fix_delay(&mut self, delay: FixedDelay) {
+        self.fixed_delays.retain(|earlier| !delay.covers(earlier.from, earlier.to));
+        if delay.us > 0 {
+            self.fixed_delays.push(delay);
+        }
+    }
+
+    /// Returns the time of arrival apart from any slowdown, if the link has a fixed delay.
+    #[inline]
+    pub(super) fn fixed_arrival(&self, now: u64, from: NodeId, to: NodeId) -> Option<u64> {
+        let delay = self.fixed_delays.iter().rfind(|delay| delay.covers(Some(from), Some(to)))?;
+        match self.config.model {
+            _ if self.manual() => None,
+            Model::Asynchronous => Some(now + delay.us),
+            Model::Synchronous | Model::PartiallySynchronous => Some(now + delay.us.min(self.config.delta_us)),
+        }
     }
 
     /// Draws the time of arrival on a link that nothing has slowed down.

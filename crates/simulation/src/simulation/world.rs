@@ -297,7 +297,7 @@ impl World {
         if self.adversary_picks(self.script_due(due), due) {
             return Some(self.now);
         }
-        let earliest = self.script_due(due).into_iter().chain(due).min()?;
+        let earliest = self.script_event_due(due).into_iter().chain(due).min()?;
         let at = earliest.max(self.now);
         self.scenario.stop.at_us.is_none_or(|stop| at <= stop).then_some(at)
     }

@@ -120,7 +120,7 @@ fn remove_faults(recording: &mut Recording, assumption: Assumption, tolerated_cr
     let mut crashes = 0;
     let has_timed_timers = recording.scenario.network.scheduler == Scheduler::Random;
     retain_actions(recording, |action| match action {
-        _ if Control::of_action(action) == Some(Control::DisableTcp) => true,
+        _ if Control::of_action(action).is_some_and(Control::is_scriptable) => true,
         _ if Control::of_action(action).is_some() => !forbids_delays(assumption),
         Action::Step(Verb::Restart { disk_lost, .. }) => {
             if assumption == StableStorage {

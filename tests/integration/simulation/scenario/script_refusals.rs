@@ -19,7 +19,8 @@ fn a_script_that_is_too_long_is_rejected() {
 #[test]
 fn unknown_verbs_are_rejected_with_the_valid_choices() {
     let verbs = "propose, crash, restart, pause, resume, partition, heal, cut, join, drop, duplicate, delay, slow, \
-                 skew, destabilize, stabilize, start-adversary, stop-adversary, deliver, fire, settle, disable-tcp, expect";
+                 skew, destabilize, stabilize, start-adversary, stop-adversary, deliver, fire, settle, disable-tcp, \
+                 fix-delay, expect";
     assert_rejected_with(
         "/script/2/do",
         json!("mend"),

@@ -19,6 +19,7 @@ pub(super) const UNKNOWN_TIME: u64 = u64::MAX / 2;
 impl World {
     /// Executes a `destabilize` step.
     pub(super) fn destabilize(&mut self, lateness: Lateness) {
+        self.network.fixed_delays.clear();
         if self.network.lateness == Some(lateness) {
             return;
         }
@@ -42,6 +43,7 @@ impl World {
 
     /// Executes a `stabilize` step.
     pub(super) fn stabilize(&mut self) {
+        self.network.fixed_delays.clear();
         let was_destabilized = self.network.lateness.take().is_some();
         if !was_destabilized && !self.is_unstable() {
             return;

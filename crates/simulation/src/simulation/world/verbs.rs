@@ -35,6 +35,21 @@ impl World {
         if unfinished { None } else { Some(self.now) }
     }
 
+    /// Works like [`World::script_due`], but looks past the steps that fix a delay, because they cause no event.
+    pub(super) fn script_event_due(&self, next_due: Option<u64>) -> Option<u64> {
+        let mut due = self.script_due(next_due)?;
+        if self.script.under_way() > 0 {
+            return Some(due);
+        }
+        for step in &self.scenario.script[self.script.next..] {
+            due = due.max(step.at_us.unwrap_or(0));
+            if !Control::fixes_delay(&step.verb) {
+                return Some(due);
+            }
+        }
+        None
+    }
+
     /// Returns whether the next script step runs after the queue entries that are due at the same time. A step
     /// scheduled at a whole millisecond runs before them.
     pub(super) fn step_follows_others(&self) -> bool {
@@ -160,12 +175,12 @@ impl World {
 
     /// Executes an instruction, or returns why it is impossible.
     fn perform(&mut self, verb: &Verb) -> Result<(), VerbError> {
-        if let Some(control) = Control::of(verb) {
+        self.check_network_allows(verb)?;
+        let verb = self.resolve_roles(verb)?;
+        if let Some(control) = Control::of(&verb) {
             self.execute_control(control);
             return Ok(());
         }
-        self.check_network_allows(verb)?;
-        let verb = self.resolve_roles(verb)?;
         if !matches!(verb, Verb::Propose { .. } | Verb::ProposeOnce { .. }) {
             self.disturbances.changed_at = self.now;
         }
@@ -239,6 +254,7 @@ impl World {
             Control::DisableTcp => self.disable_tcp(),
             Control::Suspend => self.suspend(),
             Control::HandBack => self.hand_back(),
+            Control::FixDelay(delay) => self.network.fix_delay(delay),
         }
     }
 
