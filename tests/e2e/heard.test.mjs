@@ -112,7 +112,7 @@ const TASKS = {
     await playUntilDone(page, 2);
   },
   async "how-many-may-crash"(page) {
-    for (const name of [/^n3\b/, /^n4\b/]) await choose(page, name, "Crash it");
+    await choose(page, /^n3\b/, "Crash it");
     await settle(page);
   },
   async "the-answer-came-first"(page) {
@@ -123,8 +123,7 @@ const TASKS = {
     await settle(page);
   },
   async "same-order-same-state"(page) {
-    for (const from of [1, 0]) await deliver(page, from, 2);
-    await settle(page);
+    for (const from of [2, 1, 0]) await deliver(page, from, 3);
   },
   async paxos(page) {
     await deliver(page, 2, 1);
@@ -135,13 +134,16 @@ const TASKS = {
     for (const name of [/^n1\b/, /^n0\b/]) await choose(page, name, "Crash it");
     await playUntilDone(page, 1);
   },
+  async "three-networks"(page) {
+    await playUntilDone(page, 1);
+    await button(page, "Pause").click();
+    await button(page, "Let the network stabilise").click();
+    await playUntilDone(page, 2);
+  },
   async "never-wrong-never-done"(page) {
-    for (const [proposer, rival] of [[2, 0], [0, 2]]) {
-      for (const [from, to] of [[proposer, 1], [rival, 1], [1, proposer], [1, rival]]) await deliver(page, from, to);
-      await choose(page, new RegExp(`^n${rival}\\b`), "Let its Retry timer fire");
-    }
     await deliver(page, 2, 1);
     await deliver(page, 1, 2);
+    await settle(page);
   },
 };
 

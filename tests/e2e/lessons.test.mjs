@@ -137,7 +137,7 @@ test("Learn opens on the core path with one button, and folds the other lessons"
   assertQuiet(page);
 });
 
-test("a wrong answer, a skipped task and a watched solution come back, and the lesson reports its end each time", async () => {
+test("a skipped task and a watched solution come back, a wrong answer does not, and the lesson reports its end each time", async () => {
   const run = { scenario: "raft-first-run", opens_at_ms: 2000 };
   const choice = (text, right) => ({ text, right, reveal: "A leader is there." });
   const question = {
@@ -163,12 +163,11 @@ test("a wrong answer, a skipped task and a watched solution come back, and the l
   await reply("None", /^Not this time/);
   await reply("One", /^Right/);
   await button(page, "Skip this step").click();
-  await page.getByText("Not done yet: try steps 1 and 3 again.").waitFor();
+  await page.getByText("Not done yet: try step 3 again.").waitFor();
   await button(page, "Finish the lesson").click();
-  await says(page.locator("[data-lesson=own]"), /Not done yet: try steps 1 and 3 again/);
+  await says(page.locator("[data-lesson=own]"), /Not done yet: try step 3 again/);
 
   await button(page, "Try again: Own").click();
-  await reply("One", /^Right/);
   await says(page.locator(".where"), /3 of 4/);
   await button(page, "Show me the solution").click();
   await button(page, "Play").click();

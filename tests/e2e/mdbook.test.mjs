@@ -22,22 +22,29 @@ after(() => stage?.tearDown());
 test("a chapter starts only the runs near the window, prints their outcomes, and follows the reader's theme", async () => {
   const page = await open(stage, { url: `${stage.host.url}consensus.html`, colorScheme: "light" });
   const frame = await frameOf(elements(page).first());
-  await eventually(async () => assert.equal(await elements(page).locator("img[src]").count(), 11));
+  await eventually(async () => assert.equal(await elements(page).locator(".box img[src]").count(), 13));
   assert((await elements(page).locator("iframe").count()) <= 3, "the others wait");
 
   const paper = await print(page, "chapter.pdf");
   assert.deepEqual(paper.match(new RegExp(HEADINGS.join("|"), "g")), HEADINGS);
   assert.match(paper, /n1 leads term 3/, "a figure shows what has not been played");
-  assert.match(paper, /FloodSet log grows.*diverges/);
+  assert.match(paper, /n1 refuses \(×\), because/, "the captions are printed");
   assert.doesNotMatch(paper, /Loading/);
   await headline(frame, /^One seat, sold twice$/);
+  await says(frame.locator(".lead"), /^1\/3 Ann books at n0/);
+  await button(frame, "Play").click();
+  await says(frame.locator(".lead"), /^2\/3 Each node sells/);
+  await button(frame, "Play").waitFor();
+  assert.equal(await frame.locator(".waves").isVisible(), false);
+  assert.equal(await elements(page).first().locator("> img").isVisible(), false);
 
   assert.equal(await scheme(frame), "light");
   await page.getByRole("button", { name: "Change theme" }).click();
   await page.getByRole("menuitem", { name: "Coal" }).click();
   await eventually(async () => assert.equal(await scheme(frame), "dark"));
+  await page.goto(`${stage.host.url}exercises.html`);
   const map = await visit(page.locator("[map]"));
-  assert.equal(await scheme(map), "dark");
+  await eventually(async () => assert.equal(await scheme(map), "dark"));
   await map.locator("#pair-floodset-log-1").click();
   await map.locator(".trials .link").first().click();
   await button(map, "Back to the map").click();
@@ -59,13 +66,13 @@ function notePrinting() {
 test("the book's print button waits for every figure", async () => {
   const page = await open(stage, { url: `${stage.host.url}exercises.html`, first: notePrinting });
   await page.getByRole("link", { name: "Print this book" }).click();
-  // Fifteen frames start one after the other, which can take longer than the usual limit on a busy machine.
+  // Seventeen frames start one after the other, which can take longer than the usual limit on a busy machine.
   await page.waitForFunction(() => window.printed, null, { timeout: 240_000 });
-  assert.deepEqual(await page.evaluate(() => window.printed), { all: 15, missing: [] });
+  assert.deepEqual(await page.evaluate(() => window.printed), { all: 17, missing: [] });
 
   const paper = await print(page, "book.pdf");
   assert.deepEqual(paper.match(new RegExp(HEADINGS.join("|"), "g")), HEADINGS);
-  assert.match(paper, /n1 leads term 3.*FloodSet log grows.*Make the cluster elect/);
+  assert.match(paper, /n1 leads term 3.*Make the cluster elect.*FloodSet log grows.*diverges/);
   assert.doesNotMatch(paper, /not ready|Loading/);
   assertQuiet(page);
   await page.context().close();

@@ -40,8 +40,9 @@ for (const [name, derive] of Object.entries(DERIVED)) data.set(name, Buffer.from
 const { whole: program, parts } = programs();
 const glue = await bindings();
 const book = await manual();
-const documents = new Map([...(await notes()), ...book.files]);
-data.set(SECTIONS, Buffer.from(JSON.stringify(book.sections)));
+const chapter = await notes();
+const documents = new Map([...chapter.files, ...book.files]);
+data.set(SECTIONS, Buffer.from(JSON.stringify([...chapter.sections, ...book.sections])));
 
 /** What `load` imports. */
 const modules = new Map([[BINDINGS, glue]]);

@@ -218,13 +218,13 @@ pub fn sign(glyph: Glyph, problem: Problem, epoch_word: &str, work: Option<&Open
         (Glyph::Command, _) => "",
         (Glyph::Ask, "term") => "vote request",
         (Glyph::Ask, "ballot") => "request for a promise",
-        (Glyph::Ask, "epoch") => "vote, or request for a promise",
+        (Glyph::Ask, "epoch") => "vote, or call for a new epoch",
         (Glyph::Ask, "view") => "call for a view change",
         (Glyph::Ask, _) => "call for a new leader",
         (Glyph::Yes, "term") => "vote",
         (Glyph::Yes, "ballot") => "promise",
         (Glyph::Yes, "round") => "proposal of a value",
-        (Glyph::Yes, "epoch") => "follows, or promises",
+        (Glyph::Yes, "epoch") => "support for a leader",
         (Glyph::Yes, "view") => "log for the next primary",
         (Glyph::Yes, _) => "consent",
         (Glyph::No, "round") => "proposal of no value",
@@ -235,6 +235,12 @@ pub fn sign(glyph: Glyph, problem: Problem, epoch_word: &str, work: Option<&Open
         (Glyph::Plain, _) if problem == Problem::Broadcast => "repetition or other message",
         (Glyph::Plain, _) => "other message",
     }
+}
+
+/// Formats the number that a sequencer has given a message.
+#[doc(hidden)]
+pub fn sequence_number(number: u64) -> String {
+    format!("#{number}")
 }
 
 /// Describes an entry's index and epoch, for screen readers.

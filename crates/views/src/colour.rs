@@ -18,7 +18,7 @@ const ASSIGNMENT_COLOURS: [u8; 2] = [3, 4];
 
 /// Values with a fixed colour: the names of the palette's colours, and values that appear together in a scenario and
 /// must look different.
-const FIXED_COLOURS: [(&str, u8); 17] = [
+const FIXED_COLOURS: [(&str, u8); 19] = [
     ("blue", 0),
     ("orange", 1),
     ("green", 2),
@@ -32,6 +32,8 @@ const FIXED_COLOURS: [(&str, u8); 17] = [
     ("three", 2),
     ("four", 3),
     ("five", 4),
+    ("1st", 2),
+    ("2nd", 3),
     ("question", 1),
     ("reply", 0),
     ("from the east", 0),

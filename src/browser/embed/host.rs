@@ -23,6 +23,7 @@ use consensus_engine::scenario::library;
 use consensus_figures::figure::{Figure, Request};
 use consensus_narration::beats::Beat;
 use consensus_player::player::Player;
+use consensus_player::player::internal::Caption;
 use consensus_views::labels::host as words;
 use gloo::utils::window;
 use js_sys::{Function, Object, Reflect};
@@ -182,6 +183,14 @@ impl Remote {
     #[wasm_bindgen(js_name = setHeading)]
     pub fn set_heading(&self, heading: Option<String>) {
         self.cx.update(|state: &mut ScreenState| state.heading = heading);
+    }
+
+    /// Sets the author's captions for the current run, and their times in milliseconds.
+    #[wasm_bindgen(js_name = setCaptions)]
+    pub fn set_captions(&self, times: &[f64], texts: Vec<String>) {
+        let caption = |(ms, text): (&f64, String)| Caption { at_us: (ms * MICROS_PER_MS).round() as u64, text };
+        let captions = times.iter().zip(texts).map(caption).collect();
+        Playback::of(&self.cx).change(|player| player.set_captions(captions));
     }
 
     /// Serializes the visitor's progress for `returnTo`. Returns nothing if the run is too long for a link.

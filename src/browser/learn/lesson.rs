@@ -140,6 +140,9 @@ fn controls(
                 } else if has_open_tasks {
                     { deliver_all_button(cx, run, by_hand && verbs.contains(&"settle")) }
                     { tools(cx, run, state.tool, Some(verbs)) }
+                    if verbs.contains(&"stabilize") && run.world().is_unstable() {
+                        { network::step_button(cx, &Verb::Stabilize, None, "button") }
+                    }
                 }
                 if let Some(step) = unfinished_steps.first() {
                     <button type="button" class="button" id="retry" onclick={go_to_step(cx, progress, *step)}>
@@ -167,12 +170,26 @@ fn controls(
                         { words::ASK_AGAIN }
                     </button>
                 }
+                { practice_link(cx, progress) }
                 if progress.shows_summary() {
                     <Link class="link" id="remember" to={Page::Remember}>{ words::REMEMBER_ALL }</Link>
                 }
             </div>
         </div>
     }
+}
+
+/// Suggests the lesson's practice questions after a wrong prediction. An embed keeps to its lesson.
+fn practice_link(cx: &AppContext, progress: &LessonProgress) -> Option<Html> {
+    let is_wrong = progress.feedback.as_ref().is_some_and(|feedback| !feedback.right);
+    if !is_wrong || address::embedded() {
+        return None;
+    }
+    let &Practice { kind, seed } = progress.lesson.steps.iter().flat_map(|step| &step.practice).next()?;
+    let kind = Kind::find(kind)?;
+    let cx = cx.clone();
+    let onclick = move |_| open_practice(&cx, kind, seed);
+    Some(html! { <button type="button" class="link" id="practise" {onclick}>{ path_words::PRACTISE }</button> })
 }
 
 fn next_button(cx: &AppContext, progress: &LessonProgress, finished: bool, class: &'static str) -> Html {

@@ -59,6 +59,8 @@ pub struct HeadlineProps {
     pub embed: bool,
     /// Whether the run's buttons appear. The author of a figure may have planned all that happens in it.
     pub suggests_actions: bool,
+    /// Whether the text is an author's caption.
+    pub has_captions: bool,
 
     /// Whether delivery is manual and messages are waiting.
     pub by_hand: bool,
@@ -104,7 +106,7 @@ pub fn Headline(props: &HeadlineProps) -> Html {
     let run = use_run();
     let controls = &Controls::of(run.world(), &run.view.headline);
     let has_violation = headline.broken.is_some();
-    let is_told_by_hand = run.tells_story() && !has_violation;
+    let is_told_by_hand = run.tells_story() && !has_violation && !props.has_captions;
     let has_suggestions = props.suggests_actions && !is_told_by_hand;
     let suggestions = if has_suggestions { suggestion_buttons(&cx, &run, controls) } else { Vec::new() };
     let byzantine_tool = byzantine_tool(&cx, &run);
@@ -119,7 +121,7 @@ pub fn Headline(props: &HeadlineProps) -> Html {
     // A violation hides the faults, but the user can still reconfigure an existing Byzantine node.
     let offers_byzantine_tool = !has_violation || !controls.byzantine.is_empty();
     html! {
-        <section class="headline" aria-label={words::LABEL}>
+        <section class={classes!("headline", props.has_captions.then_some("captioned"))} aria-label={words::LABEL}>
             <h1 lang={title_lang}><Explained text={headline.title.clone()} /></h1>
             <Lead headline={headline.clone()} lang={lead_lang} shows_whole_text={*shows_whole_text}
                 has_fixed_height={props.has_fixed_height} />

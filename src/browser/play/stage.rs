@@ -138,13 +138,21 @@ impl StageProps {
         // Without a leader, each batch has an epoch of its own.
         let has_changes = !board.sizes.many && !self.cluster.has_no_roles() && self.detail.allows(Topic::EntryTerms);
         let has_line = has_changes && board.sizes.has_line_for_term(board.gutter.font);
+        let has_sequencer = self.problem == Problem::Broadcast && self.cluster.needed_node.is_some();
+        let tags = if content.shows_terms() {
+            Tags::All(board.sizes.tag_form())
+        } else if has_sequencer && !board.sizes.many && board.sizes.has_line_for_term(board.gutter.font) {
+            Tags::SequenceNumbers
+        } else {
+            Tags::AtChanges { has_line }
+        };
         Rc::new(Table {
             spans: board.spans.clone(),
             overview: self.overview.clone(),
             detail: self.detail,
             problem: self.problem,
             labels: if self.cluster.epoch_word.is_empty() { None } else { self.labels.clone() },
-            tags: if content.shows_terms() { Tags::All(board.sizes.tag_form()) } else { Tags::AtChanges { has_line } },
+            tags,
             animates,
         })
     }
@@ -178,10 +186,10 @@ impl StageProps {
             if self.past.is_some() { "unrolled" } else { "networked" },
             board.gutter.is_ring().then_some("ring"),
             (!sizes.has_line_for_term(board.gutter.font)).then_some("low"),
-            match *self.picture {
-                Picture::Lists | Picture::Orders(_) => None,
-                Picture::Attempts(_) => Some("of-ballots"),
-                Picture::Knowledge(_) | Picture::Votes(_) => Some("of-rounds"),
+            match &*self.picture {
+                Picture::Lists | Picture::Orders(_) => Classes::new(),
+                Picture::Attempts(attempts) => ballots::classes(attempts, sizes),
+                Picture::Knowledge(_) | Picture::Votes(_) => classes!("of-rounds"),
             },
         )
     }
@@ -262,7 +270,7 @@ pub fn Stage(props: &StageProps) -> Html {
             </div>
             // Screen readers get these facts from each node's accessible name.
             <p class="footnotes" aria-hidden="true">{ board.footnotes.join(" ") }</p>
-            { picture::notes(picture, props.detail) }
+            { picture::notes(picture) }
             if let Some(key) = work_key {
                 <p class="work-key">{ key }</p>
             }

@@ -1,5 +1,5 @@
-//! The page header: the site's name, links to its five main sections (`Section`), *Search* and *Share*, and the tabs of
-//! the current section.
+//! The page header: the site's name, links to its five main sections (`Section`) and to the chapter, *Search* and
+//! *Share*, and the tabs of the current section.
 
 use crate::browser::library::courses;
 use crate::browser::library::state::CourseState;
@@ -16,6 +16,8 @@ use yew::prelude::*;
 use yewdux::use_store_value;
 
 const MENU: &str = "Menu";
+const READ: &str = "Read";
+const READ_HINT: &str = "Consensus and total order broadcast, in one chapter with live figures";
 const MENU_ICON: &str = "M1 3.5h16M1 9h16M1 14.5h16";
 const SEARCH_ICON: &str = "M12 12l5 5M13.5 7.5a6 6 0 1 1-12 0 6 6 0 0 1 12 0z";
 const SHARE_ICON: &str = "M9 12V1.5M5 5l4-4 4 4M2 10v7h14v-7";
@@ -76,6 +78,9 @@ pub fn Header() -> Html {
                 <nav aria-label={top::LABEL} class={classes!(is_menu_open.then_some("open"))}
                     onclick={close_menu.reform(|_| ())}>
                     <>{ for sections.into_iter().map(section_link) }</>
+                    if address::is_hosted() && !courses::is_custom() {
+                        <a class="tab" id="read" href="notes/" title={READ_HINT}>{ READ }</a>
+                    }
                 </nav>
                 if has_menus {
                     <Link class="tab signed" id="search" title={words::SEARCH_KEY} to={Page::Search(String::new())}

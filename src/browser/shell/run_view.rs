@@ -184,7 +184,10 @@ pub fn PlaygroundHeader(PlaygroundHeaderProps { embed }: &PlaygroundHeaderProps)
     let embed = *embed;
     let by_hand = delivers_manually(run);
     let field = command_field(run, embed);
-    let suggests_actions = state.heading_of(run).is_none() || run.scenario.script.is_empty() || address::has_controls();
+    let has_captions = !run.captions().is_empty();
+    let is_open_to_faults =
+        state.heading_of(run).is_none() || run.scenario.script.is_empty() || address::has_controls();
+    let suggests_actions = is_open_to_faults && !has_captions;
     // An embed grows for the details.
     let has_fixed_height = fits_window(state) && !(embed && state.layout.is_detailed);
     let mut headline = deck::headline(run, state);
@@ -195,7 +198,7 @@ pub fn PlaygroundHeader(PlaygroundHeaderProps { embed }: &PlaygroundHeaderProps)
     html! {
         <>
             { beats::trail(run) }
-            <headline::Headline {headline} notice={state.notice.clone()}
+            <headline::Headline {headline} {has_captions} notice={state.notice.clone()}
                 shows_whole_text={state.layout.is_detailed || state.lecture_mode} {embed} {by_hand} {field}
                 is_detailed={state.layout.is_detailed} {suggests_actions} {has_fixed_height}>
                 if let Some(label) = return_label(state, run) {

@@ -14,7 +14,7 @@ use consensus_engine::protocol::{SettingKind, SettingValue};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Recording, link};
 use consensus_narration::details::Details;
-use consensus_presentation::search::{Hit, Index, Marked, Target, words};
+use consensus_presentation::search::{Hit, Index, Kind, Marked, Target, words};
 use consensus_views::setup;
 use gloo::timers::callback::Timeout;
 use serde_json::Value;
@@ -24,7 +24,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 use yewdux::use_store_value;
 
-/// The text of the manual, section by section.
+/// The text of the manual and of the chapter, section by section.
 const MANUAL_SECTIONS_URL: &str = "manual/sections.json";
 /// How long typing must pause before the query is written to the URL. Browsers limit the rate of such updates.
 const URL_DEBOUNCE_MS: u32 = 300;
@@ -188,12 +188,13 @@ fn result_item(hit: &Hit, sections: Option<&Value>) -> Html {
             <span class="excerpt">{ highlight_matches(&hit.excerpt) }</span>
         </>
     };
+    let is_document = matches!(hit.kind, Kind::Manual | Kind::Chapter);
     let item = match &hit.target {
-        Target::Address(address) if address.starts_with("manual/") && address::is_hosted() => {
+        Target::Address(address) if is_document && address::is_hosted() => {
             html! { <a class="hit" href={address.clone()}>{ content }</a> }
         }
         // The single-file build has the manual's text but not its pages, so show the section inline.
-        Target::Address(address) if address.starts_with("manual/") => {
+        Target::Address(address) if is_document => {
             let section =
                 sections.and_then(Value::as_array).into_iter().flatten().find(|section| section["address"] == *address);
             let text = section.and_then(|section| section["text"].as_str()).unwrap_or_default();

@@ -5,6 +5,7 @@ mod controls;
 mod dials;
 mod networks;
 mod planning;
+mod preludes;
 mod replays;
 mod stories;
 mod take_over;

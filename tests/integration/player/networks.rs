@@ -1,6 +1,7 @@
 //! Tests the page's three network models, and the map, which tabulates how each protocol behaves in each of them. What
 //! a run is said to show is checked against its trace.
 
+use consensus_engine::internal::Control;
 use consensus_engine::properties::Status;
 use consensus_engine::protocol::{NodeId, Problem, TimingModel};
 use consensus_engine::protocols::registry;
@@ -81,7 +82,9 @@ fn fifteen_seconds_tell_the_three_networks_apart() {
     for (protocol, model) in registry::ALL.iter().flat_map(|protocol| MODELS.map(|model| (*protocol, model))) {
         let scenario = setup::with_model(&setup::with_protocol(&setup::opening(), protocol), model);
         let opens_at = scenario.opens_at_us.unwrap_or(0);
-        let player = watch(&scenario, 15);
+        // A prelude takes up to 15 s of its own.
+        let has_prelude = scenario.script.iter().any(|step| Control::fixes_delay(&step.verb));
+        let player = watch(&scenario, if has_prelude { 30 } else { 15 });
         let (world, name) = (player.session().world(), format!("{} {model:?}", protocol.id));
         let late = delays(world).iter().filter(|(sent, us)| sent + us > opens_at && *us > 2 * DELTA_US).count();
         let progress: Vec<u64> = progress(world).into_iter().filter(|at| *at > opens_at).collect();

@@ -28,7 +28,7 @@ use std::rc::Rc;
 /// The lessons in order, each with the glossary entries that it explains. No text may use a term before its lesson.
 const SYLLABUS: [(&str, &str); 11] = [
     ("why-consensus", "consensus leader log committed majority decided agreement validity termination correct"),
-    ("electing-a-leader", "follower timeout candidate term heartbeat"),
+    ("electing-a-leader", "crash-stop follower timeout candidate term heartbeat"),
     ("two-leaders", "partition split-brain"),
     ("how-many-may-crash", "quorum"),
     ("the-answer-came-first", "broadcast delivered fifo causal best-effort"),
@@ -37,7 +37,7 @@ const SYLLABUS: [(&str, &str); 11] = [
     ("paxos", "proposer acceptor ballot promise accepted chosen"),
     ("same-crash-four-protocols", "primary view epoch"),
     ("three-networks", "adversary delta synchronous asynchronous partially-synchronous gst safety liveness"),
-    ("never-wrong-never-done", "flp"),
+    ("never-wrong-never-done", "flp cap"),
 ];
 
 fn core_path() -> Vec<Rc<Lesson>> {
@@ -230,9 +230,9 @@ fn the_right_choices_are_those_that_the_explanations_give() {
             "Three; red; None",
             "It differs; Only a count",
             "After n1’s Accepted; n2 switches to red; red; blue; n1",
-            "Once n1 leads; n0; n0 leads with blue; n1",
-            "Slow blue down; Block blue for good; Depose leaders for a while",
-            "Nothing; It can decide safely",
+            "Two; n0; n0 leads with blue; n1",
+            "Only slow blue down; Keep blue from being committed",
+            "Nothing; They begin ballot 2, with blue",
         ]
     );
 }

@@ -4,16 +4,17 @@
 use consensus_engine::evaluation::holds;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Condition, Model, Scenario, Verb, link};
+use consensus_engine::scenario::{Action, Condition, Count, Model, Pattern, Scenario, Verb, link};
 use consensus_engine::session::Session;
-use consensus_player::map::internal::{Column, Row, Verdict};
+use consensus_figures::figure::{Figure, Request};
 use consensus_player::player::Player;
 use consensus_player::player::changes;
-use consensus_player::player::internal::{figure_headline, link_before_first_fault, outcome};
+use consensus_player::player::internal::{Caption, figure_headline, link_before_first_fault, outcome};
 use consensus_player::view::ViewOptions;
 use consensus_views::protocols::broadcast::held_back;
 use consensus_views::setup;
 use serde_json::{Value, json};
+use test_support::generated::compare_or_update;
 
 const CHAPTER: &str = include_str!("../../../examples/mdbook/src/consensus.md");
 
@@ -41,7 +42,7 @@ fn claims() -> Vec<(&'static str, &'static str, Value, Value)> {
     let blue_everywhere = delivered("every", "blue", 2);
     vec![
         ("seat", "n2 has Bob first", nothing(), json!([delivered(0, "Ann", 1), delivered(2, "Bob", 1), no_faults])),
-        ("causal", "when the answer arrives first", nothing(), json!([delivered("every", "4", 2)])),
+        ("causal", "The answer reaches n2 first", nothing(), json!([delivered("every", "4", 2)])),
         ("diverge", "n1 doubles and then adds", nothing(), json!([delivered(0, "x * 2", 2), delivered(1, "x + 1", 2)])),
         (
             "leader",
@@ -51,9 +52,15 @@ fn claims() -> Vec<(&'static str, &'static str, Value, Value)> {
         ),
         (
             "election",
-            "n1 refuses n0, wins the next term",
+            "wins term 3 with n0’s vote",
             n0_lacks_blue(),
             json!([{"leader": 1, "epoch": 3}, blue_everywhere]),
+        ),
+        (
+            "overwritten",
+            "A majority stores red, but n0 does not commit it",
+            json!([{"node": 0, "logged": "red"}, {"leaders": 0}]),
+            json!([{"once": {"all": [{"node": 0, "logged": "red"}, {"node": 1, "logged": "red"}]}}, {"node": 1, "logged": "blue"}, {"commands_delivered": 0}]),
         ),
         (
             "split-brain",
@@ -75,8 +82,14 @@ fn claims() -> Vec<(&'static str, &'static str, Value, Value)> {
             json!([{"finally": {"all": [{"epoch": {"at_least": 3}}, {"commands_delivered": 1}]}, "to_ms": 3199}, blue_everywhere, no_faults]),
         ),
         (
+            "silent",
+            "n2 begins ballot 2 for blue",
+            json!([{"node": 0, "logged": "red"}, {"epoch": 1}]),
+            json!([{"epoch": 2}, {"possible": "red"}, {"possible": "blue"}, {"crashes": 0}]),
+        ),
+        (
             "duel",
-            "The figure stops at ballot 4",
+            "Ballot 4 interrupts ballot 3",
             json!([{"node": 0, "logged": "red"}]),
             json!([{"epoch": 4}, {"possible": "red"}, {"possible": "blue"}, no_faults]),
         ),
@@ -86,7 +99,8 @@ fn claims() -> Vec<(&'static str, &'static str, Value, Value)> {
 
 #[test]
 fn each_figure_does_what_the_text_says() {
-    let names = CHAPTER.split("src=\"figures/").skip(1).map(|rest| rest.split_once('.').unwrap().0);
+    let names =
+        CHAPTER.split("<consensus-playground src=\"figures/").skip(1).map(|rest| rest.split_once('.').unwrap().0);
     assert!(names.eq(claims().iter().map(|(name, ..)| *name)));
     for (name, phrase, at_opening, at_end) in claims() {
         assert!(CHAPTER.replace('\n', " ").contains(phrase), "{phrase}");
@@ -107,19 +121,108 @@ fn each_figure_does_what_the_text_says() {
     assert!(held_back::note(causal.session().world(), NodeId(2)).unwrap().starts_with("Holds back “4”"));
 }
 
+/// Returns the captions of a figure, as its element in the chapter has them.
+fn captions(name: &str) -> Vec<Caption> {
+    let (_, rest) = CHAPTER.split_once(&format!("figures/{name}.json")).unwrap();
+    let (element, _) = rest.split_once("</consensus-playground>").unwrap();
+    let caption = |line: &str| {
+        let (ms, text) = line.strip_prefix("<p data-at=\"")?.strip_suffix("</p>")?.split_once("\">")?;
+        Some(Caption { at_us: ms.parse::<u64>().unwrap() * 1000, text: text.to_owned() })
+    };
+    element.lines().filter_map(caption).collect()
+}
+
+fn captioned(name: &str) -> Player {
+    let mut player = figure(name);
+    player.jump_to_time(captions(name)[0].at_us);
+    player.set_captions(captions(name));
+    player
+}
+
+/// Plays in frames of 16 ms until playback stops, and returns the seconds that this took.
+fn play_until_stop(player: &mut Player) -> u32 {
+    player.toggle();
+    let frames = (0..10_000).take_while(|frame| {
+        player.advance(f64::from(frame * 16));
+        player.playing()
+    });
+    frames.count() as u32 * 16 / 1000
+}
+
 #[test]
-fn the_map_shows_what_the_text_says_of_its_rows() {
-    for (id, column, crash, verdict) in [
-        ("raft", Column::Adversary, false, Verdict::Stalls),
-        ("floodset-log", Column::PartiallySynchronous, false, Verdict::Diverges),
-        ("ben-or-log", Column::Adversary, true, Verdict::Promised),
-        ("pbft", Column::Liar, false, Verdict::Promised),
-        ("sequencer", Column::Adversary, false, Verdict::Promised),
-        ("lamport", Column::Synchronous, true, Verdict::Stalls),
-    ] {
-        let row = Row::all().find(|row| row.protocols().any(|protocol| protocol.id == id)).unwrap();
-        assert_eq!(row.square(column, crash).unwrap().outcome().unwrap().verdict, verdict, "{id}");
+fn each_scripted_figure_stops_at_its_captions_and_shows_only_those() {
+    for (name, ..) in claims().into_iter().filter(|(name, ..)| *name != "yours") {
+        let (mut player, list) = (captioned(name), captions(name));
+        for (index, caption) in list.iter().enumerate() {
+            assert!(index == 0 || play_until_stop(&mut player) < 20, "{name}: {caption:?} comes late");
+            let headline = player.view().headline;
+            let shown = figure_headline(&player, &headline, Some("A heading"));
+            assert_eq!(
+                (player.shown(), &shown.lead.1, &shown.suggestion),
+                (caption.at_us, &caption.text, &None),
+                "{name}"
+            );
+            assert_eq!(shown.lead.0, format!("{}/{}", index + 1, list.len()));
+        }
+        assert!(!player.next_stop() && player.previous_stop());
+        assert_eq!(player.shown(), list[list.len() - 2].at_us, "{name}");
+        assert!(player.next_stop());
+        player.toggle();
+        assert_eq!((player.shown(), player.playing()), (list[0].at_us, false), "{name} begins again");
     }
+}
+
+#[test]
+fn captions_give_way_when_the_reader_changes_the_run_and_return_with_the_original() {
+    let mut player = captioned("election");
+    let original = player.session().recording();
+    player.act(Action::Step(Verb::Crash { node: NodeId(1) }));
+    assert!(player.captions().is_empty() && player.view().headline.suggestion.is_some());
+    player.try_open(original).unwrap();
+    assert_eq!(player.captions(), captions("election"));
+}
+
+#[test]
+fn the_reader_of_the_silent_figure_can_choose_red_or_keep_both_values_possible() {
+    let after = |links: &[(u8, u8)]| {
+        let mut player = captioned("silent");
+        player.next_stop();
+        for &(from, to) in links {
+            let pattern = Pattern { from: Some(NodeId(from)), to: Some(NodeId(to)), ..Pattern::default() };
+            assert!(player.act(Action::Step(Verb::Deliver { pattern, count: Count::Number(1) })));
+            // The receiver writes to its disk before it answers.
+            player.run_to(player.shown() + 1000);
+        }
+        let is_possible = |value| {
+            holds(&Condition::from_json(&json!({"possible": value}).to_string(), 3).unwrap(), player.session().world())
+        };
+        ["red", "blue"].map(is_possible)
+    };
+    assert_eq!([after(&[(0, 1)]), after(&[(2, 1), (1, 2)])], [[true, false], [true, true]]);
+}
+
+#[test]
+fn each_still_of_the_chapter_is_up_to_date() {
+    for (name, ..) in claims() {
+        let mut player = figure(name);
+        if let Some(last) = captions(name).last() {
+            player.jump_to_time(last.at_us);
+        }
+        let request = Request { title: Some(String::new()), ..Request::default() };
+        let still = Figure::try_of(player.session(), player.shown(), &request).unwrap().svg();
+        assert!(CHAPTER.contains(&format!("<img src=\"figures/{name}.svg\"")), "{name}");
+        compare_or_update(format!("examples/mdbook/src/figures/{name}.svg"), &still);
+    }
+}
+
+#[test]
+fn the_chapter_is_short_and_lists_its_sections() {
+    let is_tag = |(index, _): &(usize, &str)| index % 2 == 1;
+    let text = CHAPTER.split(['<', '>']).enumerate().filter(|part| !is_tag(part)).map(|(_, text)| text);
+    assert!(text.flat_map(str::split_whitespace).count() < 3200);
+    let headings = CHAPTER.lines().filter_map(|line| line.strip_prefix("## "));
+    let listed = CHAPTER.lines().filter_map(|line| Some(line.split_once(". [")?.1.split_once("](#")?.0));
+    assert_eq!(Vec::from_iter(headings), Vec::from_iter(listed.chain(["Further reading"])));
 }
 
 #[test]

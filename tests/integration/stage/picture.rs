@@ -419,8 +419,8 @@ fn the_rows_of_the_randomised_log_tell_an_epoch_and_show_its_coins() {
     for _ in 0..4000 {
         play(&mut player, 10);
         let board = frame(&mut player, NARROW_EMBED).board;
-        let roles =
-            board.rows.iter().flat_map(|row| &row.role).map(|line| line.text.replace(": in", "").replace(": out", ""));
+        let lines = board.rows.iter().flat_map(|row| &row.role);
+        let roles = lines.filter_map(|line| line.text.split([' ', ':']).next().map(str::to_owned));
         steps.extend(roles.filter(|role| ["shares", "votes", "coin"].contains(&role.as_str())));
         if steps.iter().any(|step| step == "coin") {
             break;

@@ -32,7 +32,7 @@ export async function manual() {
   for (const entry of entries.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
     const { name, source } = entry;
     const text = render(readDocument(source));
-    if (!NOT_SEARCHED.includes(name)) searched.push(...sections(text, name, forContributors.includes(name)));
+    if (!NOT_SEARCHED.includes(name)) searched.push(...sections(text, MANUAL + name, forContributors.includes(name)));
     for (const [path, copy] of relink(text)) files.set(MANUAL + path, copy);
     const page = layOut(text, entry, entries);
     addMovedAnchors(page, name);

@@ -1,5 +1,4 @@
-// The text of the manual, for the playground's search.
-import { MANUAL } from "../../../www/scripts/loader/names.mjs";
+// The text of the manual and of the chapter, for the playground's search.
 import { attribute, elements, textOf } from "../dom.mjs";
 import { readSummary } from "./summary.mjs";
 
@@ -13,6 +12,7 @@ import { readSummary } from "./summary.mjs";
  * @property {string} address Relative to the site.
  * @property {string} text One line for each paragraph, item, row of a table and line of code.
  * @property {true} [contributors] Set on the pages for contributors, which the search ranks last.
+ * @property {true} [chapter] Set on the sections of the chapter, which the search ranks before the manual's.
  */
 
 /**
@@ -30,11 +30,11 @@ export function contributorPages(summary) {
 /**
  * Returns the sections of a page.
  * @param {Fragment} text
- * @param {string} name The name of its file.
+ * @param {string} address Relative to the site.
  * @param {boolean} [forContributors]
  * @returns {Section[]}
  */
-export function sections(text, name, forContributors) {
+export function sections(text, address, forContributors) {
   /** @type {{heading: Element, blocks: Node[]}[]} */
   const parts = [];
   for (const node of text.childNodes) {
@@ -44,7 +44,7 @@ export function sections(text, name, forContributors) {
   return parts.map(({ heading, blocks }) => ({
     page: oneLine(textOf(parts[0].heading)),
     heading: oneLine(textOf(heading)),
-    address: `${MANUAL}${name}#${attribute(heading, "id")}`,
+    address: `${address}#${attribute(heading, "id")}`,
     text: blocks.map(plain).join("\n").split("\n").map(oneLine).filter(Boolean).join("\n"),
     ...(forContributors && { contributors: true }),
   }));
@@ -60,7 +60,8 @@ const oneLine = (text) => text.replace(/\s+/g, " ").trim();
  */
 function plain(node) {
   if (!("tagName" in node)) return textOf(node).replaceAll("\n", " ");
-  if (node.tagName === "consensus-playground") return "";
+  if (node.tagName === "nav") return "";
+  if (node.tagName === "consensus-playground") return elements(node, "p").map(plain).join("");
   if (node.tagName === "pre") return `\n${textOf(node)}\n`;
   if (node.tagName === "tr") return `${elements(node, "th", "td").map((cell) => oneLine(textOf(cell))).filter(Boolean).join(" · ")}\n`;
   const inside = node.childNodes.map(plain).join("");

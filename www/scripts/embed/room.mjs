@@ -12,6 +12,6 @@ export const usualHeight = (element) => USUAL_HEIGHTS.findLast(([selector]) => e
 
 /** The text of `embed.css`, for notes that are painted before they load `embed.js`. */
 export const PLACEHOLDER_STYLES = [
-  "consensus-playground:not(:defined) { display: block; margin-block: 1em; }\n",
+  "consensus-playground:not(:defined) { display: block; margin-block: 1em; overflow: auto; }\n",
   ...USUAL_HEIGHTS.map(([selector, height]) => `consensus-playground:not(:defined):where(${selector}) { height: ${height}; }\n`),
 ].join("");

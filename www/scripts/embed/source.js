@@ -53,6 +53,8 @@ export async function read(element) {
   const inAddress = namesContent(address);
   /** @type {Source} */
   const source = { at: times(element, "at")[0], stops: times(element, "stops"), heading: element.getAttribute("heading")?.trim() || undefined };
+  const captions = Array.from(element.querySelectorAll("[data-at]"), caption);
+  if (captions.length > 0) source.captions = captions;
   if (name === "link" && !inAddress) source.link = value;
   else if (name === "scenario") source.scenario = value;
   else if (name === "src") source.file = await download(value);
@@ -141,10 +143,25 @@ function times(element, name) {
   const value = element.getAttribute(name)?.trim() ?? "";
   // In "3,500" the comma may separate thousands or decimals, so it separates times only before a space.
   const parts = name === "stops" ? value.split(/,?\s+/) : [value];
-  return parts.filter(Boolean).map((part) => {
-    if (!/^\d+(\.\d+)?$/.test(part)) throw new Error(words.notATime(name, part));
-    return Number(part);
-  });
+  return parts.filter(Boolean).map((part) => milliseconds(name, part));
+}
+
+/**
+ * Returns the time and the text of a caption, which is a child with the attribute `data-at`.
+ * @param {Element} child
+ */
+function caption(child) {
+  const at = milliseconds("data-at", child.getAttribute("data-at")?.trim() ?? "");
+  return { at, text: (child.textContent ?? "").replace(/\s+/g, " ").trim() };
+}
+
+/**
+ * @param {string} name The attribute that has the text.
+ * @param {string} text
+ */
+function milliseconds(name, text) {
+  if (!/^\d+(\.\d+)?$/.test(text)) throw new Error(words.notATime(name, text));
+  return Number(text);
 }
 
 /**

@@ -20,13 +20,15 @@ iframe { position: absolute; inset: 0; width: 100%; border: 0; border-radius: 6p
 .error > p { border-inline-start: 4px solid #c8551b; }
 img { display: none; max-width: 100%; max-height: 100%; margin: auto; }
 .loading img[src] { display: block; opacity: 0.4; }
-.ready > p, .loading[data-figure] > p, .box > .unprinted, .words { display: none; }
+.ready > p, .loading[data-figure] > p, .box > .unprinted, .words, slot, ::slotted(:not([data-at])) { display: none; }
 @media print {
   :host { height: auto !important; }
   iframe, .loading > p { display: none; }
   .box img[src] { display: block; max-height: 85vh; opacity: 1; }
-  .words { display: block; font: 10pt/1.35 system-ui, sans-serif; text-align: start; }
+  .words, slot { display: block; font: 10pt/1.35 system-ui, sans-serif; text-align: start; }
   .words :is(p, ul, ol, dl, table) { margin-block: 0.4em; }
+  slot { font-size: 0; }
+  ::slotted([data-at]) { font-size: 10pt !important; }
   .heading { font-weight: bold; }
   table { margin-inline: 1px; border-collapse: collapse; font-size: 8pt; }
   th, td { padding: 2px 4px; border: 1px solid #888; font-weight: normal; text-align: start; }
@@ -69,7 +71,8 @@ export class View {
     const unprinted = Object.assign(document.createElement("p"), { className: "unprinted", textContent: words.NOT_PRINTED });
     this.#figure.addEventListener("load", () => turnIfWide(this.#figure));
     this.#box.setAttribute("role", "group");
-    this.#box.append(this.#sentence, unprinted, this.#words, this.#figure);
+    // The slot prints the author's captions.
+    this.#box.append(this.#sentence, unprinted, this.#words, this.#figure, document.createElement("slot"));
     this.#root = host.attachShadow({ mode: "open" });
     this.#root.adoptedStyleSheets = [style, this.#size];
     this.#root.append(probe, this.#box);

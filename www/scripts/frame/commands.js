@@ -19,6 +19,7 @@ import { paper } from "./paper.js";
  * @property {(address: string) => void} openAddress
  * @property {() => void} holdItem
  * @property {(heading: string | undefined) => void} setHeading
+ * @property {(times: Float64Array, texts: string[]) => void} setCaptions
  * @property {() => string | undefined} place
  * @property {(place: string) => void} returnTo
  * @property {() => void} beginHere
@@ -116,10 +117,13 @@ export function commands(remote, { height, sight, places, forwardKeys }) {
   }
 
   return {
-    async open({ link, scenario, file, address, at, stops = [], heading, place }) {
+    async open({ link, scenario, file, address, at, stops = [], captions = [], heading, place }) {
       if (!Array.isArray(stops)) throw "stops expects a list of times in milliseconds";
       const times = stops.map((stop) => time("stops", stop)).sort((a, b) => a - b);
-      const opensAt = at === undefined ? undefined : time("at", at);
+      if (!Array.isArray(captions)) throw "captions expects a list of objects with at and text";
+      const captionTimes = Float64Array.from(captions, (caption) => time("a caption's at", caption?.at));
+      const captionTexts = captions.map((caption) => text("a caption", caption.text));
+      const opensAt = at === undefined ? captionTimes.slice().sort()[0] : time("at", at);
       if (link !== undefined) remote.openLink(text("link", link));
       else if (scenario !== undefined) remote.openShipped(text("scenario", scenario));
       else if (file !== undefined) remote.openFile(bytes(file));
@@ -134,6 +138,7 @@ export function commands(remote, { height, sight, places, forwardKeys }) {
         const { ms } = remote.status();
         if (times.length > 0) ownStops = [ms, ...times.filter((stop) => stop > ms)];
       }
+      remote.setCaptions(captionTimes, captionTexts);
       remote.setHeading(heading === undefined ? undefined : text("heading", heading));
       remote.holdItem();
       if (place) await returnTo(/** @type {Place} */ (place));

@@ -24,6 +24,7 @@
  * @property {string} [heading] The heading of a run.
  * @property {number} [at] The virtual time at which the run opens, ms.
  * @property {number[]} [stops] The virtual times at which `next` and `previous` stop, ms.
+ * @property {Array<{at: number, text: string}>} [captions] The author's texts, each with the virtual time at which the run stops for it, ms.
  * @property {Place} [place] Where the visitor has left the same content.
  */
 

@@ -5,12 +5,13 @@ use super::suggestion::{Suggestion, Try};
 use super::summary::{Situation, Summary};
 use super::words;
 use consensus_engine::diagnosis::{Cause, Diagnosis};
-use consensus_engine::properties::{Assumption, Name};
+use consensus_engine::properties::Assumption;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::scenario::Verb;
 use consensus_engine::simulation::{FIRST_ONE_SHOT, World};
 use consensus_views::claims::{BroadcastClaim, OrderClaim, Statement};
 use consensus_views::interventions;
+use consensus_views::protocols::broadcast::counterexample::{Counterexample, Order};
 use consensus_views::protocols::broadcast::orders::Orders;
 use consensus_views::state::run;
 
@@ -60,7 +61,7 @@ pub(super) fn summary(situation: Situation<'_>, orders: &Orders) -> Summary {
     order_summary(situation, orders).with_faults(situation)
 }
 
-/// Returns the title: how many messages have been delivered, and whether all nodes agree on their order.
+/// Returns a title that says how many messages have been delivered, and whether all nodes agree on their order.
 pub(super) fn title(situation: Situation<'_>, orders: &Orders) -> Statement {
     match (orders.total, orders.inversion.is_none()) {
         (0 | 1, _) => BroadcastClaim::Opening(situation.cluster.nodes.len()).into(),
@@ -80,30 +81,31 @@ fn deliveries_are_prefixes(world: &World) -> bool {
         .all(|node| sequence(node).zip(sequence(furthest_node)).all(|(actual, expected)| actual == expected))
 }
 
-/// Summarises the delivery orders, including any inversion: two messages that two nodes delivered in opposite orders.
+/// Says which order holds, and names two deliveries that show which one does not.
 fn order_summary(situation: Situation<'_>, orders: &Orders) -> Summary {
     let Situation { world, cluster } = situation;
     let last_node = NodeId(world.scenario().nodes - 1);
-    let inversion = orders.inversion.as_ref().map(|inversion| BroadcastClaim::Inversion {
-        nodes: inversion.nodes,
-        messages: inversion.messages.clone().map(|label| label.text.to_string()),
-    });
     let protocol = world.scenario().protocol;
-    let promises_total_order = protocol.promises.contains(&Name::TotalOrder.text());
-    let ordering_rule = match world.needed_node() {
-        Some(sequencer) => Some(BroadcastClaim::SequencerRule(sequencer)),
-        None if promises_total_order => None,
-        None => Some(BroadcastClaim::NoOrderPromised),
+    let promised = Order::promised_by(protocol);
+    let counterexample = Counterexample::of(world);
+    // A lost disk can break the promised order.
+    let keeps_promise = world.monitor().violated().is_none() && !world.ledger().is_broken(Assumption::StableStorage);
+    let title: Statement =
+        if keeps_promise && orders.total > 1 { OrderClaim::Holds(promised).into() } else { title(situation, orders) };
+    let ordering_rule: Option<Statement> = match world.needed_node() {
+        Some(sequencer) => Some(BroadcastClaim::SequencerRule(sequencer).into()),
+        None if promised == Some(Order::Total) || counterexample.is_some() => None,
+        None => Some(OrderClaim::Definition(promised).into()),
     };
     let suggestion = match world.needed_node() {
         Some(node) => Suggestion::act(interventions::crash_the(protocol.leader_word()), [Verb::Crash { node }]),
         None => Suggestion::demonstration(world).unwrap_or_else(|| Suggestion::verb(Verb::Crash { node: last_node })),
     };
-    let lacks_order = !promises_total_order && inversion.is_some();
-    let try_sequencer = lacks_order.then(|| Suggestion::new(words::NUMBER_THEM, Try::Protocol("sequencer")));
+    let try_sequencer =
+        counterexample.is_some().then(|| Suggestion::new(words::NUMBER_THEM, Try::Protocol("sequencer")));
     let all_nodes_up = cluster.crashed().is_empty() && world.started(last_node);
-    Summary::titled(title(situation, orders))
-        .with_body(inversion)
+    Summary::titled(title)
+        .with_emphasis(counterexample.map(OrderClaim::Lacks))
         .with_body(ordering_rule)
         .with_body(OrderClaim::about(world))
         .with_suggestions(all_nodes_up.then_some(suggestion))

@@ -56,6 +56,15 @@ impl Player {
         if self.narrator.is_some() {
             return self.advance_narration(elapsed_ms);
         }
+        let next_caption_us = self.next_caption_us();
+        self.advance_clock(elapsed_ms, next_caption_us.map_or(f64::INFINITY, |at_us| at_us as f64));
+        if let Some(at_us) = next_caption_us {
+            self.stop_at_caption(at_us);
+        }
+    }
+
+    /// Plays for `elapsed_ms` of real time, but not beyond the simulated time `limit`, µs.
+    fn advance_clock(&mut self, elapsed_ms: f64, limit: f64) {
         if self.session.world().network().adversarial() {
             return self.advance_deliveries(elapsed_ms);
         }
@@ -66,7 +75,7 @@ impl Player {
         let request_in_flight = !self.ahead.requests().is_empty();
         let factor = self.pace.advance(&self.session, self.shown, elapsed_ms, self.speed, request_in_flight);
         let factor = factor.max(self.min_speedup_for_command());
-        self.advance_to(self.shown + elapsed_ms * 1000.0 * self.speed * factor);
+        self.advance_to(limit.min(self.shown + elapsed_ms * 1000.0 * self.speed * factor));
     }
 
     /// Plays a run whose events an adversary picks. Its simulated clock hardly moves, so deliveries set the pace.

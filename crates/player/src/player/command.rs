@@ -27,10 +27,14 @@ impl Player {
     /// node's perspective, where it would reveal what that node cannot know.
     pub(super) fn show_commands(&mut self, view: &mut View) {
         let shown = self.shown();
-        let commands = match self.options.perspective {
+        let mut commands = match self.options.perspective {
             None => self.command_builder.view(&self.session, shown),
             Some(_) => CommandView::default(),
         };
+        // A client reports on its command in generated text.
+        if !self.captions().is_empty() {
+            commands.client = None;
+        }
         self.commands = Rc::new(commands);
         let is_reported = self.follows_commands() || (self.commands.has_answer && !self.has_task());
         if self.commands.progress.is_some() && is_reported && self.narrated_beats().is_empty() {

@@ -21,12 +21,13 @@ pub fn figure_headline(player: &Player, headline: &Headline, heading: Option<&st
         && player.commands.progress.is_none();
     let mut figure = headline.clone();
     if let Some(heading) = heading {
-        if !is_opening && headline.title != scenario.title {
+        if !is_opening && headline.title != scenario.title && player.captions().is_empty() {
             let (emphasis, body) = &headline.lead;
             figure.lead = (headline.title.clone(), format!("{emphasis} {body}").trim().to_owned());
         }
         figure.title = heading.to_owned();
     } else if is_opening
+        && player.captions().is_empty()
         && scenario.title.is_empty()
         && (has_steps_left(&player.session) || restart::has_faults(scenario))
     {

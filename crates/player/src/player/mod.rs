@@ -8,6 +8,7 @@ mod advance;
 pub mod ahead;
 mod algorithm;
 mod announcer;
+mod captions;
 #[doc(hidden)]
 pub mod changes;
 mod command;
@@ -36,6 +37,7 @@ pub use error::StartError;
 #[doc(hidden)]
 pub mod internal {
     pub use super::announcer::{Announcement, Announcer};
+    pub use super::captions::Caption;
     pub use super::dials::{begin_turn, dials, end_drag, turn_dial};
     pub use super::embedding::{figure_headline, link_before_first_fault, outcome};
     pub use super::narrator::BeatBookmark;
@@ -119,6 +121,9 @@ pub struct Player {
     task: Task,
     goal_start: GoalStart,
     slide: stops::SlideState,
+    captions: Option<Rc<captions::Captions>>,
+    /// Whether playback is on its way to the next caption, because the reader has asked for that one.
+    heads_for_caption: bool,
     /// The position in the story while the run moves by beats, or `None` in continuous playback.
     narrator: Option<Narrator>,
     changes: ChangeLog,
@@ -182,6 +187,8 @@ impl Player {
             task: Task::default(),
             goal_start: GoalStart::default(),
             slide: Default::default(),
+            captions: None,
+            heads_for_caption: false,
             narrator: None,
             changes: ChangeLog::default(),
             last_frame: None,
@@ -201,6 +208,7 @@ impl Player {
             watch: self.watch.clone(),
             task: self.task.clone(),
             slide: self.slide.clone(),
+            captions: self.captions.clone(),
             narrator: self.narrator.clone(),
             changes: self.changes.clone(),
             ..Player::new(self.session.clone(), self.options, self.clock)
@@ -245,6 +253,14 @@ impl Player {
         }
         if let Some(beat) = self.narrated_beats().last() {
             beats::headline::show_beat(Rc::make_mut(&mut view.headline), beat, self.session.scenario());
+        }
+        if !self.captions().is_empty() {
+            self.show_authors_caption(Rc::make_mut(&mut view.headline));
+            if self.next_caption_us().is_none() && !playing {
+                let clock = Rc::make_mut(&mut view.clock);
+                clock.over = true;
+                clock.by_hand = false;
+            }
         }
         self.fit_logs_to_text(&mut view);
         View { held: self.watch.held().to_vec(), held_after: self.session.world().interventions().len(), ..view }
@@ -343,9 +359,11 @@ impl Player {
     }
 
     /// Skips the uneventful start of the run: until a few commands are committed or the first message is broadcast, and
-    /// for at most a few seconds of virtual time.
+    /// for at most a few seconds of virtual time. A scenario that asks to open at time zero has no such start.
     pub fn skip_beginning(&mut self) {
+        let opens_at_start = self.session.scenario().opens_at_us == Some(0);
         let has_begun = |world: &World| match run::problem(world) {
+            _ if opens_at_start => run::nodes(world).all(|node| world.started(node)),
             Problem::Replication => world.max_delivered_index() >= BEGINNING_COMMANDS,
             Problem::Broadcast => !world.trace().messages.is_empty(),
             Problem::Consensus => true,
@@ -371,6 +389,12 @@ impl Player {
         if self.playing() {
             return self.pause();
         }
+        if let Some(first) = self.captions().first().map(|caption| caption.at_us)
+            && self.next_caption_us().is_none()
+        {
+            // After its last caption, a story begins again. The reader needs time for the first one.
+            return self.show_caption_at(first);
+        }
         if self.ended() {
             self.home();
         }
@@ -389,12 +413,14 @@ impl Player {
         self.playing = true;
         self.run_until = None;
         self.last_frame = None;
+        self.heads_for_caption = false;
         self.lingers_ms = 0.0;
     }
 
     /// Pauses the run.
     pub fn pause(&mut self) {
         self.finish_motion();
+        self.finish_way_to_caption();
         self.playing = false;
         self.run_until = None;
     }

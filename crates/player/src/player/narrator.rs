@@ -158,6 +158,9 @@ impl Player {
     /// none. If only a long time of retransmissions or heartbeats is left, the story ends here, and the headline sums
     /// up the run.
     pub fn next_beat(&mut self) -> bool {
+        if !self.captions().is_empty() {
+            return self.play_to_next_caption();
+        }
         self.pause();
         let mut narrator = self.take_narrator();
         // Under a manual scheduler, the time between two events means nothing.
@@ -217,6 +220,9 @@ impl Player {
     /// Pauses, and goes to the previous beat or to the [beginning](Player::beginning). Returns false if the cursor is
     /// there already, or before it.
     pub fn previous_beat(&mut self) -> bool {
+        if !self.captions().is_empty() {
+            return self.previous_caption();
+        }
         self.pause();
         let cursor = self.session.world().events();
         let beginning = self.beginning();

@@ -43,7 +43,9 @@ impl Player {
             let stops = narration.stops.iter().map(|stop| &stop.text);
             task.extend([&narration.caption, &narration.text].into_iter().chain(stops).flat_map(|text| [" ", text]));
         }
-        let topics = Topics::guess(&task, self.session.scenario().protocol).union(self.headline_topics(view));
+        task.extend(self.captions().iter().flat_map(|caption| [" ", &caption.text]));
+        let of_headline = if self.captions().is_empty() { self.headline_topics(view) } else { Topics::NONE };
+        let topics = Topics::guess(&task, self.session.scenario().protocol).union(of_headline);
         self.detail_for(view, topics, !task.is_empty())
     }
 
@@ -78,9 +80,12 @@ impl Player {
     }
 
     fn detail_for(&self, view: &View, topics: Topics, has_task: bool) -> Detail {
+        // The logs alone do not show a vote or a coin.
+        let protocol = self.session.scenario().protocol;
+        let of_protocol = (protocol.is_leaderless_log() && protocol.model().randomised).then_some(Topic::Work);
         Detail::of(Attention {
             cluster: &view.cluster,
-            topics,
+            topics: topics.union(of_protocol.into_iter().collect()),
             has_task,
             is_stalled: view.headline.stalled.is_some(),
             follows_steps: !self.narrated_beats().is_empty() || self.commands.progress.is_some(),

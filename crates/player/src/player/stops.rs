@@ -36,7 +36,7 @@ impl Player {
 
     /// Begins to play up to the next stop. Returns false, and pauses, if none is near.
     pub fn play_to_next_stop(&mut self) -> bool {
-        self.begin_next(|beat| !beat.repeats)
+        if self.captions().is_empty() { self.begin_next(|beat| !beat.repeats) } else { self.play_to_next_caption() }
     }
 
     /// Pauses, and goes to the previous stop or to the [beginning](Player::beginning). Returns false if the cursor is

@@ -139,14 +139,15 @@ impl Index {
     }
 
     /// Adds the manual: an array of sections, each with `page`, `heading`, `address` and `text`. A section with
-    /// `"contributors": true` ranks last.
+    /// `"contributors": true` ranks last. One with `"chapter": true` is from the introductory chapter, and ranks first.
     pub fn add_manual(&mut self, sections: &Value) {
         for section in sections.as_array().into_iter().flatten() {
             let field = |name: &str| section[name].as_str().unwrap_or_default();
             let (page, heading, address) = (field("page"), field("heading"), field("address"));
             if !address.is_empty() {
                 let (title, context) = if heading.is_empty() || heading == page { (page, "") } else { (heading, page) };
-                let item = Item::new(Kind::Manual, Target::Address(address.to_owned()), title, field("text"));
+                let kind = if section["chapter"] == true { Kind::Chapter } else { Kind::Manual };
+                let item = Item::new(kind, Target::Address(address.to_owned()), title, field("text"));
                 self.add(Item { for_contributors: section["contributors"] == true, ..item.with_context(context) });
             }
         }

@@ -20,6 +20,8 @@ pub enum Kind {
     Manual,
     /// A line of pseudocode.
     Line,
+    /// A section of the introductory chapter.
+    Chapter,
 }
 
 impl Kind {
@@ -32,7 +34,7 @@ impl Kind {
             Kind::Practice => 320,
             Kind::Scenario => 200,
             Kind::Setting | Kind::Challenge | Kind::Exercise => 180,
-            Kind::Manual => 100,
+            Kind::Manual | Kind::Chapter => 100,
             Kind::Line => 0,
         }
     }
@@ -69,6 +71,8 @@ pub enum Target {
 pub(super) enum Tier {
     /// Lessons, scenarios, and items with the query in their name or keywords.
     Primary,
+    /// The chapter, which explains more than the manual does.
+    Chapter,
     /// The manual, pseudocode, and items that only mention the query in their text.
     Mention,
     /// Matches only within longer words.
@@ -143,6 +147,7 @@ impl Item {
             _ if self.for_contributors => Tier::Contributors,
             _ if is_incidental => Tier::Incidental,
             Kind::Lesson | Kind::Scenario => Tier::Primary,
+            Kind::Chapter => Tier::Chapter,
             Kind::Manual | Kind::Line => Tier::Mention,
             _ if is_about_query => Tier::Primary,
             _ => Tier::Mention,

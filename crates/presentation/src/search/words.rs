@@ -52,6 +52,7 @@ pub fn kind(kind: Kind) -> &'static str {
         Kind::Challenge => "Challenge",
         Kind::Exercise => "Exercise",
         Kind::Manual => "Manual",
+        Kind::Chapter => "Chapter",
         Kind::Line => "Algorithm",
     }
 }

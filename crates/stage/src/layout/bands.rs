@@ -179,7 +179,8 @@ impl<'a> Bands<'a> {
         let width = width_with(dots.unwrap_or(0));
         let kind = NoteKind::Side(dots.map(|need| (note.have, need)));
         // The paths of lost messages end at the wall, so a note below a wall avoids the message gutter if it can.
-        let avoids_gutter = side_index > 0 && !self.room.is_compact() && !content.shows_network();
+        let shares_line_with_labels = content.shows_network() && self.has_commit_lines();
+        let avoids_gutter = side_index > 0 && !self.room.is_compact() && !shares_line_with_labels;
         let left = if avoids_gutter { Sizes::of(content, self.room, 0.0).gutter } else { 0.0 };
         let area = Rect::new(left.min(self.room.width - width), y, width, self.line_height());
         if width <= self.room.width { Some(Note { area, lines: vec![line], kind }) } else { None }

@@ -15,6 +15,7 @@ use crate::words;
 use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::Problem;
 use consensus_views::geometry::{Point, Rect};
+use consensus_views::protocols::broadcast;
 use consensus_views::state::cluster::Node;
 use consensus_views::text;
 use std::collections::BTreeSet;
@@ -32,12 +33,13 @@ const MIN_CAPTION_WIDTH: f64 = 60.0;
 const MAX_BRIEF_ENTRIES: usize = 4;
 /// The symbols that a legend of one line explains first, beginning with the abbreviations on inbox cards. The label of
 /// the commit line explains a filled entry too.
-const PRIORITY: [Sample; 12] = [
+const PRIORITY: [Sample; 13] = [
     Sample::Sign(Glyph::Plain),
     Sample::CutLink,
     Sample::SlowLink,
     Sample::Held,
     Sample::Parked,
+    Sample::Hint,
     Sample::Timer,
     Sample::Replaced,
     Sample::Again,
@@ -129,6 +131,9 @@ impl Entry {
         // Hints, which have no symbol.
         let has_open_button = inboxes.by_hand && rows.iter().any(|row| row.inbox.has_opener());
         add_if(has_open_button, Sample::Hint, words::OPENER);
+        if let Some(counterexample) = content.overview.and_then(|overview| overview.counterexample.as_ref()) {
+            add_if(true, Sample::Hint, broadcast::words::outlined(counterexample.order));
+        }
         let caption =
             if content.faces.is_some() { Some(words::CAPTION_WITH_LIARS) } else { words::caption(content.problem) };
         let has_space = content.detail.shows_everything() || room.width >= MIN_CAPTION_WIDTH * room.font;

@@ -1,15 +1,16 @@
-//! The statements that the page can make about leaderless total order broadcast, and their text. They cover Lamport's
-//! timestamp protocol, a log built on FloodSet, and a randomised log. The comment on each variant defines when it is
-//! true.
+//! The statements that the page can make about the order of a broadcast, and their text. They also cover the protocols
+//! that order without a leader: Lamport's, a log built on FloodSet, and a randomised log. The comment on each variant
+//! defines when it is true.
 
 use crate::english::{count, nodes, upper};
+use crate::protocols::broadcast::counterexample::{Counterexample, Order};
 use crate::state::origin::is_correct_built_in;
 use crate::state::run;
 use consensus_engine::properties::Assumption;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::World;
 
-/// A claim about a total order broadcast without a leader.
+/// A claim about the order of deliveries, or about how a protocol without a leader finds it.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum OrderClaim {
@@ -33,6 +34,15 @@ pub enum OrderClaim {
     /// This many different messages are delivered, and a node's sequence is no prefix of the longest one. No two nodes
     /// have delivered two messages in opposite orders.
     Skipped(usize),
+    /// The broadcast promises this order, and all deliveries so far have kept it. `None` if it promises no order.
+    #[doc(hidden)]
+    Holds(Option<Order>),
+    /// Explains the order that the broadcast promises.
+    #[doc(hidden)]
+    Definition(Option<Order>),
+    /// These deliveries do not keep an order that the broadcast does not promise.
+    #[doc(hidden)]
+    Lacks(Counterexample),
 }
 
 /// Returns the nodes that have started, and are down or paused.
@@ -94,6 +104,16 @@ impl OrderClaim {
             OrderClaim::Skipped(messages) => {
                 format!("{} delivered, but the nodes’ sequences differ.", upper(&count(messages, "message", "messages")))
             }
+            OrderClaim::Holds(None) => "No order is promised.".to_owned(),
+            OrderClaim::Holds(Some(order)) => format!("{} order holds.", upper(order.name())),
+            OrderClaim::Definition(order) => match order {
+                None => "A node delivers each message as it arrives.",
+                Some(Order::Fifo) => "Each sender’s messages are delivered in the order of sending.",
+                Some(Order::Causal) => "A message is delivered after all that its sender knew.",
+                Some(Order::Total) => "All nodes deliver in one order.",
+            }
+            .to_owned(),
+            OrderClaim::Lacks(ref counterexample) => counterexample.sentence(),
             OrderClaim::WaitsForAll => {
                 "This protocol waits for every node. A silent node might only be slow, with an earlier message in flight."
                     .to_owned()

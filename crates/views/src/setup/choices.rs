@@ -5,9 +5,10 @@
 //!
 //! Each choice starts from the default scenario for the new combination, and copies what still applies from the old
 //! scenario. Most then add *late messages*: a period of delays beyond the timeouts, which shows how the network model
-//! differs from a synchronous one.
+//! differs from a synchronous one. Some protocols also get a [prelude].
 
 use super::networks::{LateMessages, faults, opens_at, provoke_disagreement, round_down_to_ms, set_late_messages};
+use super::prelude::{self, with_prelude, with_prelude_on_own_links};
 use super::{OPENING_US, Promise, Safety, paced_for_viewing};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{NodeId, Problem, TimingModel};
@@ -18,11 +19,11 @@ pub(super) const BEFORE_FAULT_US: u64 = 100_000;
 
 /// Returns the page's default scenario for a protocol in a network model.
 pub fn run_of(protocol: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {
-    with_default_delays(base_scenario(protocol, model, nodes, seed))
+    with_prelude(with_default_delays(base_scenario(protocol, model, nodes, seed)))
 }
 
-/// Returns the scenario of [`run_of`], but skips the steps that may need a simulation: finding the opening time and
-/// provoking a disagreement.
+/// Returns the scenario of [`run_of`], but skips the steps that may need a simulation: finding the opening time,
+/// provoking a disagreement and adding a prelude.
 #[doc(hidden)]
 pub fn scenario_in_model(protocol: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {
     let mut scenario = base_scenario(protocol, model, nodes, seed);
@@ -36,12 +37,12 @@ pub fn with_protocol(scenario: &Scenario, protocol: &'static AnyProtocol) -> Sce
     let mut next = base_scenario(protocol, scenario.network.model, scenario.nodes, scenario.seed);
     // A non-random scheduler only makes sense with the script that it was chosen for.
     if scenario.network.scheduler == Scheduler::Random {
-        next.network = scenario.network;
+        next.network = prelude::network_without_prelude(scenario);
     }
     match with_faults(&next, scenario) {
         // Replay the faults under the same conditions: add no late messages if the original had none.
         Some(faulty) if LateMessages::of(scenario).is_none() => faulty,
-        faulty => with_default_delays(faulty.unwrap_or(next)),
+        faulty => with_prelude(with_default_delays(faulty.unwrap_or(next))),
     }
 }
 
@@ -61,7 +62,7 @@ pub fn first_run(scenario: &Scenario, protocol: &'static AnyProtocol) -> Scenari
     };
     let mut next = base_scenario(protocol, model, scenario.nodes, scenario.seed);
     if model == current_model && scenario.network.scheduler == Scheduler::Random {
-        next.network = scenario.network;
+        next.network = prelude::network_without_prelude(scenario);
     }
     match protocol.problem {
         // Keep only the first proposal.
@@ -69,7 +70,7 @@ pub fn first_run(scenario: &Scenario, protocol: &'static AnyProtocol) -> Scenari
         Problem::Consensus => {}
         Problem::Replication | Problem::Broadcast => next.opens_at_us = Some(OPENING_US),
     }
-    with_faults(&next, scenario).unwrap_or(next)
+    with_prelude(with_faults(&next, scenario).unwrap_or(next))
 }
 
 /// Returns a scenario with the same protocol, variant and settings in another network model.
@@ -84,7 +85,7 @@ pub fn with_model(scenario: &Scenario, model: Model) -> Scenario {
     {
         next.clients = Some(clients);
     }
-    with_default_delays(with_faults(&next, scenario).unwrap_or(next))
+    with_prelude(with_default_delays(with_faults(&next, scenario).unwrap_or(next)))
 }
 
 /// Returns the scenario with another number of nodes.
@@ -102,13 +103,13 @@ pub fn resized(scenario: &Scenario, nodes: u8) -> Scenario {
         next.script.truncate(1);
     }
     let next = with_faults(&next, scenario).unwrap_or(next);
-    if LateMessages::of(scenario).is_some() { with_default_delays(next) } else { next }
+    with_prelude_on_own_links(if LateMessages::of(scenario).is_some() { with_default_delays(next) } else { next })
 }
 
 /// Returns whether the scenario runs a replicated log and has script steps other than changes to the network's
 /// stability or adversary.
 pub fn has_faults(scenario: &Scenario) -> bool {
-    scenario.protocol.problem == Problem::Replication && !faults(&scenario.script).is_empty()
+    scenario.protocol.problem == Problem::Replication && !faults(&prelude::other_steps(scenario)).is_empty()
 }
 
 /// Returns the default scenario for a protocol, without late messages.
@@ -156,7 +157,7 @@ fn with_faults(target: &Scenario, source: &Scenario) -> Option<Scenario> {
     if !can_share_faults(source) || !can_share_faults(target) {
         return None;
     }
-    let mut script = faults(&source.script);
+    let mut script = faults(&prelude::other_steps(source));
     if (target.protocol, target.network) != (source.protocol, source.network) {
         // The run will differ, and may have no leader to crash. Make every step optional and drop the expectations.
         let mut at_us = None;

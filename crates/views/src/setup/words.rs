@@ -23,7 +23,7 @@ pub fn promises(model: Model) -> [&'static str; 4] {
         Model::Synchronous => [
             "Always on time",
             "Each arrives within a known bound, Δ.",
-            "All show the same time.",
+            "Equal here. In theory, a known speed is enough.",
             "Silence means a crash. A suitable protocol decides after f + 1 rounds if at most f nodes crash.",
         ],
         Model::PartiallySynchronous => [

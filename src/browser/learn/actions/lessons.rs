@@ -131,10 +131,9 @@ pub fn give_answer(cx: &AppContext, answer: Answer) {
             progress.answer(answer);
         }
     });
-    // Record a correct answer now, because the learner may leave before the run reaches the verdict.
+    // Record the answer now, because the learner may leave before the run reaches the verdict.
     if let Some(progress) = cx.get::<ScreenState>().lesson()
         && progress.answered()
-        && progress.will_be_right()
     {
         learner::update(|record| pass(record, &progress.lesson.id, &[progress.step]));
     }
@@ -174,7 +173,8 @@ pub fn show_feedback(cx: &AppContext, progress: LessonProgress, world: fn(&Sessi
 pub fn passed_step(state: &ScreenState, tasks_done: &[bool]) -> Option<(String, usize)> {
     let progress = state.lesson()?;
     let passes = match progress.exercise() {
-        Exercise::Question(_) => progress.feedback.as_ref().is_some_and(|reply| reply.right),
+        // A wrong prediction counts too, because its feedback has shown the answer.
+        Exercise::Question(_) => progress.feedback.is_some(),
         Exercise::Tasks { .. } => progress.finished(tasks_done) && !progress.helped.watching,
         Exercise::Read | Exercise::Challenges(_) => !address::embedded(),
     };

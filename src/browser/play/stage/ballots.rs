@@ -3,15 +3,28 @@
 //!
 //! A proposer has the value that it `wanted`, and the value that it `proposes` once a quorum has promised. They differ
 //! if a promise reports a value that the acceptor `had` already accepted. An acceptor is `too_late` for a ballot once
-//! it has promised a higher one. The table shows promises only if there is space for its `detailed` layout.
+//! it has promised a higher one. The table shows promises only in its `detailed` layout, for a few ballots.
 
 use crate::browser::widgets::symbols::{Mark, mark, quorum_dots, value};
 use consensus_engine::protocol::NodeId;
+use consensus_stage::layout::Sizes;
 use consensus_views::english;
 use consensus_views::protocols::paxos::attempts::internal::{has_missed_accept, shows_decision};
-use consensus_views::protocols::paxos::attempts::{Attempt, Attempts, Column};
+use consensus_views::protocols::paxos::attempts::{Acceptor, Attempt, Attempts, Column};
 use consensus_views::protocols::paxos::words;
 use yew::prelude::*;
+
+/// The number of log columns that a ballot needs for its promises beside its acceptances.
+const COLUMNS_PER_BALLOT: u64 = 4;
+
+/// Returns the stage's CSS classes. Narrow columns are `stacked`, with each promise above its acceptance. `crowded`
+/// ones have no space for words either.
+pub fn classes(attempts: &Attempts, sizes: &Sizes) -> Classes {
+    let count = attempts.count as u64;
+    let is_stacked = attempts.detailed && (sizes.compact || count * COLUMNS_PER_BALLOT > sizes.columns + 1);
+    let is_crowded = is_stacked && 2 * count > sizes.columns + 1;
+    classes!("of-ballots", is_stacked.then_some("stacked"), is_crowded.then_some("crowded"))
+}
 
 /// Renders one row of the table, calling `ballot_cell` or `folded_cell` for each column.
 fn columns(
@@ -31,21 +44,22 @@ fn columns(
 /// Renders the header row: each ballot's number, proposer and proposed value.
 pub fn headings(attempts: &Attempts) -> Html {
     let detailed = |attempt: &Attempt| {
-        let proposer = attempt.proposer.to_string();
+        let proposer = html! { <span class="proposer">{ attempt.proposer.to_string() }</span> };
+        let verb = |verb: &'static str| html! { <span class="verb">{ " " }{ verb }</span> };
         let proposal = match (&attempt.wanted, &attempt.proposes) {
             (Some(wanted), Some(proposes)) if attempt.adopted_other_value() => html! {
                 <>
-                    { proposer }{ " " }{ words::WANTED }{ " " }<s>{ value(wanted, "confirmed") }</s>{ " " }
-                    { words::BUT_PROPOSES }{ " " }{ value(proposes, "confirmed") }
+                    { proposer }{ verb(words::WANTED) }{ " " }<s>{ value(wanted, "confirmed") }</s>
+                    { verb(words::BUT_PROPOSES) }{ " " }{ value(proposes, "confirmed") }
                 </>
             },
             (_, Some(proposes)) => html! {
-                <>{ proposer }{ " " }{ words::PROPOSES }{ " " }{ value(proposes, "confirmed") }</>
+                <>{ proposer }{ verb(words::PROPOSES) }{ " " }{ value(proposes, "confirmed") }</>
             },
-            (Some(wanted), None) => html! {
-                <>{ proposer }{ " " }{ words::WANTS }{ " " }{ value(wanted, "waiting") }</>
-            },
-            (None, None) => html! { proposer },
+            (Some(wanted), None) => {
+                html! { <>{ proposer }{ verb(words::WANTS) }{ " " }{ value(wanted, "waiting") }</> }
+            }
+            (None, None) => proposer,
         };
         html! {
             <>
@@ -84,6 +98,7 @@ pub fn node_row(attempts: &Attempts, node: NodeId) -> Html {
                             <span class={classes!("has", acceptor.had.is_some().then_some("something"))}>
                                 { words::has(acceptor) }
                             </span>
+                            { reported_value(acceptor) }
                         }
                     </span>
                 }
@@ -99,6 +114,19 @@ pub fn node_row(attempts: &Attempts, node: NodeId) -> Html {
         html! { if is_middle_row { <p><b>{ english::thousands(count) }</b>{ times }<br />{ again }</p> } }
     };
     columns(attempts, "", cell, folded)
+}
+
+/// Renders the short form of a promise for a stacked column: the value that it reports, if any.
+fn reported_value(acceptor: &Acceptor) -> Html {
+    html! {
+        <span class="reported" aria-hidden="true">
+            if let Some((value, _)) = &acceptor.had {
+                <span class="verb">{ words::HAD }{ " " }</span><b>{ value.text.to_string() }</b>
+            } else {
+                <span class="verb">{ words::PROMISED }</span>
+            }
+        </span>
+    }
 }
 
 /// Renders the value that `node` accepted in a ballot, or the reason why it accepted none.
@@ -135,10 +163,16 @@ pub fn notes(attempts: &Attempts) -> Html {
     html! {
         <div class="lane notes">
             { columns(attempts, "", |attempt| outcome(attempt, attempts), |_| html! {}) }
+            <p class="legend of-cells">
+                { mark(Mark::Yes) }{ words::PROMISED }<i class="value waiting"></i>{ words::ACCEPTED }
+                if attempts.shown().any(is_preempted) {
+                    { mark(Mark::No) }{ words::TOO_LATE }
+                }
+            </p>
             // The compact layout has no space for the proposers' initial values beside the nodes.
             <p class="wanted">if !attempts.detailed { { for wanted } }</p>
             if needs_preemption_legend {
-                <p class="legend">{ mark(Mark::No) }{ words::TOO_LATE }</p>
+                <p class="legend of-refusals">{ mark(Mark::No) }{ words::TOO_LATE }</p>
             }
             if let Some(label) = attempts.one_accepted() && !attempts.detailed {
                 <p class="legend">{ value(label, "waiting") }{ words::one_acceptance(attempts.need) }</p>
@@ -155,12 +189,15 @@ fn outcome(attempt: &Attempt, attempts: &Attempts) -> Html {
     if !attempts.detailed {
         return html! {};
     }
+    // Stacked columns have space for one outcome.
+    let is_main = attempts.chosen().or(attempts.shown().last()).is_some_and(|main| main.ballot == attempt.ballot);
+    let class = is_main.then_some("main");
     if attempt.proposes.is_none() {
-        return html! { if is_preempted(attempt) { <p>{ mark(Mark::No) }{ words::too_late(attempt) }</p> } };
+        return html! { if is_preempted(attempt) { <p {class}>{ mark(Mark::No) }{ words::too_late(attempt) }</p> } };
     }
     let (title, description) = words::outcome(attempt, attempts);
     html! {
-        <p>
+        <p {class}>
             if !title.is_empty() {
                 <b>{ title }</b>
             }

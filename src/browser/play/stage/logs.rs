@@ -40,6 +40,8 @@ pub struct Table {
 #[derive(Clone, Copy, PartialEq)]
 pub enum Tags {
     All(TagForm),
+    /// None, but each tile shows the number that the sequencer has given it.
+    SequenceNumbers,
     /// Those whose epoch differs from that of the tile before. A command needs a line to spare for its tag.
     AtChanges {
         has_line: bool,
@@ -54,13 +56,16 @@ impl Table {
 
     /// Returns the text of a cell's tag, if it has one. `previous` is the tile before it.
     fn tag(&self, cell: &CellModel, previous: Option<&CellModel>) -> Option<String> {
+        if self.tags == Tags::SequenceNumbers {
+            return Some(words::sequence_number(cell.position));
+        }
         let labels = self.labels_for(cell)?;
         // A leader begins its epoch with a no-op.
         let is_change = previous.map_or(cell.text.is_empty(), |previous| previous.epoch != cell.epoch);
         let form = match self.tags {
             Tags::All(form) => form,
             Tags::AtChanges { has_line } if has_line && is_change => TagForm::EpochOnly,
-            Tags::AtChanges { .. } => return None,
+            Tags::AtChanges { .. } | Tags::SequenceNumbers => return None,
         };
         Some(labels.tag(cell, form))
     }
@@ -106,8 +111,8 @@ pub fn List(ListProps { list, table, holders, asked, twin, held_back }: &ListPro
         let is_new = table.animates && previous_last.is_some_and(|previous_last| index > previous_last);
         let tag = table.tag(cell, list.cells[..column].iter().flatten().next_back());
         let identity = table.labels_for(cell).map(|labels| labels.describe(cell));
-        // Most broadcasts allow different orders, so only the first difference is marked.
-        let differs = cell.differs && (table.problem != Problem::Broadcast || overview.conflict == Some(index));
+        let differs =
+            if table.problem == Problem::Broadcast { overview.marks_delivery(list.node, index) } else { cell.differs };
         html! {
             <Cell key={key(cell)} cell={CellModel { differs, ..cell.clone() }} {is_new} {tag} {identity}
                 holders={holders.filter(|holders| holders.position == index)} asked={asked.then_some(list.node)}

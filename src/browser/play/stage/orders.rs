@@ -1,10 +1,9 @@
-//! Draws what compares the delivery orders of a broadcast: the lines that connect the same message in adjacent rows,
-//! which cross where two nodes' orders differ, and a note below the rows.
+//! Draws the lines that connect the same message of a broadcast in adjacent rows. They cross where two nodes' orders
+//! differ.
 
 use consensus_stage::layout::{Part, Span};
 use consensus_views::geometry::px;
-use consensus_views::protocols::broadcast::orders::{Join, Orders};
-use consensus_views::protocols::broadcast::words;
+use consensus_views::protocols::broadcast::orders::Join;
 use yew::prelude::*;
 
 /// Renders the lines from a row's tiles to the next row.
@@ -27,16 +26,5 @@ pub fn joins(joins: &[Join], spans: &[Span]) -> Html {
                 { for joins.iter().filter_map(path) }
             </svg>
         </li>
-    }
-}
-
-/// Renders the note below the rows that says whether the delivery orders differ.
-pub fn notes(orders: &Orders) -> Html {
-    html! {
-        <div class="lane notes">
-            if let Some(order) = words::order(orders) {
-                <p class="legend"><b>{ order }</b>{ " " }<span class="about-joins">{ words::CROSSED }</span></p>
-            }
-        </div>
     }
 }

@@ -1,9 +1,8 @@
 //! Dispatches to the protocol-specific visualisation (`Picture`) of the nodes' rows. Each has column headings, content
 //! beside every node, and notes below. Logs and deliveries are rendered by the rows themselves.
 
-use super::{ballots, known_values, orders, votes};
+use super::{ballots, known_values, votes};
 use consensus_engine::protocol::NodeId;
-use consensus_stage::detail::{Detail, Topic};
 use consensus_views::protocols::picture::Picture;
 use yew::prelude::*;
 
@@ -18,14 +17,12 @@ pub fn headings(picture: &Picture) -> Html {
 }
 
 /// Renders the notes below the rows.
-pub fn notes(picture: &Picture, detail: Detail) -> Html {
+pub fn notes(picture: &Picture) -> Html {
     match picture {
-        Picture::Lists => html! {},
+        Picture::Lists | Picture::Orders(_) => html! {},
         Picture::Knowledge(knowledge) => known_values::notes(knowledge),
         Picture::Attempts(attempts) => ballots::notes(attempts),
         Picture::Votes(votes) => votes::notes(votes),
-        Picture::Orders(orders) if detail.shows(Topic::Deliveries) => orders::notes(orders),
-        Picture::Orders(_) => html! {},
     }
 }
 

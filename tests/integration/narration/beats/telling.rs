@@ -219,7 +219,7 @@ fn after_the_last_beat_of_a_stalled_run_the_headline_explains_the_stall() {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
     let scenario = setup::first_run(&setup::opening(), registry::find("sequencer").unwrap());
     let mut player = Player::new(Session::new(scenario).unwrap(), options, || 0.0);
-    player.skip_beginning();
+    player.run_to(setup::OPENING_US);
     assert_eq!(player.show_stall(), None);
     assert!(player.act(Action::Step(Verb::Crash { node: NodeId(0) })));
     player.last_stop();

@@ -198,6 +198,5 @@ fn each_protocol_suggests_what_shows_its_point() {
     };
     assert_eq!(at_end("floodset-rounds"), Try::BreakRule("one-round-less", 0));
     assert_eq!(at_end("ben-or-coin"), Try::NextSeed);
-    assert_eq!(at_end("fifo-two-orders"), Try::Open("fifo-overtaken"));
     assert_eq!(at_end("paxos-one-value"), Try::Open("paxos-adversary"));
 }

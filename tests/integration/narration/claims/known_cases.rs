@@ -89,9 +89,9 @@ fn only_the_node_without_a_sequencer_waits() {
 
 #[test]
 fn orders_are_judged_on_the_whole_run() {
-    assert_says(&mut open("L6"), &["in different orders"], &[]);
-    assert_says(&mut open("L7"), &["in different orders"], &["one order"]);
-    assert_says(&mut open("L8"), &["26 messages delivered, in one order"], &[]);
+    assert_says(&mut open("L6"), &["No total order"], &[]);
+    assert_says(&mut open("L7"), &["No total order"], &["one order"]);
+    assert_says(&mut open("L8"), &["order holds"], &["No total order"]);
 }
 
 #[test]

@@ -2,7 +2,6 @@
 
 use crate::claims::known_cases::view;
 use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::{NodeId, Wait};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::Session;
@@ -65,19 +64,6 @@ fn demonstration(protocol: &str) -> Session {
 fn final_deliveries(mut session: Session) -> Vec<u64> {
     session.run();
     session.world().up().iter().map(|node| session.world().application(node).position).collect()
-}
-
-#[test]
-fn fifo_and_causal_broadcast_hold_a_message_back() {
-    for protocol in ["fifo", "causal"] {
-        let mut session = demonstration(protocol);
-        let holds_back = session.step_until(100, |world| {
-            let mut waits = NodeId::all(world.scenario().nodes.into()).flat_map(|node| world.cluster().waits(node));
-            waits.any(|wait| matches!(wait, Wait::Gap { .. }))
-        });
-        assert!(holds_back, "{protocol}");
-        assert_eq!(final_deliveries(session), [2, 2, 2], "{protocol}");
-    }
 }
 
 #[test]

@@ -8,6 +8,7 @@ use consensus_engine::protocol::{NodeId, NodeSet, Wait};
 use consensus_engine::scenario::{Model, Verb};
 use consensus_engine::simulation::EventKind;
 use consensus_views::claims::OrderClaim;
+use consensus_views::protocols::broadcast::counterexample::{Counterexample, Order};
 use consensus_views::protocols::work::{OpenWork, Tally};
 use test_support::ensure;
 use test_support::visitor::Moment;
@@ -22,6 +23,35 @@ fn deliverers_of_a_new_message(moment: &Moment<'_>, node: NodeId) -> NodeSet {
         Some(probe) if is_sent => deliverers(&future.later(), probe),
         _ => NodeSet::default(),
     }
+}
+
+/// Checks that both nodes have delivered the two messages in opposite orders, and how the messages are related.
+fn lacks(
+    Counterexample { order, messages, reference, deliveries, .. }: &Counterexample,
+    moment: &Moment<'_>,
+) -> Checked {
+    let Moment { world, witness, .. } = *moment;
+    let delivered = |(node, index): (NodeId, u64)| {
+        world
+            .application(node)
+            .delivered
+            .iter()
+            .find(|delivery| delivery.position == index)
+            .map(|delivery| delivery.command)
+    };
+    let [Some(second), Some(first), Some(also_first), Some(also_second)] = deliveries.map(delivered) else {
+        return Err("a marked delivery is missing".to_owned());
+    };
+    ensure!(
+        (first, second) == (also_first, also_second) && deliveries[0] < deliveries[1] && deliveries[2] < deliveries[3]
+    );
+    ensure!(is_named(world, first, &messages[0]) && is_named(world, second, &messages[1]));
+    // A sender is the first node to deliver its message.
+    let sender =
+        |command| witness.deliveries.iter().find(|delivery| delivery.command == command).map(|delivery| delivery.node);
+    ensure!(*order == Order::Total || sender(second) == Some(*reference));
+    ensure!(*order == Order::Total || (*order == Order::Fifo) == (sender(first) == sender(second)));
+    Ok(())
 }
 
 pub fn check(claim: &OrderClaim, moment: &Moment<'_>) -> Checked {
@@ -56,6 +86,17 @@ pub fn check(claim: &OrderClaim, moment: &Moment<'_>) -> Checked {
             ensure!(world.scenario().protocol.id == "floodset-log" && witness.up == witness.all);
             ensure!(world.monitor().violated().is_some());
         }
+        OrderClaim::Holds(order) | OrderClaim::Definition(order) => {
+            let promised = match world.scenario().protocol.id {
+                "fifo" => Some(Order::Fifo),
+                "causal" => Some(Order::Causal),
+                "sequencer" | "lamport" => Some(Order::Total),
+                _ => None,
+            };
+            ensure!(order == promised && world.monitor().violated().is_none());
+            ensure!(order != Some(Order::Total) || one_order(witness));
+        }
+        OrderClaim::Lacks(ref counterexample) => lacks(counterexample, moment)?,
         OrderClaim::Skipped(messages) => {
             ensure!(messages == distinct(witness.all.iter().flat_map(|node| witness.list(node))).len());
             ensure!(one_order(witness) && !are_prefixes(witness));

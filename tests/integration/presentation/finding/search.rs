@@ -157,6 +157,16 @@ fn lessons_and_runs_come_before_the_manual_and_pages_for_contributors_come_last(
 }
 
 #[test]
+fn the_chapter_comes_before_the_manual() {
+    let mut chapter = section("When the leader fails", "Three nodes survive a crash with a quorum of two.", false);
+    chapter["chapter"] = true.into();
+    let mut index = Index::new();
+    index.add_manual(&json!([section("Quorum", "The size of a quorum.", false), chapter]));
+    let kinds = index.search("quorum").into_iter().map(|hit| hit.kind);
+    assert!(kinds.filter(|kind| matches!(kind, Kind::Chapter | Kind::Manual)).eq([Kind::Chapter, Kind::Manual]));
+}
+
+#[test]
 fn a_complete_word_is_preferred_to_the_longer_words_that_begin_with_it() {
     let mut index = Index::new();
     index.add_place("Labels", "The names of the buttons.", "", "?labels");

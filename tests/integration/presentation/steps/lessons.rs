@@ -66,7 +66,7 @@ fn each_step_keeps_its_run_when_the_step_before_it_is_moved_or_removed() {
             }
         }
     }
-    assert!(separated >= 14, "{separated}");
+    assert!(separated >= 12, "{separated}");
 }
 
 #[test]

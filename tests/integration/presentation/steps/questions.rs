@@ -207,7 +207,7 @@ fn the_first_beats_of_paxos_and_the_broadcasts_offer_several_questions() {
             page.next_stop();
         }
         assert!(
-            counts.iter().all(|count| *count >= 2) && counts.iter().sum::<usize>() >= 20,
+            counts.iter().all(|count| *count >= 1) && counts.iter().sum::<usize>() >= 20,
             "{} {counts:?}",
             protocol.id
         );

@@ -46,6 +46,7 @@ use consensus_views::state::violation::BrokenGuarantee;
 use consensus_views::text::BOLD;
 use fit::{Fit, Gutter, LEGIBLE_WIDTH};
 use role::Role;
+use std::rc::Rc;
 use table::{GAP, Link, Table};
 
 const MIN_STAGE_WIDTH: f64 = 780.0;
@@ -112,7 +113,16 @@ impl Run<'_> {
     }
 
     fn picture(&self, columns: u64) -> Picture {
-        Picture::of(&self.perspective, &self.cluster, &self.past, columns)
+        /// The width of a ballot with its promises, in columns.
+        const COLUMNS_PER_BALLOT: u64 = 4;
+        let mut picture = Picture::of(&self.perspective, &self.cluster, &self.past, columns);
+        // The stage can put a promise above its acceptance, but a figure needs the width for both.
+        if let Picture::Attempts(attempts) = &mut picture
+            && attempts.count as u64 > (columns.saturating_add(1) / COLUMNS_PER_BALLOT).max(2)
+        {
+            Rc::make_mut(attempts).detailed = false;
+        }
+        picture
     }
 
     /// Returns whether reducing the default number of columns to `columns` hides only committed entries.
@@ -339,6 +349,9 @@ fn draw_nodes(
         let twin = second_twins.iter().position(|twin| row.face > 0 && twin.node.id == row.node);
         let index = twin.map_or(row.node.index(), |twin| cluster.nodes.len() + twin);
         let node = nodes[index];
+        // A proposer is no leader, and keeps the shape that it had in its first phase.
+        let is_proposer = node.status == Status::Leads && matches!(content.picture, Picture::Attempts(_));
+        let node = &Node { status: if is_proposer { Status::Asks } else { node.status }, ..node.clone() };
         let (x, y) = (row.disc.middle().x as i32 - crop, row.disc.middle().y as i32);
         if row.face > 0 {
             // Connect the second twin to the first.

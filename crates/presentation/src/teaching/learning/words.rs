@@ -281,6 +281,8 @@ pub mod internal {
         format!("Not done yet: try {} {} again.", if steps.len() == 1 { "step" } else { "steps" }, joined(&numbers))
     }
 
+    pub const PRACTISE: &str = "Practise this topic";
+
     pub fn retry_step(step: usize) -> String {
         format!("Try step {} again", step + 1)
     }

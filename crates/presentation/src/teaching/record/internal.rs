@@ -1,7 +1,7 @@
 //! Tracks which pages of a lesson a learner has passed, and suggests what to do next. Not part of the public API.
 //!
 //! A lesson has one page for each step, and may end with a summary page. Both are indexed from 0. The lesson is
-//! finished once every question has been answered correctly and every task completed, in any number of attempts.
+//! finished once every question has been answered, rightly or wrongly, and every task completed.
 
 use super::{Item, Record, Test, Weakness};
 use crate::teaching::learning::course::pages;

@@ -359,6 +359,12 @@ fn fit_mark(
         {
             return (mark, free);
         }
+        // On a short lane, a vote fits only halfway, and without a gap around it.
+        let halfway = mark.area_at(gutter, arc, 0.5);
+        let fits_halfway = allowed.contains(&0.5) && !occupied.iter().any(|other| other.meets(halfway));
+        if mark.sign.vote.is_some() && stop.is_none() && fits_halfway {
+            return (mark, 0.5);
+        }
     }
     (mark, preferred.max(*allowed.start()).min(*allowed.end()))
 }

@@ -40,7 +40,7 @@ fn node_progress(world: &World, node: NodeId) -> Option<Work> {
                 2 => "Echo",
                 _ => "Union",
             };
-            (format!("gathers, step {} of 3", step.number), kind, format!("step {} of 3", step.number))
+            (format!("gathers, step {} of 3", step.number), kind, format!("sharing, {} of 3", step.number))
         }
         round if step.proposes() => (format!("proposals of round {round}"), "Proposals", format!("round {round}")),
         round => (format!("votes of round {round}"), "Votes", format!("round {round}")),
@@ -48,10 +48,36 @@ fn node_progress(world: &World, node: NodeId) -> Option<Work> {
     let Wait::Quorum { have, need, .. } = world.cluster().waits(node).pop()? else { return None };
     let notes = vec![format!("{activity}: heard {} of the {need} it needs", have.len()), activity];
     let chips = chips(world, state);
-    let coin = chips.iter().find(|chip| chip.is_tossed).map(|chip| chip.detail.clone());
-    let plain_step = coin.unwrap_or_else(|| if step.round() == 0 { "shares" } else { "votes" }.to_owned());
-    let work = Work { step: Some(plain_step), ..Work::new(chips, notes) };
+    let work = Work { step: Some(plain_step(world, state, step.round() > 0)), ..Work::new(chips, notes) };
     Some(work.with_tally(Tally::quorum([kind, kind], have, need), subject))
+}
+
+/// Says in a few words what a node does with the batch that matters most: one with a coin, or else one that it votes
+/// against, or else all that it knows.
+fn plain_step(world: &World, state: &BenOrLog, is_voting: bool) -> String {
+    let names = Names::new(world.values());
+    let first_command = |owner: NodeId| state.batch(owner).first().map(|command| names.of(*command).0.to_string());
+    let batch_with = |standing: Standing| {
+        let owners = || run::nodes(world).filter(|owner| state.standing(*owner) == standing);
+        owners().find_map(first_command).or_else(|| owners().next().map(|owner| format!("{owner}’s")))
+    };
+    let notable = [
+        (Standing::Tossed(false), "coin:", "out"),
+        (Standing::Tossed(true), "coin:", "in"),
+        (Standing::Voting(false), "votes", "out"),
+    ];
+    if let Some(step) =
+        notable.into_iter().find_map(|(standing, verb, vote)| Some(format!("{verb} {} {vote}", batch_with(standing)?)))
+    {
+        return step;
+    }
+    let known: Vec<String> = run::nodes(world).filter_map(first_command).collect();
+    match &known[..] {
+        _ if is_voting => "votes all in".to_owned(),
+        [] => "shares".to_owned(),
+        [_] | [_, _] => format!("shares {}", known.join(", ")),
+        _ => format!("shares {} batches", known.len()),
+    }
 }
 
 fn chips(world: &World, state: &BenOrLog) -> Vec<Chip> {

@@ -75,16 +75,17 @@ pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     }
 }
 
-/// Sums up the votes or proposals on all batches, as in "3 batches in" or "n1’s batch out".
+/// Sums up the votes or proposals on all batches, as in "all in" or "n1’s out".
 pub fn vote(sent: &Labelled<'_>) -> Option<String> {
     // Only votes and proposals have a round.
     sent.field("round")?;
-    Some(match (owners_with_vote(sent, "in"), owners_with_vote(sent, "out")) {
-        ([], []) => "none".to_owned(),
-        ([included], []) => format!("{}’s batch in", listed([included])?),
-        (included, []) => format!("{} batches in", included.len()),
-        (_, [excluded]) => format!("{}’s batch out", listed([excluded])?),
-        (_, excluded) => format!("{} batches out", excluded.len()),
+    let [included, excluded] = ["in", "out"].map(|vote| owners_with_vote(sent, vote));
+    let lacks_proposal = |owner: &&FieldValue| !included.contains(owner) && !excluded.contains(owner);
+    Some(match excluded {
+        _ if sent.within("batches", "of").iter().any(lacks_proposal) => "no majority".to_owned(),
+        [] => "all in".to_owned(),
+        [owner] => format!("{}’s out", listed([owner])?),
+        owners => format!("{} out", owners.len()),
     })
 }
 

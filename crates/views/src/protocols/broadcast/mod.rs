@@ -5,6 +5,8 @@
 //! are not set here keep the defaults of `neutral::VIEW`.
 
 pub mod comparison;
+#[doc(hidden)]
+pub mod counterexample;
 pub mod held_back;
 pub mod orders;
 pub mod words;
@@ -49,7 +51,6 @@ pub(super) const VIEWS: [ProtocolView; 4] = [
     ProtocolView {
         id: "fifo",
         in_practice: "JGroups and Spread offer this order.",
-        demonstration: Some(Demonstration { label: "See a message wait its turn", scenario: "fifo-overtaken" }),
         message: words::message::<fifo::FifoOrder, true>,
         narration: Narration {
             phrases: &[("Data", BROADCAST)],
@@ -69,7 +70,6 @@ pub(super) const VIEWS: [ProtocolView; 4] = [
     ProtocolView {
         id: "causal",
         in_practice: "Isis and Spread offer this order.",
-        demonstration: Some(Demonstration { label: "See a reply held back", scenario: "causal-reply" }),
         message: words::message::<causal::CausalOrder, true>,
         narration: Narration {
             phrases: &[("Data", BROADCAST)],

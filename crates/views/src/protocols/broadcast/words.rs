@@ -4,6 +4,7 @@
 //! visualisation are here too.
 
 use super::comparison::Inversion;
+use super::counterexample::Order;
 use super::orders::{Orders, Sequence};
 use crate::english::count;
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
@@ -102,6 +103,16 @@ fn describe_skipped_message(orders: &Orders) -> Option<String> {
         let second = rest.find(|text| has_delivered(node, *text))?;
         Some(format!("{node} has delivered “{second}” without “{first}”, which {other} delivered before it."))
     })
+}
+
+/// Returns the legend for the outlined tiles, which are a counterexample to `order`.
+#[doc(hidden)]
+pub fn outlined(order: Order) -> &'static str {
+    match order {
+        Order::Fifo => "Outlined: one sender’s messages, swapped.",
+        Order::Causal => "Outlined: a reply before its question.",
+        Order::Total => "Outlined: one pair in two orders.",
+    }
 }
 
 /// The legend for the lines between the rows.

@@ -8,6 +8,7 @@ use super::{Cell, EntryStyle, Holders, Line, List, Logs};
 use crate::colour::Names;
 use crate::perspective::Perspective;
 use crate::protocols;
+use crate::protocols::broadcast::counterexample::Counterexample;
 use crate::state::cluster::{Cluster, Node, Side};
 use crate::state::deliveries::delivery;
 use crate::state::entry_status::{ClusterLogs, EntryStatus};
@@ -38,6 +39,8 @@ pub struct LogsBuilder<'a> {
     is_safe: bool,
     /// The first index at which two nodes have delivered different commands.
     conflict: Option<u64>,
+    /// The deliveries that show which order a broadcast does not keep.
+    counterexample: Option<Counterexample>,
 }
 
 impl<'a> LogsBuilder<'a> {
@@ -49,11 +52,14 @@ impl<'a> LogsBuilder<'a> {
         // Most broadcasts may deliver in different orders without violating a property.
         let may_conflict = world.monitor().violated().is_some() || run::problem(world) == Problem::Broadcast;
         let searched = if may_conflict { cluster_logs.committed } else { 0 };
+        let conflict = (1..=searched).find(|index| cluster_logs.is_disputed(*index));
+        let may_have_counterexample = conflict.is_some() && perspective.viewer().is_none();
         LogsBuilder {
             world,
             cluster,
             committed_by_side: cluster.sides.iter().map(committed_on).collect(),
-            conflict: (1..=searched).find(|index| cluster_logs.is_disputed(*index)),
+            conflict,
+            counterexample: if may_have_counterexample { Counterexample::of(world) } else { None },
             cluster_logs,
             names: Names::new(world.values()),
             byzantine: if perspective.viewer().is_none() { world.byzantine_nodes() } else { NodeSet::default() },

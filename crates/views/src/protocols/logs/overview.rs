@@ -12,6 +12,7 @@
 use super::columns::{MIN_CAPACITY, reserved_length};
 use super::{Cell, EntryStyle};
 use crate::colour::COLOURS;
+use crate::protocols::broadcast::counterexample::Counterexample;
 use crate::protocols::broadcast::orders::Join;
 use consensus_engine::protocol::NodeId;
 use std::ops::Range;
@@ -116,6 +117,8 @@ pub struct Overview {
     pub committed: u64,
     /// The first index at which two nodes have delivered different commands.
     pub conflict: Option<u64>,
+    /// The deliveries that show which order a broadcast does not keep.
+    pub counterexample: Option<Counterexample>,
 }
 
 impl Overview {
@@ -154,6 +157,14 @@ impl Overview {
         match twin {
             0 => self.logs.get(node.index()),
             _ => self.second_twins.iter().find(|(byzantine, _)| *byzantine == node).map(|(_, log)| log),
+        }
+    }
+
+    /// Returns whether a broadcast marks a delivery. Most allow different orders, so only one difference is marked.
+    pub fn marks_delivery(&self, node: NodeId, index: u64) -> bool {
+        match &self.counterexample {
+            Some(counterexample) => counterexample.deliveries.contains(&(node, index)),
+            None => self.conflict == Some(index),
         }
     }
 

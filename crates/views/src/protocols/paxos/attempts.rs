@@ -168,16 +168,13 @@ pub mod internal {
 /// The number of ballots that are shown after the folded ones.
 const TRAILING_COLUMNS: usize = 2;
 
-/// Returns how many ballots fit into the width of `capacity` log cells, if their promises are shown.
-fn max_detailed_columns(capacity: u64) -> u64 {
-    const CELLS_PER_BALLOT: u64 = 4;
-    (capacity.saturating_add(1) / CELLS_PER_BALLOT).clamp(2, 4)
-}
+/// The number of ballots up to which their promises are shown, at any width.
+const MAX_DETAILED_COLUMNS: usize = 4;
 
 /// Returns how many ballots fit into the width of `capacity` log cells, if their promises are hidden.
 fn max_compact_columns(capacity: u64) -> usize {
     const CELLS_PER_BALLOT: u64 = 2;
-    (capacity / CELLS_PER_BALLOT).clamp(3, 7) as usize
+    (capacity / CELLS_PER_BALLOT).clamp(5, 7) as usize
 }
 
 impl Attempts {
@@ -208,7 +205,7 @@ impl Attempts {
 
         // An adversary causes endless ballots, so start with the compact layout rather than switch to it later.
         let count = attempts.len();
-        let detailed = !world.network().adversarial() && count as u64 <= max_detailed_columns(capacity);
+        let detailed = !world.network().adversarial() && count <= MAX_DETAILED_COLUMNS;
         let max_columns = if detailed { count } else { max_compact_columns(capacity) };
         Attempts { detailed, count, columns: fold(attempts, max_columns), need, wants, know, possible }
     }
@@ -272,7 +269,7 @@ fn possible_values(nodes: &[(u64, Option<Label>)], quorum: usize) -> Vec<Label> 
 }
 
 /// Collapses the middle ballots into one column if there are more than `max_columns`. The first ballot that chose a
-/// value stays visible.
+/// value stays visible, or else the one from which the last ballot has its value.
 fn fold(attempts: Vec<Rc<Attempt>>, max_columns: usize) -> Vec<Column> {
     let count = attempts.len();
     if count <= max_columns {
@@ -281,12 +278,13 @@ fn fold(attempts: Vec<Rc<Attempt>>, max_columns: usize) -> Vec<Column> {
 
     // The layout is: the first ballots, one placeholder, and the trailing ballots.
     let leading = max_columns - 1 - TRAILING_COLUMNS;
-    let chosen = attempts.iter().position(|attempt| attempt.chosen).unwrap_or(count);
-    let trailing = if (leading..count - TRAILING_COLUMNS).contains(&chosen) {
-        [chosen, count - 1]
-    } else {
-        [count - 2, count - 1]
-    };
+    let last = &attempts[count - 1];
+    let source =
+        last.because_of().and_then(|node| last.acceptors[node.index()].had.as_ref()).map(|(_, ballot)| *ballot);
+    let chosen = attempts.iter().position(|attempt| attempt.chosen);
+    let kept = chosen.or_else(|| attempts.iter().position(|attempt| Some(attempt.ballot) == source)).unwrap_or(count);
+    let trailing =
+        if (leading..count - TRAILING_COLUMNS).contains(&kept) { [kept, count - 1] } else { [count - 2, count - 1] };
     let column = |index: usize| Column::Attempt(attempts[index].clone());
     (0..leading)
         .map(column)

@@ -82,6 +82,8 @@ pub(super) fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<
 pub const PROMISED: &str = "promised";
 pub const ACCEPTED: &str = "accepted";
 pub const HAS_NOTHING: &str = "had no value";
+#[doc(hidden)]
+pub const HAD: &str = "had";
 pub const ATTEMPT: &str = "ballot";
 pub const BY: &str = "by";
 /// Follows the number of hidden ballots, as in "5 more ballots".

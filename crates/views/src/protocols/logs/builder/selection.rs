@@ -5,6 +5,7 @@ use crate::protocols::logs::columns::{self, MIN_CAPACITY};
 use crate::state::entry_status::EntryStatus;
 use crate::state::node_log::NodeLog;
 use consensus_engine::protocol::Command;
+use indexmap::IndexSet;
 
 /// The number of entries of a log that are searched for a named command, or for an entry that will be replaced.
 const MAX_SEARCHED_ENTRIES: usize = 200;
@@ -18,7 +19,7 @@ impl LogsBuilder<'_> {
         if self.last_index() <= capacity {
             return self.columns(capacity, named);
         }
-        let essential = 1 + named.len() as u64 + u64::from(self.conflict.is_some());
+        let essential = 1 + self.marked_indexes(named).len() as u64;
         self.columns(columns::tile_count(length, capacity).max(essential.min(capacity - 1)), named)
     }
 
@@ -26,11 +27,18 @@ impl LogsBuilder<'_> {
     pub fn columns(&self, count: u64, named: &[u64]) -> Vec<u64> {
         let last = self.last_index();
         let tail = self.first_tile()..=last;
-        let mut pinned = Vec::from_iter(self.conflict);
-        pinned.extend(named.iter().filter(|index| (1..=last).contains(index)));
+        let mut pinned = self.marked_indexes(named);
+        pinned.retain(|index| (1..=last).contains(index));
         let useful = self.cluster_logs.logs.iter().filter_map(|log| self.first_replaced(log)).min();
         pinned.extend(useful.into_iter().chain(self.commit_frontiers()).filter(|index| tail.contains(index)));
         columns::select(tail, count, &pinned)
+    }
+
+    /// Returns the indexes that the picture or its text points to, the most important one first.
+    fn marked_indexes(&self, named: &[u64]) -> Vec<u64> {
+        let deliveries = self.counterexample.iter().flat_map(|counterexample| counterexample.deliveries);
+        let marked = deliveries.map(|(_, index)| index).chain(self.conflict).chain(named.iter().copied());
+        marked.collect::<IndexSet<u64>>().into_iter().collect()
     }
 
     /// Returns the first index at which a log has `command`, among its recent entries.

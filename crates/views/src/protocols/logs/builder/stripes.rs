@@ -79,6 +79,7 @@ impl LogsBuilder<'_> {
             second_twins: self.byzantine.iter().filter_map(second_twin).collect(),
             commit_points: sides.map(|(side, committed)| self.commit_point(side, *committed)).collect(),
             conflict: self.conflict,
+            counterexample: self.counterexample.clone(),
             ..outline
         }
     }
