@@ -188,13 +188,14 @@ test("after one visit to the playground the manual works offline, with its runs 
 });
 
 test("the sections hold the plain text of each page but the glossary", () => {
-  const pages = new Set(SECTIONS.map(({ address }) => address.match(/^manual\/(.*)#/)[1]));
+  const pages = new Set(SECTIONS.filter(({ chapter }) => !chapter).map(({ address }) => address.match(/^manual\/(.*)#/)[1]));
   assert.deepEqual([...pages], [...PAGES.keys()].filter((name) => name !== "glossary.html"));
   const { text, ...place } = SECTIONS.find(({ address }) => address === "manual/hosting.html#host-the-playground");
   assert.deepEqual(place, { page: "Host the playground", heading: "Host the playground", address: "manual/hosting.html#host-the-playground" });
   assert.match(text, /^consensus-playground\.html · the whole playground in one file$/m, "a row is a line");
   assert.match(text, /^The playground is static\. .* cargo xtask package .*:$/m, "a paragraph is a line");
   assert.doesNotMatch(text, /USB stick/, "the next section begins at its heading");
+  assert(SECTIONS.find(({ address }) => address === "notes/#is-a-quorum-the-same-as-consensus").chapter);
 });
 
 test("the archive and the npm command carry the manual, and the single file only its sections", async (t) => {

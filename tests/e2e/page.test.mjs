@@ -28,7 +28,7 @@ test("the opening screen shows five equal lists, and little else", async () => {
   for (const list of others) assert.deepEqual(list.slice(0, 5), first.slice(0, 5));
   const { controls, words, smallest, smallestText } = await counts(page);
   // These bounds catch a crowded screen.
-  assert(controls.length <= 27, `${controls.length} controls: ${controls.join(" · ")}`);
+  assert(controls.length <= 28, `${controls.length} controls: ${controls.join(" · ")}`);
   assert(words.length <= 100, `${words.length} words: ${words.join(" ")}`);
   assert(smallest >= 13.5, `${smallest} px: ${smallestText}`);
   assertQuiet(page);

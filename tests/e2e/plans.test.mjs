@@ -129,9 +129,11 @@ test("a slide offers to change its run, but not to open another one", async (t) 
   await button(page, "Previous slide").click();
   await press(page, "PageDown");
   await page.locator(".lead", { hasText: slides[0].stops[0].text }).waitFor();
-  assert.equal(await page.getByRole("button", { name: /^See a message wait/ }).count(), 0);
+  await press(page, "PageDown");
+  await page.locator(".lead", { hasText: /the replicas diverge/ }).waitFor();
+  assert.equal(await page.getByRole("button", { name: /^Let one node number/ }).count(), 0);
   await button(page, "Leave the slides").click();
-  await page.getByRole("button", { name: /^See a message wait/ }).waitFor();
+  await page.getByRole("button", { name: /^Let one node number/ }).waitFor();
   assertQuiet(page);
 });
 

@@ -11,6 +11,7 @@ use super::signs::{Glyph, Sign};
 use super::votes::Vote;
 use super::words;
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
+use consensus_engine::scenario::{Count, Step, Verb};
 use consensus_engine::simulation::{ClientOperation, EventKind, InFlight, MessageRecord, MessageStatus, World};
 use consensus_narration::beats::{Beat, BeatMessage, Fate};
 use consensus_views::colour::Names;
@@ -463,12 +464,19 @@ impl Traffic {
         }
     }
 
-    /// Adds a fading cross for each message that the user or the script has just dropped.
+    /// Adds a fading cross for each message that the user or the script has just dropped. A script that drops a whole kind
+    /// from its start only simplifies the protocol, so that kind gets no crosses.
     fn add_dropped(&mut self, scene: &Scene<'_>) {
+        let left_out = match scene.session.scenario().script.first() {
+            Some(Step { at_us: None | Some(0), verb: Verb::Drop { pattern, count: Count::Number(2..) }, .. }) => {
+                pattern.kind.filter(|_| pattern.from.is_none() && pattern.to.is_none())
+            }
+            _ => None,
+        };
         let visible_us = loss_visible_us(scene);
         for event in scene.session.world().trace().events.iter().rev().take(BLOCKED_SEARCH_LIMIT) {
             let age = scene.shown.saturating_sub(event.at) as f64 / visible_us;
-            if event.kind == EventKind::Drop && age <= 1.0 {
+            if event.kind == EventKind::Drop && age <= 1.0 && Some(event.aux) != left_out {
                 // It skips the first half of a lost message's visible time, in which that travels to its cross.
                 self.troubles.insert(event.data, Trouble::Lost((1.0 + age) / 2.0));
                 let moving = Moving::new(event.data, event.peer, event.node, Sign::bare(Glyph::Plain), 1.0);

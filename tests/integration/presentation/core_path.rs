@@ -228,10 +228,10 @@ fn the_right_choices_are_those_that_the_explanations_give() {
             "Only red; n2 gets blue",
             "Keeps it for later; “one”; “4”; Only “4”",
             "Three; red; None",
-            "It differs; Only a count",
+            "It differs; What is committed",
             "After n1’s Accepted; n2 switches to red; red; blue; n1",
             "Two; n0; n0 leads with blue; n1",
-            "Only slow blue down; Keep blue from being committed",
+            "It is only slowed; It never commits",
             "Nothing; They begin ballot 2, with blue",
         ]
     );

@@ -164,7 +164,7 @@ pub fn notes(attempts: &Attempts) -> Html {
         <div class="lane notes">
             { columns(attempts, "", |attempt| outcome(attempt, attempts), |_| html! {}) }
             <p class="legend of-cells">
-                { mark(Mark::Yes) }{ words::PROMISED }<i class="value waiting"></i>{ words::ACCEPTED }
+                { mark(Mark::Yes) }{ words::PROMISED }<i class={classes!("value", attempts.chosen().is_none().then_some("waiting"))}></i>{ words::ACCEPTED }
                 if attempts.shown().any(is_preempted) {
                     { mark(Mark::No) }{ words::TOO_LATE }
                 }

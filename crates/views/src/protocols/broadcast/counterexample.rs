@@ -143,6 +143,7 @@ impl History {
             return Some((order, sender, [first, second]));
         }
         let row_above = node.0.checked_sub(1).map(NodeId).filter(disagrees)?;
-        Some((Order::Total, row_above, [first, second]))
+        let reference = self.senders.get(&first).copied().filter(disagrees).unwrap_or(row_above);
+        Some((Order::Total, reference, [first, second]))
     }
 }
