@@ -101,3 +101,54 @@ fn each_episode_can_be_chosen_on_each_axis() {
     assert!([0, names.len() + 1].iter().all(|number| rejection(&spacetime(), *number).contains("numbers 1 to")));
     assert!(rejection(&Request { from: Some(Moment::Event(0)), ..spacetime() }, 1).contains("its own beginning"));
 }
+
+fn session_of(fields: Value) -> Session {
+    let mut session = Session::new(Scenario::from_json(fields.to_string()).unwrap()).unwrap();
+    session.run();
+    session
+}
+
+fn svg(session: &Session, options: &Options) -> String {
+    Figure::try_with(session, session.world().now(), &Request::default(), options).unwrap().svg()
+}
+
+#[test]
+fn a_catch_up_without_a_repair_is_named_after_its_snapshot() {
+    let session = session_of(json!({"version": 1, "protocol": "raft", "nodes": 3, "settings": {"snapshot_every": 5},
+        "clients": {"count": 2, "operations": 500, "think_ms": 1}, "network": {"model": "partially-synchronous"},
+        "stop": {"at_ms": 4000}, "script": [{"at_ms": 1000, "do": "slow", "node": "follower", "by_ms": 1000}]}));
+    let mut options = Options::default();
+    options.episode = Some(29);
+    assert!(svg(&session, &options).contains("n0 gets a snapshot"));
+}
+
+#[test]
+fn a_duplicate_is_marked_and_a_one_way_cut_names_its_direction() {
+    let session = session_of(json!({"version": 1, "protocol": "paxos", "nodes": 3, "stop": {"events": 100},
+        "network": {"model": "asynchronous", "scheduler": "manual"},
+        "script": [{"do": "propose", "node": 1, "value": "tea", "retry": false}, {"do": "duplicate", "match": {"to": 0}},
+                   {"do": "settle"}, {"do": "cut", "from": 0, "to": 1}]}));
+    let rows = svg(&session, &Options::default());
+    assert!(rows.contains("n0 cannot send to n1.") && !rows.contains("n1 cannot"));
+    assert_shows(&session, &["duplicate, to n0"], &[]);
+    assert!(
+        Figure::try_of(&session, session.world().now(), &spacetime())
+            .unwrap()
+            .mermaid()
+            .unwrap()
+            .contains(", duplicate)")
+    );
+}
+
+#[test]
+fn a_panel_has_its_real_time_although_an_earlier_node_has_decided() {
+    let session = session_of(json!({"version": 1, "protocol": "paxos", "nodes": 3, "stop": {"at_ms": 12000},
+        "network": {"model": "partially-synchronous"},
+        "script": [{"do": "crash", "node": 1}, {"at_ms": 10, "do": "propose", "node": 0, "value": "tea"},
+                   {"at_ms": 1000, "do": "crash", "node": 0}, {"do": "crash", "node": 2},
+                   {"at_ms": 2000, "do": "restart", "node": 2, "disk": "lost"}, {"do": "restart", "node": 1},
+                   {"at_ms": 9000, "do": "propose", "node": 1, "value": "coffee"}]}));
+    let mut options = Options::default();
+    options.best = true;
+    assert!(svg(&session, &options).contains("1.00 s, 9.04 s and 9.11 s"));
+}

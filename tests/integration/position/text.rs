@@ -259,7 +259,7 @@ const ERRORS: &[(&str, &str)] = &[
     ("S1: 1 1\nS2: 1 x", "line 2, column 7: Expected an entry’s term, such as 2, but found “x”."),
     ("S1: 1\nS2: 1 x", "line 2, column 7: Expected"),
     ("S1: 1x3 2", "line 1, column 6: This could repeat"),
-    ("S1: [1, 1] [2, 1]\nS2: 1", "line 1, column 5: Brackets can hold"),
+    ("S1: [1, 1, 1] [2, 1]\nS2: 1", "line 1, column 5: Brackets can hold"),
     ("S1: 1.1 2.1 2.2", "line 1, column 5: One of these numbers"),
     ("S1: 1\nf = 1", "line 2, column 1: Leave out “f”"),
     ("index S1 S2 S3\n1 1 1 1", "line 1, column 7: Each node needs a row"),
@@ -432,4 +432,12 @@ fn the_examples_of_a_rejection_are_read_without_a_question() {
     for example in examples {
         assert_eq!(Position::read(example.text).err(), None, "{}", example.text);
     }
+}
+
+#[test]
+fn square_pairs_and_a_candidates_term_are_read_like_their_usual_notations() {
+    let read = |text: &str| Position::read(text).unwrap().to_string();
+    assert_eq!(read("P: [1,1] [1,2] [4,3]\nQ: [1,1] [1,2]\nR: [1,1]"), read("P: 1 1 4\nQ: 1 1\nR: 1"));
+    let with_remark = |remark: &str| read(&format!("P: [a(T1), b(T2)]\nQ: [a(T1)] ← {remark}"));
+    assert_eq!(with_remark("campaigning in T4"), with_remark("candidate in term 4"));
 }

@@ -153,7 +153,11 @@ fn check_figure_and_accessible_names(player: &Player, view: &View, evidence: &Ev
         for &fact in evidence.facts(node.id) {
             let brief = evidence.brief(fact);
             ensure!(name.replace("out first, in", "out in").contains(&brief), "{fact:?} is not in “{name}”");
-            let drawn = if matches!(fact, Fact::CutOff(_)) { "no message passes" } else { &brief };
+            let drawn = match fact {
+                Fact::CutOff(_) => "no message passes",
+                Fact::Reaches(_) => &format!("{} cannot send to", node.id),
+                _ => &brief,
+            };
             ensure!(labels.contains(drawn), "{fact:?} of {} is not in “{labels}”", node.id);
         }
     }

@@ -4,6 +4,7 @@
 //! *goals*, conditions such as "some node leads" that must be reached before the main search begins. The [`Answer`]
 //! holds the statistics of the search, and a counterexample if there is one.
 
+use super::cluster::SECOND_LEADER_COVERAGE;
 use super::cluster::stages::{AfterGoals, StageResults};
 use super::cluster::{Channels, ClusterModel, ClusterStep, Counterexample, ModelError, Origin, Question};
 use super::{Bounds, Model, Order, Path, Progress, PropertyKind, Search, StopReason};
@@ -214,7 +215,10 @@ fn build_answer(
         epochs_left_out: model.cache().bounded && progress.ended == Some(StopReason::Exhausted),
         commands_left_out: origin.proposals().count() - model.cache().checked.commands.len(),
         judged: of_kind(PropertyKind::Always).map(|(property, _)| property.name).collect(),
-        seen: of_kind(PropertyKind::Sometimes).map(|(property, count)| (property.name, *count)).collect(),
+        seen: of_kind(PropertyKind::Sometimes)
+            .map(|(property, count)| (property.name, *count))
+            .filter(|(name, _)| *name != SECOND_LEADER_COVERAGE || origin.scenario().protocol.leader_word.is_some())
+            .collect(),
         reductions: reductions(model),
         heuristics: heuristics(model),
         counterexample,

@@ -190,7 +190,11 @@ impl Transcript {
         }
         let cause = sent.cause.and_then(|(id, _)| self.messages.get(&id));
         let heartbeat = is_heartbeat(kind, purpose, cause);
-        let payload: Rc<str> = payload::of(world, kind, sent).join(", ").into();
+        let mut parts = payload::of(world, kind, sent);
+        if sent.original != sent.id {
+            parts.push(super::words::DUPLICATE.to_owned());
+        }
+        let payload: Rc<str> = parts.join(", ").into();
 
         // Only requests are checked for retransmission. Other messages, such as commit notices, can differ even though
         // their labels are equal.

@@ -32,6 +32,8 @@ pub(crate) const NO_ROUNDS: &str = "No recent messages, except heartbeats.";
 pub(crate) const VIOLATION: &str = "violation";
 pub(crate) const NO_DECISION: &str = "no decision";
 pub(crate) const AGAIN: &str = "again";
+/// Marks a copy that the network has made.
+pub(crate) const DUPLICATE: &str = "duplicate";
 pub(crate) const STALLED: &str = "stalled";
 pub(crate) const WAITS: &str = "waits";
 pub(crate) const CLIENT: &str = "client";

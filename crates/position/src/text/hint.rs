@@ -68,6 +68,9 @@ fn unanimous_kind(lines: &[Vec<Token>]) -> Option<Kind> {
 /// Retypes a row whose terms are labelled, such as `S1: (index 1, term 1) (index 2, term 3)`.
 fn retyped_log(line: &[Token]) -> Option<String> {
     let (name, body) = names::take(line)?;
+    // A term in a remark is no entry.
+    let begins_remark = |token: &Token| (token.is_symbol("←") && token.after_space) || token.is_word("in");
+    let body = &body[..body.iter().position(begins_remark).unwrap_or(body.len())];
     let labels = (0..body.len()).filter(|&offset| !body[offset].is_number());
     let labelled_entries = labels.filter_map(|offset| entries::term(&body[offset..]));
     let terms: Vec<String> = labelled_entries.map(|(entry, _)| entry.term).collect();

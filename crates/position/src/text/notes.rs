@@ -12,8 +12,8 @@
 
 use super::mistake::{Location, Result};
 use super::names::{self, Name};
-use super::tokens::{CLOSERS, OPENERS, SEPARATORS, Token, skip_while};
-use super::words::{ALL, Meaning};
+use super::tokens::{CLOSERS, OPENERS, SEPARATORS, Token, TokenKind, skip_while};
+use super::words::{ALL, Meaning, term_digits};
 use consensus_engine::internal::english;
 
 /// The notes about one node, each with its location in the text.
@@ -43,6 +43,16 @@ impl Notes {
                 return Some(rest);
             }
             _ => return None,
+        }
+        // After a role, `in T4` is the node's term and not an entry.
+        if let [word, label, after @ ..] = rest
+            && matches!(first.meaning, Meaning::Leader | Meaning::Role)
+            && word.is_word("in for of")
+            && self.term.is_none()
+            && let Some(digits) = term_digits(&label.text)
+        {
+            self.term = Some(Token { kind: TokenKind::Number, text: digits.to_owned(), ..label.clone() });
+            return Some(after);
         }
         Some(rest)
     }

@@ -42,7 +42,7 @@ const WORDS: [(Meaning, &str); 22] = [
         "the an is are was were has have had in of for at with and then now just been currently current latest highest \
          last new elected there cluster total its it state status role min max number anything yet",
     ),
-    (Meaning::Role, "follower followers candidate up alive running"),
+    (Meaning::Role, "follower followers candidate campaigning campaigns up alive running"),
     (Meaning::Node, "node server process acceptor replica peer site machine host name"),
     (Meaning::Nodes, "nodes servers processes acceptors replicas peers machines"),
     (Meaning::Leader, "leader leads wins won"),

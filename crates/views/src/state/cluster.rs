@@ -190,14 +190,12 @@ impl Cluster {
     }
 }
 
-/// Sets [`Node::reaches`] for the nodes at both ends of each cut link.
+/// Sets [`Node::reaches`] for the sender of each cut link.
 fn set_reachable_peers(nodes: &mut [Node], sides: &[Side], cuts: &[(NodeId, NodeId)]) {
     for &(from, to) in cuts {
-        for (node, cut_off_peer) in [(from, to), (to, from)] {
-            let side = sides.iter().find(|side| side.nodes.contains(node)).map(|side| side.nodes);
-            let peers = side.unwrap_or_default().difference(NodeSet::of(node));
-            nodes[node.index()].reaches.get_or_insert(peers).remove(cut_off_peer);
-        }
+        let side = sides.iter().find(|side| side.nodes.contains(from)).map(|side| side.nodes);
+        let peers = side.unwrap_or_default().without(from);
+        nodes[from.index()].reaches.get_or_insert(peers).remove(to);
     }
     let up: NodeSet = nodes.iter().filter(|node| node.up()).map(|node| node.id).collect();
     for node in nodes {

@@ -306,4 +306,4 @@ const COVERAGE_CONDITIONS: usize = 2;
 const DELIVERY_COVERAGE: [&str; 3] = ["A value is decided", "A message is delivered", "A command is committed"];
 
 /// The coverage condition that a search with several epochs should reach.
-const SECOND_LEADER_COVERAGE: &str = "A second leader is elected";
+pub(crate) const SECOND_LEADER_COVERAGE: &str = "A second leader is elected";

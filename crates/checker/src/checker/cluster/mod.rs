@@ -61,6 +61,7 @@ pub mod transition_cache;
 pub mod used_budget;
 
 pub use bounds::{Channels, ClusterBounds, EnabledReductions};
+pub(crate) use cluster_model::SECOND_LEADER_COVERAGE;
 pub use cluster_model::{ClusterModel, ClusterStep};
 pub use counterexample::Counterexample;
 pub use error::ModelError;

@@ -25,13 +25,14 @@ use super::symbol::{HALF_CELL, Symbol};
 use super::words;
 use crate::drawing::{Drawing, Ink, Segment, Stroke, Style};
 use consensus_engine::internal::CompactSort;
-use consensus_engine::protocol::{NodeId, Problem};
+use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::session::Session;
 use consensus_stage::evidence::Evidence;
 use consensus_stage::layout::{self, Board, Content, Layout, Room, Row, Sizes};
 use consensus_stage::scene::Scene;
 use consensus_stage::traffic::{FrameState, Traffic};
 use consensus_stage::words as stage;
+use consensus_views::english;
 use consensus_views::perspective::{KnownWorlds, Perspective};
 use consensus_views::protocols::faces::TwinStates;
 use consensus_views::protocols::logs::overview::Overview;
@@ -376,9 +377,10 @@ fn draw_nodes(
         let name = name + &content.twin_label(index).map(|label| format!(", {label}")).unwrap_or_default();
         sheet.description += format!("{name}. {symbols}").trim_end_matches(['.', ' ']);
         sheet.description += ". ";
-        // If some of the node's links are cut, say which nodes it still reaches, but only once for both twins.
-        if let (0, Some(reached)) = (row.face, node.reaches) {
-            sheet.notes.push(format!("{} {}.", node.id, stage::reaches(reached)));
+        // Name the node's cut links, but only once for both twins.
+        let unreached: NodeSet = cluster.cuts.iter().filter(|(from, _)| *from == node.id).map(|(_, to)| *to).collect();
+        if row.face == 0 && !unreached.is_empty() {
+            sheet.notes.push(format!("{} cannot send to {}.", node.id, english::nodes(unreached)));
         }
     }
 }

@@ -37,6 +37,9 @@ const MIN_DURATION_US: u64 = 1000;
 const MAX_STEP_EVENTS: usize = 900;
 /// The work limit for each of the two passes that optimise the padding.
 const MAX_LABEL_PLACEMENTS: usize = 15_000;
+/// In a diagram with this many messages, each placement counts this many times.
+const DENSE_MESSAGES: usize = 50;
+const DENSE_WEIGHT: usize = 12;
 /// How often all labels that are still missing get more space at once. That changes where the strips wrap, which can
 /// cramp other labels, so it may take many passes.
 const MAX_FALLBACK_PASSES: usize = 100;
@@ -227,6 +230,8 @@ impl Diagram<'_> {
         let (mut cost, mut layouts) = self.lay_out_strips(&arrange(spacing));
         let mut unimprovable = Vec::new();
         let mut placements = 0;
+        // Among many arrows, a label takes longer to place, and gains less from it.
+        let weight = if self.excerpt.content.messages.len() < DENSE_MESSAGES { 1 } else { DENSE_WEIGHT };
         while placements < MAX_LABEL_PLACEMENTS {
             let candidates =
                 cramped(&layouts).filter(|label| needs_space(label) && !unimprovable.contains(&label.event));
@@ -244,7 +249,7 @@ impl Diagram<'_> {
                     cost = new_cost;
                     layouts = new_layouts;
                 }
-                placements += self.labels.len().max(1);
+                placements += self.labels.len().max(1) * weight;
             }
             spacing.set_padding(label.event, best);
             if best == original {

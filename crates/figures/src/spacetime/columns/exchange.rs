@@ -245,7 +245,9 @@ impl Arrow {
         let mut parts = payload::key_fields(source.world, message.kind, record.from, &traced.contents, &traced.fields);
         parts.extend(message.twin.map(|twin| consensus_stage::words::face(twin as usize)));
         let is_copy = message.traced.original != message.id;
-        if message.repeats && !message.kind.reply && !is_copy {
+        if is_copy {
+            parts.push(words::DUPLICATE.to_owned());
+        } else if message.repeats && !message.kind.reply {
             parts.push(words::AGAIN.to_owned());
         }
 

@@ -7,7 +7,7 @@
 //! |---|---|---|
 //! | a log with a leader | an election or view change | candidacies, ballots or views |
 //! | | a command | one for each epoch in which it is sent |
-//! | | a node catching up after a repair | |
+//! | | a node catching up after a fault | |
 //! | a log without a leader | an epoch | |
 //! | one decision | the decision, or one of its attempts | ballots or rounds |
 //! | a broadcast | one broadcast | the broadcast itself, and those for which its deliveries wait |
@@ -299,7 +299,13 @@ impl EpisodeFinder<'_> {
                 episode.result = results.iter().copied().min();
                 words::decision(world, &Vec::from_iter(self.threads.deliveries.keys().copied()))
             }
-            _ => words::CATCH_UP.to_owned(),
+            _ => {
+                let messages =
+                    keys.iter().flat_map(|key| &self.threads.all[key]).map(|index| &self.source.messages[*index]);
+                let snapshots =
+                    messages.filter(|message| message.kind.name.contains("Snapshot") && !message.kind.reply);
+                words::catch_up(snapshots.map(|message| message.record.to).collect())
+            }
         };
         Some(episode)
     }

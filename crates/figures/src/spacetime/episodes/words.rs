@@ -3,21 +3,29 @@
 
 use super::threads::Topic;
 use crate::spacetime::words;
-use consensus_engine::protocol::{Command, NodeId};
+use consensus_engine::protocol::{Command, NodeId, NodeSet};
 use consensus_engine::simulation::World;
 use consensus_stage::words as stage;
-use consensus_views::english::{count, joined, quoted};
+use consensus_views::english::{count, joined, nodes, quoted};
 use consensus_views::protocols::payload;
 use consensus_views::protocols::{self, narration::Succession};
 use consensus_views::state::entry_status::EntryStatus;
 use indexmap::IndexSet;
 
-pub const CATCH_UP: &str = "catching up after a repair";
 pub const VIOLATION: &str = "what led to the violation";
 pub const SCRIPT: &str = "the whole script";
 
 /// The number of items to which a long list is shortened.
 const MAX_LISTED: usize = 4;
+
+/// Names the episode in which nodes fetch what they have missed. `with_snapshot` are those that get a snapshot.
+pub fn catch_up(with_snapshot: NodeSet) -> String {
+    match with_snapshot.len() {
+        0 => "catching up".to_owned(),
+        1 => format!("{} gets a snapshot", nodes(with_snapshot)),
+        _ => format!("{} get a snapshot", nodes(with_snapshot)),
+    }
+}
 
 /// Returns how the protocol replaces its leader, for example by ballots or by view changes.
 fn succession(world: &World) -> Succession {

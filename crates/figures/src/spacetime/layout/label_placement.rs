@@ -206,6 +206,11 @@ impl LayoutBuilder<'_> {
         for (lines, form_cost) in forms.chain(brief.map(|lines| (lines, BRIEF_COST))) {
             let (width, height) = (label.width(lines, frame.font), text_height * lines.len() as f64);
             for (tier, side) in (0..tiers).flat_map(|tier| [(tier, ABOVE), (tier, BELOW)]) {
+                let min_crowding = if crowded { CROWDING_COST * lines.len() as f64 } else { 0.0 };
+                if best.as_ref().is_some_and(|best| best.cost <= TIER_COST * f64::from(tier) + form_cost + min_crowding)
+                {
+                    break;
+                }
                 let Some(placement) = self.place_in_tier(at, width, height, tier, side) else { continue };
                 let TierPlacement { mut area, connector, is_detached } = placement;
                 if is_detached && (frame.folds || !space.is_free(connector)) {

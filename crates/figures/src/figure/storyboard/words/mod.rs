@@ -54,10 +54,11 @@ pub fn when(storyboard: &Storyboard) -> String {
     format!("at {}", joined(&storyboard.panels.iter().map(moment).collect::<Vec<_>>()))
 }
 
-/// Returns the time to print for a panel, µs. After a decision the run only idles, so this is then the time of the last
+/// Returns the time to print for a panel, µs. Once all have decided the run only idles, so this is the time of the last
 /// decision or fault.
 fn settled_at(world: &World) -> u64 {
-    if !run::has_decided(world) {
+    let has_decided = |node| world.application(node).position > 0;
+    if !run::has_decided(world) || !world.up().iter().all(has_decided) {
         return world.now();
     }
     let deliveries = run::nodes(world).filter_map(|node| Some(world.application(node).delivered.last()?.event));
