@@ -3,19 +3,28 @@
 
 mod roles;
 
+pub use crate::simulation::role_binding::{StepRole, hit_nodes, is_repair, sides, with_nodes};
 pub use roles::substitute_leader;
 
 use crate::scenario::control::Control;
 use crate::scenario::{Action, Pattern, Scenario, Step, Verb, bounds};
-use crate::simulation::{Attempt, StepOrigin, World};
+use crate::simulation::{Options, StepOrigin, World};
 use crate::sorting::CompactSort;
 use consensus_protocols::protocol::liars::is_byzantine_setting;
+use consensus_protocols::protocol::{NodeId, Problem};
+use roles::Resizing;
+use std::sync::Arc;
+
+/// The number of events that are simulated at once to find out which nodes lead at the faults of a script.
+const MAX_BINDING_EVENTS: u32 = 200_000;
 
 /// The faults of a run with their times: those of its script, of its user and of its network.
 #[derive(Clone, Debug)]
 pub struct FaultSchedule {
     /// The run's scenario. Its script has the user's steps too, and each step is optional and has a time.
     source: Scenario,
+    /// The leaders at the times of the steps, as far as they are known.
+    roles: Vec<StepRole>,
     /// The user's actions that no script can express.
     unscriptable: Vec<Omission>,
 }
@@ -32,12 +41,18 @@ pub enum Omission {
     /// The unstable period before the GST of the network's settings.
     Gst,
     ByzantineNodes,
+    /// All that the user has done since taking over at this time.
+    AfterTakeOver {
+        at_us: u64,
+    },
 }
 
 /// A scenario that repeats the faults of another run.
 #[derive(Clone, Debug)]
 pub struct FaultReplay {
+    /// Its steps name the nodes of the other run, until they are [bound](FaultReplay::bound).
     pub scenario: Scenario,
+    pub roles: Vec<StepRole>,
     /// The faults that are impossible in this scenario. Its run can [skip](skipped) further ones.
     pub omissions: Vec<Omission>,
 }
@@ -45,24 +60,51 @@ pub struct FaultReplay {
 impl FaultSchedule {
     /// Returns the faults that `world` has had, and those that its script still has in store.
     pub fn of(world: &World) -> FaultSchedule {
-        let attempts: Vec<&Attempt> = world.attempts().collect();
-        let mut script: Vec<Step> = Vec::new();
+        let scenario = world.scenario();
+        let mut roles = Vec::new();
         let mut unscriptable = Vec::new();
-        for (attempt, action) in attempts.iter().zip(roles::portable_actions(&attempts)) {
+        let mut is_taken_over = false;
+        for attempt in world.attempts() {
+            let is_by_user = attempt.origin == StepOrigin::User;
             // An intervention follows the other events of its instant, but a step at a whole millisecond precedes them.
-            let must_follow =
-                attempt.origin == StepOrigin::User && attempt.at_us > 0 && attempt.at_us.is_multiple_of(1000);
+            let must_follow = is_by_user && attempt.at_us > 0 && attempt.at_us.is_multiple_of(1000);
             let at_us = attempt.at_us + u64::from(must_follow);
-            match action {
+            match attempt.resolved.clone().map_or_else(|| attempt.action.clone(), Action::Step) {
+                _ if is_by_user && is_taken_over => {}
+                action if takes_over(&action) => {
+                    is_taken_over = true;
+                    unscriptable.push(Omission::AfterTakeOver { at_us });
+                }
                 Action::Step(verb) if Control::of(&verb).is_none_or(Control::is_scriptable) => {
-                    script.push(Step { at_us: Some(at_us), verb, optional: true })
+                    roles.push(StepRole { at_us, verb, leader: attempt.leader })
                 }
                 action => unscriptable.push(Omission::Action { at_us, action }),
             }
         }
-        script.extend(world.remaining_steps());
+        // The proposers of a single value are the same in every run.
+        let has_roles = scenario.protocol.problem != Problem::Consensus;
+        if has_roles {
+            roles::label_skipped_faults(&mut roles, scenario.nodes);
+        }
+        let step = |role: &StepRole| Step { at_us: Some(role.at_us), verb: role.verb.clone(), optional: true };
+        let mut script: Vec<Step> = roles.iter().map(step).chain(world.remaining_steps()).collect();
         script.compact_sort_by_key(|step| step.at_us);
-        FaultSchedule { source: Scenario { script, ..Scenario::clone(world.scenario()) }, unscriptable }
+        roles.retain(|role| has_roles && Control::of(&role.verb).is_none());
+        FaultSchedule { source: Scenario { script, ..Scenario::clone(scenario) }, roles, unscriptable }
+    }
+
+    /// Works like [`FaultSchedule::of`], but simulates a copy of the run to learn the roles at its future faults too.
+    pub fn with_future_roles(world: &World) -> FaultSchedule {
+        FaultSchedule::of(&world.after_faults(MAX_BINDING_EVENTS))
+    }
+
+    pub fn roles(&self) -> &[StepRole] {
+        &self.roles
+    }
+
+    /// Returns the node that led when a step of the [source](FaultSchedule::source) was executed.
+    pub fn role_of(&self, at_us: u64, verb: &Verb) -> Option<&StepRole> {
+        self.roles.iter().find(|role| role.at_us == at_us && role.verb == *verb)
     }
 
     /// Returns the run's scenario with all its faults.
@@ -81,8 +123,10 @@ impl FaultSchedule {
             Verb::Propose { .. } | Verb::ProposeOnce { .. } => !is_same_cluster && target.clients.is_none(),
             verb => verb.changes_stability() && source.network.model != target.network.model,
         };
+        let resizing = Resizing::new(source, target.nodes);
         let mut replay = FaultReplay {
             scenario: Scenario { script: Vec::new(), ..target.clone() },
+            roles: self.roles.iter().filter_map(|role| resizing.role(role)).collect(),
             omissions: self.unscriptable.clone(),
         };
         replay.copy_network_faults(source);
@@ -92,14 +136,20 @@ impl FaultSchedule {
         let mut at_us = 0;
         for step in &target.script {
             at_us = step.at_us.unwrap_or(at_us);
-            if belongs_to_target(&step.verb) {
+            // Another network model can have a further proposer.
+            let is_further_proposer = matches!(step.verb, Verb::Propose { node, .. } if !source.script.iter().any(|step| proposes_at(step, node)))
+                && target.protocol.problem == Problem::Consensus;
+            if belongs_to_target(&step.verb) || is_further_proposer {
                 script.push(Step { at_us: Some(at_us), ..step.clone() });
             }
         }
         for step in &source.script {
-            let is_possible = is_same_cluster || replay.accepts(step, source);
-            if is_possible && !belongs_to_target(&step.verb) {
-                script.push(step.clone());
+            let resized = resizing.verb(&step.verb).map(|verb| Step { verb, ..step.clone() });
+            if let Some(resized) = resized
+                && (is_same_cluster || replay.accepts(&resized, source))
+                && !belongs_to_target(&step.verb)
+            {
+                script.push(resized);
             } else {
                 let action = Action::Step(step.verb.clone());
                 replay.omissions.push(Omission::Action { at_us: step.at_us.unwrap_or(0), action });
@@ -116,9 +166,9 @@ impl FaultSchedule {
 }
 
 impl FaultReplay {
-    /// Repeats `world` up to the time `at_us`, and lets the run go on for at least `min_remaining_us`.
-    pub fn until(world: &World, at_us: u64, min_remaining_us: u64) -> FaultReplay {
-        let mut replay = FaultSchedule::of(world).replay_on(world.scenario());
+    /// Repeats a run with its `faults` up to the time `at_us`, and lets it go on for at least `min_remaining_us`.
+    pub fn until(faults: &FaultSchedule, at_us: u64, min_remaining_us: u64) -> FaultReplay {
+        let mut replay = faults.replay_on(faults.source());
         let scenario = &mut replay.scenario;
         // The author's texts describe the original run.
         scenario.title.clear();
@@ -129,6 +179,26 @@ impl FaultReplay {
         scenario.stop.at_us = Some(scenario.stop.at_us.unwrap_or(0).max(min_end_us).next_multiple_of(1000));
         scenario.stop.events = None;
         replay
+    }
+
+    /// Returns these faults for a further replay, with the nodes and roles of the original run.
+    pub fn schedule(&self) -> FaultSchedule {
+        FaultSchedule { source: self.scenario.clone(), roles: self.roles.clone(), unscriptable: Vec::new() }
+    }
+
+    /// Begins to find the nodes that have the roles of the faults. Returns `None` if there is nothing to find.
+    pub fn binding(&self) -> Option<Binding> {
+        let options = Options { trace: false, properties: false };
+        let mut world = World::try_new(Arc::new(self.scenario.clone()), Arc::default(), options).ok()?;
+        world.follow_roles(&self.roles);
+        world.has_unbound_steps().then_some(Binding { world })
+    }
+
+    /// Returns the scenario in which each fault hits nodes with the same roles as in the original run.
+    pub fn bound(&self) -> Scenario {
+        let Some(mut binding) = self.binding() else { return self.scenario.clone() };
+        while binding.advance(MAX_BINDING_EVENTS) {}
+        binding.scenario().clone()
     }
 
     /// Returns whether a step of `source` names only nodes, messages and values that exist in this scenario.
@@ -172,6 +242,32 @@ impl FaultReplay {
             self.omissions.push(Omission::ByzantineNodes);
         }
     }
+}
+
+/// A simulation of a replay up to its last fault, which finds the nodes that its faults hit.
+#[derive(Clone)]
+pub struct Binding {
+    world: World,
+}
+
+impl Binding {
+    /// Simulates up to `events` events. Returns whether more remain.
+    pub fn advance(&mut self, events: u32) -> bool {
+        (0..events).all(|_| self.world.has_unbound_steps() && self.world.step())
+    }
+
+    /// Returns the replay's scenario, with the steps that have been bound so far.
+    pub fn scenario(&self) -> &Scenario {
+        self.world.scenario()
+    }
+}
+
+fn proposes_at(step: &Step, proposer: NodeId) -> bool {
+    matches!(step.verb, Verb::Propose { node, .. } | Verb::ProposeOnce { node, .. } if node == proposer)
+}
+
+fn takes_over(action: &Action) -> bool {
+    matches!(action, Action::TakeOver { .. }) || Control::of_action(action) == Some(Control::Suspend)
 }
 
 /// Returns whether a step names a kind of message or a timer, which only one protocol has.

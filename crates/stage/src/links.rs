@@ -51,6 +51,8 @@ pub struct Links {
     lateness: Option<Lateness>,
     loss_ppm: u32,
     has_adversary: bool,
+    /// Whether the adversary may hold a message for longer than Δ.
+    is_adversary_unbounded: bool,
 }
 
 impl Links {
@@ -64,16 +66,20 @@ impl Links {
         let has_adversary = world.has_active_adversary();
         let has_random_delays = !network.manual();
         let may_lose = config.model == Model::Asynchronous || world.is_unstable();
+        // A step can postpone GST only to permit loss, and keep the usual delays.
+        let exceeds_usual_delays =
+            |late: Lateness| config.model == Model::Asynchronous || late.max_us > config.delta_us;
         // An adversary postpones GST, but it is the adversary that makes messages late then.
-        let is_unstable = network.lateness().is_some() || (world.is_unstable() && !has_adversary);
+        let is_unstable = network.lateness().map_or(world.is_unstable() && !has_adversary, exceeds_usual_delays);
         Links {
             cuts: cluster.cuts.clone(),
             slow_links: network.slow_links().iter().map(|&(from, to, by_us)| SlowLink { from, to, by_us }).collect(),
             slow_nodes: run::nodes(world).filter(|node| network.slowness(*node, *node) > 0).collect(),
             is_unstable: is_unstable && has_random_delays,
-            lateness: network.lateness(),
+            lateness: network.lateness().filter(|late| exceeds_usual_delays(*late)),
             loss_ppm: if may_lose { config.loss_ppm } else { 0 },
             has_adversary,
+            is_adversary_unbounded: world.has_unbounded_adversary(),
         }
     }
 
@@ -104,7 +110,10 @@ impl Links {
         let loss = percent(self.loss_ppm).replace(' ', "\u{a0}");
         let is_lossy = self.loss_ppm > 0;
         let delays = match self.lateness {
-            _ if self.has_adversary => ["Messages are held at the bars".to_owned(), "messages held".to_owned()],
+            _ if self.is_adversary_unbounded => {
+                ["Messages are held at the bars".to_owned(), "messages held".to_owned()]
+            }
+            _ if self.has_adversary => ["Messages are held for up to Δ".to_owned(), "held up to Δ".to_owned()],
             Some(Lateness { share_ppm: ALL_PPM.., .. }) => ["Every link is slow".to_owned(), "all slow".to_owned()],
             _ if self.is_unstable => ["Any message can be late".to_owned(), "often late".to_owned()],
             _ if is_lossy => return vec![format!("Every link loses {loss}"), format!("{loss} lost")],
@@ -113,7 +122,7 @@ impl Links {
         if is_lossy {
             let [long, short] = delays;
             return vec![
-                format!("{long}, and {loss} are lost"),
+                format!("{long}; {loss} of messages lost"),
                 format!("{short}, {loss} lost"),
                 format!("{loss} lost"),
             ];

@@ -4,11 +4,13 @@ use crate::english::{lower, nodes};
 use crate::message_actions;
 use consensus_engine::diagnosis::Diagnosis;
 use consensus_engine::internal::Control;
+use consensus_engine::internal::stall;
 use consensus_engine::protocol::known_settings::PRE_VOTE;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocol::{SettingValue, growing_timeouts};
 use consensus_engine::protocols::flooding;
 use consensus_engine::scenario::{Action, Model, Pattern, Scenario, Verb};
+use consensus_engine::simulation::World;
 
 /// The button that ends all partitions.
 pub const HEAL: &str = "Heal the network";
@@ -81,6 +83,15 @@ pub fn replay(settings: &[(&str, SettingValue)]) -> &'static str {
         [(PRE_VOTE, _)] => "Replay with pre-vote",
         _ => "Replay with longer timeouts",
     }
+}
+
+/// Works like [`replay`], but recognises timeouts that only become random.
+#[doc(hidden)]
+pub fn replay_in(world: &World, settings: &[(&'static str, SettingValue)]) -> &'static str {
+    if stall::varied_timeouts(world).is_some_and(|varied| varied == settings) {
+        return "Replay with random timeouts";
+    }
+    replay(settings)
 }
 
 /// Returns the label for a step in `scenario`. The asynchronous model has no GST, so nothing there is called stable.

@@ -7,5 +7,6 @@ mod networks;
 mod planning;
 mod preludes;
 mod replays;
+mod roles;
 mod stories;
 mod take_over;

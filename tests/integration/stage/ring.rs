@@ -4,7 +4,9 @@ use crate::load::{LAPTOP, PHONE, ROOMS, frame, frame_in, leader, perform, play, 
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Lateness, Links as LinkOrder, Model, Scenario, Verb, library};
+use consensus_player::network_panel::Turn;
 use consensus_player::player::Player;
+use consensus_player::player::internal::turn_dial;
 use consensus_stage::detail::Detail;
 use consensus_stage::layout::{Board, Content, End, Flow, Lane, Layout, Room};
 use consensus_stage::links::{Delay, Links};
@@ -354,4 +356,13 @@ fn the_inboxes_of_an_earlier_run_with_more_nodes_are_ignored() {
     let mut content = Content::new(&view.cluster, &view.logs, &view.picture, Problem::Replication, traffic.inboxes());
     content.links = Some(&links);
     assert_eq!(Board::of(&content, Room::new(LAPTOP.0, LAPTOP.1, 13.5)).rows.len(), 2);
+}
+
+#[test]
+fn a_network_that_only_loses_messages_has_no_slow_link() {
+    let mut player = opening();
+    turn_dial(&mut player, Turn::Loss(30)).unwrap();
+    let cluster = player.view().cluster;
+    let links = Links::of(player.session().world(), &cluster);
+    assert_eq!(links.describe(), ["Every link loses 30 % of its messages."]);
 }

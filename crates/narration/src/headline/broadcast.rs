@@ -6,7 +6,7 @@ use super::summary::{Situation, Summary};
 use super::words;
 use consensus_engine::diagnosis::{Cause, Diagnosis};
 use consensus_engine::properties::Assumption;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem};
+use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::scenario::Verb;
 use consensus_engine::simulation::{FIRST_ONE_SHOT, World};
 use consensus_views::claims::{BroadcastClaim, OrderClaim, Statement};
@@ -14,6 +14,7 @@ use consensus_views::interventions;
 use consensus_views::protocols::broadcast::counterexample::{Counterexample, Order};
 use consensus_views::protocols::broadcast::orders::Orders;
 use consensus_views::state::run;
+use std::collections::BTreeSet;
 
 /// The time within which a client notices that its node has restarted, µs.
 const CLIENT_RETRY_US: u64 = 100_000;
@@ -106,6 +107,7 @@ fn order_summary(situation: Situation<'_>, orders: &Orders) -> Summary {
     let all_nodes_up = cluster.crashed().is_empty() && world.started(last_node);
     Summary::titled(title)
         .with_emphasis(counterexample.map(OrderClaim::Lacks))
+        .with_emphasis(only_at_crashed(situation))
         .with_body(ordering_rule)
         .with_body(OrderClaim::about(world))
         .with_suggestions(all_nodes_up.then_some(suggestion))
@@ -125,6 +127,21 @@ fn progress_claim(situation: Situation<'_>, group: NodeSet) -> Option<BroadcastC
     let has_lost_disk = world.ledger().is_broken(Assumption::StableStorage);
     let delivers_reliably = !world.network().manual() && world.network().config().loss_ppm == 0;
     (delivers_reliably && !has_lost_disk && !may_block).then_some(BroadcastClaim::CanGoOn(group))
+}
+
+/// Counts the messages that only crashed nodes have delivered, if there are any.
+fn only_at_crashed(situation: Situation<'_>) -> Option<OrderClaim> {
+    let Situation { world, cluster } = situation;
+    if cluster.crashed().is_empty() || world.up().is_empty() {
+        return None;
+    }
+    let delivered = |node| world.application(node).delivered.iter().map(|delivery| delivery.command);
+    let mut missing: BTreeSet<Command> = cluster.crashed().iter().flat_map(delivered).collect();
+    for command in world.up().iter().flat_map(delivered) {
+        missing.remove(&command);
+    }
+    let nodes = cluster.crashed().iter().filter(|node| delivered(*node).any(|command| missing.contains(&command)));
+    (!missing.is_empty()).then(|| OrderClaim::OnlyAtCrashed { nodes: nodes.collect(), messages: missing.len() })
 }
 
 /// Names the running node with the fewest deliveries, if another running node has more.

@@ -116,7 +116,7 @@ fn is_idle(world: &World, node: NodeId) -> bool {
 }
 
 /// Returns the nodes to which the script or the visitor proposes a value.
-fn proposers(world: &World) -> NodeSet {
+pub(super) fn proposers(world: &World) -> NodeSet {
     let visitor_verbs = world.interventions().iter().filter_map(|intervention| match &intervention.action {
         Action::Step(verb) => Some(verb),
         _ => None,

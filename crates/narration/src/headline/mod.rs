@@ -14,6 +14,7 @@ mod decision;
 mod faults;
 mod floodset;
 mod leaderless;
+mod limits;
 mod log;
 mod network;
 mod next_fault;
@@ -216,7 +217,7 @@ fn ongoing(
     // Late messages are not to blame for a lack of progress while no node has anything to send.
     let is_idle =
         || broadcast::why_clients_are_idle(situation).is_some() || decision::without_proposers(situation).is_some();
-    match stall {
+    let summary = match stall {
         Some(stall) if stall.diagnosis.stuck || !is_idle() => {
             // The tested repairs already include the end of a disruption that matters.
             let is_tested = !stall.repairs.is_empty();
@@ -228,7 +229,8 @@ fn ongoing(
             let summary = network::add_adversary_bound(world, progressing(situation, logs, picture, diagnosis));
             change::notice(situation, network::add_suggestion(world, summary))
         }
-    }
+    };
+    limits::add(world, summary)
 }
 
 /// Describes a run that has no stall with a lasting cause.

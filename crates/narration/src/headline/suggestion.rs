@@ -108,7 +108,7 @@ impl Suggestion {
             return Some(Suggestion::new(label, Try::Act(repair.actions.clone())));
         }
         let setting = repair.only_setting()?;
-        Some(Suggestion::new(interventions::replay(&[setting]), Try::RestartWith(setting)))
+        Some(Suggestion::new(interventions::replay_in(world, &[setting]), Try::RestartWith(setting)))
     }
 
     /// Returns whether it makes the network unstable or adds an adversary.

@@ -21,7 +21,7 @@ pub enum FaultChoice {
     Own,
     /// The leader crashes.
     Crash,
-    /// The largest minority is cut off for a while.
+    /// The largest minority, with the leader in it, is cut off for a while.
     Partition,
     /// A partially synchronous network is unstable for a while.
     Unstable,
@@ -110,7 +110,7 @@ impl FaultChoice {
         match self {
             Self::Crash => setup::insert_step(&mut scenario, FAULT_START_US, Verb::Crash { node: LEADER }),
             Self::Partition => {
-                let minority = (0..(original.nodes - 1) / 2).map(NodeId).collect();
+                let minority = (1..(original.nodes - 1) / 2).map(NodeId).chain([LEADER]).collect();
                 setup::insert_step(&mut scenario, FAULT_START_US, Verb::Partition { groups: vec![minority] });
                 setup::insert_step(&mut scenario, FAULT_START_US + PARTITION_DURATION_US, Verb::Heal);
             }
@@ -133,6 +133,9 @@ impl FaultChoice {
 fn has_faults(recording: &Recording) -> bool {
     let scenario = &recording.scenario;
     !recording.interventions.is_empty()
+        || scenario.network.loss_ppm > 0
+        || scenario.network.duplication_ppm > 0
+        || faults::changed_delays(scenario).next().is_some()
         || !faults::of_script(scenario).is_empty()
         || !faults::of_network(scenario, super::NEVER).is_empty()
         || byzantine::of(scenario).is_some()

@@ -1,10 +1,11 @@
 //! Extracts from a scenario when each fault begins and ends, and lays the faults out along the time axis of the
 //! comparison chart. Times are in µs.
 
-use super::{Fault, NEVER, words};
+use super::{Comparison, Fault, NEVER, words};
 use consensus_engine::internal::Control;
+use consensus_engine::internal::replay::{FaultSchedule, with_nodes};
 use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{LEADER, Lateness, Model, Network, Scenario, Step, Verb};
+use consensus_engine::scenario::{FOLLOWER, LEADER, Lateness, Model, Network, Scenario, Step, Verb};
 use consensus_engine::simulation::{EventKind, World};
 use consensus_views::setup::steps_with_times;
 
@@ -43,6 +44,16 @@ pub(super) fn of_network(scenario: &Scenario, end: u64) -> Vec<Fault> {
     faults
 }
 
+/// Returns the delays that replace the usual ones of an asynchronous network, with their times.
+pub(super) fn changed_delays(scenario: &Scenario) -> impl Iterator<Item = (u64, Lateness)> {
+    let is_asynchronous = scenario.network.model == Model::Asynchronous;
+    let usual = scenario.usual_delays();
+    steps_with_times(&scenario.script).filter_map(move |(at_us, step)| match step.verb {
+        Verb::Destabilize(late) if is_asynchronous && step.verb != usual => Some((at_us, late)),
+        _ => None,
+    })
+}
+
 /// Returns the script's node, link and message faults. Each lasts until the step that repairs it, or is instantaneous.
 pub(super) fn of_script(scenario: &Scenario) -> Vec<Fault> {
     let steps: Vec<_> = steps_with_times(&scenario.script).map(|(at, step)| (at, &step.verb)).collect();
@@ -71,6 +82,25 @@ pub(super) fn of_script(scenario: &Scenario) -> Vec<Fault> {
         faults.push(Fault { from, to, verb: verb.clone() });
     }
     faults
+}
+
+/// Returns a fault's step with roles in place of ids. A partition keeps the ids of the followers, which count them.
+pub(super) fn by_role(fault: &Fault, schedule: &FaultSchedule) -> Verb {
+    let script = steps_with_times(&schedule.source().script);
+    // A restarted node has the role that it had at its crash.
+    let (at_us, verb) = match fault.verb {
+        Verb::Restart { node, .. } => {
+            let crashes = script.filter(|(at_us, step)| *at_us <= fault.from && step.verb == Verb::Crash { node });
+            crashes.last().map_or((fault.from, &fault.verb), |(at_us, step)| (at_us, &step.verb))
+        }
+        _ => (fault.from, &fault.verb),
+    };
+    let Some(role) = schedule.role_of(at_us, verb) else { return fault.verb.clone() };
+    with_nodes(&fault.verb, |node| match fault.verb {
+        _ if node == LEADER || Some(node) == role.leader => LEADER,
+        Verb::Partition { .. } => node,
+        _ => FOLLOWER,
+    })
 }
 
 /// Returns whether a run skipped a crash or pause of the leader because it had no leader then. The run must have a
@@ -125,9 +155,11 @@ const MIN_LINE_WIDTH: f64 = 4.0;
 /// The minimum distance between two marks in a row.
 const MIN_GAP: f64 = 10.0;
 
-/// Lays out the faults that begin before `span` on an axis of `width` pixels, each in the first row with room for it.
-pub(super) fn marks(faults: &[Fault], span: u64, width: f64) -> Vec<Mark> {
+/// Lays out the faults that begin in time on an axis of `width` pixels, each in the first row with room for it.
+pub(super) fn marks(comparison: &Comparison, width: f64) -> Vec<Mark> {
+    let (faults, span) = (&comparison.faults, comparison.span);
     let to_x = |at: u64| at as f64 / span as f64 * width;
+    let width_of = |label: &str| label.chars().count() as f64 * CHAR_WIDTH;
     let mut row_ends: Vec<f64> = Vec::new();
     let mut marks = Vec::new();
     for fault in faults.iter().filter(|fault| fault.from < span) {
@@ -135,8 +167,11 @@ pub(super) fn marks(faults: &[Fault], span: u64, width: f64) -> Vec<Mark> {
         let line_right = to_x(fault.to).max(line_left + MIN_LINE_WIDTH);
 
         // The label starts where the line does, but moves left if it would extend beyond the axis.
-        let label = words::fault(&fault.verb);
-        let label_width = label.chars().count() as f64 * CHAR_WIDTH;
+        let mut label = words::fault_in(comparison, &fault.verb);
+        if width_of(&label) > width {
+            label = words::shortened(&label);
+        }
+        let label_width = width_of(&label);
         let label_left = line_left.min(width - label_width).max(0.0);
         let label_right = label_left + label_width;
 

@@ -34,8 +34,10 @@ pub mod internal {
     pub fn conditions(comparing: &Comparing, bar: usize) -> String {
         let scenario = &comparing.comparison.bars[bar].scenario;
         let omitted = crate::controls::omissions::describe(scenario, comparing.omissions[bar].clone());
+        let network = super::words::network_conditions(scenario, super::faults::changed_delays(scenario));
         let sentences = [
             super::words::timeout(scenario),
+            (!network.is_empty()).then(|| network.join(" ")),
             super::words::missing_gst(&comparing.comparison, bar),
             crate::network_panel::words::assumes_tcp(scenario),
             omitted,
@@ -69,8 +71,8 @@ pub mod internal {
 use active_run::ActiveRun;
 use consensus_engine::comparison::ComparisonError;
 use consensus_engine::erased::AnyProtocol;
-use consensus_engine::internal::replay::{self, FaultReplay, FaultSchedule, Omission};
-use consensus_engine::protocol::{NodeId, Problem};
+use consensus_engine::internal::replay::{self, FaultReplay, FaultSchedule, Omission, StepRole};
+use consensus_engine::protocol::{LeaderModel, NodeId, Problem};
 use consensus_engine::scenario::{Action, Recording, Scenario, Scheduler, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Options;
@@ -171,6 +173,8 @@ pub struct Comparing {
     missed: Vec<Vec<Fault>>,
     /// For each bar, the other faults that its run lacks.
     omissions: Vec<Vec<Omission>>,
+    /// For each bar, the roles that its faults follow.
+    roles: Vec<Vec<StepRole>>,
     /// The original run's leader, if it is Byzantine. Every run moves that fault to its own leader.
     byzantine_leader: Option<NodeId>,
     left_out: Vec<&'static AnyProtocol>,
@@ -184,7 +188,7 @@ impl Comparing {
         let interventions = recording.interventions.len();
         let mut world = Session::initial_world(recording)?;
         while world.interventions().len() < interventions && world.step() {}
-        let schedule = FaultSchedule::of(&world);
+        let schedule = FaultSchedule::with_future_roles(&world);
         let mut scenario = schedule.source().clone();
         scenario.stop.quiescent = false;
         // The scenario's commentary describes only the original run.
@@ -205,6 +209,10 @@ impl Comparing {
         for fault in &mut faults {
             fault.to = fault.to.min(span).max(fault.from);
         }
+        if replays.iter().any(|replay| has_leader(&replay.scenario)) {
+            faults.iter_mut().for_each(|fault| fault.verb = faults::by_role(fault, &schedule));
+        }
+        let roles = replays.iter().map(|replay| replay.roles.clone()).collect();
         let (mut scenarios, omissions): (Vec<_>, Vec<_>) =
             replays.into_iter().map(|replay| (replay.scenario, replay.omissions)).unzip();
         for scenario in &mut scenarios {
@@ -230,6 +238,7 @@ impl Comparing {
             violations: vec![None; scenarios.len()],
             missed: vec![Vec::new(); scenarios.len()],
             omissions,
+            roles,
             byzantine_leader,
             left_out,
             own_bar: if kind == Kind::Protocols {
@@ -292,17 +301,16 @@ impl Comparing {
     fn start_next_run(&mut self) -> bool {
         let Some((bar, mut scenario)) = self.queue.pop() else { return false };
         if let Some(leader) = self.byzantine_leader {
-            scenario = byzantine::moved_to_leader(scenario, leader);
+            scenario = byzantine::moved_to_leader(scenario, leader, &self.roles[bar]);
         }
         // Only a bar's first run is drawn, so only that run needs a trace and property checks.
         let is_drawn = self.comparison.bars[bar].awaits_first_run();
-        if is_drawn {
-            self.comparison.bars[bar].scenario = Rc::new(scenario.clone());
-        }
         let options = Options { trace: is_drawn, properties: is_drawn };
         if let Ok(session) = Session::try_with(scenario, Vec::new(), options) {
             let observer = if is_drawn { Some(StallObserver::default()) } else { None };
-            self.active = Some(ActiveRun::new(bar, session.world().clone(), observer));
+            let mut world = session.world().clone();
+            world.follow_roles(&self.roles[bar]);
+            self.active = Some(ActiveRun::new(bar, world, observer));
         }
         true
     }
@@ -317,6 +325,7 @@ impl Comparing {
         if !is_drawn {
             return;
         }
+        bar.scenario = Rc::new(Scenario::clone(run.world.scenario()));
         bar.violated = run.world.monitor().violated().map(|violation| violation.name);
         bar.begins = run.first_commit_at.unwrap_or(span);
         bar.gaps = run.gaps;
@@ -338,6 +347,10 @@ impl Comparing {
     }
 }
 
+fn has_leader(scenario: &Scenario) -> bool {
+    scenario.protocol.model().leadership != LeaderModel::None
+}
+
 impl Bar {
     fn has_adversary(&self) -> bool {
         plan::has_adversary(&self.scenario)
@@ -357,7 +370,7 @@ impl Bar {
 impl Comparison {
     /// Returns the faults that begin within the time that is shown, placed on an axis of `width` pixels.
     pub fn marks(&self, width: f64) -> Vec<Mark> {
-        faults::marks(&self.faults, self.span, width)
+        faults::marks(self, width)
     }
 }
 

@@ -12,7 +12,7 @@ const MIN_OPERATIONS: u32 = 1000;
 /// The time shown after the last fault, in which a run can recover.
 const RECOVERY_US: u64 = 3_000_000;
 /// The maximum length of the time axis.
-const MAX_SPAN_US: u64 = 15_000_000;
+const MAX_SPAN_US: u64 = 60_000_000;
 /// The length of the time axis if there are no faults.
 const FAULT_FREE_SPAN_US: u64 = 5_000_000;
 /// The time shown after the last fault if the scenario has an adversary.
@@ -57,7 +57,9 @@ pub(super) fn time_span(scenario: &Scenario, script_faults: &[Fault], replays: &
     let network_ends = network_faults.map(|fault| if fault.to < MAX_SPAN_US { fault.to } else { fault.from });
     let script_ends = script_faults.iter().map(|fault| if fault.to == super::NEVER { fault.from } else { fault.to });
     let byzantine_start = byzantine::of(scenario).map(|byzantine| byzantine.from_us);
-    let last_end = script_ends.chain(network_ends).chain(byzantine_start).max();
+    let changes_of_delays = setup::steps_with_times(&scenario.script).filter(|(_, step)| step.verb.changes_stability());
+    let last_change = changes_of_delays.map(|(at_us, _)| at_us).filter(|at_us| *at_us > 0).last();
+    let last_end = script_ends.chain(network_ends).chain(byzantine_start).chain(last_change).max();
 
     let recovery = if has_adversary(scenario) { ADVERSARY_RECOVERY_US } else { RECOVERY_US };
     last_end.map_or(FAULT_FREE_SPAN_US, |end| end + recovery).min(MAX_SPAN_US)

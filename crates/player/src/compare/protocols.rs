@@ -61,7 +61,7 @@ pub fn try_with_same_faults(scenario: &Scenario, protocol: &'static AnyProtocol)
     let mut adapted = comparison::try_on_protocol(scenario, protocol)?;
     substitute_leader(&mut adapted);
     Ok(match byzantine::byzantine_leader(scenario) {
-        Some(leader) => byzantine::moved_to_leader(adapted, leader),
+        Some(leader) => byzantine::moved_to_leader(adapted, leader, &[]),
         None => adapted,
     })
 }

@@ -2,11 +2,12 @@
 //! faults. Each run is drawn as a *bar* that shows when it commits and when it stalls. Times are in µs, and `span` is
 //! the length of the time axis.
 
-use crate::compare::{Bar, Comparison, Fault, FaultChoice, Kind, NEVER, Reason, Stall, byzantine};
+use crate::compare::{Bar, Comparison, Fault, FaultChoice, Kind, NEVER, Reason, Stall, byzantine, has_leader};
 use crate::network_panel;
+use consensus_engine::internal::replay::{hit_nodes, sides};
 use consensus_engine::properties::Name;
 use consensus_engine::protocol::{LeaderModel, NodeId, NodeSet, Problem, growing_timeouts};
-use consensus_engine::scenario::{FOLLOWER, LEADER, Model, Scenario, Verb};
+use consensus_engine::scenario::{FOLLOWER, LEADER, Lateness, Model, Scenario, Verb};
 use consensus_narration::details::words::guarantee;
 use consensus_views::english::{are, count, joined, nodes, number, upper};
 use consensus_views::state::origin::missing_rule;
@@ -32,6 +33,8 @@ pub const WATCH: &str = "Click a name to watch that run. Its clients hardly paus
 pub const LEFT_OUT: &str = "Not run: Byzantine nodes are not modelled for this protocol, which assumes honest nodes.";
 /// The label of the moment at which a run violates a guarantee.
 pub const VIOLATION: &str = "violation";
+
+const PARTITIONED: &str = "the network is partitioned";
 
 /// The guarantees whose violation means that two nodes have different logs.
 const LOG_AGREEMENT_PROPERTIES: [Name; 2] = [Name::StateMachineSafety, Name::TotalOrder];
@@ -81,6 +84,23 @@ pub(super) fn timeout(scenario: &Scenario) -> Option<String> {
     ))
 }
 
+/// States the faults of a run's network that have no time, and so are not drawn.
+pub(super) fn network_conditions(
+    scenario: &Scenario,
+    changed_delays: impl Iterator<Item = (u64, Lateness)>,
+) -> Vec<String> {
+    let network = scenario.network;
+    let shares = [(network.loss_ppm, "lost"), (network.duplication_ppm, "duplicated")];
+    let shares = shares.into_iter().filter(|(ppm, _)| *ppm > 0);
+    let mut sentences: Vec<String> =
+        shares.map(|(ppm, fate)| format!("Messages {fate}: {} %.", f64::from(ppm) / 10_000.0)).collect();
+    sentences.extend(changed_delays.map(|(at_us, late)| {
+        let delays = network_panel::words::range(late.min_us, late.max_us);
+        format!("Delays of {delays} {}.", open_period(at_us))
+    }));
+    sentences
+}
+
 /// Says that a partially synchronous run ends before GST, if it does.
 pub(super) fn missing_gst(comparison: &Comparison, bar: usize) -> Option<String> {
     let bar = &comparison.bars[bar];
@@ -105,10 +125,7 @@ fn name_and_note(bar: &Bar, kind: Kind) -> (String, String) {
                 Problem::Replication => "The log grows by one epoch at a time.",
                 _ => "Each delivery waits for every node.",
             };
-            (
-                title,
-                format!("This protocol has no leader, so the leader’s faults apply to another node. {progress_note}"),
-            )
+            (title, format!("This protocol has no leader, so the faults hit ordinary nodes. {progress_note}"))
         }
         Kind::Protocols => {
             let succession = consensus_views::protocols::view(scenario.protocol).succession;
@@ -349,8 +366,8 @@ pub fn missed_fault(fault: &Fault) -> (String, String) {
 pub fn fault(verb: &Verb) -> String {
     match *verb {
         Verb::Partition { ref groups } => partition(groups),
-        Verb::Cut { from, to } => format!("link {} → {} is cut", node_name(from), node_name(to)),
-        Verb::SlowLink { from, to, .. } => format!("link {} → {} is slow", node_name(from), node_name(to)),
+        Verb::Cut { from, to } => format!("{} is cut", link_name(from, to)),
+        Verb::SlowLink { from, to, .. } => format!("{} is slow", link_name(from, to)),
         Verb::Crash { node } => format!("{} crashes", node_name(node)),
         Verb::Restart { node, disk_lost: false } => format!("{} restarts", node_name(node)),
         Verb::Restart { node, .. } => format!("{} restarts without its disk", node_name(node)),
@@ -366,6 +383,27 @@ pub fn fault(verb: &Verb) -> String {
     }
 }
 
+/// Works like [`fault`], but describes the nodes of a partition by their roles, which are the same in every run.
+pub(super) fn fault_in(comparison: &Comparison, verb: &Verb) -> String {
+    let (Verb::Partition { groups }, Some(bar)) = (verb, comparison.bars.first()) else { return fault(verb) };
+    if !comparison.bars.iter().any(|bar| has_leader(&bar.scenario)) {
+        return fault(verb);
+    }
+    let hit = hit_nodes(verb, bar.scenario.nodes);
+    if hit.is_empty() || sides(groups, bar.scenario.nodes).len() > 2 {
+        return PARTITIONED.to_owned();
+    }
+    let followers = hit.iter().filter(|node| *node != LEADER).count();
+    let leader = hit.contains(LEADER).then(|| node_name(LEADER));
+    let followers = (followers > 0).then(|| count(followers, "follower", "followers"));
+    format!("{} {} cut off", joined(&Vec::from_iter(leader.into_iter().chain(followers))), are(hit))
+}
+
+/// Returns a fault's label without its articles and its verb.
+pub(super) fn shortened(label: &str) -> String {
+    label.split(' ').filter(|word| !["the", "a", "is", "are"].contains(word)).collect::<Vec<_>>().join(" ")
+}
+
 /// Returns the name of a node, or of a role such as "the leader".
 fn node_name(node: NodeId) -> String {
     match node {
@@ -375,6 +413,15 @@ fn node_name(node: NodeId) -> String {
     }
 }
 
+fn link_name(from: NodeId, to: NodeId) -> String {
+    let [from, to] = [from, to].map(|node| match node {
+        LEADER => "leader".to_owned(),
+        FOLLOWER => "follower".to_owned(),
+        _ => node.to_string(),
+    });
+    format!("link {from} → {to}")
+}
+
 /// Describes a partition. If it has two sides and one is small, names the nodes on that side.
 fn partition(groups: &[NodeSet]) -> String {
     const MAX_NAMED_NODES: usize = 3;
@@ -382,7 +429,7 @@ fn partition(groups: &[NodeSet]) -> String {
         Some(side) if groups.len() <= 2 && side.len() <= MAX_NAMED_NODES => {
             format!("{} {} cut off", joined(&side.iter().map(node_name).collect::<Vec<_>>()), are(*side))
         }
-        _ => "the network is partitioned".to_owned(),
+        _ => PARTITIONED.to_owned(),
     }
 }
 
@@ -396,8 +443,9 @@ pub fn later_faults(comparison: &Comparison) -> Option<String> {
 /// Describes the faults for screen readers.
 pub fn faults_described(comparison: &Comparison) -> String {
     let shown = comparison.faults.iter().filter(|fault| fault.from < comparison.span);
-    let lines = shown
-        .map(|shown| format!("{}: {}.", upper(&period(shown.from, shown.to, comparison.span)), fault(&shown.verb)));
+    let lines = shown.map(|shown| {
+        format!("{}: {}.", upper(&period(shown.from, shown.to, comparison.span)), fault_in(comparison, &shown.verb))
+    });
     lines.collect::<Vec<_>>().join(" ")
 }
 

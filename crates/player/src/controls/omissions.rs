@@ -11,7 +11,7 @@ pub(crate) fn describe(scenario: &Scenario, omissions: impl IntoIterator<Item = 
     let mut times_by_name: IndexMap<String, Vec<u64>> = IndexMap::new();
     for omission in omissions {
         let times = times_by_name.entry(name(scenario, &omission)).or_default();
-        if let Omission::Action { at_us, .. } = omission {
+        if let Omission::Action { at_us, .. } | Omission::AfterTakeOver { at_us } = omission {
             times.push(at_us);
         }
     }
@@ -31,6 +31,7 @@ fn name(scenario: &Scenario, omission: &Omission) -> String {
         Omission::Action { action, .. } => describe_action(scenario, action)
             .replace(&LEADER.to_string(), "the leader")
             .replace(&FOLLOWER.to_string(), "a follower"),
+        Omission::AfterTakeOver { .. } => "what you did after taking over".to_owned(),
         Omission::Loss => "lost messages".to_owned(),
         Omission::Duplication => "duplicated messages".to_owned(),
         Omission::Gst => "the late messages at the start".to_owned(),

@@ -33,8 +33,7 @@ pub const ENTRIES: &[Entry] = &[
         Runs,
         "stage",
         "Stage",
-        "The moving picture of a run on the page. Each node has a row, with its messages on the left and what it \
-         stores on the right.",
+        "The moving picture of a run on the page. The nodes form a ring with their links, and each has a row with its log.",
     )
     .forms(&["stage"]),
     Entry::new(

@@ -101,7 +101,8 @@ impl Trial {
         match self.point() {
             Point::Disagreement => world.monitor().violated().is_some(),
             _ if self.liar => true,
-            Point::HeldUp => measure_progress(&world) == initial_progress,
+            // The adversary should be seen to depose a leader.
+            Point::HeldUp => measure_progress(&world) == initial_progress && world.leaderships().len() > 1,
             Point::LiveLeaderSuspected => {
                 measure_progress(&world) > initial_progress && setup::first_suspicion(scenario).is_some()
             }

@@ -48,7 +48,7 @@ pub fn notes() -> [String; 4] {
          timeouts to end a contest for the lead. Paxos and Ben-Or need a proposer that stays up."
             .to_owned(),
         "In the asynchronous network, random delays usually let Paxos and the logs with a leader go on. That is luck: an adversary holds them \
-         up without losing a message. It only slows Ben-Or, its log and the broadcasts down. The fixed sequencer and Lamport’s \
+         up without losing a message, if Paxos has two proposers. It only slows Ben-Or, its log and the broadcasts down. The fixed sequencer and Lamport’s \
          total order do not contradict FLP: one crash can stop them."
             .to_owned(),
     ]

@@ -112,7 +112,8 @@ pub fn theorem(square: Square) -> &'static str {
         }
         (Column::Adversary, _, Liveness::NotPromised) => {
             "The FLP theorem: no deterministic protocol that survives a crash makes progress in every asynchronous run. This \
-             adversary delays each leader until it is replaced, and loses no message. Random timeouts do not help against it."
+             adversary delays each leader until it is replaced, and loses no message. Random timeouts do not help against it. \
+             In Paxos, it needs two proposers."
         }
         (.., Liveness::NotPromised) => {
             "The FLP theorem: no deterministic protocol that survives a crash makes progress in every asynchronous run. Random \

@@ -58,6 +58,8 @@ struct Revision {
     baseline: Option<Rc<Baseline>>,
     /// The faults of the replaced run that its replay lacks.
     omissions: Vec<Omission>,
+    /// The faults that the new run repeats, with the nodes and roles of the run in which they first happened.
+    faults: Option<Rc<FaultSchedule>>,
 }
 
 /// The change that [`Player::undo`] takes back.
@@ -91,7 +93,14 @@ impl Player {
         let replaced = self.session.recording();
         open(self)?;
         let inherited = self.session.interventions().to_vec();
-        changes.revisions.push(Revision { replaced, inherited, description, baseline: None, omissions: Vec::new() });
+        changes.revisions.push(Revision {
+            replaced,
+            inherited,
+            description,
+            baseline: None,
+            omissions: Vec::new(),
+            faults: None,
+        });
         changes.pending = None;
         changes.dragged = None;
         self.changes = changes;
@@ -99,8 +108,8 @@ impl Player {
     }
 
     /// Opens a replay of the run as a revision. During a drag, it takes the place of the previous replay.
-    pub(super) fn open_replay(&mut self, replay: PendingReplay) {
-        let PendingReplay { session, description, omissions, is_same_drag } = replay;
+    pub(super) fn open_replay(&mut self, pending: PendingReplay) {
+        let PendingReplay { replay, session, description, is_same_drag, .. } = pending;
         let baseline = (!is_same_drag).then(|| Rc::new(Baseline::of(&self.session, self.shown())));
         let dragged = self.changes.dragged;
         let Ok(()) = self.revise_by::<Infallible>(description, |player| {
@@ -110,9 +119,21 @@ impl Player {
         self.changes.dragged = dragged;
         if is_same_drag {
             self.changes.revisions.pop();
-        } else if let Some(revision) = self.changes.revisions.last_mut() {
-            revision.baseline = baseline;
-            revision.omissions = omissions;
+        }
+        if let Some(revision) = self.changes.revisions.last_mut() {
+            revision.faults = Some(Rc::new(replay.schedule()));
+            if !is_same_drag {
+                revision.baseline = baseline;
+                revision.omissions = replay.omissions;
+            }
+        }
+    }
+
+    /// Returns the faults of the run. A replay that the visitor has not changed keeps those of the original run.
+    pub(super) fn faults(&self) -> Rc<FaultSchedule> {
+        match self.changes.revisions.last().and_then(|revision| revision.faults.clone()) {
+            Some(faults) if self.session.interventions().is_empty() => faults,
+            _ => Rc::new(FaultSchedule::with_future_roles(self.session.head())),
         }
     }
 
@@ -313,7 +334,7 @@ fn start_saving_faults(
     let faults = match &player.changes.earlier_faults {
         Some(earlier) if player.last_change().is_none() => Some(earlier.clone()),
         _ if player.last_change().is_some() || restart::has_own_faults(player.session.scenario()) => {
-            Some(Rc::new(FaultSchedule::of(player.session.head())))
+            Some(player.faults())
         }
         _ => None,
     };
@@ -387,10 +408,11 @@ pub fn can_replay_faults(player: &Player) -> bool {
 
 /// Restarts the current run with the faults of the previous one, if there are any.
 pub fn replay_faults(player: &mut Player) -> Result<(), StartError> {
-    let Some(FaultReplay { scenario, omissions }) = player.changes.replay.clone() else { return Ok(()) };
-    player.revise_by(words::REPLAYED_FAULTS, |player| player.try_start(&scenario))?;
+    let Some(replay) = player.changes.replay.clone() else { return Ok(()) };
+    player.revise_by(words::REPLAYED_FAULTS, |player| player.try_start(&replay.bound()))?;
     if let Some(revision) = player.changes.revisions.last_mut() {
-        revision.omissions = omissions;
+        revision.faults = Some(Rc::new(replay.schedule()));
+        revision.omissions = replay.omissions;
     }
     Ok(())
 }

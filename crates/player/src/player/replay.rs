@@ -3,7 +3,7 @@
 use super::{Player, StartError};
 use crate::controls::words;
 use crate::network_panel::loss;
-use consensus_engine::internal::replay::{FaultReplay, Omission};
+use consensus_engine::internal::replay::{Binding, FaultReplay, FaultSchedule};
 use consensus_engine::internal::stall;
 use consensus_engine::protocol::SettingValue;
 use consensus_engine::scenario::{Scenario, Stop};
@@ -11,6 +11,7 @@ use consensus_engine::session::Session;
 use consensus_narration::moment;
 use consensus_views::interventions;
 use consensus_views::setup::restart;
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// The time for which a replay can at least go on, µs.
@@ -21,12 +22,32 @@ const SLICE_EVENTS: u32 = 20_000;
 /// A replay that has not reached its opening time yet.
 #[derive(Clone)]
 pub(super) struct PendingReplay {
+    pub replay: FaultReplay,
+    /// The search for the nodes that its faults hit, until that has ended. Only then does `session` advance.
+    binding: Option<Binding>,
     pub session: Session,
     /// The name of the change, for Undo.
     pub description: &'static str,
-    pub omissions: Vec<Omission>,
     /// Whether the run that it replaces comes from the same drag of a dial.
     pub is_same_drag: bool,
+}
+
+impl PendingReplay {
+    /// Simulates one slice. Returns whether the replay has reached its opening time.
+    fn advance(&mut self) -> bool {
+        if let Some(binding) = &mut self.binding {
+            if binding.advance(SLICE_EVENTS) {
+                return false;
+            }
+            // The settings are those of the present session, so they are valid.
+            if let Ok(session) = Session::try_new(binding.scenario().clone()) {
+                self.session = session;
+                self.session.start_nodes();
+            }
+            self.binding = None;
+        }
+        moment::advance_to_opening(&mut self.session, SLICE_EVENTS)
+    }
 }
 
 impl Player {
@@ -36,16 +57,27 @@ impl Player {
         description: &'static str,
         change: impl FnOnce(&mut Scenario, &Scenario),
     ) -> Result<(), StartError> {
+        self.begin_replay_of(Player::faults, description, change)
+    }
+
+    fn begin_replay_of(
+        &mut self,
+        faults: fn(&Player) -> Rc<FaultSchedule>,
+        description: &'static str,
+        change: impl FnOnce(&mut Scenario, &Scenario),
+    ) -> Result<(), StartError> {
         // A further turn of the same dial supersedes an unfinished replay.
         let superseded = self.changes.pending.take_if(|pending| pending.description == description);
         self.finish_replay();
         let is_same_drag = superseded.map_or(self.changes.dragged == Some(description), |pending| pending.is_same_drag);
-        let FaultReplay { mut scenario, omissions } =
-            FaultReplay::until(self.session.head(), self.shown().max(self.session.world().now()), MIN_REMAINING_US);
-        change(&mut scenario, self.original_scenario());
-        let mut session = Session::try_new(scenario.try_checked()?)?;
+        let shown = self.shown().max(self.session.world().now());
+        let mut replay = FaultReplay::until(&faults(self), shown, MIN_REMAINING_US);
+        change(&mut replay.scenario, self.original_scenario());
+        replay.scenario = replay.scenario.try_checked()?;
+        let mut session = Session::try_new(replay.scenario.clone())?;
         session.start_nodes();
-        self.changes.pending = Some(Box::new(PendingReplay { session, description, omissions, is_same_drag }));
+        let binding = replay.binding();
+        self.changes.pending = Some(Box::new(PendingReplay { replay, binding, session, description, is_same_drag }));
         self.changes.dragged = None;
         Ok(())
     }
@@ -63,7 +95,7 @@ pub fn is_replaying(player: &Player) -> bool {
 /// Simulates a slice of the pending replay, and opens it once it has caught up. Returns whether more remains.
 pub fn continue_replay(player: &mut Player) -> bool {
     let Some(mut pending) = player.changes.pending.take() else { return false };
-    if moment::advance_to_opening(&mut pending.session, SLICE_EVENTS) {
+    if pending.advance() {
         player.open_replay(*pending);
     } else {
         player.changes.pending = Some(pending);
@@ -87,13 +119,18 @@ pub fn stall_replays(player: &Player) -> Vec<StallReplay> {
     let watch = stall::watch(&player.session);
     let replays = watch.known_repairs(world).iter().filter_map(|repair| repair.replay.as_ref());
     replays
-        .map(|replay| StallReplay { label: interventions::replay(&replay.settings), scenario: replay.scenario.clone() })
+        .map(|replay| StallReplay {
+            label: interventions::replay_in(world, &replay.settings),
+            scenario: replay.scenario.clone(),
+        })
         .collect()
 }
 
 /// Begins one of the [`stall_replays`].
 pub fn begin_stall_replay(player: &mut Player, replay: &StallReplay) -> Result<(), StartError> {
-    player.begin_replay(words::REPLAYED_FAULTS, |scenario, original| {
+    // The experiment's script has the nodes of the present run, even if that is a replay itself.
+    let faults = |player: &Player| Rc::new(FaultSchedule::with_future_roles(player.session.head()));
+    player.begin_replay_of(faults, words::REPLAYED_FAULTS, |scenario, original| {
         let removes_loss = replay.scenario.network.loss_ppm < scenario.network.loss_ppm;
         // The experiment was made at an earlier time of the run.
         let stop = Stop { at_us: scenario.stop.at_us.max(replay.scenario.stop.at_us), ..scenario.stop };

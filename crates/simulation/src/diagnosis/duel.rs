@@ -20,30 +20,55 @@ pub fn find(world: &World) -> Option<Diagnosis> {
     if nodes.any(|node| has_decided(world, node)) {
         return None;
     }
-    let mut proposers = NodeSet::default();
-    let mut ballots = 0;
-    let mut earliest_proposer = None;
-    // Walk back through the ballots until one proposer has led two in a row.
-    for leadership in world.leaderships().iter().rev().take(MAX_COUNTED_BALLOTS) {
-        if earliest_proposer == Some(leadership.node) {
-            break;
+    let leaders = world.leaderships().iter().rev().map(|leadership| leadership.node);
+    let (turns, verb) = match Turns::of(world, leaders) {
+        Some(turns) => (turns, "led"),
+        // Proposers can also interrupt each other before any of them has its promises. That is more likely to be chance.
+        None => {
+            (Turns::of(world, recent_preparers(world)).filter(|turns| turns.ballots >= 2 * MIN_DUEL_BALLOTS)?, "began")
         }
-        proposers.insert(leadership.node);
-        earliest_proposer = Some(leadership.node);
-        ballots += 1;
-    }
-
-    if ballots < MIN_DUEL_BALLOTS || !proposers.is_subset(world.running()) {
-        return None;
-    }
+    };
+    let Turns { proposers, ballots, earliest_proposer } = turns;
     let why = format!(
-        "{} preempt each other: they led the last {ballots} ballots in turn, and each new ballot interrupted the one \
+        "{} preempt each other: they {verb} the last {ballots} ballots in turn, and each new ballot interrupted the one \
          before it.",
         names(proposers)
     );
     // Pausing one proposer lets its rival finish.
     let change = earliest_proposer.and_then(|node| super::pause_if_spare(world, node)).into_iter().collect();
     Some(Diagnosis { change, ..Diagnosis::pending(Cause::Duel, why, proposers) })
+}
+
+/// The latest ballots, back to where one proposer had two in a row.
+#[derive(Default)]
+struct Turns {
+    proposers: NodeSet,
+    ballots: usize,
+    earliest_proposer: Option<NodeId>,
+}
+
+impl Turns {
+    /// Counts the turns of `proposers`, which has one node for each ballot, the newest first. Returns `None` unless they
+    /// are enough for a duel that can go on.
+    fn of(world: &World, proposers: impl Iterator<Item = NodeId>) -> Option<Turns> {
+        let mut turns = Turns::default();
+        for proposer in proposers.take(MAX_COUNTED_BALLOTS) {
+            if turns.earliest_proposer == Some(proposer) {
+                break;
+            }
+            turns.proposers.insert(proposer);
+            turns.earliest_proposer = Some(proposer);
+            turns.ballots += 1;
+        }
+        (turns.ballots >= MIN_DUEL_BALLOTS && turns.proposers.is_subset(world.running())).then_some(turns)
+    }
+}
+
+/// Returns the proposers of the latest ballots in the trace, the newest first. Each sends its Prepare to itself too.
+fn recent_preparers(world: &World) -> impl Iterator<Item = NodeId> {
+    let prepare = world.scenario().protocol.message_kinds().iter().position(|kind| kind.name == "Prepare");
+    let messages = world.trace().messages.iter().rev().take(if prepare.is_some() { usize::MAX } else { 0 });
+    messages.filter(move |sent| Some(sent.kind.into()) == prepare && sent.from == sent.to).map(|sent| sent.from)
 }
 
 /// Diagnoses a run in which all running nodes have promised the same ballot, and none leads it or starts a higher one.

@@ -1,51 +1,79 @@
-//! Decides which steps of a replay name the role "leader", and which name a node. A replay may elect other leaders.
+//! Records which node led at each fault of a run, and adapts the faults to a cluster of another size.
 
-use crate::scenario::{Action, LEADER, Scenario, Verb};
-use crate::simulation::{Attempt, StepOrigin};
-use consensus_protocols::protocol::{LeaderModel, NodeId};
-use std::convert::Infallible;
+use crate::scenario::{LEADER, Scenario, Verb};
+use crate::simulation::role_binding::{FaultKey, StepRole, hit_nodes, is_repair, named_nodes, sides, with_nodes};
+use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet};
 
-const LEADER_CRASH: Action = Action::Step(Verb::Crash { node: LEADER });
-
-/// Returns the action with which a replay repeats each attempt.
-///
-/// The user's crash of the leader names that role, and so does the restart of that node. If a role cannot tie a user's
-/// repair to its fault, both name the node.
-pub(super) fn portable_actions(attempts: &[&Attempt]) -> Vec<Action> {
-    let mut actions: Vec<Action> = attempts.iter().map(|attempt| attempt.action.clone()).collect();
-    for (index, attempt) in attempts.iter().enumerate().filter(|(_, attempt)| attempt.origin == StepOrigin::User) {
-        if attempt.leader.is_some_and(|node| attempt.resolved == Some(Verb::Crash { node })) {
-            actions[index] = LEADER_CRASH;
+/// Replaces the role "leader" by an id in the faults that were skipped because no node led, if they or their repairs
+/// name other nodes by id. A replay can then bind them like any other fault.
+pub(super) fn label_skipped_faults(steps: &mut [StepRole], nodes: u8) {
+    for index in 0..steps.len() {
+        let verb = &steps[index].verb;
+        let named = named_nodes(verb);
+        if !named.contains(LEADER) || is_repair(verb) {
+            continue;
         }
-        let Some(fault) = (0..index).rfind(|earlier| repairs(attempt, attempts[*earlier])) else { continue };
-        // In a restart, the role names the newest of the crashed leaders.
-        let is_repaired = |crash: usize| attempts[crash..index].iter().any(|later| repairs(later, attempts[crash]));
-        let is_newest_leader = actions[fault] == LEADER_CRASH
-            && (fault + 1..index).filter(|later| actions[*later] == LEADER_CRASH).all(is_repaired);
-        match (&attempt.resolved, &attempts[fault].resolved) {
-            (&Some(Verb::Restart { disk_lost, .. }), _) if is_newest_leader => {
-                actions[index] = Action::Step(Verb::Restart { node: LEADER, disk_lost });
-            }
-            (_, Some(with_ids)) => actions[fault] = Action::Step(with_ids.clone()),
-            (_, None) => {}
+        let labelled = |label: NodeId| with_nodes(verb, |node| if node == LEADER { label } else { node });
+        let mut unnamed = NodeId::all(nodes.into()).filter(|node| !named.contains(*node));
+        // The next step with the same key is a repair, and repairs no earlier fault.
+        let has_repair = |label: &NodeId| {
+            let key = FaultKey::of(&labelled(*label));
+            let has_key = |step: &&StepRole| key.is_some() && FaultKey::of(&step.verb) == key;
+            steps[index..].iter().find(has_key).is_some_and(|next| is_repair(&next.verb))
+                && steps[..index].iter().rfind(has_key).is_none_or(|previous| is_repair(&previous.verb))
+        };
+        let label = match unnamed.clone().find(has_repair) {
+            None if named.len() > 1 => unnamed.next(),
+            repaired => repaired,
+        };
+        if let Some(label) = label {
+            steps[index] = StepRole { at_us: steps[index].at_us, verb: labelled(label), leader: Some(label) };
         }
     }
-    actions
 }
 
-/// Returns whether `repair` ends the kind of fault that `fault` has caused, at the same node or link.
-fn repairs(repair: &Attempt, fault: &Attempt) -> bool {
-    let (Some(repair), Some(fault)) = (&repair.resolved, &fault.resolved) else { return false };
-    match (repair, fault) {
-        (Verb::Restart { node, .. }, Verb::Crash { node: faulty })
-        | (Verb::Resume { node }, Verb::Pause { node: faulty })
-        | (Verb::Slow { node, .. }, Verb::Slow { node: faulty, .. })
-        | (Verb::Skew { node, .. }, Verb::Skew { node: faulty, .. }) => node == faulty,
-        (Verb::Join { from, to }, Verb::Cut { from: sender, to: receiver })
-        | (Verb::SlowLink { from, to, .. }, Verb::SlowLink { from: sender, to: receiver, .. }) => {
-            from == sender && to == receiver
-        }
-        _ => false,
+/// Translates the faults of a cluster into those of a cluster of another size.
+pub(super) struct Resizing {
+    old_size: u8,
+    new_size: u8,
+    /// The ids that take the place of those that the new cluster lacks.
+    substitutes: Vec<(NodeId, NodeId)>,
+}
+
+impl Resizing {
+    pub fn new(source: &Scenario, new_size: u8) -> Resizing {
+        let hit = source.script.iter().map(|step| hit_nodes(&step.verb, source.nodes));
+        let hit = hit.fold(NodeSet::default(), NodeSet::union);
+        let missing = (new_size..source.nodes).map(NodeId).filter(|node| hit.contains(*node));
+        let free = NodeId::all(new_size.into()).filter(|node| !hit.contains(*node));
+        Resizing { old_size: source.nodes, new_size, substitutes: missing.zip(free).collect() }
+    }
+
+    fn node(&self, node: NodeId) -> NodeId {
+        self.substitutes.iter().find(|(missing, _)| *missing == node).map_or(node, |(_, substitute)| *substitute)
+    }
+
+    /// Returns the step for the new cluster. A partition cuts off as many nodes as before, and is `None` unless the
+    /// others remain the largest side.
+    pub fn verb(&self, verb: &Verb) -> Option<Verb> {
+        let verb = match verb {
+            Verb::Partition { groups } if self.old_size != self.new_size => {
+                let mut groups = sides(groups, self.old_size);
+                groups.pop();
+                let rest = usize::from(self.new_size).saturating_sub(groups.iter().map(|side| side.len()).sum());
+                groups.iter().all(|side| side.len() < rest).then_some(Verb::Partition { groups })?
+            }
+            _ => verb.clone(),
+        };
+        Some(with_nodes(&verb, |node| self.node(node)))
+    }
+
+    pub fn role(&self, role: &StepRole) -> Option<StepRole> {
+        let is_hit = |leader: &NodeId| hit_nodes(&role.verb, self.old_size).contains(*leader);
+        // A leader that the fault spares may have no id in the new cluster, and needs none.
+        let leader = if self.old_size > self.new_size { role.leader.filter(is_hit) } else { role.leader };
+        let leader = leader.map(|leader| self.node(leader)).filter(|leader| leader.0 < self.new_size);
+        Some(StepRole { at_us: role.at_us, verb: self.verb(&role.verb)?, leader })
     }
 }
 
@@ -59,7 +87,7 @@ pub fn substitute_leader(scenario: &mut Scenario) {
     if !matches!(scenario.protocol.model().leadership, LeaderModel::None | LeaderModel::Unknown) {
         return;
     }
-    let is_mentioned = |node: NodeId| scenario.script.iter().any(|step| mentions(&step.verb, node));
+    let is_mentioned = |node: NodeId| scenario.script.iter().any(|step| named_nodes(&step.verb).contains(node));
     let substitutes: Vec<NodeId> = (1..scenario.nodes).rev().map(NodeId).filter(|node| !is_mentioned(*node)).collect();
     let last_node = NodeId(scenario.nodes - 1);
     let mut crashed_count = 0_usize;
@@ -71,13 +99,6 @@ pub fn substitute_leader(scenario: &mut Scenario) {
         if matches!(step.verb, Verb::Crash { node: LEADER }) {
             crashed_count += 1;
         }
-        let Ok(verb) = step.verb.map_nodes(|node| Ok::<_, Infallible>(if node == LEADER { substitute } else { node }));
-        step.verb = verb;
+        step.verb = with_nodes(&step.verb, |node| if node == LEADER { substitute } else { node });
     }
-}
-
-/// Returns whether a script step refers to `node`.
-fn mentions(verb: &Verb, node: NodeId) -> bool {
-    // `map_nodes` visits the step's nodes and stops at the first error.
-    verb.map_nodes(|visited| if visited == node { Err(()) } else { Ok(visited) }).is_err()
 }

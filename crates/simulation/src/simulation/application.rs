@@ -167,7 +167,7 @@ impl Application {
     /// Returns the state as text: the value of the register, `key=value` pairs, or the number of values in a log.
     pub fn state(&self, values: &Values) -> String {
         if self.machine == StateMachine::Log {
-            return format!("{} values", self.applied);
+            return format!("{} {}", self.applied, if self.applied == 1 { "value" } else { "values" });
         }
         let pairs: Vec<String> = self
             .store

@@ -19,6 +19,7 @@ mod nodes;
 mod progress;
 mod queue;
 mod random;
+pub(crate) mod role_binding;
 mod script;
 #[doc(hidden)]
 pub mod step_failure;
@@ -34,7 +35,7 @@ pub use application::{Application, Delivery, FIRST_ONE_SHOT};
 pub use clients::{ClientOperation, Clients};
 pub use network::{InFlight, Network};
 pub use random::Random;
-pub(crate) use script::{Attempt, StepOrigin};
+pub(crate) use script::StepOrigin;
 pub use step_failure::RoleError;
 pub(crate) use step_notes::SendDetails;
 pub use timeline::{Branch, Timeline};

@@ -77,6 +77,8 @@ pub struct Network {
     pub(super) stalled: Vec<StalledConnection>,
     /// The delays that `fix-delay` steps have set. The last one that covers a link applies.
     pub(super) fixed_delays: Vec<FixedDelay>,
+    /// The result of the last [`Network::draw_late`].
+    pub(super) last_late_arrival: Option<u64>,
     /// The delays that a `destabilize` step has set.
     pub(super) lateness: Option<Lateness>,
     /// The start and end of each period in which Δ does not hold, in µs. The last end is GST, which may be in the
@@ -112,6 +114,7 @@ impl Network {
             delays_in_order: config.links == Links::InOrder,
             stalled: Vec::new(),
             fixed_delays: Vec::new(),
+            last_late_arrival: None,
             lateness: None,
             loses_after_gst: false,
             suppresses_loss: false,
@@ -383,8 +386,10 @@ impl Network {
     /// Draws whether a message that is sent now is late, and if so returns the time of its arrival.
     #[inline]
     pub(super) fn draw_late(&mut self, now: u64) -> Option<u64> {
+        self.last_late_arrival = None;
         let Lateness { share_ppm, min_us, max_us } = self.lateness?;
-        self.random.chance(share_ppm).then(|| now + self.random.within(min_us, max_us))
+        self.last_late_arrival = self.random.chance(share_ppm).then(|| now + self.random.within(min_us, max_us));
+        self.last_late_arrival
     }
 }
 

@@ -2,6 +2,7 @@
 //! *interventions* (the actions that the user takes during a run).
 
 use super::network::InFlight;
+use super::role_binding::RoleBinder;
 use super::step_failure::{StepError, StepFailure};
 use super::traffic::{MessageHandle, matches_pattern};
 use super::types::EndReason;
@@ -104,6 +105,8 @@ pub(super) struct Script {
     pub retries: Option<Retries>,
     /// The steps of the script and of the user so far. A manual scheduler records none.
     pub attempts: PersistentVec<Attempt>,
+    /// Rewrites each step before it is executed, if the script comes from another run.
+    pub binder: Option<Box<RoleBinder>>,
 }
 
 impl Script {

@@ -10,6 +10,8 @@ pub mod broadcast;
 pub mod change;
 pub mod decision;
 pub mod liars;
+#[doc(hidden)]
+pub mod limit;
 pub mod log;
 pub mod network;
 pub mod nodes;

@@ -37,6 +37,9 @@ pub enum OrderClaim {
     /// The broadcast promises this order, and all deliveries so far have kept it. `None` if it promises no order.
     #[doc(hidden)]
     Holds(Option<Order>),
+    /// This many messages have been delivered by these crashed nodes, and by no node that is up.
+    #[doc(hidden)]
+    OnlyAtCrashed { nodes: NodeSet, messages: usize },
     /// Explains the order that the broadcast promises.
     #[doc(hidden)]
     Definition(Option<Order>),
@@ -103,6 +106,9 @@ impl OrderClaim {
             }
             OrderClaim::Skipped(messages) => {
                 format!("{} delivered, but the nodes’ sequences differ.", upper(&count(messages, "message", "messages")))
+            }
+            OrderClaim::OnlyAtCrashed { nodes: crashed, messages } => {
+                format!("Only the crashed {} delivered {}.", nodes(crashed), count(messages, "message", "of the messages"))
             }
             OrderClaim::Holds(None) => "No order is promised.".to_owned(),
             OrderClaim::Holds(Some(order)) => format!("{} order holds.", upper(order.name())),

@@ -3,7 +3,7 @@
 
 use super::{
     BroadcastClaim, DecisionClaim, LiarClaim, LogClaim, NetworkClaim, NodeClaim, OrderClaim, PaxosClaim, RoundClaim,
-    StallClaim, Verdict, change::ChangeClaim, decision::DuelClaim,
+    StallClaim, Verdict, change::ChangeClaim, decision::DuelClaim, limit::LimitClaim,
 };
 use consensus_engine::protocol::ProtocolInfo;
 
@@ -37,6 +37,7 @@ statement!(
     Liars(LiarClaim),
     Stall(StallClaim),
     Change(ChangeClaim),
+    Limit(LimitClaim),
     Verdict(Verdict)
 );
 
@@ -56,6 +57,7 @@ impl Statement {
             Statement::Liars(claim) => claim.sentence(),
             Statement::Stall(claim) => claim.sentence(),
             Statement::Change(claim) => claim.sentence(),
+            Statement::Limit(claim) => claim.sentence(),
             Statement::Verdict(claim) => claim.sentence(protocol),
         }
     }

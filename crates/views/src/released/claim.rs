@@ -33,6 +33,7 @@ macro_rules! claim {
                     Statement::Order(claim) => Claim::Verdict(Verdict::Because(claim.sentence())),
                     Statement::Stall(claim) => Claim::Verdict(Verdict::Because(claim.sentence())),
                     Statement::Change(claim) => Claim::Verdict(Verdict::Because(claim.sentence())),
+                    Statement::Limit(claim) => Claim::Verdict(Verdict::Because(claim.sentence())),
                     Statement::Liars(claim) => Claim::Verdict(Verdict::Because(claim.sentence())),
                 }
             }

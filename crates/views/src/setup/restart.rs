@@ -4,7 +4,7 @@
 use super::networks::{LateMessages, is_proposal, opens_at, round_down_to_ms, steps_with_times};
 use super::{OPENING_US, choices::BEFORE_FAULT_US, liars, prelude};
 use consensus_engine::internal::Control;
-use consensus_engine::internal::replay::{FaultReplay, FaultSchedule, Omission};
+use consensus_engine::internal::replay::{FaultReplay, FaultSchedule, Omission, is_repair};
 use consensus_engine::protocol::liars::ByzantineConfig;
 use consensus_engine::protocol::{Problem, SettingValue};
 use consensus_engine::scenario::{Action, Model, Scenario, Scheduler, Step, Verb};
@@ -38,7 +38,7 @@ fn is_setup(scenario: &Scenario, at_us: u64, verb: &Verb) -> bool {
 }
 
 fn is_fault(verb: &Verb) -> bool {
-    !is_proposal(verb) && !Control::fixes_delay(verb)
+    !is_proposal(verb) && !is_repair(verb) && Control::of(verb).is_none()
 }
 
 /// Returns the scenario with its protocol, nodes, network and inputs, but without faults.

@@ -76,6 +76,7 @@ pub fn RunSentence(props: &RunSentenceProps) -> Html {
     let [_summary, first_promise, ..] = words::promises(model);
     let hint = if matches!(timing, Timing::Ended { .. }) { words::MODELS } else { first_promise };
 
+    let lacks_progress = matches!(remaining_guarantees, Some(Outlook::SafeWithoutProgress | Outlook::WithoutProgress));
     html! {
         <>
             <div class="run-line">
@@ -109,7 +110,7 @@ pub fn RunSentence(props: &RunSentenceProps) -> Html {
                 </div>
             </div>
             if let Some((warning, note)) = network_words::note(scenario.protocol, timing, remaining_guarantees) {
-                <p class={classes!("outside", warning.map(|_| "unsafe"))} id="outside">
+                <p class={classes!("outside", warning.map(|_| "unsafe"), lacks_progress.then_some("unpromised"))} id="outside">
                     if let Some(warning) = warning {
                         <b><span aria-hidden="true">{ "!" }</span>{ warning }</b>{ " " }
                     }

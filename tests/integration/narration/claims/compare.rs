@@ -191,7 +191,7 @@ fn a_lasting_stall_outlasts_its_comparison() {
 fn a_replica_that_cannot_recover_is_the_reason_of_its_stall() {
     let comparing = compared(open("C1").recording(), Kind::Protocols);
     let labels: Vec<_> = comparing.comparison.marks(620.0).into_iter().map(|mark| mark.label).collect();
-    assert_eq!(labels, ["the leader crashes", "the leader restarts", "n1 and n3 are cut off"]);
+    assert_eq!(labels, ["the leader crashes", "the leader restarts", "the leader and one follower are cut off"]);
     let (when, reason) = words::stalls(comparing.stalls(3), comparing.comparison.span).pop().unwrap();
     assert!(when.ends_with("s on:") && reason.contains("n0 has lost the log"), "{when} {reason}");
 }

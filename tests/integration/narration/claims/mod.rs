@@ -16,6 +16,7 @@ mod known_cases;
 mod known_pictures;
 mod letters;
 mod liars;
+mod limits;
 mod log;
 mod main_button;
 mod network;
@@ -82,6 +83,7 @@ fn check(claim: &Statement, moment: &Moment<'_>) -> Checked {
         Statement::Liars(claim) => liars::check(claim, moment),
         Statement::Stall(claim) => root_causes::check(claim, moment),
         Statement::Change(claim) => change::check(claim, moment),
+        Statement::Limit(claim) => limits::check(claim, moment),
         Statement::Verdict(claim) => stage::verdict(claim, moment),
     }
 }

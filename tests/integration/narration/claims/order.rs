@@ -96,6 +96,12 @@ pub fn check(claim: &OrderClaim, moment: &Moment<'_>) -> Checked {
             ensure!(order == promised && world.monitor().violated().is_none());
             ensure!(order != Some(Order::Total) || one_order(witness));
         }
+        OrderClaim::OnlyAtCrashed { nodes, messages } => {
+            let at_up_nodes = distinct(witness.up.iter().flat_map(|node| witness.list(node)));
+            let at_crashed = distinct(nodes.iter().flat_map(|node| witness.list(node)));
+            ensure!(nodes.is_disjoint(witness.up));
+            ensure!(messages == at_crashed.iter().filter(|command| !at_up_nodes.contains(command)).count());
+        }
         OrderClaim::Lacks(ref counterexample) => lacks(counterexample, moment)?,
         OrderClaim::Skipped(messages) => {
             ensure!(messages == distinct(witness.all.iter().flat_map(|node| witness.list(node))).len());

@@ -45,7 +45,7 @@ fn each_explanation_has_the_true_cause_and_no_other() {
         ("raft-votes", Stalled, &["about 2.8 s", "150 to 300 ms", "rejections"], &["Votes arrive"]),
         ("pbft-one-way-cut", Slow, &["link from n3 to n2"], &["No quorum"]),
         ("floodset-long-rounds", Slow, &["round lasts 900 ms", "Setting round_ms to"], &["n1"]),
-        ("equal-timeouts", Stalled, &["vary too little", "election_timeout_ms to between 3 and 6 s"], &[]),
+        ("equal-timeouts", Stalled, &["do not vary", "election_timeout_ms to between 666 and 1000 ms"], &[]),
         ("grown-then-crash", Recovering, &["grew earlier"], &["too short"]),
         ("one-leader", Stalled, &["time out before their votes return"], &["after another"]),
         ("rejoin-deposes-leader", Recovering, &["higher term from n0", "pre_vote"], &[]),

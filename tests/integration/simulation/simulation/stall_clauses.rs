@@ -214,6 +214,10 @@ impl Reading<'_> {
                 says(["three rounds", "four rounds", "five rounds"][usize::from(scenario.nodes) - 3])
             }
             _ if says("the timeout is") => armed().any(|us| us == range_us(clause).1),
+            _ if says("stopped growing") => {
+                armed().max() >= armed().min().map(|shortest_us| 64 * shortest_us)
+                    && scenario.settings.iter().any(|(name, _)| *name == "growing_timeouts")
+            }
             _ if says("has grown to") => {
                 armed().any(|us| us == range_us(clause).1) && armed().min() < Some(range_us(clause).1)
             }

@@ -10,10 +10,14 @@ impl MultiPaxos {
         if !self.disk_lost {
             return true;
         }
-        // In Paxos Made Live §5.1, such a node may vote again after it has observed a complete instance.
-        let may_vote = config.broken == Some(Broken::WipedVotes) && self.chosen > 0;
+        let may_vote = self.votes_without_disk(config);
         ctx.report(if may_vote { rule::VOTE_WITHOUT_DISK } else { rule::DISK_LOST }, ());
         may_vote
+    }
+
+    /// In Paxos Made Live §5.1, a node without its disk may vote again after it has observed a complete instance.
+    pub(super) fn votes_without_disk(&self, config: &Config) -> bool {
+        config.broken == Some(Broken::WipedVotes) && self.chosen > 0
     }
 
     /// Promises `ballot`, which must be above the last promise, and persists it before any answer is sent (§2.5).

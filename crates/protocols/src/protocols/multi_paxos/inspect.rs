@@ -36,9 +36,9 @@ impl Inspect for MultiPaxos {
         }
     }
 
-    fn role(&self, _: &Config) -> NodeRole {
+    fn role(&self, config: &Config) -> NodeRole {
         match self.phase {
-            Phase::Following if self.disk_lost => NodeRole::Learner,
+            Phase::Following if self.disk_lost && !self.votes_without_disk(config) => NodeRole::Learner,
             Phase::Following => NodeRole::Follower,
             Phase::Preparing { .. } => NodeRole::Candidate,
             Phase::Leading(_) => NodeRole::Leader,

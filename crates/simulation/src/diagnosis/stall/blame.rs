@@ -4,7 +4,7 @@ use super::faults::Fault;
 use super::repair::Repair;
 use super::trial::{Budget, Rerun};
 use super::{FAILOVER_STEPS, timely_step_us};
-use crate::replay::FaultReplay;
+use crate::replay::{FaultReplay, FaultSchedule};
 use crate::simulation::World;
 
 /// Returns the faults whose removal has helped. Timeouts count only if no repair works without them.
@@ -51,7 +51,7 @@ async fn commits_without_loss(world: &World) -> Option<bool> {
     let settled_at = waiting_since + FAILOVER_STEPS * timely_step_us(world);
 
     let mut budget = Budget::default();
-    let mut rerun = Rerun::new(FaultReplay::until(world, world.now(), 0).scenario.into())?;
+    let mut rerun = Rerun::new(FaultReplay::until(&FaultSchedule::of(world), world.now(), 0).scenario.into())?;
     rerun.advance(&mut budget, last_commit_at, |_| false).await?;
     rerun.world.suppress_loss();
     let has_committed = |copy: &World| copy.last_new_delivery_at() > settled_at;

@@ -14,6 +14,7 @@ use crate::diagnosis::{Cause, Diagnosis};
 use crate::english::capitalized;
 use crate::scenario::Action;
 use crate::simulation::World;
+use consensus_protocols::protocol::growing_timeouts::MAX_FACTOR;
 use consensus_protocols::protocol::{Problem, TimingModel};
 
 /// The description of a stall, in four parts. A part that does not apply is empty.
@@ -71,6 +72,7 @@ impl Explanation {
             None if world.scenario().variant == "correct" => unconfirmed_cause(world),
             None => "No repair was found. This variant skips one of the protocol’s rules.".to_owned(),
         };
+        let reason = sentences([reason, capped_timeouts(world, finding)]);
         // A long standstill matters more than the speed after it.
         let stands_still = finding.is_long_wait() && finding.next_commit_at(world).is_some();
         let shown = if stands_still { Progress::Recovering } else { finding.progress };
@@ -108,6 +110,17 @@ impl Explanation {
     pub fn text(&self) -> String {
         sentences([&self.reason, &self.waiting, &self.ending].map(String::clone))
     }
+}
+
+/// Says that growing timeouts have reached their limit, if they are still too short.
+fn capped_timeouts(world: &World, finding: &Finding) -> String {
+    let timeout_us = finding.evidence.timeout.map(|timeout| timeout.in_force_us(world).0);
+    let are_too_short =
+        timeout_us.zip(finding.evidence.round_trip_us).is_some_and(|(timeout, round_trip)| timeout < round_trip);
+    if !are_too_short || world.has_unbounded_adversary() || world.cluster().max_timeout_factor() < MAX_FACTOR {
+        return String::new();
+    }
+    format!("Timeouts have stopped growing at the simulator’s limit of {MAX_FACTOR} times their setting.")
 }
 
 /// Names the run's only fault, for a stall that no experiment has explained.

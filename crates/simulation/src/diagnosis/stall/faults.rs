@@ -171,6 +171,16 @@ pub(super) fn longer_timeouts(world: &World, delay_us: u64) -> Settings {
     settings
 }
 
+/// Returns a range for the first timeout that is meant to be random but has one value. The range is no longer than that
+/// value, so it can help only by its variation.
+pub fn varied_timeouts(world: &World) -> Option<Vec<(&'static str, SettingValue)>> {
+    let mut ranges =
+        world.scenario().protocol.settings.iter().filter(|setting| matches!(setting.kind, SettingKind::Timeout { .. }));
+    let name = ranges.next()?.name;
+    let (min_ms, max_ms) = world.setting_range_ms(name)?;
+    (min_ms == max_ms && max_ms > 2).then(|| vec![(name, SettingValue::Range(2 * max_ms / 3, max_ms))])
+}
+
 /// Returns whether links are cut, other than those of crashed nodes that the protocol can do without.
 fn has_relevant_cuts(world: &World) -> bool {
     let (network, up) = (world.network(), world.up());

@@ -22,6 +22,7 @@ mod watch;
 
 pub use conditions::has_cause;
 pub use explanation::Explanation;
+pub use faults::varied_timeouts;
 pub use repair::{Repair, Replay};
 pub use root_cause::{RootCause, UnavailablePrimaries};
 pub use watch::StallWatch;

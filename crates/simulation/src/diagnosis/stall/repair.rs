@@ -2,7 +2,7 @@
 
 use super::faults::{Fault, set_all};
 use super::trial::horizon_us;
-use crate::replay::FaultReplay;
+use crate::replay::{FaultReplay, FaultSchedule};
 use crate::scenario::{Action, Scenario, Step};
 use crate::simulation::World;
 use crate::sorting::CompactSort;
@@ -53,7 +53,7 @@ impl Replay {
             return None;
         }
         let now = world.now();
-        let FaultReplay { mut scenario, .. } = FaultReplay::until(world, now, horizon_us(world));
+        let FaultReplay { mut scenario, .. } = FaultReplay::until(&FaultSchedule::of(world), now, horizon_us(world));
         let mut changed = Vec::new();
         for fault in faults {
             match (fault, fault.actions(world).pop()) {

@@ -1,9 +1,10 @@
 //! Finds the smallest sets of faults whose removal makes a run commit, by trying them on copies.
 
-use super::faults::{Fault, Settings, long_rounds};
+use super::faults::{Fault, Settings, long_rounds, varied_timeouts};
 use super::repair::{Repair, Replay};
 use super::trial::{Budget, Rerun, Trial, horizon_us};
 use crate::diagnosis::unavailable_nodes;
+use crate::replay::FaultSchedule;
 use crate::scenario::{Action, Verb};
 use crate::simulation::World;
 use crate::sorting::CompactSort;
@@ -59,6 +60,13 @@ impl Search<'_> {
             && let Some(replay) = self.working_replay(&rounds).await
         {
             return vec![Repair { replay: Some(replay), ..Repair::new(self.world, rounds) }];
+        }
+
+        // If equal timeouts keep splitting the votes, any other change can end that by luck.
+        if let Some(varied) = varied_timeouts(self.world).map(|settings| vec![Fault::ShortTimeouts(settings)])
+            && self.works(&varied).await
+        {
+            return vec![self.complete(varied).await];
         }
 
         let mut sets = self.smallest_sets(&faults).await;
@@ -163,6 +171,7 @@ impl Search<'_> {
     async fn working_replay(&mut self, faults: &[Fault]) -> Option<Replay> {
         let replay = Replay::without(self.world, faults)?;
         let mut rerun = Rerun::new(replay.scenario.clone())?;
+        rerun.world.follow_roles(FaultSchedule::of(self.world).roles());
         rerun.advance(&mut self.budget, self.world.now(), |_| false).await?;
         (super::has_decided(&rerun.world) || self.run_trial(rerun.world.fork()).await.is_some()).then_some(replay)
     }

@@ -61,6 +61,15 @@ impl World {
         copy
     }
 
+    /// Returns a copy without a trace that has executed the faults of its script, or else `max_events` further events.
+    pub(crate) fn after_faults(&self, max_events: u32) -> World {
+        let mut copy = self.clone();
+        copy.options = Options { trace: false, properties: false };
+        let limit = copy.events.saturating_add(max_events);
+        while !copy.network.manual() && copy.has_node_faults_ahead() && copy.events < limit && copy.step() {}
+        copy
+    }
+
     /// Returns the steps that are still to come as optional steps with times, without the expectations.
     pub(crate) fn remaining_steps(&self) -> Vec<Step> {
         let mut steps = Vec::new();

@@ -3,9 +3,12 @@
 
 use super::World;
 use crate::scenario::condition::NodeState;
+use crate::scenario::control::Control;
 use crate::scenario::{FOLLOWER, LEADER, Verb};
+use crate::simulation::role_binding::{PresentRoles, RoleBinder, StepRole, named_nodes};
 use crate::simulation::step_failure::{RoleError, VerbError};
-use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet};
+use std::sync::Arc;
 
 impl World {
     /// Returns the node in `state` that has the role `name`, or `name` itself if it is an ordinary id.
@@ -28,6 +31,34 @@ impl World {
             FOLLOWER => candidates.find(|node| led_epoch(node).is_none()).ok_or(RoleError::NoFollower(state)),
             id => Ok(id),
         }
+    }
+
+    /// Lets the faults of the script follow their `roles`. The run rewrites each step when it is due, so its scenario
+    /// repeats it without them.
+    #[doc(hidden)]
+    pub fn follow_roles(&mut self, roles: &[StepRole]) {
+        if self.scenario.protocol.model().leadership != LeaderModel::None && !roles.is_empty() {
+            self.script.binder = Some(Box::new(RoleBinder::new(roles.to_vec(), self.scenario.nodes)));
+        }
+    }
+
+    /// Returns whether a step that is still to come would be rewritten.
+    pub(crate) fn has_unbound_steps(&self) -> bool {
+        self.script.binder.is_some() && self.has_node_faults_ahead()
+    }
+
+    /// Returns whether a step that is still to come has a fault or a repair for some nodes.
+    pub(crate) fn has_node_faults_ahead(&self) -> bool {
+        let names_node = |verb: &Verb| !named_nodes(verb).is_empty() && !Control::fixes_delay(verb);
+        self.scenario.script[self.script.next..].iter().any(|step| names_node(&step.verb))
+    }
+
+    pub(super) fn bind_next_step(&mut self) {
+        let Some(mut binder) = self.script.binder.take() else { return };
+        let present = PresentRoles { leader: self.try_node_named(LEADER, NodeState::Up).ok(), running: self.running() };
+        let step = &mut Arc::make_mut(&mut self.scenario).script[self.script.next];
+        step.verb = binder.bind(step.at_us, &step.verb, present);
+        self.script.binder = Some(binder);
     }
 
     /// Replaces the roles in a script instruction with node ids. Fails if no node has the role, or if the instruction

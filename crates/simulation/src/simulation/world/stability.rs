@@ -53,6 +53,7 @@ impl World {
             self.set_gst(self.now);
             self.withholding.limit_to(self.now + self.network.config.delta_us);
         }
+        self.withholding.forget_late_messages();
         self.reschedule_arrivals(None);
     }
 
@@ -98,6 +99,7 @@ impl World {
                 Some(release_at) => release_at,
                 None => arrival(self, &flight),
             };
+            let at = at.max(self.withholding.earliest_arrival(flight.id));
             let at = self.network.enforce_fifo(flight.from, flight.to, at);
             self.schedule_arrival(slot, at);
         }

@@ -79,6 +79,7 @@ impl World {
             }
             return;
         }
+        self.bind_next_step();
         let scenario = self.scenario.clone();
         let index = self.script.next;
         self.script.next += 1;

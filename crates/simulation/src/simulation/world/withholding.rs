@@ -12,6 +12,8 @@
 //! | partially synchronous | Δ after it was sent or after GST, whichever is later |
 //! | asynchronous | after many times the longest timeout, so that every delay is finite |
 //!
+//! A message that a `destabilize` step has made late never arrives sooner because of the adversary.
+//!
 //! Unlike the `adversary` scheduler, this adversary does not search future states, so it can start and stop at any
 //! point of a run with clients.
 
@@ -54,6 +56,10 @@ pub(super) struct Withholding {
     periods: Vec<Period>,
     /// The withheld messages, sorted by id.
     messages: VecDeque<Withheld>,
+    /// The ids and arrivals of the messages that are late without the adversary, sorted by id.
+    late_messages: VecDeque<(u32, u64)>,
+    /// The time at which it has first let a message arrive that it was free to withhold for longer, in µs.
+    gave_up_at: Option<u64>,
     /// By receiver: a lower bound on the epochs of its withheld messages. It spares most events a search of them.
     min_epochs: [u64; MAX_NODES],
     /// The time until which the delays were last extended, in µs.
@@ -73,7 +79,9 @@ impl Withholding {
         }
         self.active = true;
         self.next_review_at = 0;
+        self.gave_up_at = None;
         self.messages.clear();
+        self.late_messages.clear();
     }
 
     pub fn stop(&mut self, now: u64) {
@@ -102,6 +110,24 @@ impl Withholding {
         let min_epoch = &mut self.min_epochs[message.to.index()];
         *min_epoch = message.epoch.min(*min_epoch);
         self.messages.push_back(message);
+    }
+
+    /// Returns the time before which the adversary must not let message `id` arrive, in µs.
+    pub fn earliest_arrival(&self, id: u32) -> u64 {
+        let index = self.late_messages.binary_search_by_key(&id, |(id, _)| *id);
+        index.map_or(0, |index| self.late_messages[index].1)
+    }
+
+    fn add_late_message(&mut self, id: u32, arrives_at: u64, now: u64) {
+        while self.late_messages.front().is_some_and(|(_, arrives_at)| *arrives_at < now) {
+            self.late_messages.pop_front();
+        }
+        self.late_messages.push_back((id, arrives_at));
+    }
+
+    /// Lets the late messages arrive sooner, because the network has its usual delays again.
+    pub fn forget_late_messages(&mut self) {
+        self.late_messages.clear();
     }
 
     /// Withholds no message beyond `deadline`, in µs.
@@ -141,6 +167,12 @@ impl World {
         &self.withholding.periods
     }
 
+    /// Returns when the present adversary has first given up waiting for a receiver to change its epoch, in µs.
+    #[doc(hidden)]
+    pub fn adversary_gave_up_at(&self) -> Option<u64> {
+        self.withholding.gave_up_at.filter(|_| self.withholding.active)
+    }
+
     /// Returns whether the adversary withholds message `id` at present.
     pub fn is_withheld(&self, id: u32) -> bool {
         self.withholding.until(id, self.now).is_some()
@@ -163,8 +195,14 @@ impl World {
     pub(super) fn begin_withholding(&mut self, has_moved_gst: bool) {
         self.withholding.has_moved_gst = has_moved_gst;
         self.withholding.start(self.now);
+        self.network.last_late_arrival = None;
         let slots: Vec<u32> = self.oldest_first(|flight| !flight.held).map(|(slot, _)| slot).collect();
         for slot in slots {
+            let InFlight { id, from, to, sent_at, arrives_at, .. } = self.traffic[slot];
+            let is_late = arrives_at > sent_at + self.network.usual_delay() + self.network.slowness(from, to);
+            if is_late && self.network.lateness.is_some() {
+                self.withholding.add_late_message(id, arrives_at, self.now);
+            }
             self.try_withhold(slot);
         }
         self.reschedule_arrivals(None);
@@ -184,9 +222,12 @@ impl World {
 
     /// Withholds the message that was just sent, if it could lead to progress.
     pub(super) fn withhold(&mut self, slot: u32) {
+        let InFlight { id, from, to, .. } = self.traffic[slot];
+        if let Some(arrives_at) = self.network.last_late_arrival.take() {
+            self.withholding.add_late_message(id, arrives_at + self.network.slowness(from, to), self.now);
+        }
         if let Some(until) = self.try_withhold(slot) {
-            let InFlight { from, to, .. } = self.traffic[slot];
-            let at = self.network.enforce_fifo(from, to, until);
+            let at = self.network.enforce_fifo(from, to, until.max(self.withholding.earliest_arrival(id)));
             self.schedule_arrival(slot, at);
         }
     }
@@ -235,6 +276,9 @@ impl World {
         let max_delay_us = MAX_AWAITED_TIMEOUTS.saturating_mul(self.longest_wait_us());
         let next_review_at = self.now + REVIEW_US.max((self.now - self.traffic[slot].sent_at) / 2);
         if self.extended_delay(due, max_delay_us, next_review_at).is_none() {
+            if self.extended_delay(due, u64::MAX, next_review_at).is_some() {
+                self.withholding.gave_up_at.get_or_insert(self.now);
+            }
             return false;
         }
         self.withholding.next_review_at = next_review_at;

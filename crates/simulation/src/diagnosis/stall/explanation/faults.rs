@@ -1,7 +1,7 @@
 //! Describes faults, and their removal.
 
 use super::{between, duration, range, sentence};
-use crate::diagnosis::stall::faults::Fault;
+use crate::diagnosis::stall::faults::{Fault, varied_timeouts};
 use crate::diagnosis::stall::leaders;
 use crate::diagnosis::{is_or_are, names};
 use crate::english::{self, percent};
@@ -128,6 +128,9 @@ fn clause(world: &World, group: &[Fault]) -> String {
         Fault::Paused(_) => format!("{nodes_are} paused"),
         Fault::Crashed(_) => format!("{nodes_are} down"),
         Fault::LongRounds(_) => "the rounds are much longer than the delays".to_owned(),
+        Fault::ShortTimeouts(settings) if varied_timeouts(world).as_ref() == Some(settings) => {
+            "the timeouts do not vary".to_owned()
+        }
         Fault::ShortTimeouts(_) => {
             let assumption = world.timing_breaches().first().map(|breach| breach.assumption);
             assumption.unwrap_or(TimingAssumption::LongTimeouts).breach().to_owned()

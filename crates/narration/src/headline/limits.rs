@@ -1,0 +1,36 @@
+//! Says so if a limit of the simulator, and not the theory, decides how a run fares against an adversary.
+
+use super::decision;
+use super::suggestion::Suggestion;
+use super::summary::Summary;
+use consensus_engine::protocol::{NodeId, Problem, TimingModel};
+use consensus_engine::simulation::World;
+use consensus_views::claims::limit::LimitClaim;
+use consensus_views::state::run;
+
+/// Adds the limit that matters at present to `summary`, if there is one.
+pub(super) fn add(world: &World, mut summary: Summary) -> Summary {
+    if !world.has_unbounded_adversary() || world.network().manual() {
+        return summary;
+    }
+    if let Some(at_us) = world.adversary_gave_up_at()
+        && world.last_new_delivery_at() >= at_us
+    {
+        return summary.with_emphasis(Some(LimitClaim::AdversaryGaveUp(at_us)));
+    }
+    let Some(proposer) = lone_proposer(world) else { return summary };
+    let rival = run::taking_part(world).without(proposer).iter().last();
+    summary.suggestions.splice(..0, rival.map(|node| Suggestion::propose(world, node)));
+    summary.with_emphasis(Some(LimitClaim::LoneProposer(proposer)))
+}
+
+/// Returns the only proposer of a run with ballots that can still decide.
+fn lone_proposer(world: &World) -> Option<NodeId> {
+    let protocol = world.scenario().protocol;
+    let has_ballots = protocol.problem == Problem::Consensus && protocol.timing == TimingModel::PartiallySynchronous;
+    let proposers = decision::proposers(world);
+    let is_lone =
+        proposers.len() == 1 && proposers.is_subset(run::running(world)) && world.scenario().clients.is_none();
+    let is_open = world.max_delivered_index() == 0 && world.can_progress();
+    if has_ballots && is_lone && is_open { proposers.iter().next() } else { None }
+}

@@ -1,0 +1,122 @@
+//! Checks the claims about the simulator's limits, and the explanations of runs that such a limit decides.
+
+use crate::claims::Checked;
+use crate::claims::known_cases::assert_says;
+use consensus_engine::protocol::NodeSet;
+use consensus_engine::scenario::Scenario;
+use consensus_engine::session::Session;
+use consensus_engine::simulation::{EventKind, World};
+use consensus_views::claims::limit::LimitClaim;
+use serde_json::{Value, json};
+use test_support::ensure;
+use test_support::visitor::Moment;
+
+pub fn check(claim: &LimitClaim, moment: &Moment<'_>) -> Checked {
+    let Moment { world, witness, .. } = *moment;
+    ensure!(world.has_active_adversary());
+    match *claim {
+        LimitClaim::LoneProposer(node) => {
+            let requests = world.trace().events.iter().filter(|event| event.kind == EventKind::Ask);
+            ensure!(requests.map(|event| event.node).collect::<NodeSet>().is_subset(NodeSet::of(node)));
+            ensure!(witness.deliveries.is_empty());
+        }
+        LimitClaim::AdversaryGaveUp(at_us) => ensure!(at_us >= 10_000_000 && world.last_new_delivery_at() >= at_us),
+    }
+    Ok(())
+}
+
+/// Runs a scenario for `ms`. `fields` has all but its version and its end.
+fn run(ms: u64, mut fields: Value) -> Session {
+    fields["version"] = 1.into();
+    fields["stop"] = json!({"at_ms": 600_000});
+    let mut session = Session::new(Scenario::from_json(fields.to_string()).unwrap()).unwrap();
+    session.advance(ms * 1000);
+    session
+}
+
+fn stall(session: &Session) -> Value {
+    serde_json::from_str::<Value>(&session.report().json()).unwrap()["stalled"].clone()
+}
+
+#[test]
+fn a_lone_proposer_is_only_delayed_and_is_offered_a_rival() {
+    let fields = json!({"protocol": "paxos", "nodes": 3, "network": {"model": "asynchronous"},
+        "script": [{"do": "start-adversary"}, {"do": "propose", "node": 0, "value": "tea"}]});
+    let view = assert_says(&mut run(4000, fields.clone()), &["No rival interrupts n0"], &["gave up"]);
+    assert!(view.headline.suggestion.as_ref().unwrap().label.contains("n2"));
+    assert_says(&mut run(70_000, fields), &["tea", "adversary gave up waiting at"], &["No rival"]);
+}
+
+#[test]
+fn the_limit_of_growing_timeouts_is_named() {
+    let session = run(
+        70_000,
+        json!({"protocol": "raft", "nodes": 5, "network": {"model": "partially-synchronous"}, "clients": {"count": 1, "operations": 1000},
+            "settings": {"election_timeout_ms": [10, 20], "heartbeat_ms": 3, "growing_timeouts": true, "pre_vote": false},
+            "script": [{"do": "destabilize", "min_ms": 1500, "max_ms": 2000}]}),
+    );
+    assert!(stall(&session).to_string().contains("limit of 64 times"), "{}", stall(&session));
+}
+
+#[test]
+fn timeouts_that_do_not_vary_are_blamed_before_a_harmless_fault() {
+    let session = run(
+        20_000,
+        json!({"protocol": "raft", "nodes": 5, "network": {"model": "partially-synchronous", "min_ms": 5, "delta_ms": 6},
+            "settings": {"preset": "figure-2", "election_timeout_ms": [450, 450]},
+            "script": [{"do": "slow", "node": 1, "to": 3, "by_ms": 10}]}),
+    );
+    assert!(stall(&session).to_string().contains("The timeouts do not vary."), "{}", stall(&session));
+}
+
+#[test]
+fn an_adversary_makes_no_late_message_arrive_sooner() {
+    let shortest_delay = |world: &World| {
+        let time = |event: u32| world.trace().events.get(event as usize).map(|event| event.at);
+        let messages = world.trace().messages.iter().filter(|message| message.from != message.to);
+        messages.filter_map(|message| Some(time(message.ended)? - time(message.sent)?)).min()
+    };
+    for (protocol, links) in [("ben-or-log", "any-order"), ("raft", "any-order"), ("raft", "in-order")] {
+        let session = run(
+            30_000,
+            json!({"protocol": protocol, "nodes": 3, "network": {"model": "asynchronous", "links": links}, "clients": {"count": 1, "operations": 100},
+                "script": [{"do": "destabilize", "min_ms": 1500, "max_ms": 2000}, {"at_ms": 1000, "do": "start-adversary"},
+                           {"at_ms": 20_000, "do": "stop-adversary"}]}),
+        );
+        assert!(shortest_delay(session.world()) >= Some(1_500_000), "{protocol}, {links}");
+    }
+}
+
+#[test]
+fn a_duel_is_named_although_no_proposer_gets_its_promises() {
+    let text = json!({"version": 1, "protocol": "paxos", "nodes": 3, "stop": {"events": 400},
+        "network": {"model": "asynchronous", "min_ms": 1, "scheduler": "adversary"},
+        "script": [{"do": "crash", "node": 2}, {"do": "propose", "node": 0, "value": "tea"}, {"do": "propose", "node": 1, "value": "coffee"}]});
+    let mut session = Session::new(Scenario::from_json(text.to_string()).unwrap()).unwrap();
+    session.run();
+    assert!(stall(&session).to_string().contains("n0 and n1 preempt each other"), "{}", stall(&session));
+}
+
+#[test]
+fn wiped_nodes_that_vote_again_are_no_stall() {
+    let wipe = |at_ms, node| {
+        [json!({"at_ms": at_ms, "do": "crash", "node": node}), json!({"do": "restart", "node": node, "disk": "lost"})]
+    };
+    let script = [
+        vec![json!({"at_ms": 1000, "do": "propose", "node": 0, "value": "tea"})],
+        wipe(2000, 1).into(),
+        wipe(4000, 2).into(),
+    ];
+    let fields = json!({"protocol": "multi-paxos", "nodes": 3, "variant": "wiped-votes",
+        "network": {"model": "partially-synchronous"}, "script": script.concat()});
+    assert_eq!(stall(&run(20_000, fields)), Value::Null);
+}
+
+#[test]
+fn messages_that_only_a_crashed_node_has_delivered_are_counted() {
+    let fields = json!({"protocol": "best-effort", "nodes": 3, "network": {"model": "asynchronous"},
+        "script": [{"do": "propose", "node": 0, "value": "a"}, {"at_ms": 1000, "do": "partition", "groups": [[1]]},
+                   {"do": "propose", "node": 1, "value": "b"}, {"do": "propose", "node": 1, "value": "c"},
+                   {"at_ms": 2000, "do": "crash", "node": 1}, {"at_ms": 2100, "do": "heal"}]});
+    assert_says(&mut run(2100, fields), &["Only the crashed n1 delivered two of the messages."], &["behind", "orders"]);
+}

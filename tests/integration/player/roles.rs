@@ -1,0 +1,198 @@
+//! Tests that replays and comparisons give each fault to nodes with the same roles, and each repair to the same nodes.
+
+use crate::controls::{choose_protocol, perform};
+use consensus_engine::internal::Control;
+use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::scenario::condition::NodeState;
+use consensus_engine::scenario::{Action, LEADER, Lateness, Recording, Scenario, Verb};
+use consensus_engine::session::Session;
+use consensus_engine::simulation::{EventKind, Random, World};
+use consensus_player::compare::{Comparing, FaultChoice, Kind, internal, words};
+use consensus_player::player::{Player, changes};
+use consensus_views::setup;
+use test_support::effort::TestEffort;
+use test_support::players::{opening, player_of};
+
+const LOGS: [&str; 5] = ["raft", "multi-paxos", "zab", "vr", "pbft"];
+
+fn leader(world: &World) -> Option<NodeId> {
+    world.try_node_named(LEADER, NodeState::Up).ok()
+}
+
+fn wait(player: &mut Player, ms: u64) {
+    player.run_to(player.shown() + ms * 1000);
+}
+
+/// A fault in a trace, and whether it hit the leader at either end.
+#[derive(Debug, PartialEq)]
+struct Hit {
+    at_ms: u64,
+    kind: EventKind,
+    is_leader: [bool; 2],
+}
+
+/// Replays a run event by event, and returns its faults and its last state.
+fn hits(recording: Recording, until_us: u64) -> (Vec<Hit>, World) {
+    let mut world = Session::initial_world(recording).unwrap();
+    let mut hits = Vec::new();
+    while world.now() <= until_us {
+        let leader = leader(&world);
+        assert!(world.step());
+        let event = *world.trace().events.last().unwrap();
+        let is_leader = match event.kind {
+            EventKind::Slow if event.data == 0 => continue,
+            EventKind::Crash | EventKind::Pause | EventKind::Slow | EventKind::Cut => {
+                [event.node, event.peer].map(|node| Some(node) == leader)
+            }
+            EventKind::Partition => {
+                let side = |node| NodeId::all(5).filter(|other| !world.network().is_parted(node, *other)).count();
+                [leader.is_some_and(|leader| side(leader) < 3); 2]
+            }
+            _ => continue,
+        };
+        hits.push(Hit { at_ms: event.at / 1000, kind: event.kind, is_leader });
+    }
+    (hits, world)
+}
+
+/// Returns a fault and its repair. Half of them hit the leader.
+fn random_fault(random: &mut Random, world: &World) -> (Verb, Verb) {
+    let running: Vec<NodeId> = world.up().iter().filter(|node| !world.paused(*node)).collect();
+    let any = random.one_of(&running);
+    let node = leader(world).filter(|leader| random.below(2) == 0 && running.contains(leader)).unwrap_or(any);
+    let other = NodeId((node.0 + 1 + random.below(4) as u8) % 5);
+    let [from, to] = if random.below(2) == 0 { [node, other] } else { [other, node] };
+    match random.below(6) {
+        0 => (Verb::Crash { node }, Verb::Restart { node, disk_lost: false }),
+        1 => (Verb::Pause { node }, Verb::Resume { node }),
+        2 => (Verb::Slow { node, by_us: 500_000 }, Verb::Slow { node, by_us: 0 }),
+        3 => (Verb::Cut { from, to }, Verb::Join { from, to }),
+        4 => (Verb::SlowLink { from, to, by_us: 500_000 }, Verb::SlowLink { from, to, by_us: 0 }),
+        _ => (Verb::Partition { groups: vec![NodeSet::from_iter([node, other])] }, Verb::Heal),
+    }
+}
+
+#[test]
+fn in_a_replay_each_fault_hits_nodes_with_the_same_roles_or_is_listed() {
+    let mut leader_faults = 0;
+    for seed in TestEffort::new(60, 1000).seeds() {
+        let mut random = Random::stream(seed, 101);
+        let mut player = opening();
+        choose_protocol(&mut player, random.one_of(&LOGS));
+        let mut repairs: Vec<Verb> = Vec::new();
+        for _ in 0..5 {
+            wait(&mut player, random.within(300, 2000));
+            if repairs.len() == 2 || (!repairs.is_empty() && random.below(3) == 0) {
+                perform(&mut player, [repairs.remove(random.below(repairs.len() as u64) as usize)]);
+                continue;
+            }
+            let (fault, repair) = random_fault(&mut random, player.session().world());
+            if !repairs.contains(&repair) && !repairs.contains(&Verb::Heal) {
+                perform(&mut player, [fault]);
+                repairs.push(repair);
+            }
+        }
+        // Healing also mends the cut links.
+        repairs.sort_by_key(|repair| *repair == Verb::Heal);
+        for repair in repairs {
+            wait(&mut player, 500);
+            changes::act_together(&mut player, &[Action::Step(repair)]);
+        }
+        let end_us = player.shown() + 1000;
+        let (original, _) = hits(player.session().recording(), end_us);
+
+        choose_protocol(&mut player, random.one_of(&LOGS));
+        changes::replay_faults(&mut player).unwrap();
+        player.run_to(end_us);
+        let listed = changes::unrepeated_faults(&player).unwrap_or_default();
+        let (replayed, world) = hits(player.session().recording(), end_us);
+        for hit in &original {
+            let repeated = replayed.iter().find(|other| (other.at_ms, other.kind) == (hit.at_ms, hit.kind));
+            let is_listed = listed.contains(&format!("{:?}", hit.kind).to_lowercase());
+            assert!(
+                repeated.map_or(is_listed, |other| other == hit),
+                "seed {seed}: {hit:?} became {repeated:?}: {listed}"
+            );
+            leader_faults += usize::from(repeated.is_some() && hit.is_leader.contains(&true));
+        }
+        let network = world.network();
+        let is_sound = |node| world.up().contains(node) && !world.paused(node) && network.slowness(node, node) == 0;
+        let is_repaired =
+            NodeId::all(5).all(is_sound) && network.is_fully_connected() && network.slow_links().is_empty();
+        assert!(is_repaired, "seed {seed}: {:?}", world.scenario().script);
+    }
+    assert!(leader_faults > 30, "{leader_faults}");
+}
+
+/// Computes the drawn run of each protocol.
+fn compare(recording: Recording) -> Comparing {
+    let mut comparing = Comparing::new(recording, Kind::Protocols).unwrap();
+    while comparing.comparison.bars.iter().any(|bar| bar.still.is_empty()) && comparing.advance(10_000) {}
+    comparing
+}
+
+#[test]
+fn compare_cuts_off_each_protocols_own_leader_and_says_so() {
+    let mut player = opening();
+    let own_fault = FaultChoice::Partition.applied_to(player.session().recording()).unwrap();
+    perform(&mut player, [Verb::Partition { groups: vec![[2, 3].into_iter().map(NodeId).collect()] }]);
+    wait(&mut player, 2600);
+    perform(&mut player, [Verb::Heal]);
+    for recording in [player.session().recording(), own_fault] {
+        let comparison = compare(recording).comparison;
+        assert!(words::faults_described(&comparison).ends_with(": the leader and one follower are cut off."));
+        for bar in comparison.bars.iter().filter(|bar| LOGS.contains(&bar.scenario.protocol.id)) {
+            let (hits, _) = hits(Recording::new(Scenario::clone(&bar.scenario)), 3_000_000);
+            assert!(hits[0].is_leader[0] && !bar.gaps.is_empty(), "{}", bar.scenario.protocol.id);
+        }
+    }
+}
+
+#[test]
+fn a_smaller_cluster_gets_the_faults_that_fit_and_no_replay_of_nothing() {
+    let resize = |player: &mut Player| changes::start_changed(player, |scenario| setup::resized(scenario, 3)).unwrap();
+    let mut player = opening();
+    perform(&mut player, [Verb::Partition { groups: vec![[3, 4].into_iter().map(NodeId).collect()] }, Verb::Heal]);
+    resize(&mut player);
+    assert!(!changes::can_replay_faults(&player));
+
+    let mut player = opening();
+    perform(&mut player, [Verb::Crash { node: NodeId(4) }]);
+    resize(&mut player);
+    changes::replay_faults(&mut player).unwrap();
+    let (hits, _) = hits(player.session().recording(), 3_000_000);
+    assert!(matches!(hits[..], [Hit { kind: EventKind::Crash, is_leader: [false, false], .. }]), "{hits:?}");
+}
+
+#[test]
+fn what_follows_taking_over_is_listed() {
+    let mut player = opening();
+    perform(&mut player, [Verb::Crash { node: NodeId(0) }]);
+    let [suspend, hand_back] = [Control::Suspend, Control::HandBack].map(Verb::from);
+    perform(&mut player, [suspend, hand_back, Verb::Crash { node: NodeId(1) }]);
+    choose_protocol(&mut player, "zab");
+    changes::replay_faults(&mut player).unwrap();
+    wait(&mut player, 2000);
+    assert_eq!(player.session().world().up().len(), 4);
+    assert!(
+        changes::unrepeated_faults(&player).unwrap().starts_with("Not repeated here: what you did after taking over")
+    );
+}
+
+#[test]
+fn compare_repeats_loss_and_a_late_change_of_the_delays() {
+    let text = r#"{"version": 1, "protocol": "raft", "nodes": 5, "network": {"model": "asynchronous", "loss": 0.3},
+                   "clients": {"count": 3, "operations": 100}, "stop": {"at_ms": 60000}}"#;
+    let mut player = player_of(&Scenario::from_json(text).unwrap());
+    assert_eq!(FaultChoice::offered(&player.session().recording(), Kind::Protocols)[0], FaultChoice::Own);
+
+    let mut scenario = player.session().scenario().clone();
+    let late = Lateness { share_ppm: 1_000_000, min_us: 50_000, max_us: 150_000 };
+    setup::insert_step(&mut scenario, 16_000_000, Verb::Destabilize(late));
+    player.try_start(&scenario).unwrap();
+    let comparing = Comparing::new(player.session().recording(), Kind::Protocols).unwrap();
+    assert_eq!(comparing.comparison.span, 19_000_000);
+    assert!(
+        internal::conditions(&comparing, 0).contains("Messages lost: 30 %. Delays of 50 to 150 ms from 16.0 s on.")
+    );
+}
