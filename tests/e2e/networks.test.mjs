@@ -166,7 +166,7 @@ test("a comparison opens on a crash, and its address keeps another fault", async
   await button(page, "minority cut off").click();
   await page.waitForURL(/fault=partition/);
   await page.reload();
-  await says(page.locator(".faults"), /n0 and n1 are cut off/);
+  await says(page.locator(".faults"), /the leader and one follower are cut off/);
   await button(page, "three kinds of network").click();
   await says(page.locator("h1"), /^Raft .* network/);
   assertQuiet(page);

@@ -220,7 +220,7 @@ test("what a visitor has done to a run can be replayed with more nodes", async (
   const shown = await record(page);
   await page.getByRole("dialog").getByRole("button", { name: /^7 survives/ }).click();
   await button(page, "Replay the same faults").click();
-  await shown(({ notice }) => notice.startsWith("The same faults"));
+  await shown(({ notice }) => notice.includes("repeats your faults"));
   assert.equal(await nodes(page, /crashed/).count(), 0, "the run opens before the crash");
   await speed(page, "10 times slower");
   await button(page, "Play").click();
