@@ -175,6 +175,8 @@ test("a deck of bare links with a narration has each caption at the same moment"
   const deck = JSON.parse(sample("deck"));
   const bare = ({ link, ...narration }) => `${link}&narration=${Buffer.from(JSON.stringify(narration)).toString("base64url")}`;
   const page = await visit(t, "");
+  // Stop the opening run first, so that interception does not begin during one of its synchronous downloads.
+  await page.goto("about:blank");
   await page.route("**/bare.json*", (route) => route.fulfill({ json: { ...deck, scenarios: deck.scenarios.map(bare) } }));
   await page.goto(`${stage.host.url}?deck=bare.json`);
   assert.deepEqual(await stopsOfDeck(page, sample("deck")), MOMENTS.deck);

@@ -6,7 +6,7 @@ use super::{decision, words};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Action, Scheduler, Verb};
 use consensus_engine::simulation::{EventKind, World};
-use consensus_views::claims::decision::DuelClaim;
+use consensus_views::claims::limit::LimitClaim;
 use consensus_views::claims::{DecisionClaim, NodeClaim, PaxosClaim};
 use consensus_views::protocols::paxos::attempts::{Attempt, Attempts};
 
@@ -84,12 +84,12 @@ fn ballot_summary(situation: Situation<'_>, attempt: &Attempt) -> Summary {
 }
 
 /// Explains the number of a run's first ballot, unless the scenario assigns the numbers itself.
-fn own_ballots(situation: Situation<'_>, attempt: &Attempt) -> Option<DuelClaim> {
+fn own_ballots(situation: Situation<'_>, attempt: &Attempt) -> Option<LimitClaim> {
     let scenario = situation.world.scenario();
     let has_assigned_ballots = scenario.settings.iter().any(|(name, _)| scenario.protocol.model().is_list(name));
     let Attempt { proposer, ballot, number, .. } = *attempt;
     let needs_explanation = number == 1 && ballot > 1 && !has_assigned_ballots && situation.is_correct_protocol();
-    needs_explanation.then_some(DuelClaim::OwnBallots { proposer, ballot, nodes: scenario.nodes.into() })
+    needs_explanation.then_some(LimitClaim::OwnBallots { proposer, ballot, nodes: scenario.nodes.into() })
 }
 
 /// Suggests healing any cut links, or else crashing the proposer if no node is down yet.

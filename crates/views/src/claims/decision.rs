@@ -4,15 +4,13 @@
 use crate::english::{are, have, nodes, number, thousands};
 use consensus_engine::protocol::{NodeId, NodeSet};
 
-/// A claim about proposers that compete with each other.
+/// A claim about proposers that interrupt each other, in a run that has ended without a decision.
 #[derive(Clone, Debug, PartialEq)]
 pub enum DuelClaim {
     /// The engine's stall diagnosis found that these proposers keep preempting each other.
     Preempt(NodeSet),
     /// The run makes no progress, but violates no property.
     Livelock,
-    /// The proposer owns this ballot and every one that is higher by a multiple of `nodes`, and no other node does.
-    OwnBallots { proposer: NodeId, ballot: u64, nodes: u64 },
 }
 
 impl DuelClaim {
@@ -24,9 +22,6 @@ impl DuelClaim {
                 nodes(rivals)
             ),
             DuelClaim::Livelock => "This livelock costs progress, but not safety.".to_owned(),
-            DuelClaim::OwnBallots { proposer, ballot, nodes } => {
-                format!("No two nodes share a ballot: {proposer} has {ballot}, {} and so on.", ballot + nodes)
-            }
         }
     }
 }

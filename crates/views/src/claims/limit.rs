@@ -1,5 +1,5 @@
-//! The statements that the page can make about a limit of the simulator that decides a result, and their text. This
-//! module is internal to the playground.
+//! The statements that the page can make about a limit or a choice of the simulator that shapes a result, and their
+//! text. This module is internal to the playground.
 
 use crate::english::short_seconds;
 use consensus_engine::protocol::NodeId;
@@ -12,6 +12,8 @@ pub enum LimitClaim {
     /// The adversary has let a message arrive at this time, µs, although the model allowed it to wait longer. Something
     /// has been delivered since.
     AdversaryGaveUp(u64),
+    /// The proposer owns this ballot and every one that is higher by a multiple of `nodes`, and no other node does.
+    OwnBallots { proposer: NodeId, ballot: u64, nodes: u64 },
 }
 
 impl LimitClaim {
@@ -19,6 +21,9 @@ impl LimitClaim {
         match *self {
             LimitClaim::LoneProposer(node) => {
                 format!("No rival interrupts {node}, so this adversary can only delay the decision.")
+            }
+            LimitClaim::OwnBallots { proposer, ballot, nodes } => {
+                format!("No two nodes share a ballot: {proposer} has {ballot}, {} and so on.", ballot + nodes)
             }
             LimitClaim::AdversaryGaveUp(at_us) => format!(
                 "The simulator’s adversary gave up waiting at {}, although the model lets it wait longer.",

@@ -109,9 +109,6 @@ pub fn duel(claim: &DuelClaim, moment: &Moment<'_>) -> Checked {
             let proposers: NodeSet = prepares.map(|sent| sent.from).collect();
             ensure!(rivals.len() > 1 && rivals.is_subset(proposers) && witness.deliveries.is_empty());
         }
-        DuelClaim::OwnBallots { proposer, ballot, nodes } => {
-            ensure!(nodes == witness.all.len() as u64 && ballot % nodes == u64::from(proposer.0))
-        }
         DuelClaim::Livelock => ensure!(world.monitor().violated().is_none() && witness.deliveries.is_empty()),
     }
     Ok(())

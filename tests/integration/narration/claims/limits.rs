@@ -13,12 +13,15 @@ use test_support::visitor::Moment;
 
 pub fn check(claim: &LimitClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
-    ensure!(world.has_active_adversary());
+    ensure!(world.has_active_adversary() || matches!(claim, LimitClaim::OwnBallots { .. }));
     match *claim {
         LimitClaim::LoneProposer(node) => {
             let requests = world.trace().events.iter().filter(|event| event.kind == EventKind::Ask);
             ensure!(requests.map(|event| event.node).collect::<NodeSet>().is_subset(NodeSet::of(node)));
             ensure!(witness.deliveries.is_empty());
+        }
+        LimitClaim::OwnBallots { proposer, ballot, nodes } => {
+            ensure!(nodes == witness.all.len() as u64 && ballot % nodes == u64::from(proposer.0))
         }
         LimitClaim::AdversaryGaveUp(at_us) => ensure!(at_us >= 10_000_000 && world.last_new_delivery_at() >= at_us),
     }
