@@ -36,7 +36,7 @@ impl Network {
         }
 
         let sent_at = first_success?;
-        let chosen = self.fixed_arrival(sent_at, from, to).or_else(|| self.draw_late(sent_at));
+        let chosen = self.chosen_arrival(sent_at, from, to);
         let arrival = chosen.unwrap_or(earliest_arrival);
         Some(arrival + self.slowness(from, to))
     }

@@ -77,8 +77,8 @@ pub struct Network {
     pub(super) stalled: Vec<StalledConnection>,
     /// The delays that `fix-delay` steps have set. The last one that covers a link applies.
     pub(super) fixed_delays: Vec<FixedDelay>,
-    /// The result of the last [`Network::draw_late`].
-    pub(super) last_late_arrival: Option<u64>,
+    /// The result of the last [`Network::chosen_arrival`].
+    pub(super) last_chosen_arrival: Option<u64>,
     /// The delays that a `destabilize` step has set.
     pub(super) lateness: Option<Lateness>,
     /// The start and end of each period in which Δ does not hold, in µs. The last end is GST, which may be in the
@@ -114,7 +114,7 @@ impl Network {
             delays_in_order: config.links == Links::InOrder,
             stalled: Vec::new(),
             fixed_delays: Vec::new(),
-            last_late_arrival: None,
+            last_chosen_arrival: None,
             lateness: None,
             loses_after_gst: false,
             suppresses_loss: false,
@@ -284,7 +284,7 @@ impl Network {
     /// Draws the time of arrival of a message that is sent now.
     #[inline]
     pub fn arrival(&mut self, now: u64, from: NodeId, to: NodeId) -> u64 {
-        let chosen = self.fixed_arrival(now, from, to).or_else(|| self.draw_late(now));
+        let chosen = self.chosen_arrival(now, from, to);
         let arrival = chosen.unwrap_or_else(|| self.draw_arrival(now)) + self.slowness(from, to);
         self.enforce_fifo(from, to, arrival)
     }
@@ -383,13 +383,18 @@ impl Network {
         }
     }
 
+    /// Returns the time of arrival apart from any slowdown, if a `fix-delay` or `destabilize` step decides it.
+    #[inline]
+    pub(super) fn chosen_arrival(&mut self, now: u64, from: NodeId, to: NodeId) -> Option<u64> {
+        self.last_chosen_arrival = self.fixed_arrival(now, from, to).or_else(|| self.draw_late(now));
+        self.last_chosen_arrival
+    }
+
     /// Draws whether a message that is sent now is late, and if so returns the time of its arrival.
     #[inline]
-    pub(super) fn draw_late(&mut self, now: u64) -> Option<u64> {
-        self.last_late_arrival = None;
+    fn draw_late(&mut self, now: u64) -> Option<u64> {
         let Lateness { share_ppm, min_us, max_us } = self.lateness?;
-        self.last_late_arrival = self.random.chance(share_ppm).then(|| now + self.random.within(min_us, max_us));
-        self.last_late_arrival
+        self.random.chance(share_ppm).then(|| now + self.random.within(min_us, max_us))
     }
 }
 

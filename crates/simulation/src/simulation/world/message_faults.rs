@@ -94,6 +94,7 @@ impl World {
                 if flight.held {
                     self.traffic[slot].arrives_at += delay_us;
                 } else {
+                    self.withholding.add_late_message(flight.id, flight.arrives_at + delay_us, self.now);
                     self.postpone(slot, flight.arrives_at + delay_us);
                 }
             }

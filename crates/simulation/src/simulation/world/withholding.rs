@@ -12,7 +12,8 @@
 //! | partially synchronous | Δ after it was sent or after GST, whichever is later |
 //! | asynchronous | after many times the longest timeout, so that every delay is finite |
 //!
-//! A message that a `destabilize` step has made late never arrives sooner because of the adversary.
+//! The adversary replaces the network's random choice of a delay. It never undercuts a delay that was set: by `min_ms`,
+//! or by a `destabilize`, `fix-delay`, `slow` or `delay` step.
 //!
 //! Unlike the `adversary` scheduler, this adversary does not search future states, so it can start and stop at any
 //! point of a run with clients.
@@ -56,7 +57,7 @@ pub(super) struct Withholding {
     periods: Vec<Period>,
     /// The withheld messages, sorted by id.
     messages: VecDeque<Withheld>,
-    /// The ids and arrivals of the messages that are late without the adversary, sorted by id.
+    /// The ids and arrivals of the messages whose delay a step has set, sorted by id.
     late_messages: VecDeque<(u32, u64)>,
     /// The time at which it has first let a message arrive that it was free to withhold for longer, in µs.
     gave_up_at: Option<u64>,
@@ -81,7 +82,6 @@ impl Withholding {
         self.next_review_at = 0;
         self.gave_up_at = None;
         self.messages.clear();
-        self.late_messages.clear();
     }
 
     pub fn stop(&mut self, now: u64) {
@@ -118,11 +118,15 @@ impl Withholding {
         index.map_or(0, |index| self.late_messages[index].1)
     }
 
-    fn add_late_message(&mut self, id: u32, arrives_at: u64, now: u64) {
+    /// Records that a step has delayed message `id` until `arrives_at`.
+    pub fn add_late_message(&mut self, id: u32, arrives_at: u64, now: u64) {
         while self.late_messages.front().is_some_and(|(_, arrives_at)| *arrives_at < now) {
             self.late_messages.pop_front();
         }
-        self.late_messages.push_back((id, arrives_at));
+        match self.late_messages.binary_search_by_key(&id, |(id, _)| *id) {
+            Ok(index) => self.late_messages[index].1 = arrives_at,
+            Err(index) => self.late_messages.insert(index, (id, arrives_at)),
+        }
     }
 
     /// Lets the late messages arrive sooner, because the network has its usual delays again.
@@ -195,12 +199,13 @@ impl World {
     pub(super) fn begin_withholding(&mut self, has_moved_gst: bool) {
         self.withholding.has_moved_gst = has_moved_gst;
         self.withholding.start(self.now);
-        self.network.last_late_arrival = None;
+        self.network.last_chosen_arrival = None;
         let slots: Vec<u32> = self.oldest_first(|flight| !flight.held).map(|(slot, _)| slot).collect();
         for slot in slots {
             let InFlight { id, from, to, sent_at, arrives_at, .. } = self.traffic[slot];
             let is_late = arrives_at > sent_at + self.network.usual_delay() + self.network.slowness(from, to);
-            if is_late && self.network.lateness.is_some() {
+            let is_fixed = self.network.fixed_arrival(sent_at, from, to).is_some();
+            if is_fixed || (is_late && self.network.lateness.is_some()) {
                 self.withholding.add_late_message(id, arrives_at, self.now);
             }
             self.try_withhold(slot);
@@ -223,7 +228,7 @@ impl World {
     /// Withholds the message that was just sent, if it could lead to progress.
     pub(super) fn withhold(&mut self, slot: u32) {
         let InFlight { id, from, to, .. } = self.traffic[slot];
-        if let Some(arrives_at) = self.network.last_late_arrival.take() {
+        if let Some(arrives_at) = self.network.last_chosen_arrival.take() {
             self.withholding.add_late_message(id, arrives_at + self.network.slowness(from, to), self.now);
         }
         if let Some(until) = self.try_withhold(slot) {
@@ -246,11 +251,12 @@ impl World {
             TimingModel::Synchronous | TimingModel::Asynchronous => (FINAL_EPOCH, FIXED_DELAY_US),
         };
         let deadline = self.model_deadline(&flight);
-        // Another fault has already delayed the message for longer than the adversary may.
-        if flight.arrives_at > deadline {
+        let until = deadline.min(self.now + delay);
+        // The link or another fault already delays the message for longer than the adversary may, or would.
+        let min_arrival = flight.sent_at + self.network.config.min_us + self.network.slowness(from, to);
+        if flight.arrives_at > deadline || min_arrival > until {
             return None;
         }
-        let until = deadline.min(self.now + delay);
         self.withholding.add(Withheld { id, slot, to, epoch, until }, self.now);
         Some(until)
     }
