@@ -3,8 +3,9 @@
 use crate::controls::{choose_protocol, perform};
 use consensus_engine::internal::Control;
 use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::protocols::registry;
 use consensus_engine::scenario::condition::NodeState;
-use consensus_engine::scenario::{Action, LEADER, Lateness, Recording, Scenario, Verb};
+use consensus_engine::scenario::{Action, LEADER, Lateness, Model, Recording, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, Random, World};
 use consensus_player::compare::{Comparing, FaultChoice, Kind, internal, words};
@@ -195,4 +196,17 @@ fn compare_repeats_loss_and_a_late_change_of_the_delays() {
     assert!(
         internal::conditions(&comparing, 0).contains("Messages lost: 30 %. Delays of 50 to 150 ms from 16.0 s on.")
     );
+}
+
+#[test]
+fn a_replay_against_the_asynchronous_adversary_keeps_the_second_proposer() {
+    let paxos = registry::find("paxos").unwrap();
+    let mut player = player_of(&setup::run_of(paxos, Model::PartiallySynchronous, 5, 1));
+    perform(&mut player, [Verb::StartAdversary]);
+    changes::start_changed(&mut player, |scenario| setup::with_model(scenario, Model::Asynchronous)).unwrap();
+    let proposals =
+        |player: &Player| player.session().scenario().script.iter().filter(|step| step.verb.is_proposal()).count();
+    assert_eq!(proposals(&player), 2);
+    changes::replay_faults(&mut player).unwrap();
+    assert_eq!(proposals(&player), 2);
 }

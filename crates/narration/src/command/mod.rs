@@ -25,7 +25,7 @@ pub mod words;
 use crate::headline::Headline;
 use client::{Client, Sender};
 use consensus_engine::protocol::Problem;
-use consensus_engine::scenario::{StateMachine, Verb};
+use consensus_engine::scenario::StateMachine;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use consensus_views::state::origin::is_javascript;
@@ -171,9 +171,8 @@ pub fn report_progress(headline: &mut Headline, view: &CommandView, world: &Worl
 /// Returns whether there can be anything to show: the protocol is a log or a broadcast, and the run has a register, a
 /// key–value store, or commands from the visitor or the script.
 fn may_have_commands(world: &World) -> bool {
-    let is_proposal = |verb: &Verb| matches!(verb, Verb::Propose { .. } | Verb::ProposeOnce { .. });
     run::problem(world) != Problem::Consensus
         && (world.clients().machine() != StateMachine::Log
             || input::sent(world).next().is_some()
-            || world.scenario().script.iter().any(|step| is_proposal(&step.verb)))
+            || world.scenario().script.iter().any(|step| step.verb.is_proposal()))
 }

@@ -38,7 +38,7 @@ pub(super) fn notice(situation: Situation<'_>, mut summary: Summary) -> Summary 
 }
 
 fn is_proposal(action: &Action) -> bool {
-    matches!(action, Action::Step(Verb::Propose { .. } | Verb::ProposeOnce { .. }))
+    matches!(action, Action::Step(verb) if verb.is_proposal())
 }
 
 /// Replaces the title "Try to break it" by the leader or, without one, by the length of the log.

@@ -52,7 +52,7 @@ pub use algorithm::LineFound;
 use changes::ChangeLog;
 use consensus_engine::learning::Challenge;
 use consensus_engine::protocol::{NodeId, Problem, SettingsError};
-use consensus_engine::scenario::{Action, Recording, RecordingError, Scenario, Scheduler, Verb, bounds, link};
+use consensus_engine::scenario::{Action, Recording, RecordingError, Scenario, Scheduler, bounds, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use consensus_narration::beats;
@@ -452,7 +452,7 @@ impl Player {
             self.playing = false;
         }
         self.run_until = None;
-        let is_command = matches!(action, Action::Step(Verb::Propose { .. } | Verb::ProposeOnce { .. }));
+        let is_command = matches!(&action, Action::Step(verb) if verb.is_proposal());
         self.changes.dragged = None;
         self.session.act(action);
         self.reevaluate_conditions();

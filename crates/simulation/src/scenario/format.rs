@@ -260,6 +260,12 @@ impl Verb {
         matches!(self, Verb::Destabilize(_) | Verb::Stabilize)
     }
 
+    /// Returns whether this action proposes a value.
+    #[doc(hidden)]
+    pub fn is_proposal(&self) -> bool {
+        matches!(self, Verb::Propose { .. } | Verb::ProposeOnce { .. })
+    }
+
     /// Returns whether this action starts or stops the adversary.
     pub fn changes_adversary(&self) -> bool {
         matches!(self, Verb::StartAdversary | Verb::StopAdversary)

@@ -133,8 +133,8 @@ impl RoleBinder {
         let mut missing_leader = None;
         match (role.map(|role| role.leader), present.leader) {
             // The scenario itself has chosen the node.
-            (None, _) if matches!(verb, Verb::Propose { .. } | Verb::ProposeOnce { .. }) => return verb.clone(),
-            _ if is_repair(verb) || matches!(verb, Verb::Propose { .. } | Verb::ProposeOnce { .. }) => {}
+            (None, _) if verb.is_proposal() => return verb.clone(),
+            _ if is_repair(verb) || verb.is_proposal() => {}
             (Some(Some(label)), Some(leader)) => self.assign(label, leader),
             (Some(Some(label)), None) if hit.contains(label) => missing_leader = Some(label),
             (Some(None), Some(leader)) => self.spare(leader, hit, present.running),

@@ -100,10 +100,6 @@ pub fn steps_with_times(script: &[Step]) -> impl Iterator<Item = (u64, &Step)> {
     })
 }
 
-pub(super) fn is_proposal(verb: &Verb) -> bool {
-    matches!(verb, Verb::Propose { .. } | Verb::ProposeOnce { .. })
-}
-
 /// Returns the script without the steps that control stability or the adversary.
 pub(super) fn faults(script: &[Step]) -> Vec<Step> {
     let mut kept = Vec::new();

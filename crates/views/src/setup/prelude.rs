@@ -3,7 +3,7 @@
 //! A *prelude* consists of proposals and fixed delays. The delays stay within Δ, so it is no fault in any network
 //! model. The workload's clients begin after it.
 
-use super::networks::{LateMessages, faults, insert_step, is_proposal, set_late_messages, steps_with_times};
+use super::networks::{LateMessages, faults, insert_step, set_late_messages, steps_with_times};
 use crate::protocols::facts::state_of;
 use crate::state::origin::is_authored;
 use consensus_engine::internal::{Control, FixedDelay};
@@ -143,7 +143,7 @@ pub(super) fn has_prelude(scenario: &Scenario) -> bool {
 
 /// Returns whether a step of the scenario's script, which is due at `at_us`, belongs to its prelude.
 pub(super) fn is_in_prelude(scenario: &Scenario, at_us: u64, verb: &Verb) -> bool {
-    let may_belong = at_us <= END_US && (Control::fixes_delay(verb) || is_proposal(verb));
+    let may_belong = at_us <= END_US && (Control::fixes_delay(verb) || verb.is_proposal());
     may_belong && end_of(scenario).is_some_and(|end_us| at_us <= end_us)
 }
 

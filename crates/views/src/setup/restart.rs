@@ -1,7 +1,7 @@
 //! Separates a scenario from its faults. This lets a run restart without faults, or replay the same faults after the
 //! user picks another protocol, network or cluster size. *Liars* are Byzantine nodes, and count as faults.
 
-use super::networks::{LateMessages, is_proposal, opens_at, round_down_to_ms, steps_with_times};
+use super::networks::{LateMessages, opens_at, round_down_to_ms, steps_with_times};
 use super::{OPENING_US, choices::BEFORE_FAULT_US, liars, prelude};
 use consensus_engine::internal::Control;
 use consensus_engine::internal::replay::{FaultReplay, FaultSchedule, Omission, is_repair};
@@ -34,11 +34,11 @@ pub fn has_own_faults(scenario: &Scenario) -> bool {
 fn is_setup(scenario: &Scenario, at_us: u64, verb: &Verb) -> bool {
     verb.changes_stability()
         || prelude::is_in_prelude(scenario, at_us, verb)
-        || (is_proposal(verb) && scenario.clients.is_none())
+        || (verb.is_proposal() && scenario.clients.is_none())
 }
 
 fn is_fault(verb: &Verb) -> bool {
-    !is_proposal(verb) && !is_repair(verb) && Control::of(verb).is_none()
+    !verb.is_proposal() && !is_repair(verb) && Control::of(verb).is_none()
 }
 
 /// Returns the scenario with its protocol, nodes, network and inputs, but without faults.

@@ -225,8 +225,7 @@ impl FaultBudget {
     /// clients, so their commands are added to the adversary's.
     pub fn max_untimed_commands(&self) -> u64 {
         let steps = self.scenario.script.iter();
-        let proposals =
-            steps.filter(|step| matches!(step.verb, Verb::Propose { .. } | Verb::ProposeOnce { .. })).count();
+        let proposals = steps.filter(|step| step.verb.is_proposal()).count();
         let clients = self.scenario.clients.map(|clients| u64::from(clients.count) * u64::from(clients.operations));
         (self.requests + proposals as u64 + clients.unwrap_or(0)).min(MAX_REQUESTS)
     }

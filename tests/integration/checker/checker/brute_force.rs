@@ -98,6 +98,7 @@ fn rounds_continue_without_crashed_nodes() {
     let session = (1..20).map(|round| at(10 * round)).find(waits).expect("a moment with something under way to n2");
     let question = question(session.scenario(), &[], 0, &[("Round", 14)], None);
     let answer = ask(Origin::Run(session.world()), &question, 1);
+    assert!(!answer.text().contains("leader"), "FloodSet has no leader: {}", answer.text());
     assert!(answer.seen[0].1 > 0, "a value is decided: {}", answer.text());
 }
 

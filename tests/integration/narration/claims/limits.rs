@@ -79,15 +79,40 @@ fn an_adversary_makes_no_late_message_arrive_sooner() {
         let messages = world.trace().messages.iter().filter(|message| message.from != message.to);
         messages.filter_map(|message| Some(time(message.ended)? - time(message.sent)?)).min()
     };
+    let slow = |node| json!({"do": "slow", "node": node, "by_ms": 1500});
+    let delays = [
+        (1, json!([{"do": "destabilize", "min_ms": 1500, "max_ms": 2000}])),
+        (1, json!([{"do": "fix-delay", "ms": 1500}])),
+        (1, json!([{"do": "delay", "match": {}, "count": 100_000, "by_ms": 1500}])),
+        (1, json!([slow(0), slow(1), slow(2)])),
+        (1500, json!([])),
+    ];
     for (protocol, links) in [("ben-or-log", "any-order"), ("raft", "any-order"), ("raft", "in-order")] {
-        let session = run(
-            30_000,
-            json!({"protocol": protocol, "nodes": 3, "network": {"model": "asynchronous", "links": links}, "clients": {"count": 1, "operations": 100},
-                "script": [{"do": "destabilize", "min_ms": 1500, "max_ms": 2000}, {"at_ms": 1000, "do": "start-adversary"},
-                           {"at_ms": 20_000, "do": "stop-adversary"}]}),
-        );
-        assert!(shortest_delay(session.world()) >= Some(1_500_000), "{protocol}, {links}");
+        for (min_ms, delay) in &delays {
+            let mut script = delay.as_array().unwrap().clone();
+            script.push(json!({"at_ms": 1000, "do": "start-adversary"}));
+            script.push(json!({"at_ms": 20_000, "do": "stop-adversary"}));
+            let session = run(
+                30_000,
+                json!({"protocol": protocol, "nodes": 3, "clients": {"count": 1, "operations": 100}, "script": script,
+                    "network": {"model": "asynchronous", "links": links, "min_ms": min_ms}}),
+            );
+            assert!(shortest_delay(session.world()) >= Some(1_500_000), "{protocol}, {links}, {delay}");
+        }
     }
+}
+
+#[test]
+fn the_fault_that_began_a_stall_is_named_beside_the_one_whose_repair_ends_it() {
+    let slow = |from, to| json!({"at_ms": 3089, "do": "slow", "node": from, "to": to, "by_ms": 200});
+    let mut session = run(
+        3900,
+        json!({"protocol": "pbft", "nodes": 5, "seed": 113, "settings": {"view_timeout_ms": [150, 300], "retry_ms": [75, 100]},
+            "network": {"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "links": "in-order"},
+            "clients": {"count": 3, "operations": 1000, "think_ms": 100, "timeout_ms": 300, "asks_all": true},
+            "script": [{"at_ms": 2190, "do": "crash", "node": 4}, slow(1, 0), slow(0, 1)]}),
+    );
+    assert_says(&mut session, &["n4 is down", "from n0 to n1"], &[]);
 }
 
 #[test]
@@ -122,4 +147,11 @@ fn messages_that_only_a_crashed_node_has_delivered_are_counted() {
                    {"do": "propose", "node": 1, "value": "b"}, {"do": "propose", "node": 1, "value": "c"},
                    {"at_ms": 2000, "do": "crash", "node": 1}, {"at_ms": 2100, "do": "heal"}]});
     assert_says(&mut run(2100, fields), &["Only the crashed n1 delivered two of the messages."], &["behind", "orders"]);
+}
+
+#[test]
+fn a_report_counts_one_value_in_the_singular() {
+    let fields = json!({"protocol": "raft", "nodes": 3, "network": {"model": "synchronous"}, "clients": {"count": 1, "operations": 1}});
+    let report = run(5000, fields).report().json();
+    assert!(report.contains("\"1 value\""), "{report}");
 }

@@ -59,6 +59,25 @@ async fn commits_without_loss(world: &World) -> Option<bool> {
     Some(has_committed(&rerun.world))
 }
 
+/// Adds the faults with which the trouble began, if the log ran at its usual pace under the `blamed` ones before. Removing
+/// such a fault does not help once it has, for example, made a node leave the view.
+pub(super) fn add_triggers(world: &World, blamed: &mut Vec<Fault>) {
+    let usual_us = FAILOVER_STEPS * timely_step_us(world);
+    let last_usual_command = world.clients().history().iter().rev().find_map(|operation| {
+        let ((invoked_at, _), (answered_at, ..)) = (operation.invoked, operation.answered?);
+        (answered_at - invoked_at <= usual_us).then_some((invoked_at, answered_at))
+    });
+    let Some((invoked_at, answered_at)) = last_usual_command else { return };
+    let was_harmless = |fault: &Fault| fault.began_at(world).is_some_and(|at| at + usual_us < invoked_at);
+    if blamed.is_empty() || !blamed.iter().all(was_harmless) {
+        return;
+    }
+    let think_us = world.scenario().clients.map_or(0, |clients| clients.think_us);
+    let onset = invoked_at - usual_us..=answered_at + think_us + usual_us;
+    let is_trigger = |fault: &Fault| fault.began_at(world).is_some_and(|at| onset.contains(&at));
+    blamed.extend(Fault::active(world).into_iter().filter(is_trigger));
+}
+
 fn put_first(faults: &mut Vec<Fault>, first: Fault) {
     faults.retain(|fault| *fault != first);
     faults.insert(0, first);

@@ -98,6 +98,23 @@ impl Fault {
         Ok(())
     }
 
+    /// Returns the time of the last step that has caused this fault, in µs, or `None` if no step has.
+    pub fn began_at(&self, world: &World) -> Option<u64> {
+        let is_cause = |verb: &Verb| match (self, verb) {
+            (Fault::Adversary, Verb::StartAdversary)
+            | (Fault::Lateness, Verb::Destabilize(_))
+            | (Fault::Cuts, Verb::Cut { .. } | Verb::Partition { .. }) => true,
+            (Fault::SlowLink(sender, receiver), Verb::SlowLink { from, to, .. }) => (sender, receiver) == (from, to),
+            (Fault::SlowNode(faulty), Verb::Slow { node, .. })
+            | (Fault::Drift(faulty), Verb::Skew { node, .. })
+            | (Fault::Paused(faulty), Verb::Pause { node })
+            | (Fault::Crashed(faulty), Verb::Crash { node }) => faulty == node,
+            _ => false,
+        };
+        let causes = world.attempts().filter(|attempt| attempt.resolved.as_ref().is_some_and(is_cause));
+        causes.map(|attempt| attempt.at_us).max()
+    }
+
     pub fn node(&self) -> Option<NodeId> {
         match *self {
             Fault::SlowNode(node)

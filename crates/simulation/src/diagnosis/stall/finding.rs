@@ -98,6 +98,7 @@ impl Finding {
             Some(earlier) if earlier.has_same_cause(&finding) => earlier.blamed.clone(),
             _ => blame::repaired_faults(&world, &finding.repairs),
         };
+        blame::add_triggers(&world, &mut finding.blamed);
         if finding.progress == Progress::Stalled {
             blame::add_earlier_loss(&world, &mut finding.blamed).await;
         }

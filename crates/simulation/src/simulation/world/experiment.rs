@@ -43,7 +43,7 @@ impl World {
     /// Returns a copy in which no further fault or repair happens. It has no end, no trace and no property checks.
     pub(crate) fn fork(&self) -> World {
         let mut script = self.remaining_steps();
-        script.retain(|step| matches!(step.verb, Verb::Propose { .. } | Verb::ProposeOnce { .. }));
+        script.retain(|step| step.verb.is_proposal());
         let stop = Stop { at_us: None, events: None, quiescent: false };
 
         let mut copy = self.clone();

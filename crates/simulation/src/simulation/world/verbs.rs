@@ -182,7 +182,7 @@ impl World {
             self.execute_control(control);
             return Ok(());
         }
-        if !matches!(verb, Verb::Propose { .. } | Verb::ProposeOnce { .. }) {
+        if !verb.is_proposal() {
             self.disturbances.changed_at = self.now;
         }
         match verb {

@@ -168,7 +168,7 @@ fn step_to(world: &mut World, event: u32) {
 }
 
 fn is_fault(verb: &Verb) -> bool {
-    is_move(verb) && !matches!(verb, Verb::Propose { .. } | Verb::ProposeOnce { .. })
+    is_move(verb) && !verb.is_proposal()
 }
 
 /// Returns the number of events before the lecturer's first move, or else before the script's first fault. An
