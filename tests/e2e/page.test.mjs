@@ -86,7 +86,7 @@ test("the suggestions lead from a crash to a new leader, a cut network and one t
   assert.notEqual((await leaders(page))[0], first);
   await button(page, /create a partition$/).click();
   await playUntil(page, "a node is elected");
-  await page.getByText(/^stuck at \d+$/).waitFor();
+  await page.getByText(/^stuck at \d+/).waitFor();
   await page.getByText("no message passes").first().waitFor();
   await page.getByText(/: no quorum$/).first().waitFor();
   await page.getByText(/: a quorum$/).first().waitFor();

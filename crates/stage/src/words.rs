@@ -148,7 +148,7 @@ pub(crate) fn commit_labels(commands: Option<u64>, state: LineState) -> Vec<Stri
     let noun = if count == 1 { "command" } else { "commands" };
     match state {
         LineState::Advancing => vec![format!("{count} {noun} committed"), format!("{count} committed")],
-        LineState::CutOff => vec![format!("stuck at {count}")],
+        LineState::CutOff => vec![format!("stuck at {count} {noun}"), format!("stuck at {count}")],
         LineState::Diverged => vec![format!("{count} {noun} agreed"), format!("{count} agreed")],
     }
 }
@@ -288,7 +288,7 @@ pub(crate) fn route(senders: NodeSet, receiver: NodeId) -> String {
 }
 
 /// Explains the empty log of a crashed node.
-pub(crate) const NO_LOG_ON_DISK: &str = "no log on disk";
+pub(crate) const NO_COMMAND_ON_DISK: &str = "no command on disk";
 
 /// Explains the button that opens an inbox.
 pub(crate) const OPENER: &str = "••• opens an inbox, with more actions";

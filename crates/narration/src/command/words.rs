@@ -246,12 +246,14 @@ fn after_reply(progress: &CommandProgress, client: &Client, world: &World) -> (S
     if progress.applied.is_empty() {
         return (format!("{replier} has replied."), String::new());
     }
-    let title = if run::is_log(world) {
-        format!("“{name}” is committed.")
-    } else {
-        format!("{replier} has delivered “{name}”.")
-    };
-    (title, format!("You have your reply from {replier}. {} not applied it yet.", nodes_have(progress.lacking)))
+    let lacking = nodes_have(progress.lacking);
+    if run::is_log(world) {
+        let explanation = format!("You have your reply from {replier}. {lacking} not applied it yet.");
+        return (format!("“{name}” is committed."), explanation);
+    }
+    // A best-effort broadcast may never reach the other nodes.
+    let explanation = format!("You have your reply from {replier}. {lacking} not delivered it.");
+    (format!("{replier} has delivered “{name}”."), explanation)
 }
 
 /// Says which nodes have applied the command, or else which have logged it.

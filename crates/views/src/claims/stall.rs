@@ -23,10 +23,7 @@ impl StallClaim {
             StallClaim::BoundedAdversary(delta) => {
                 format!("The adversary can delay a message by at most Δ = {}.", short_seconds(delta))
             }
-            StallClaim::AwaitQuorum(waiting) => {
-                let wait = if waiting.len() == 1 { "waits" } else { "wait" };
-                format!("{} {wait} for answers from a quorum.", nodes(waiting))
-            }
+            StallClaim::AwaitQuorum(waiting) => format!("{} cannot get answers from a quorum.", nodes(waiting)),
         }
     }
 }

@@ -96,20 +96,26 @@ pub fn note(
     let timing_text =
         if matches!(timing, Timing::Ended { .. } | Timing::Unenforced) { self::timing(timing) } else { None };
     let title = protocol.title;
-    let promise = match outlook {
-        Some(Outlook::Unsafe(assumption)) => {
-            let outside = format!("{title} is outside its model: {}.", breach(assumption));
-            let timing_is_cause = crate::state::safety::rests_on_bounds(protocol) && timing != Timing::Unenforced;
-            let explanation = if timing_is_cause { timing_text.unwrap_or(outside) } else { outside };
-            return Some((Some(lost_guarantee(assumption, protocol)), explanation));
-        }
-        Some(Outlook::Safe) => Some(format!("{title} is still safe.")),
-        Some(Outlook::SafeWithoutProgress) => Some("Still safe; progress is not promised.".to_owned()),
-        Some(Outlook::WithoutProgress) => Some("Progress is not promised in this network.".to_owned()),
-        None => None,
-    };
-    let sentences: Vec<String> = timing_text.into_iter().chain(promise).collect();
+    if let Some(Outlook::Unsafe(assumption)) = outlook {
+        let outside = format!("{title} is outside its model: {}.", breach(assumption));
+        let timing_is_cause = crate::state::safety::rests_on_bounds(protocol) && timing != Timing::Unenforced;
+        let explanation = if timing_is_cause { timing_text.unwrap_or(outside) } else { outside };
+        return Some((Some(lost_guarantee(assumption, protocol)), explanation));
+    }
+    let safety = (outlook == Some(Outlook::Safe)).then(|| format!("{title} is still safe."));
+    let progress = outlook.and_then(unpromised_progress).map(str::to_owned);
+    let sentences: Vec<String> = [timing_text, safety, progress].into_iter().flatten().collect();
     (!sentences.is_empty()).then(|| (None, sentences.join(" ")))
+}
+
+/// Returns the sentence with which the [`note`] ends if progress is not promised.
+#[doc(hidden)]
+pub fn unpromised_progress(outlook: Outlook) -> Option<&'static str> {
+    match outlook {
+        Outlook::SafeWithoutProgress => Some("Still safe; progress is not promised."),
+        Outlook::WithoutProgress => Some("Progress is not promised in this network."),
+        Outlook::Safe | Outlook::Unsafe(_) => None,
+    }
 }
 
 /// Returns the label of the delay bound, shown beside the chart of delays.

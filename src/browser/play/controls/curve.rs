@@ -18,7 +18,9 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A shorter pause in the deliveries of a broadcast gets no label.
+/// A shorter pause in the commits gets no label.
+const MIN_PAUSE_US: u64 = 1000;
+/// The same for the deliveries of a broadcast, which can be stuck for some nodes while the others go on.
 const MIN_BROADCAST_PAUSE_US: u64 = 1_000_000;
 
 // Lengths are in pixels, and y grows downwards.
@@ -78,10 +80,9 @@ pub fn Curve(CurveProps { story, events, outages, baseline, is_detailed, is_coun
     // An outage has a label of its own.
     let last_outage = outages.iter().find(|outage| outage.from <= story.now);
     let is_in_outage = last_outage.is_some_and(|outage| outage.to >= story.now);
-    // A broadcast can be stuck for some nodes while the others go on.
-    let is_delivering = story.problem == Problem::Broadcast
-        && story.still_since.is_some_and(|since| story.now < since + MIN_BROADCAST_PAUSE_US);
-    let stalled_since = if is_in_outage || is_delivering { None } else { story.still_since };
+    let min_pause_us = if story.problem == Problem::Broadcast { MIN_BROADCAST_PAUSE_US } else { MIN_PAUSE_US };
+    let stalled_since = story.still_since.filter(|since| story.now >= since + min_pause_us);
+    let stalled_since = if is_in_outage { None } else { stalled_since };
     let outage_text = last_outage.map(|outage| format!("; {}", outage.last_label())).unwrap_or_default();
     let count_label = match stalled_since {
         Some(since) => words::nothing_for(story.now.saturating_sub(since)),

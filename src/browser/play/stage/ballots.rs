@@ -9,13 +9,12 @@ use crate::browser::widgets::symbols::{Mark, mark, quorum_dots, value};
 use consensus_engine::protocol::NodeId;
 use consensus_stage::layout::Sizes;
 use consensus_views::english;
-use consensus_views::protocols::paxos::attempts::internal::{has_missed_accept, shows_decision};
+use consensus_views::protocols::paxos::attempts::internal::{
+    COLUMNS_PER_BALLOT, has_missed_accept, is_last_with_decision, shows_decision,
+};
 use consensus_views::protocols::paxos::attempts::{Acceptor, Attempt, Attempts, Column};
 use consensus_views::protocols::paxos::words;
 use yew::prelude::*;
-
-/// The number of log columns that a ballot needs for its promises beside its acceptances.
-const COLUMNS_PER_BALLOT: u64 = 4;
 
 /// Returns the stage's CSS classes. Narrow columns are `stacked`, with each promise above its acceptance. `crowded`
 /// ones have no space for words either.
@@ -140,7 +139,9 @@ fn acceptance_cell(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Html
     match (&acceptor.accepted, &attempt.proposes) {
         (Some(accepted), _) => value(accepted, style),
         // The node learned the decision without accepting the value in this ballot.
-        (None, Some(_)) if decided => html! { <span class="soft">{ words::TOLD }</span> },
+        (None, Some(_)) if is_last_with_decision(node, attempt, attempts) => {
+            html! { <span class="soft">{ words::TOLD }</span> }
+        }
         _ if acceptor.too_late && (acceptor.promised || !detailed) => html! {
             <>{ mark(Mark::No) }<span class="hidden">{ words::TOO_LATE }</span></>
         },

@@ -38,6 +38,7 @@ use consensus_views::protocols::faces::TwinStates;
 use consensus_views::protocols::logs::overview::Overview;
 use consensus_views::protocols::logs::{Cell, EntryStyle, Logs};
 use consensus_views::protocols::past::Past;
+use consensus_views::protocols::paxos::attempts::internal::COLUMNS_PER_BALLOT;
 use consensus_views::protocols::picture::Picture;
 use consensus_views::protocols::work::OpenWork;
 use consensus_views::protocols::{ben_or, paxos};
@@ -114,8 +115,6 @@ impl Run<'_> {
     }
 
     fn picture(&self, columns: u64) -> Picture {
-        /// The width of a ballot with its promises, in columns.
-        const COLUMNS_PER_BALLOT: u64 = 4;
         let mut picture = Picture::of(&self.perspective, &self.cluster, &self.past, columns);
         // The stage can put a promise above its acceptance, but a figure needs the width for both.
         if let Picture::Attempts(attempts) = &mut picture

@@ -145,6 +145,9 @@ pub mod internal {
     use super::{Acceptor, Attempt, Attempts};
     use consensus_engine::protocol::NodeId;
 
+    /// The number of log columns that a ballot needs for its promises beside its acceptances.
+    pub const COLUMNS_PER_BALLOT: u64 = 4;
+
     /// Returns whether the Accept of a ballot has never reached a node, which by now takes part in a higher ballot.
     pub fn has_missed_accept(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> bool {
         let acceptor = &attempt.acceptors[node.index()];
@@ -162,6 +165,13 @@ pub mod internal {
     pub fn shows_decision(acceptor: &Acceptor, attempt: &Attempt, attempts: &Attempts) -> bool {
         let is_chosen = || attempts.shown().any(|other| other.chosen && other.proposes == attempt.proposes);
         acceptor.knows && (attempt.chosen || !is_chosen())
+    }
+
+    /// Returns whether this ballot's column is the last one that shows a node's decision. Only that column says of a
+    /// node that it has learned the value without accepting it.
+    pub fn is_last_with_decision(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> bool {
+        let deciding = attempts.shown().filter(|other| shows_decision(&other.acceptors[node.index()], other, attempts));
+        deciding.map(|other| other.ballot).max() == Some(attempt.ballot)
     }
 }
 
