@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, afterEach, before, test } from "node:test";
-import { assertAccessible, assertQuiet, button, choose, closePages, headline, node, open, says, setUp } from "./lib.mjs";
+import { assertAccessible, assertQuiet, button, choose, closePages, eventually, headline, node, open, says, setUp } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -68,13 +68,29 @@ test("the last hint of a challenge plays its solution, which does not solve it",
   assertQuiet(page);
 });
 
-test("on a phone, hints and the solution are within reach", async () => {
-  const page = await openPage("?challenge=twenty-ballots-no-decision", { viewport: { width: 390, height: 740 } });
-  await takeHints(page, file("challenges/twenty-ballots-no-decision").hints);
-  await button(page, "Show me the solution").click();
-  await button(page, "Now try it yourself").click();
-  await headline(page, /^Twenty ballots/);
-  assertQuiet(page);
+test("on a phone, the aids, a new hint and the Details switch are above the bars", async () => {
+  const isOnTop = (element) => {
+    scrollTo(0, 0);
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return element.contains(document.elementFromPoint(x + width / 2, y + Math.min(height / 2, 12)));
+  };
+  const assertOnTop = async (page, selector) => {
+    await page.locator(selector).first().waitFor();
+    for (const control of await page.locator(selector).all()) {
+      await eventually(async () => assert(await control.evaluate(isOnTop), await control.innerText()));
+    }
+  };
+  const phone = { viewport: { width: 390, height: 700 } };
+  const playground = await openPage("", phone);
+  await playground.locator("#show-details").click();
+  await assertOnTop(playground, "#show-details[aria-pressed=true]");
+  for (const address of ["?challenge=twenty-ballots-no-decision", "?lesson=never-wrong-never-done&step=3"]) {
+    const page = await openPage(address, phone);
+    await page.locator("#help").click();
+    await button(page, "Give me another hint").click();
+    await assertOnTop(page, ".aids > *, .hints li:nth-child(2)");
+    assertQuiet(page);
+  }
 });
 
 test("a lesson offers practice questions, and goes on after them", async () => {

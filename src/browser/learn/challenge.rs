@@ -89,7 +89,7 @@ pub fn Challenge(props: &ChallengeProps) -> Html {
     // The reason why the goal can no longer be reached from this state, if that is certain.
     let dead_end = &notes.dead_end;
     html! {
-        <section class="headline lesson" aria-label={words::CHALLENGE}>
+        <section class="headline lesson challenge" aria-label={words::CHALLENGE}>
             <p class="where">
                 <b>{ words::CHALLENGE }</b>
                 <span>{ challenge.scenario.protocol.title }</span>
@@ -299,7 +299,7 @@ fn solution(cx: &AppContext, run: &Run, library: &CourseState, attempt: &Attempt
     let activity = Activity::Challenge(attempt.clone());
     let possible = matches!(challenge.solution, Solution::Steps(_));
     html! {
-        <section class="headline lesson" aria-label={words::CHALLENGE}>
+        <section class="headline lesson challenge" aria-label={words::CHALLENGE}>
             <p class="where">
                 <b>{ words::CHALLENGE }</b>
                 { task(library, attempt) }
@@ -344,7 +344,7 @@ fn reason_form(cx: &AppContext, library: &CourseState, attempt: &Attempt) -> Htm
         Why::NoClaim | Why::Owed => "",
     };
     html! {
-        <section class="headline lesson" aria-label={words::CHALLENGE}>
+        <section class="headline lesson challenge" aria-label={words::CHALLENGE}>
             <p class="where">
                 <b>{ words::CHALLENGE }</b>
                 { task(library, attempt) }

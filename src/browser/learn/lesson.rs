@@ -33,7 +33,7 @@ use consensus_presentation::learning::words::{self, internal as path_words};
 use consensus_presentation::practice::Kind;
 use consensus_presentation::record::internal::open_steps;
 use consensus_presentation::scenarios::moment::first_sentence;
-use question::question_view;
+use question::{moment_button, question_view, result_button};
 use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::use_store_value;
@@ -125,7 +125,10 @@ fn controls(
     let can_ask_again = progress.feedback.is_some() || (progress.answered() && has_intervened);
 
     // Moving on is secondary while the learner has something else to do.
-    let is_next_secondary = has_open_tasks || shows_solution || !unfinished_steps.is_empty();
+    let moment = moment_button(cx, progress);
+    let result = result_button(cx, progress);
+    let is_in_question = moment.is_some() || result.is_some();
+    let is_next_secondary = has_open_tasks || shows_solution || is_in_question || !unfinished_steps.is_empty();
     let next_class = if finished && !is_next_secondary { "button" } else { "link" };
     let next = next_button(cx, progress, finished, next_class);
     let verbs = &run.options.task_verbs;
@@ -144,6 +147,7 @@ fn controls(
                         { network::step_button(cx, &Verb::Stabilize, None, "button") }
                     }
                 }
+                { moment }
                 if let Some(step) = unfinished_steps.first() {
                     <button type="button" class="button" id="retry" onclick={go_to_step(cx, progress, *step)}>
                         { path_words::retry_step(*step) }
@@ -162,6 +166,7 @@ fn controls(
                 } else if shows_solution && !finished {
                     { help::skip_button(cx) }
                 }
+                { result }
                 if is_next_secondary {
                     { next }
                 }

@@ -35,8 +35,7 @@ const HEADING: &str = "main h1";
 const SECTION_LINK: &str = ".top nav :focus-visible";
 const CHOICES: &str = ".lesson .choices";
 const REASON_FORM: &str = ".lesson form";
-/// The line of a question that has the learner's answer, or the button that answers with the present moment.
-const ANSWER_LINE: &str = ".lesson .say";
+const SKIP_TO_RESULT: &str = "#result";
 const MAIN_BUTTON: &str = ".lesson .try .button:not(.second)";
 const MENU: &str = "#actions";
 const PANEL: &str = ".details";
@@ -182,10 +181,10 @@ fn next_in_lesson(progress: &LessonProgress, tasks_done: &[bool]) -> &'static [&
         _ if progress.shows_summary() => &[HEADING],
         Exercise::Challenges(_) => &[CHOICES],
         _ if progress.finished(tasks_done) => &[MAIN_BUTTON],
-        Exercise::Question(_) if progress.answered() => &[ANSWER_LINE],
+        Exercise::Question(_) if progress.answered() => &[SKIP_TO_RESULT],
         Exercise::Question(question) => match question.answers {
             Answers::Choices(_) => &[CHOICES],
-            Answers::Moment { .. } => &[ANSWER_LINE],
+            Answers::Moment { .. } => &[MAIN_BUTTON],
             Answers::Node { .. } | Answers::Order { .. } | Answers::Command { .. } => &[STAGE],
         },
         Exercise::Tasks { .. } | Exercise::Read => &[STAGE],

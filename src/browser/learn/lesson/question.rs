@@ -6,7 +6,7 @@ use crate::browser::navigation::state::LessonProgress;
 use crate::browser::platform::context::AppContext;
 use crate::browser::play::playback::Playback;
 use crate::browser::widgets::glossary::Explained;
-use consensus_engine::learning::lesson::{Answer, Answers, Question};
+use consensus_engine::learning::lesson::{Answer, Answers, Exercise, Question};
 use consensus_player::player::Player;
 use consensus_presentation::learning::right_answer::RightAnswer;
 use consensus_presentation::learning::words;
@@ -42,8 +42,6 @@ pub(super) fn question_view(
             </>
         };
     }
-    let skip_to_result = cx.on(|cx| Playback::of(cx).change(Player::skip_until_conditions_hold));
-    let answer_with_moment = cx.on_with(progress.clone(), |cx, progress| answer_with_current_event(cx, &progress));
     let choice = |(index, text): (usize, &str)| {
         html! {
             <li>
@@ -58,10 +56,7 @@ pub(super) fn question_view(
             <h1 lang={lang()}>{ &question.ask }</h1>
             <p class="lead" lang={lang()}><Explained text={progress.current().text.clone()} /></p>
             if let Some(learner_answer) = learner_answer && progress.answered() {
-                <p class="say">
-                    <b>{ words::your_answer(&learner_answer) }</b>
-                    <button type="button" class="link" onclick={skip_to_result}>{ words::HURRY }</button>
-                </p>
+                <p class="say"><b>{ words::your_answer(&learner_answer) }</b></p>
             } else {
                 { match &question.answers {
                     Answers::Node { .. } => html! { <p class="say"><b>{ words::CLICK_A_NODE }</b></p> },
@@ -72,17 +67,30 @@ pub(super) fn question_view(
                             { for choices.iter().map(|choice| &*choice.text).enumerate().map(choice) }
                         </ul>
                     },
-                    Answers::Moment { .. } => html! {
-                        <p class="say">
-                            <button type="button" class="button" id="moment" onclick={answer_with_moment}>
-                                { words::THIS_MOMENT }
-                            </button>
-                        </p>
-                    },
+                    Answers::Moment { .. } => html! {},
                 } }
             }
         </>
     }
+}
+
+/// Renders the button that answers with the present moment, if the question asks for one and has no answer yet.
+pub(super) fn moment_button(cx: &AppContext, progress: &LessonProgress) -> Option<Html> {
+    let Exercise::Question(Question { answers: Answers::Moment { .. }, .. }) = progress.exercise() else { return None };
+    if progress.answered() || progress.feedback.is_some() {
+        return None;
+    }
+    let onclick = cx.on_with(progress.clone(), |cx, progress| answer_with_current_event(cx, &progress));
+    Some(html! { <button type="button" class="button" id="moment" {onclick}>{ words::THIS_MOMENT }</button> })
+}
+
+/// Renders the button that skips to the result, while the run plays on after an answer.
+pub(super) fn result_button(cx: &AppContext, progress: &LessonProgress) -> Option<Html> {
+    if !progress.answered() || progress.feedback.is_some() {
+        return None;
+    }
+    let onclick = cx.on(|cx| Playback::of(cx).change(Player::skip_until_conditions_hold));
+    Some(html! { <button type="button" class="link" id="result" {onclick}>{ words::HURRY }</button> })
 }
 
 /// Repeats the question after a wrong answer, marking the right answer and the learner's.

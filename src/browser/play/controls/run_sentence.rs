@@ -76,7 +76,8 @@ pub fn RunSentence(props: &RunSentenceProps) -> Html {
     let [_summary, first_promise, ..] = words::promises(model);
     let hint = if matches!(timing, Timing::Ended { .. }) { words::MODELS } else { first_promise };
 
-    let lacks_progress = matches!(remaining_guarantees, Some(Outlook::SafeWithoutProgress | Outlook::WithoutProgress));
+    // A phone has one line, and shows only this end of the note.
+    let unpromised = remaining_guarantees.and_then(network_words::unpromised_progress);
     html! {
         <>
             <div class="run-line">
@@ -110,11 +111,11 @@ pub fn RunSentence(props: &RunSentenceProps) -> Html {
                 </div>
             </div>
             if let Some((warning, note)) = network_words::note(scenario.protocol, timing, remaining_guarantees) {
-                <p class={classes!("outside", warning.map(|_| "unsafe"), lacks_progress.then_some("unpromised"))} id="outside">
+                <p class={classes!("outside", warning.map(|_| "unsafe"), unpromised.map(|_| "unpromised"))} id="outside">
                     if let Some(warning) = warning {
                         <b><span aria-hidden="true">{ "!" }</span>{ warning }</b>{ " " }
                     }
-                    <span>{ note }</span>
+                    <span>{ note.trim_end_matches(unpromised.unwrap_or_default()) }</span>{ unpromised }
                 </p>
             }
             // An open Network panel lists them beside its dials.
