@@ -103,7 +103,7 @@ pub mod panic_panel {
 /// The label of the line that names the rule that a deliberately broken protocol variant omits.
 pub const RULE_LEFT_OUT: &str = "The missing rule";
 /// The notice that a new run replays the faults of the previous one.
-pub const FAULTS_STAY: &str = "This run keeps your timeout, and repeats your faults where it can.";
+pub const FAULTS_STAY: &str = "This run repeats your faults where it can.";
 /// The notice that a change of setup has started a new run without the visitor's faults.
 pub const WITHOUT_FAULTS: &str =
     "This is a new run, without your changes. The browser’s Back button returns to the old run.";

@@ -18,7 +18,9 @@ use crate::route::Pane;
 use consensus_engine::comparison::ComparisonError;
 use consensus_engine::protocol::growing_timeouts;
 use consensus_narration::command;
-use consensus_player::compare::internal::{conditions, headline, missed_fault, missed_faults, row_order};
+use consensus_player::compare::internal::{
+    conditions, headline, missed_fault, missed_faults, omitted_faults, row_order,
+};
 use consensus_player::compare::{Bar, Comparing, Comparison, Fault, FaultChoice, FaultChoiceError, Kind, Mark, words};
 use consensus_player::network_panel;
 use yew::prelude::*;
@@ -33,6 +35,8 @@ const MAX_WIDTH: f64 = 620.0;
 const HEIGHT: f64 = 62.0;
 const BAR_TOP: f64 = 18.0;
 const BAR_HEIGHT: f64 = 22.0;
+/// The width of a label such as "adversary", which is left out if the next band would overprint it.
+const BAND_LABEL_WIDTH: f64 = 80.0;
 /// The lower end of the vertical line that marks a fault or a violation.
 const MARKER_BOTTOM: f64 = BAR_TOP + BAR_HEIGHT + 4.0;
 const FAULT_ROW_HEIGHT: f64 = 26.0;
@@ -271,6 +275,9 @@ fn run_row(cx: &AppContext, runs: &Comparing, comparison: &Comparison, kind: Kin
             </div>
             <div>
                 { timeline(comparison, bar, &missed, violated_at, width) }
+                if let Some(omitted) = omitted_faults(runs, index) {
+                    <p class="stalls"><b>{ omitted }</b></p>
+                }
                 for (when, reason) in remarks {
                     <p class="stalls"><b class="alarm">{ when }</b>{ " " }{ reason }</p>
                 }
@@ -322,12 +329,17 @@ fn timeline(comparison: &Comparison, bar: &Bar, missed: &[Fault], violated_at: O
     // Labels start slightly after their marker: about 4 px at the full width.
     let label_offset_us = comparison.span / 150;
     let onset = |fault: &Fault| html! { <path class="onset" d={format!("M{} 0V{MARKER_BOTTOM}", x(fault.from))} /> };
+    let bands = bar.network_faults(comparison.span);
     let delay_band = |fault: &Fault| {
+        let label_us = (BAND_LABEL_WIDTH / axis_width * comparison.span as f64) as u64;
+        let has_room = !bands.iter().any(|next| next.from > fault.from && next.from < fault.from + label_us);
         html! {
             <>
                 <rect class="trouble" x={x(fault.from)} y="0" width={width(fault.from, fault.to)}
                     height={HEIGHT.to_string()} />
-                <text x={x(fault.from + label_offset_us)} y="13">{ words::fault(&fault.verb) }</text>
+                if has_room {
+                    <text x={x(fault.from + label_offset_us)} y="13">{ words::fault(&fault.verb) }</text>
+                }
             </>
         }
     };
@@ -341,7 +353,7 @@ fn timeline(comparison: &Comparison, bar: &Bar, missed: &[Fault], violated_at: O
         comparison.faults.iter().filter(|fault| fault.from < comparison.span && !missed.contains(fault));
     html! {
         <svg class="bar" viewBox={format!("0 0 {axis_width} {HEIGHT}")} aria-hidden="true">
-            { for bar.network_faults(comparison.span).iter().map(delay_band) }
+            { for bands.iter().map(delay_band) }
             { for visible_faults.map(onset) }
             { for progress_intervals.map(|(from, to)| html! {
                 <rect class="going" x={x(from)} y={BAR_TOP.to_string()} width={width(from, to)}

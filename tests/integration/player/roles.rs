@@ -210,3 +210,38 @@ fn a_replay_against_the_asynchronous_adversary_keeps_the_second_proposer() {
     changes::replay_faults(&mut player).unwrap();
     assert_eq!(proposals(&player), 2);
 }
+
+#[test]
+fn a_command_that_is_sent_during_a_prelude_is_replayed() {
+    let mut player = opening();
+    choose_protocol(&mut player, "reliable");
+    let hello = Verb::Propose { node: NodeId(3), value: "hello".to_owned() };
+    perform(&mut player, [hello.clone(), Verb::Crash { node: NodeId(3) }]);
+    choose_protocol(&mut player, "best-effort");
+    changes::replay_faults(&mut player).unwrap();
+    assert!(player.session().scenario().script.iter().any(|step| step.verb == hello));
+}
+
+#[test]
+fn a_replay_names_a_timeout_that_is_not_the_protocols_own() {
+    let notice_after = |first_protocol| {
+        let mut player = opening();
+        choose_protocol(&mut player, first_protocol);
+        perform(&mut player, [Verb::Crash { node: NodeId(3) }]);
+        choose_protocol(&mut player, "raft");
+        changes::replay_faults(&mut player).unwrap();
+        changes::kept_timeout(&player)
+    };
+    assert!(notice_after("pbft").unwrap().ends_with("instead of its usual 150 to 300 ms."));
+    assert_eq!(notice_after("raft"), None);
+}
+
+#[test]
+fn compare_does_not_claim_the_same_faults_if_a_run_lacks_one() {
+    let text = r#"{"version": 1, "protocol": "vr", "nodes": 5, "network": {"model": "partially-synchronous"},
+                   "clients": {"count": 3, "operations": 100}, "stop": {"at_ms": 60000},
+                   "script": [{"at_ms": 20, "do": "crash", "node": "leader"}]}"#;
+    let comparing = compare(player_of(&Scenario::from_json(text).unwrap()).session().recording());
+    // Raft has not elected a leader by then.
+    assert!(internal::headline(&comparing, Kind::Protocols).1.starts_with("Not every protocol could get every fault."));
+}

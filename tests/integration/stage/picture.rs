@@ -283,7 +283,7 @@ fn the_beats_of_an_election_keep_the_terms_and_the_tally_on_a_narrow_stage() {
     let world = player.session().world();
     let (index, count) = (world.max_delivered_index(), world.application(leader(&player)).applied);
     let board = frame(&mut player, ROOMS[1]).board;
-    assert_eq!(notes(&board, NoteKind::Committed), [format!("{count} committed")]);
+    assert_eq!(notes(&board, NoteKind::Committed), [format!("{count} commands committed")]);
     assert!(notes(&board, NoteKind::Index).contains(&index.to_string()), "{:?}", board.notes);
 }
 

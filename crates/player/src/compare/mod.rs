@@ -20,6 +20,7 @@ pub use stalls::{Reason, Spell, Stall};
 /// Helpers for the web page. They are not part of the stable API.
 #[doc(hidden)]
 pub mod internal {
+    use super::words::{DIFFERENT_FAULTS, SAME_FAULTS};
     use super::{Comparing, Fault, Kind};
     use consensus_engine::internal::CompactSort;
 
@@ -30,26 +31,32 @@ pub mod internal {
         comparing.missed.get(bar).cloned().unwrap_or_default()
     }
 
-    /// Returns what a reader needs to judge a bar: its timeout, a broken assumption, and the faults that it lacks.
+    /// Returns what a reader needs to judge a bar: its timeout, its network and a broken assumption.
     pub fn conditions(comparing: &Comparing, bar: usize) -> String {
         let scenario = &comparing.comparison.bars[bar].scenario;
-        let omitted = crate::controls::omissions::describe(scenario, comparing.omissions[bar].clone());
         let network = super::words::network_conditions(scenario, super::faults::changed_delays(scenario));
         let sentences = [
             super::words::timeout(scenario),
             (!network.is_empty()).then(|| network.join(" ")),
             super::words::missing_gst(&comparing.comparison, bar),
             crate::network_panel::words::assumes_tcp(scenario),
-            omitted,
         ];
         sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
+    }
+
+    /// Lists the faults that a bar's run lacks, apart from its [`missed_faults`].
+    pub fn omitted_faults(comparing: &Comparing, bar: usize) -> Option<String> {
+        crate::controls::omissions::describe(&comparing.comparison.bars[bar].scenario, comparing.omissions[bar].clone())
     }
 
     /// Returns a title and an explanation that summarise a comparison. They distinguish a permanent stall from one that
     /// is merely cut off by the end of the run.
     pub fn headline(comparing: &Comparing, kind: Kind) -> (String, &'static str) {
         let (title, explanation) = super::words::headline_with(&comparing.comparison, &comparing.stalls, kind);
-        (own_title(comparing).unwrap_or(title), explanation)
+        let lacks = |bar| (omitted_faults(comparing, bar), missed_faults(comparing, bar));
+        let differ =
+            explanation == SAME_FAULTS && (1..comparing.comparison.bars.len()).any(|bar| lacks(bar) != lacks(0));
+        (own_title(comparing).unwrap_or(title), if differ { DIFFERENT_FAULTS } else { explanation })
     }
 
     fn own_title(comparing: &Comparing) -> Option<String> {

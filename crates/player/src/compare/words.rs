@@ -26,6 +26,10 @@ pub const STILL: &str = "Time stalled:";
 pub const DOTS: &str = "each dot is a run with different random delays. The ring is the run drawn on the left.";
 
 // Captions and status messages.
+pub(super) const SAME_FAULTS: &str =
+    "All protocols get the same faults. Each row gives its timeout, and how it chooses the next leader, if any.";
+pub(super) const DIFFERENT_FAULTS: &str =
+    "Not every protocol could get every fault. Its row says what is missing, so compare the rows with care.";
 pub const FAULTS: &str = "The faults, scheduled in every run";
 pub const WAIT: &str = "One moment …";
 pub const WATCH: &str = "Click a name to watch that run. Its clients hardly pause.";
@@ -221,8 +225,10 @@ pub(super) fn subjects(comparison: &Comparison, stalls: &[Vec<Stall>]) -> Vec<us
     worst_first.into_iter().map(indexes_with).find(|indexes| !indexes.is_empty()).unwrap_or_else(stalled_at_end)
 }
 
+/// Returns whether a run ends in a stall that has lasted for longer than an ordinary election.
 fn ends_stalled(bar: &Bar, span: u64) -> bool {
-    bar.gaps.last().is_some_and(|(_, to)| *to >= span)
+    const MIN_STALL_US: u64 = 1_000_000;
+    bar.gaps.last().is_some_and(|(from, to)| *to >= span && to - from >= MIN_STALL_US)
 }
 
 /// Returns a title about the bar `own`, if the usual title would name only other protocols that stall.
@@ -271,9 +277,7 @@ pub(super) fn headline_with(comparison: &Comparison, stalls: &[Vec<Stall>], kind
         {
             "All protocols run against the adversary in an asynchronous network. Each row gives its timeout."
         }
-        Kind::Protocols => {
-            "All protocols get the same faults. Each row gives its timeout, and how it chooses the next leader, if any."
-        }
+        Kind::Protocols => SAME_FAULTS,
         Kind::Networks if has_adversary => {
             "One adversary, limited only by the model. Δ binds it always, only from GST on, or never."
         }
@@ -302,6 +306,8 @@ fn stalls_title(outcomes: &[(&Bar, Outcome)], span: u64, kind: Kind) -> String {
         format!("All {total} run without stalling.")
     } else if stalled_count < outcomes.len() {
         format!("{} of {total} stall{} for a while.", upper(&number(stalled_count)), verb_suffix(stalled_count))
+    } else if outcomes.iter().any(|(bar, _)| bar.gaps.last().is_some_and(|(_, to)| *to >= span)) {
+        format!("All {total} stall at times.")
     } else {
         format!("All {total} stall, and all {total} recover.")
     }
@@ -467,7 +473,7 @@ fn reason(reason: &Reason) -> String {
     match reason {
         Reason::Stuck(why) | Reason::Found(why) => why.clone(),
         Reason::Adversary => "The adversary holds messages back.".to_owned(),
-        Reason::Unstable => "The network is unstable, so messages are late.".to_owned(),
+        Reason::Unstable => "The network is unstable, so messages can be late or lost.".to_owned(),
         Reason::NoLeader => "No running node leads.".to_owned(),
         Reason::OpenEpoch => "This log grows only at the end of an epoch.".to_owned(),
         Reason::AwaitsAll => "Each delivery waits for a message from every node.".to_owned(),

@@ -125,3 +125,9 @@ pub fn recovery(world: &World) -> Option<String> {
         duration(wait_us)
     ))
 }
+
+/// Says that a replay has the timeout `kept` instead of `usual`. Both are ranges in ms.
+pub(crate) fn kept_timeout(kept: (u64, u64), usual: (u64, u64)) -> String {
+    let [kept, usual] = [kept, usual].map(|(min_ms, max_ms)| range(min_ms * 1000, max_ms * 1000));
+    format!("This run keeps the earlier one’s timeout of {kept}, instead of its usual {usual}.")
+}

@@ -348,6 +348,14 @@ fn start_saving_faults(
     Ok(())
 }
 
+/// Says that the last replay has taken over the timeout of the earlier run, if that differs from the one it would have.
+#[doc(hidden)]
+pub fn kept_timeout(player: &Player) -> Option<String> {
+    let usual = timeout::range_ms(&player.changes.revisions.last()?.replaced.scenario)?;
+    let kept = timeout::range_ms(player.session.scenario())?;
+    (kept != usual).then(|| crate::network_panel::words::kept_timeout(kept, usual))
+}
+
 /// Lists the faults that the replays of this run have left out or skipped so far, if there are any.
 pub fn unrepeated_faults(player: &Player) -> Option<String> {
     let scenario = player.session.scenario();

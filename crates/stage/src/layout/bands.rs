@@ -377,7 +377,8 @@ impl<'a> Bands<'a> {
             _ => LineState::Advancing,
         };
         let labels = words::commit_labels(point.and_then(|point| point.commands), state);
-        let skipped = if self.room.is_compact() { labels.len() - 1 } else { 0 };
+        // Above indexes, a bare number would read as one. It is lower if the log has no-ops.
+        let skipped = if self.room.is_compact() && !self.numbers_columns() { labels.len() - 1 } else { 0 };
         for label in labels.into_iter().skip(skipped).map(bold_line) {
             if self.try_add(at.x - LABEL_GAP - self.width(&label), at.y, label, NoteKind::Committed) {
                 break;

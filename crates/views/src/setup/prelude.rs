@@ -22,6 +22,8 @@ const SLOW_US: u64 = 36 * MS;
 const SENDING_US: u64 = 2 * MS;
 /// The time by which every prelude has ended, µs.
 const END_US: u64 = 300 * MS;
+/// The values that preludes propose. Any other proposal during a prelude is the visitor's.
+const VALUES: [&str; 6] = ["1st", "2nd", "2+2?", "4", "red", "blue"];
 
 /// Gives a run its protocol's prelude, if there is one, and links on which messages can overtake each other.
 pub(super) fn with_prelude(mut scenario: Scenario) -> Scenario {
@@ -106,6 +108,7 @@ fn add_split_vote(scenario: &mut Scenario) {
 
 /// Lets `sender` propose `value`. Its messages to the receivers in `delays` take the given times, µs.
 fn broadcast(scenario: &mut Scenario, at_us: u64, sender: NodeId, value: &str, delays: &[(NodeId, u64)]) {
+    debug_assert!(VALUES.contains(&value));
     for &(receiver, delay_us) in delays {
         fix_delay(scenario, at_us, Some(sender), Some(receiver), delay_us);
         fix_delay(scenario, at_us + SENDING_US, Some(sender), Some(receiver), 0);
@@ -143,7 +146,8 @@ pub(super) fn has_prelude(scenario: &Scenario) -> bool {
 
 /// Returns whether a step of the scenario's script, which is due at `at_us`, belongs to its prelude.
 pub(super) fn is_in_prelude(scenario: &Scenario, at_us: u64, verb: &Verb) -> bool {
-    let may_belong = at_us <= END_US && (Control::fixes_delay(verb) || verb.is_proposal());
+    let is_own_proposal = matches!(verb, Verb::Propose { value, .. } if VALUES.contains(&value.as_str()));
+    let may_belong = at_us <= END_US && (Control::fixes_delay(verb) || is_own_proposal);
     may_belong && end_of(scenario).is_some_and(|end_us| at_us <= end_us)
 }
 

@@ -103,10 +103,14 @@ pub fn replay_faults(cx: &AppContext) {
     if let Some(planning) = plan_run(cx, changes::replay_faults) {
         return defer(cx, planning, replay_faults);
     }
-    match start_with(cx, changes::replay_faults) {
-        // The list of the missing faults takes the place of the notice.
-        Ok(()) if Playback::of(cx).query(changes::unrepeated_faults).is_some() => {}
-        Ok(()) => notify(cx, labels::FAULTS_STAY.to_owned()),
-        Err(error) => show_error(cx, error),
+    if let Err(error) = start_with(cx, changes::replay_faults) {
+        return show_error(cx, error);
+    }
+    let playback = Playback::of(cx);
+    if let Some(notice) = playback.query(changes::kept_timeout) {
+        notify(cx, notice);
+    } else if playback.query(changes::unrepeated_faults).is_none() {
+        // Otherwise, the list of the missing faults takes the place of this notice.
+        notify(cx, labels::FAULTS_STAY.to_owned());
     }
 }
