@@ -72,7 +72,7 @@ test("on a phone, the aids, a new hint and the Details switch are above the bars
   const isOnTop = (element) => {
     scrollTo(0, 0);
     const { x, y, width, height } = element.getBoundingClientRect();
-    return element.contains(document.elementFromPoint(x + width / 2, y + Math.min(height / 2, 12)));
+    return (element.matches("li") || y + height <= innerHeight) && element.contains(document.elementFromPoint(x + width / 2, y + Math.min(height / 2, 12)));
   };
   const assertOnTop = async (page, selector) => {
     await page.locator(selector).first().waitFor();
@@ -86,6 +86,8 @@ test("on a phone, the aids, a new hint and the Details switch are above the bars
   await assertOnTop(playground, "#show-details[aria-pressed=true]");
   for (const address of ["?challenge=twenty-ballots-no-decision", "?lesson=never-wrong-never-done&step=3"]) {
     const page = await openPage(address, phone);
+    // A move adds “Start again” to the aids.
+    await page.locator(".by-hand .inbox button:not(.idle)").last().click();
     await page.locator("#help").click();
     await button(page, "Give me another hint").click();
     await assertOnTop(page, ".aids > *, .hints li:nth-child(2)");
