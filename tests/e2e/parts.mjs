@@ -22,7 +22,7 @@ export const EMBEDDING_PAGES = Object.fromEntries(
 );
 
 /** The last part that the embed on each of those pages needs. */
-export const LAST_PARTS_OF_EMBEDS = { run: "embeds.wasm", controls: "embeds.wasm", lesson: "lessons.wasm", challenge: "rest.wasm" };
+export const LAST_PARTS_OF_EMBEDS = { run: "embeds.wasm", controls: "embeds.wasm", lesson: "embeds.wasm", challenge: "rest.wasm" };
 
 /**
  * Returns the pattern for the files of the parts after this one.

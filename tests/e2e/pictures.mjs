@@ -52,7 +52,7 @@ const PICTURES = {
   },
   diagram: { address: () => `${at("pbft-normal-case", 3000)}&screen=history`, height: 720 },
   map: {
-    address: () => "?page=map",
+    address: () => "?page=map&crash=on",
     height: 815,
     arrange: (page) => until(page, () => !document.querySelector("[aria-busy=true]")),
   },

@@ -32,10 +32,10 @@ pub enum Part {
     First,
     /// Starts any protocol, scenario or link.
     Runs,
-    /// Has the map, and everything else that an embedded run can do.
-    Embeds,
-    /// Plays any lesson or slide.
+    /// Opens any step of a lesson, and grades a choice.
     Lessons,
+    /// Has the map, the slides, and everything else that an embedded run or lesson can do.
+    Embeds,
     /// Has the other screens and the tools.
     Rest,
 }
@@ -60,8 +60,8 @@ impl Part {
         match destination {
             Destination::Run => Part::First,
             Destination::Scenario(_) | Destination::Protocol(_) => Part::Runs,
-            Destination::Lesson(..) | Destination::ReleasedStep(..) | Destination::Deck(..) => Part::Lessons,
-            Destination::Page(Page::Map { .. }) => Part::Embeds,
+            Destination::Lesson(..) | Destination::ReleasedStep(..) => Part::Lessons,
+            Destination::Page(Page::Map { .. }) | Destination::Deck(..) => Part::Embeds,
             _ => Part::Rest,
         }
     }

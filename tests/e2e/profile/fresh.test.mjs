@@ -59,7 +59,8 @@ test("a link to a run plays without the later parts, and another screen waits fo
 
 test("each protocol, a lesson and a slide play without the later parts", async (t) => {
   for (const address of [...PROTOCOLS.map((id) => `?protocol=${id}`), "?lesson=two-leaders", "?deck=decks/consensus.json"]) {
-    const page = await without(t, stage, partsAfter(address.includes("protocol") ? "runs" : "lessons"), address);
+    const part = { protocol: "runs", lesson: "lessons", deck: "embeds" }[address.match(/\w+/)[0]];
+    const page = await without(t, stage, partsAfter(part), address);
     if (address.includes("lesson")) await page.locator(".choices .card").first().click();
     await page.locator("#play").waitFor();
     const first = await event(page);

@@ -114,7 +114,7 @@ export const OPENING_CLICKS = [
   ["#close-details", ".page:not(.with-details)"],
   ["#network-step", ".undo"],
   [".undo", "#network-step"],
-  ["#add-fault", "dialog .action-list"],
+  ["#add-fault", "dialog ul.action-list"],
   ["dialog button:text('from the others') >> nth=-1", ".wall"],
   ["#network", ".cards.three"],
   [".three > :last-child", "#network:text('asynchronous')"],
@@ -305,15 +305,15 @@ const BY_PART = {
     // On a fresh page, the adversary of a lesson plans so slowly that its progress is shown.
     ...LESSONS.map((id) => ({ title: `a link to the lesson ${id}`, address: `?lesson=${id}`, act: settle })),
     { title: "a lesson in a plain frame", address: "?view=embed&lesson=rounds", ...PHONE, act: comeBack },
-    { title: "slides", address: SLIDES[0], act: tour(SLIDES, 1000) },
     { title: "embedded lessons", address: "/notes.html", act: embed([...every(7, STEPS).map((address) => ({ address })), { file: READING }], [], answer) },
     { title: "a lesson of a course", address: `${COURSE}&lesson=paxos&step=2`, act: comeBack },
     { title: "a course with exercises", address: "?lessons=courses/lab.json&lesson=rounds", act: comeBack },
+  ],
+  embeds: [
+    { title: "slides", address: SLIDES[0], act: tour(SLIDES, 1000) },
     { title: "a slide of a course", address: `${COURSE}&deck=course:2`, act: comeBack },
     { title: "the use of embedded lessons", address: "/notes.html", act: embed(STEPS.map((address) => ({ address })), named("paper"), tryEachControl) },
     { title: "keys on slides", act: tour(every(5, SLIDES), 0, pressEachKey) },
-  ],
-  embeds: [
     { title: "the use of embeds", address: "/notes.html", act: embed(inFrame([...SCENARIOS, ...RARE_SCENARIOS]), named("paper figure next next previous"), tryEachControl) },
     { title: "an embed with controls", address: "?view=embed&controls=1", act: (page) => page.evaluate(useEmbeddedControls) },
     { title: "the map", address: "/notes.html", act: embed([{ address: "?page=map" }], named("paper"), useMap) },

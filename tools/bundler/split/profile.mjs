@@ -80,19 +80,18 @@ function bytesByModule(functions) {
 }
 
 /**
- * Returns the text of a profile. No recording takes every branch, so embeds and lessons get the whole of each module that they use.
+ * Returns the text of a profile. No recording takes every branch, so the part for embeds gets the whole of each module that is used by then.
  * @param {RecordedFunction[]} functions
  */
 export function formatProfile(functions) {
   const allBytes = bytesByModule(functions);
-  const executedBytes = Object.values(PART).map((part) => bytesByModule(functions.filter(({ ranIn }) => (ranIn ?? Infinity) <= part)));
+  const executedBytes = bytesByModule(functions.filter(({ ranIn }) => (ranIn ?? Infinity) <= PART.embeds));
   const components = partsOfComponents(functions);
-  const isUsedBy = (/** @type {number} */ part) => (/** @type {string} */ module) =>
-    (executedBytes[part].get(module) ?? 0) >= MIN_USED_SHARE * (allBytes.get(module) ?? 0);
+  const isUsed = (/** @type {string} */ module) => (executedBytes.get(module) ?? 0) >= MIN_USED_SHARE * (allBytes.get(module) ?? 0);
   /** @type {Map<string, number>} */
   const parts = new Map();
   for (const { name, ranIn } of functions) {
-    const byModule = [PART.embeds, PART.lessons].find((part) => modulesIn(name).every(isUsedBy(part))) ?? PART.rest;
+    const byModule = modulesIn(name).every(isUsed) ? PART.embeds : PART.rest;
     const part = Math.min(ranIn ?? byModule, components.get(componentOf(name)) ?? PART.rest);
     parts.set(digest(name), Math.min(part, parts.get(digest(name)) ?? part));
   }

@@ -3,7 +3,8 @@ import { PART } from "./names.mjs";
 
 /** Returns the last of those parts. The program loads any further one that the address needs. */
 export function lastPartForStart() {
-  if (/[?&](lessons?|deck)=/.test(location.search)) return PART.lessons;
+  if (/[?&]deck=/.test(location.search)) return PART.embeds;
+  if (/[?&]lessons?=/.test(location.search)) return PART.lessons;
   // The first part cannot even decode a link.
   return location.search || location.hash ? PART.runs : PART.first;
 }

@@ -29,5 +29,5 @@ export const SERVICE_WORKER = "service-worker.js";
 export const HOME = "playground-home";
 
 /** The numbers and the files of the parts in which a hosted page loads the program. `src/browser/platform/parts.rs` describes them. */
-export const PART = { first: 0, runs: 1, embeds: 2, lessons: 3, rest: 4 };
+export const PART = { first: 0, runs: 1, lessons: 2, embeds: 3, rest: 4 };
 export const PART_FILES = Object.keys(PART).map((name) => `${name}.wasm`);
