@@ -20,10 +20,12 @@ test("the first part plays the opening run and its election, and a click waits f
     await button(page, "Crash the leader").click();
     await headline(page, /asks for votes/);
     assert.equal(page.blocked, 0, STALE);
-    await anchor(page, "Teach").click();
+    const hasMenu = await page.locator("#site-menu").isVisible();
+    await (hasMenu ? page.locator("#site-menu") : anchor(page, "Teach")).click();
     await page.getByText("Still loading").waitFor();
     assert.doesNotMatch(page.url(), /teach/);
     page.release();
+    if (hasMenu) await anchor(page, "Teach").click();
     await headline(page, /^Teach with/);
     assertQuiet(page);
   }

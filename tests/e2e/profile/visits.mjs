@@ -114,7 +114,7 @@ export const OPENING_CLICKS = [
   ["#close-details", ".page:not(.with-details)"],
   ["#network-step", ".undo"],
   [".undo", "#network-step"],
-  ["#add-fault", "dialog ul.action-list"],
+  ["#add-fault", "#fault-list"],
   ["dialog button:text('from the others') >> nth=-1", ".wall"],
   ["#network", ".cards.three"],
   [".three > :last-child", "#network:text('asynchronous')"],

@@ -14,7 +14,7 @@ const CLICKS = /** @type {const} */ ([
 /** The other controls of the opening run. For its protocol, their code is in the part that loads next. */
 const OPENING_CONTROLS = `.page[data-protocol=raft]:not(.embed):has(.steady) :is(
   .beat-step, .changes, .node, .closer, #close-details, #network, #nodes, .panel :is(.numbers, .three), #network-step, #repair, #add-fault,
-  #whole-text, dialog .head, .faulty-node, .faulty-node ~ .action-list)`;
+  #whole-text, dialog .head, #fault-list, #take-over, #actions > .options > :is(:first-child, :last-child))`;
 /** A click elsewhere does nothing, or only closes a popover. */
 const CLICKABLE = "#app [data-event] :is(a, button, input, label, summary, canvas, [role=button], .stage)";
 

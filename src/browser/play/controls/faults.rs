@@ -47,7 +47,7 @@ pub fn Faults() -> Html {
         <Dialog title={labels::ADD_FAULT}>
             <p class="soft">{ labels::FAULTS_IN_PICTURE }</p>
             <h3>{ labels::FAULTY_NETWORK }</h3>
-            <ul class="action-list">
+            <ul class="action-list" id="fault-list">
                 <>{ for network_faults(run).into_iter().map(fault_button) }</>
                 if dials(run).loss.is_ok_and(|loss| loss.value < LOSS_PERCENT) {
                     <li><button type="button" onclick={lose_messages}>{ labels::lose(LOSS_PERCENT) }</button></li>
