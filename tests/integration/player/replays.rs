@@ -63,6 +63,7 @@ fn assert_replayed_or_listed(player: &Player, earlier: &[(u64, EventKind)], seed
         let word = match kind {
             EventKind::Start => "restart".to_owned(),
             EventKind::Delay => "a message".to_owned(),
+            EventKind::Skew => "clock".to_owned(),
             kind => format!("{kind:?}").to_lowercase(),
         };
         assert!(listed.contains(&word), "seed {seed}: {fault:?} is neither in {replayed:?} nor in “{listed}”");

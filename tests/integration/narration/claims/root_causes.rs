@@ -75,8 +75,9 @@ fn root_cause(cause: &RootCause, moment: &Moment<'_>) -> Checked {
             ensure!(!slowed.is_empty() && slowed.iter().all(is_slowed));
         }
         RootCause::PartialCuts => {
-            let running = witness.running();
-            ensure!(running.iter().any(|one| running.iter().any(|other| !linked(world, one, other))));
+            // A repair can need both the link to a paused node and that node.
+            let up = witness.all.difference(witness.crashed);
+            ensure!(up.iter().any(|one| up.iter().any(|other| !linked(world, one, other))));
         }
         RootCause::UnboundedDelays => {
             ensure!(world.scenario().network.model == Model::Asynchronous);

@@ -49,9 +49,9 @@ fn check(moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-/// Returns whether a message was held or slowed down. The trace does not keep the time at which it was due.
+/// Returns whether a message was held, slowed down or dropped. The trace does not keep the time at which it was due.
 fn is_tampered_with(world: &World) -> bool {
-    world.trace().events.iter().any(|event| matches!(event.kind, EventKind::Slow | EventKind::Delay))
+    world.trace().events.iter().any(|event| matches!(event.kind, EventKind::Slow | EventKind::Delay | EventKind::Drop))
 }
 
 fn random_action(random: &mut Random, world: &World) -> Option<Action> {
