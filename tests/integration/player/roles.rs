@@ -176,7 +176,9 @@ fn what_follows_taking_over_is_listed() {
     wait(&mut player, 2000);
     assert_eq!(player.session().world().up().len(), 4);
     assert!(
-        changes::unrepeated_faults(&player).unwrap().starts_with("Not repeated here: what you did after taking over")
+        changes::unrepeated_faults(&player)
+            .unwrap()
+            .starts_with("Not repeated here: every step since you first took over")
     );
 }
 

@@ -31,7 +31,7 @@ fn name(scenario: &Scenario, omission: &Omission) -> String {
         Omission::Action { action, .. } => describe_action(scenario, action)
             .replace(&LEADER.to_string(), "the leader")
             .replace(&FOLLOWER.to_string(), "a follower"),
-        Omission::AfterTakeOver { .. } => "what you did after taking over".to_owned(),
+        Omission::AfterTakeOver { .. } => "every step since you first took over".to_owned(),
         Omission::Loss => "lost messages".to_owned(),
         Omission::Duplication => "duplicated messages".to_owned(),
         Omission::Gst => "the late messages at the start".to_owned(),
