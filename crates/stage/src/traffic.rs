@@ -600,6 +600,10 @@ fn flight_progress(scene: &Scene<'_>, flight: &InFlight) -> f64 {
 /// Puts each message that will be late behind those that overtake it on its link. A still picture shows no speeds, so
 /// the message in front must be the one that arrives first.
 fn keep_late_behind(world: &World, moving: &mut [(Flight<'_>, f64)]) {
+    // A message that has only just been sent must have room behind it too.
+    for (_, progress) in moving.iter_mut() {
+        *progress = progress.max(f64::EPSILON);
+    }
     for index in 0..moving.len() {
         let (Flight { flight: late, .. }, mut progress) = moving[index];
         if !world.is_late(late) {

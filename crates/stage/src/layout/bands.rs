@@ -317,6 +317,11 @@ impl<'a> Bands<'a> {
                 let mut areas = vec![note.area, right];
                 if side == 0 && content.shows_network() {
                     areas.push(Rect { y: headings_y, ..note.area });
+                } else if let Some(ring) = content.ring.filter(|_| !self.room.is_compact()) {
+                    // The arrows of lost messages run through the ring up to the wall, so the note stays beside it.
+                    let labels = self.notes.iter().filter(|other| other.area.y == y);
+                    let edges = std::iter::once(ring.right).chain(labels.map(|label| label.area.right()));
+                    areas = edges.map(|x| Rect { x: x + LABEL_GAP, ..note.area }).chain([right]).collect();
                 }
                 let _ = areas.into_iter().any(|area| self.try_add_note(Note { area, ..note.clone() }));
             }
