@@ -142,6 +142,13 @@ fn reports(votes: &Votes, moment: &Moment<'_>) -> Checked {
             let Some(vote) = vote else { continue };
             reported[usize::from(value == Some("1"))] += 1;
             let next = sent_messages.iter().filter(is_own_report).find(|message| message.contents.epoch > *round);
+            // An estimate that was lost with the disk has no successor.
+            let survives_until = |next: &&SentMessage| {
+                let between = report.map_or(0, |report| report.record.sent)..next.record.sent;
+                let mut events = between.map(|event| moment.world.trace().events[event as usize]);
+                !events.any(|event| event.kind == EventKind::Wipe && event.node == node)
+            };
+            let next = next.filter(survives_until);
             ensure!(text(&vote.becomes) == next.map(|message| message.values[0].clone()), "{node} after round {round}");
             let Some(reason) = vote.next else { continue };
             let message = |event: &u32| sent_messages.iter().find(|message| message.record.ended == *event).unwrap();
@@ -256,7 +263,10 @@ fn deliveries(orders: &Orders, moment: &Moment<'_>) -> Checked {
     };
     let [one, other] = inversion.nodes.map(|node| {
         let index_of = |label: &Label| {
-            lists[node.index()].iter().position(|command| is_named(moment.world, *command, &label.text))
+            // “1” can be short for “x + 1”, unless it is a message itself.
+            let list = &lists[node.index()];
+            let exact = list.iter().position(|command| moment.world.values().show(command.value) == *label.text);
+            exact.or_else(|| list.iter().position(|command| is_named(moment.world, *command, &label.text)))
         };
         index_of(&inversion.messages[0]).zip(index_of(&inversion.messages[1])).map(|(first, second)| first < second)
     });
