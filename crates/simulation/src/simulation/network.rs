@@ -48,6 +48,15 @@ pub enum Transmission {
     Lost,
 }
 
+/// When a message arrives, in µs.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Arrival {
+    /// The time that the network has drawn for it.
+    pub drawn: u64,
+    /// The time after it has also waited for the earlier messages on a FIFO link.
+    pub at: u64,
+}
+
 /// The asynchronous model scales its delays by the minimum delay, or by this many µs if that is more.
 const MIN_TAIL_SCALE_US: u64 = 500;
 
@@ -77,8 +86,6 @@ pub struct Network {
     pub(super) stalled: Vec<StalledConnection>,
     /// The delays that `fix-delay` steps have set. The last one that covers a link applies.
     pub(super) fixed_delays: Vec<FixedDelay>,
-    /// The result of the last [`Network::chosen_arrival`].
-    pub(super) last_chosen_arrival: Option<u64>,
     /// The delays that a `destabilize` step has set.
     pub(super) lateness: Option<Lateness>,
     /// The start and end of each period in which Δ does not hold, in µs. The last end is GST, which may be in the
@@ -114,7 +121,6 @@ impl Network {
             delays_in_order: config.links == Links::InOrder,
             stalled: Vec::new(),
             fixed_delays: Vec::new(),
-            last_chosen_arrival: None,
             lateness: None,
             loses_after_gst: false,
             suppresses_loss: false,
@@ -242,6 +248,18 @@ impl Network {
 
     /// Decides whether and when a message sent at `now` arrives.
     pub fn transmit(&mut self, now: u64, from: NodeId, to: NodeId) -> Transmission {
+        match self.draw_transmission(now, from, to) {
+            Transmission::Arrives(drawn) => Transmission::Arrives(self.enqueue(from, to, drawn).at),
+            Transmission::Twice(drawn, copy) => {
+                Transmission::Twice(self.enqueue(from, to, drawn).at, self.enqueue(from, to, copy).at)
+            }
+            Transmission::Lost => Transmission::Lost,
+        }
+    }
+
+    /// Works like [`Network::transmit`], but ignores the earlier messages on the link.
+    #[inline]
+    pub(super) fn draw_transmission(&mut self, now: u64, from: NodeId, to: NodeId) -> Transmission {
         if from == to {
             return Transmission::Arrives(now);
         }
@@ -253,18 +271,24 @@ impl Network {
             };
         }
         if self.in_order() {
-            let Some(arrival) = self.draw_tcp_arrival(now, from, to) else { return Transmission::Lost };
-            return Transmission::Arrives(self.enforce_fifo(from, to, arrival));
+            return self.draw_tcp_arrival(now, from, to).map_or(Transmission::Lost, Transmission::Arrives);
         }
         let lossy = self.lossy(now);
         if lossy && self.draw_loss() {
             return Transmission::Lost;
         }
-        let arrival = self.arrival(now, from, to);
+        let arrival = self.draw_link_arrival(now, from, to);
         if lossy && self.random.chance(self.config.duplication_ppm) {
-            return Transmission::Twice(arrival, self.arrival(now, from, to));
+            return Transmission::Twice(arrival, self.draw_link_arrival(now, from, to));
         }
         Transmission::Arrives(arrival)
+    }
+
+    /// Puts a message that is due at `drawn` behind the earlier ones, if its link is open and keeps their order.
+    #[inline]
+    pub(super) fn enqueue(&mut self, from: NodeId, to: NodeId, drawn: u64) -> Arrival {
+        let is_open = from != to && !self.blocked(from, to);
+        Arrival { drawn, at: if is_open { self.enforce_fifo(from, to, drawn) } else { drawn } }
     }
 
     /// Draws whether a packet is lost, at a time when the model allows that.
@@ -284,9 +308,15 @@ impl Network {
     /// Draws the time of arrival of a message that is sent now.
     #[inline]
     pub fn arrival(&mut self, now: u64, from: NodeId, to: NodeId) -> u64 {
+        let drawn = self.draw_link_arrival(now, from, to);
+        self.enforce_fifo(from, to, drawn)
+    }
+
+    /// Works like [`Network::arrival`], but ignores the earlier messages on the link.
+    #[inline]
+    pub(super) fn draw_link_arrival(&mut self, now: u64, from: NodeId, to: NodeId) -> u64 {
         let chosen = self.chosen_arrival(now, from, to);
-        let arrival = chosen.unwrap_or_else(|| self.draw_arrival(now)) + self.slowness(from, to);
-        self.enforce_fifo(from, to, arrival)
+        chosen.unwrap_or_else(|| self.draw_arrival(now)) + self.slowness(from, to)
     }
 
     /// Replaces the fixed delays of the links that `delay` covers.
@@ -299,7 +329,7 @@ impl Network {
 
     /// Returns the time of arrival apart from any slowdown, if the link has a fixed delay.
     #[inline]
-    pub(super) fn fixed_arrival(&self, now: u64, from: NodeId, to: NodeId) -> Option<u64> {
+    fn fixed_arrival(&self, now: u64, from: NodeId, to: NodeId) -> Option<u64> {
         let delay = self.fixed_delays.iter().rfind(|delay| delay.covers(Some(from), Some(to)))?;
         match self.config.model {
             _ if self.manual() => None,
@@ -386,8 +416,7 @@ impl Network {
     /// Returns the time of arrival apart from any slowdown, if a `fix-delay` or `destabilize` step decides it.
     #[inline]
     pub(super) fn chosen_arrival(&mut self, now: u64, from: NodeId, to: NodeId) -> Option<u64> {
-        self.last_chosen_arrival = self.fixed_arrival(now, from, to).or_else(|| self.draw_late(now));
-        self.last_chosen_arrival
+        self.fixed_arrival(now, from, to).or_else(|| self.draw_late(now))
     }
 
     /// Draws whether a message that is sent now is late, and if so returns the time of its arrival.

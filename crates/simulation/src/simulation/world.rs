@@ -20,6 +20,7 @@ mod manual;
 mod membership;
 mod message_faults;
 mod obligations;
+mod own_arrivals;
 mod queries;
 mod quiescence;
 mod requests;

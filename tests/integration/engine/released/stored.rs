@@ -30,10 +30,20 @@ fn text(value: &Value) -> &str {
     value.as_str().expect("a string")
 }
 
+/// The released runs that were wrong: the hash of each, and the event count and hash of its corrected run.
+const CORRECTED_RUNS: [(&str, u32, &str); 1] = [
+    // In `ben-or-log-adversary`, the adversary made messages arrive sooner than the network would have.
+    ("02cb6b6a87b8887d", 2741, "eb56c54c2312dce4"),
+];
+
 fn assert_same_run(recording: Result<Recording, String>, line: &Value, name: &str) {
     let session = recording.and_then(Session::open).unwrap_or_else(|why| panic!("{name}: {why}"));
     let run = (json!(session.world().events()), json!(format!("{:016x}", session.world().trace().hash())));
-    assert_eq!((&run.0, &run.1), (&line["events"], &line["hash"]), "{name}");
+    let expected = match CORRECTED_RUNS.iter().find(|(released_hash, ..)| line["hash"] == *released_hash) {
+        Some((_, events, hash)) => (json!(events), json!(hash)),
+        None => (line["events"].clone(), line["hash"].clone()),
+    };
+    assert_eq!(run, expected, "{name}");
 }
 
 #[test]

@@ -5,7 +5,7 @@ use crate::claims::known_cases::assert_says;
 use consensus_engine::protocol::NodeSet;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, World};
+use consensus_engine::simulation::{EventKind, MessageRecord, MessageStatus, World};
 use consensus_views::claims::limit::LimitClaim;
 use serde_json::{Value, json};
 use test_support::ensure;
@@ -100,6 +100,54 @@ fn an_adversary_makes_no_late_message_arrive_sooner() {
             assert!(shortest_delay(session.world()) >= Some(1_500_000), "{protocol}, {links}, {delay}");
         }
     }
+}
+
+/// Returns when each message was sent and when it arrived, by id.
+fn message_times(world: &World) -> Vec<(u64, Option<u64>)> {
+    let time = |event: u32| world.trace().events[event as usize].at;
+    let arrival = |message: &MessageRecord| (message.status == MessageStatus::Arrived).then(|| time(message.ended));
+    world.trace().messages.iter().map(|message| (time(message.sent), arrival(message))).collect()
+}
+
+#[test]
+fn no_message_in_flight_arrives_sooner_because_an_adversary_comes_or_goes() {
+    let mut compared = 0;
+    for protocol in ["raft", "zab", "pbft", "ben-or-log", "causal"] {
+        for model in ["synchronous", "partially-synchronous", "asynchronous"] {
+            for (seed, links) in (0..6).zip(["any-order", "in-order"].into_iter().cycle()) {
+                let times = |script| {
+                    let scenario = json!({"protocol": protocol, "nodes": 4, "seed": seed, "script": script,
+                        "network": {"model": model, "links": links}, "clients": {"count": 3, "operations": 1000}});
+                    message_times(run(1500, scenario).world())
+                };
+                let without = times(json!([]));
+                let with = times(json!([{"at_ms": 1000, "do": "start-adversary"},
+                    {"at_ms": 1001 + seed * seed, "do": "stop-adversary"}]));
+                for (&(sent_at, own), &(_, actual)) in without.iter().zip(&with) {
+                    if let (..1_000_000, Some(own @ 1_000_000..), Some(actual)) = (sent_at, own, actual) {
+                        assert!(actual >= own, "{protocol}, {model}, seed {seed}: {actual} instead of {own}");
+                        compared += 1;
+                    }
+                }
+            }
+        }
+    }
+    assert!(compared > 200, "{compared}");
+}
+
+#[test]
+fn an_adversarys_fixed_delay_does_not_replace_longer_random_ones() {
+    let session = run(
+        60_000,
+        json!({"protocol": "ben-or-log", "nodes": 3, "clients": {"count": 1, "operations": 1000},
+            "network": {"model": "asynchronous", "links": "any-order", "min_ms": 300},
+            "script": [{"do": "start-adversary"}]}),
+    );
+    let times = message_times(session.world());
+    let delays: Vec<u64> = times.iter().filter_map(|(sent_at, arrival)| Some((*arrival)? - sent_at)).collect();
+    let count_from = |min_us| delays.iter().filter(|delay| **delay >= min_us).count();
+    assert_eq!(count_from(1), count_from(400_000), "every message to another node is delayed");
+    assert!(count_from(400_001) > count_from(1) / 2, "most random delays are longer than the adversary's");
 }
 
 #[test]

@@ -84,7 +84,10 @@ impl World {
         for MessageHandle { slot, .. } in self.traffic.on_link(from, to) {
             match self.network.transmit(self.now, from, to) {
                 _ if self.traffic[slot].held => {}
-                Transmission::Arrives(at) => self.schedule_arrival(slot, at),
+                Transmission::Arrives(at) => {
+                    self.note_own_arrival(slot, at);
+                    self.schedule_arrival(slot, at);
+                }
                 _ => return self.break_connection(from, to),
             }
         }

@@ -8,7 +8,7 @@ use super::World;
 use super::membership::Configuration;
 use crate::properties::{Assumption, Observation};
 use crate::scenario::Model;
-use crate::simulation::network::{InFlight, Transmission};
+use crate::simulation::network::{Arrival, InFlight, Transmission};
 use crate::simulation::queue::Due;
 use crate::simulation::step_notes::SendDetails;
 use crate::simulation::trace::{EventKind, MessageRecord, MessageStatus, MilestoneKind};
@@ -133,7 +133,7 @@ impl World {
             };
             self.notes.sent.push(details);
         }
-        match self.network.transmit(self.now, from, to) {
+        match self.network.draw_transmission(self.now, from, to) {
             Transmission::Lost => {
                 let blocked = self.network.blocked(from, to);
                 self.record_message(from, to, slot, kind, MessageStatus::LostAtOnce);
@@ -146,14 +146,16 @@ impl World {
                     self.break_connection(from, to);
                 }
             }
-            Transmission::Arrives(at) => {
-                self.put_in_flight(from, to, slot, kind, at);
+            Transmission::Arrives(drawn) => {
+                let arrival = self.network.enqueue(from, to, drawn);
+                self.put_in_flight(from, to, slot, kind, arrival);
                 self.apply_message_rules(slot);
             }
-            Transmission::Twice(at, copy_at) => {
+            Transmission::Twice(drawn, copy_drawn) => {
+                let arrivals = [drawn, copy_drawn].map(|drawn| self.network.enqueue(from, to, drawn));
                 let copy_slot = self.cluster.duplicate(slot);
-                for (slot, at) in [(slot, at), (copy_slot, copy_at)] {
-                    self.put_in_flight(from, to, slot, kind, at);
+                for (slot, arrival) in [slot, copy_slot].into_iter().zip(arrivals) {
+                    self.put_in_flight(from, to, slot, kind, arrival);
                     self.apply_message_rules(slot);
                 }
             }
@@ -174,9 +176,10 @@ impl World {
         id
     }
 
-    /// Records and sends a message that arrives at `at`. Under a manual scheduler it is held until it is delivered.
+    /// Records and sends a message. Under a manual scheduler it is held until it is delivered.
     #[inline]
-    pub(super) fn put_in_flight(&mut self, from: NodeId, to: NodeId, slot: u32, kind: u8, at: u64) {
+    pub(super) fn put_in_flight(&mut self, from: NodeId, to: NodeId, slot: u32, kind: u8, arrival: Arrival) {
+        let at = arrival.at;
         let id = self.record_message(from, to, slot, kind, MessageStatus::InFlight);
         let held = self.network.manual() && from != to;
         let seq = if held { 0 } else { self.queue.add(at, Due::Arrival { slot }) };
@@ -184,6 +187,7 @@ impl World {
         let flight = InFlight { id, from, to, kind, live: true, held, sent_at: self.now, arrives_at: at, sent, seq };
         self.traffic.insert(slot, flight);
         if !held && self.withholding.is_active() {
+            self.note_own_arrival(slot, arrival.drawn);
             self.withhold(slot);
         }
     }

@@ -6,7 +6,7 @@
 use super::World;
 use crate::properties::Assumption;
 use crate::scenario::{Count, Pattern};
-use crate::simulation::network::InFlight;
+use crate::simulation::network::{Arrival, InFlight};
 use crate::simulation::script::{FollowUp, MessageFault, Rule};
 use crate::simulation::step_failure::VerbError;
 use crate::simulation::trace::EventKind;
@@ -86,15 +86,16 @@ impl World {
                 self.note_message_event(slot, EventKind::Duplicate);
                 let copy = self.cluster.duplicate(slot);
 
-                let at = self.network.arrival(self.now, from, to);
-                self.put_in_flight(from, to, copy, kind, at);
+                let drawn = self.network.draw_link_arrival(self.now, from, to);
+                let at = self.network.enforce_fifo(from, to, drawn);
+                self.put_in_flight(from, to, copy, kind, Arrival { drawn, at });
             }
             MessageFault::Delay(delay_us) => {
                 self.note_message_event(slot, EventKind::Delay);
                 if flight.held {
                     self.traffic[slot].arrives_at += delay_us;
                 } else {
-                    self.withholding.add_late_message(flight.id, flight.arrives_at + delay_us, self.now);
+                    self.withholding.own_arrivals.postpone(flight.id, delay_us, self.now);
                     self.postpone(slot, flight.arrives_at + delay_us);
                 }
             }

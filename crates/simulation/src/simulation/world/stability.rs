@@ -53,8 +53,16 @@ impl World {
             self.set_gst(self.now);
             self.withholding.limit_to(self.now + self.network.config.delta_us);
         }
-        self.withholding.forget_late_messages();
-        self.reschedule_arrivals(None);
+        let withheld = self.oldest_first(|flight| self.is_withheld(flight.id));
+        for InFlight { id, from, to, .. } in withheld.map(|(_, flight)| *flight).collect::<Vec<_>>() {
+            let shortest_delay = self.network.config.min_us + self.network.slowness(from, to);
+            self.withholding.own_arrivals.bring_forward(id, self.now + shortest_delay);
+        }
+        self.reschedule(None, self.now + 1, |world, flight| {
+            let at = world.draw_timely_arrival(flight);
+            world.withholding.own_arrivals.bring_forward(flight.id, at);
+            at
+        });
     }
 
     pub(super) fn set_gst(&mut self, at: u64) {
@@ -64,14 +72,14 @@ impl World {
         }
     }
 
-    /// Reschedules the messages in flight, or only those to `receiver`, to arrive within the usual delay. Messages that
-    /// the adversary withholds keep their release time, and FIFO links keep their order.
+    /// Reschedules the messages in flight, or only those to `receiver`, after the adversary has started, stopped
+    /// or released some. Those that it does not withhold arrive within the usual delay, unless they are late anyway.
     pub(super) fn reschedule_arrivals(&mut self, receiver: Option<NodeId>) {
         self.reschedule(receiver, self.now + 1, World::draw_timely_arrival);
     }
 
     /// Reschedules the messages that are due at `due_from` or later. `arrival` gives the time of one that is not
-    /// withheld.
+    /// withheld. FIFO links keep their order.
     pub(super) fn reschedule(
         &mut self,
         receiver: Option<NodeId>,
@@ -99,7 +107,7 @@ impl World {
                 Some(release_at) => release_at,
                 None => arrival(self, &flight),
             };
-            let at = at.max(self.withholding.earliest_arrival(flight.id));
+            let at = at.max(self.withholding.own_arrivals.get(flight.id));
             let at = self.network.enforce_fifo(flight.from, flight.to, at);
             self.schedule_arrival(slot, at);
         }

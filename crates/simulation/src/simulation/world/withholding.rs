@@ -12,13 +12,13 @@
 //! | partially synchronous | Δ after it was sent or after GST, whichever is later |
 //! | asynchronous | after many times the longest timeout, so that every delay is finite |
 //!
-//! The adversary replaces the network's random choice of a delay. It never undercuts a delay that was set: by `min_ms`,
-//! or by a `destabilize`, `fix-delay`, `slow` or `delay` step.
+//! No message arrives before its [own arrival](super::own_arrivals): the time that the network has given it.
 //!
 //! Unlike the `adversary` scheduler, this adversary does not search future states, so it can start and stop at any
 //! point of a run with clients.
 
 use super::World;
+use super::own_arrivals::OwnArrivals;
 use crate::scenario::Model;
 use crate::simulation::network::InFlight;
 use crate::simulation::trace::EventKind;
@@ -57,8 +57,7 @@ pub(super) struct Withholding {
     periods: Vec<Period>,
     /// The withheld messages, sorted by id.
     messages: VecDeque<Withheld>,
-    /// The ids and arrivals of the messages whose delay a step has set, sorted by id.
-    late_messages: VecDeque<(u32, u64)>,
+    pub own_arrivals: OwnArrivals,
     /// The time at which it has first let a message arrive that it was free to withhold for longer, in µs.
     gave_up_at: Option<u64>,
     /// By receiver: a lower bound on the epochs of its withheld messages. It spares most events a search of them.
@@ -110,28 +109,6 @@ impl Withholding {
         let min_epoch = &mut self.min_epochs[message.to.index()];
         *min_epoch = message.epoch.min(*min_epoch);
         self.messages.push_back(message);
-    }
-
-    /// Returns the time before which the adversary must not let message `id` arrive, in µs.
-    pub fn earliest_arrival(&self, id: u32) -> u64 {
-        let index = self.late_messages.binary_search_by_key(&id, |(id, _)| *id);
-        index.map_or(0, |index| self.late_messages[index].1)
-    }
-
-    /// Records that a step has delayed message `id` until `arrives_at`.
-    pub fn add_late_message(&mut self, id: u32, arrives_at: u64, now: u64) {
-        while self.late_messages.front().is_some_and(|(_, arrives_at)| *arrives_at < now) {
-            self.late_messages.pop_front();
-        }
-        match self.late_messages.binary_search_by_key(&id, |(id, _)| *id) {
-            Ok(index) => self.late_messages[index].1 = arrives_at,
-            Err(index) => self.late_messages.insert(index, (id, arrives_at)),
-        }
-    }
-
-    /// Lets the late messages arrive sooner, because the network has its usual delays again.
-    pub fn forget_late_messages(&mut self) {
-        self.late_messages.clear();
     }
 
     /// Withholds no message beyond `deadline`, in µs.
@@ -199,15 +176,10 @@ impl World {
     pub(super) fn begin_withholding(&mut self, has_moved_gst: bool) {
         self.withholding.has_moved_gst = has_moved_gst;
         self.withholding.start(self.now);
-        self.network.last_chosen_arrival = None;
         let slots: Vec<u32> = self.oldest_first(|flight| !flight.held).map(|(slot, _)| slot).collect();
         for slot in slots {
-            let InFlight { id, from, to, sent_at, arrives_at, .. } = self.traffic[slot];
-            let is_late = arrives_at > sent_at + self.network.usual_delay() + self.network.slowness(from, to);
-            let is_fixed = self.network.fixed_arrival(sent_at, from, to).is_some();
-            if is_fixed || (is_late && self.network.lateness.is_some()) {
-                self.withholding.add_late_message(id, arrives_at, self.now);
-            }
+            let InFlight { id, arrives_at, .. } = self.traffic[slot];
+            self.withholding.own_arrivals.set(id, arrives_at, self.now);
             self.try_withhold(slot);
         }
         self.reschedule_arrivals(None);
@@ -227,12 +199,9 @@ impl World {
 
     /// Withholds the message that was just sent, if it could lead to progress.
     pub(super) fn withhold(&mut self, slot: u32) {
-        let InFlight { id, from, to, .. } = self.traffic[slot];
-        if let Some(arrives_at) = self.network.last_chosen_arrival.take() {
-            self.withholding.add_late_message(id, arrives_at + self.network.slowness(from, to), self.now);
-        }
         if let Some(until) = self.try_withhold(slot) {
-            let at = self.network.enforce_fifo(from, to, until.max(self.withholding.earliest_arrival(id)));
+            let InFlight { from, to, .. } = self.traffic[slot];
+            let at = self.network.enforce_fifo(from, to, until);
             self.schedule_arrival(slot, at);
         }
     }
@@ -251,12 +220,11 @@ impl World {
             TimingModel::Synchronous | TimingModel::Asynchronous => (FINAL_EPOCH, FIXED_DELAY_US),
         };
         let deadline = self.model_deadline(&flight);
-        let until = deadline.min(self.now + delay);
-        // The link or another fault already delays the message for longer than the adversary may, or would.
-        let min_arrival = flight.sent_at + self.network.config.min_us + self.network.slowness(from, to);
-        if flight.arrives_at > deadline || min_arrival > until {
+        // Another fault has already delayed the message for longer than the adversary may.
+        if flight.arrives_at > deadline {
             return None;
         }
+        let until = deadline.min(self.now + delay).max(self.withholding.own_arrivals.get(id));
         self.withholding.add(Withheld { id, slot, to, epoch, until }, self.now);
         Some(until)
     }
