@@ -2,6 +2,7 @@
 
 use crate::controls::{choose_protocol, perform};
 use consensus_engine::internal::Control;
+use consensus_engine::internal::replay::FaultSchedule;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::condition::NodeState;
@@ -215,13 +216,21 @@ fn a_replay_against_the_asynchronous_adversary_keeps_the_second_proposer() {
 
 #[test]
 fn a_command_that_is_sent_during_a_prelude_is_replayed() {
-    let mut player = opening();
-    choose_protocol(&mut player, "reliable");
-    let hello = Verb::Propose { node: NodeId(3), value: "hello".to_owned() };
-    perform(&mut player, [hello.clone(), Verb::Crash { node: NodeId(3) }]);
-    choose_protocol(&mut player, "best-effort");
-    changes::replay_faults(&mut player).unwrap();
-    assert!(player.session().scenario().script.iter().any(|step| step.verb == hello));
+    // The prelude proposes "1st" at 5 ms, and "red" later.
+    for (value, at_us) in [("hello", 0), ("red", 0), ("red", 40_000), ("1st", 5_000), ("blue", 40_500)] {
+        let mut player = opening();
+        choose_protocol(&mut player, "reliable");
+        let mut session = player.session().clone();
+        session.advance(at_us);
+        let proposal = Verb::Propose { node: NodeId(3), value: value.to_owned() };
+        assert!(session.perform(proposal.clone()) && session.perform(Verb::Crash { node: NodeId(3) }));
+
+        let target = setup::with_protocol(session.scenario(), registry::find("best-effort").unwrap());
+        let replay = setup::restart::replay_on(&FaultSchedule::of(session.world()), &target);
+        let proposals: Vec<_> = replay.scenario.script.iter().filter(|step| step.verb.is_proposal()).collect();
+        assert!(proposals.iter().any(|step| step.verb == proposal), "{value} at {at_us} µs");
+        assert_eq!(proposals.len(), 7, "one prelude, and the visitor's command");
+    }
 }
 
 #[test]

@@ -22,7 +22,7 @@ const SLOW_US: u64 = 36 * MS;
 const SENDING_US: u64 = 2 * MS;
 /// The time by which every prelude has ended, µs.
 const END_US: u64 = 300 * MS;
-/// The values that preludes propose. Any other proposal during a prelude is the visitor's.
+/// The values that preludes propose, each at a whole millisecond after the start.
 const VALUES: [&str; 6] = ["1st", "2nd", "2+2?", "4", "red", "blue"];
 
 /// Gives a run its protocol's prelude, if there is one, and links on which messages can overtake each other.
@@ -108,7 +108,7 @@ fn add_split_vote(scenario: &mut Scenario) {
 
 /// Lets `sender` propose `value`. Its messages to the receivers in `delays` take the given times, µs.
 fn broadcast(scenario: &mut Scenario, at_us: u64, sender: NodeId, value: &str, delays: &[(NodeId, u64)]) {
-    debug_assert!(VALUES.contains(&value));
+    debug_assert!(is_own_proposal(at_us, value));
     for &(receiver, delay_us) in delays {
         fix_delay(scenario, at_us, Some(sender), Some(receiver), delay_us);
         fix_delay(scenario, at_us + SENDING_US, Some(sender), Some(receiver), 0);
@@ -146,9 +146,16 @@ pub(super) fn has_prelude(scenario: &Scenario) -> bool {
 
 /// Returns whether a step of the scenario's script, which is due at `at_us`, belongs to its prelude.
 pub(super) fn is_in_prelude(scenario: &Scenario, at_us: u64, verb: &Verb) -> bool {
-    let is_own_proposal = matches!(verb, Verb::Propose { value, .. } if VALUES.contains(&value.as_str()));
-    let may_belong = at_us <= END_US && (Control::fixes_delay(verb) || is_own_proposal);
+    let proposes = matches!(verb, Verb::Propose { value, .. } if is_own_proposal(at_us, value));
+    let may_belong = at_us <= END_US && (Control::fixes_delay(verb) || proposes);
     may_belong && end_of(scenario).is_some_and(|end_us| at_us <= end_us)
+}
+
+/// Tells a prelude's proposals from a visitor's, who can send the same values. A
+/// [`FaultSchedule`](consensus_engine::internal::replay::FaultSchedule) never puts a visitor's step at a whole
+/// millisecond after the start.
+fn is_own_proposal(at_us: u64, value: &str) -> bool {
+    at_us > 0 && at_us.is_multiple_of(MS) && VALUES.contains(&value)
 }
 
 /// Returns the script without the steps of the prelude.
