@@ -19,7 +19,7 @@ use consensus_engine::comparison::ComparisonError;
 use consensus_engine::protocol::growing_timeouts;
 use consensus_narration::command;
 use consensus_player::compare::internal::{
-    conditions, headline, missed_fault, missed_faults, omitted_faults, row_order,
+    headline, missed_fault, missed_faults, omitted_faults, row_order, run_conditions,
 };
 use consensus_player::compare::{Bar, Comparing, Comparison, Fault, FaultChoice, FaultChoiceError, Kind, Mark, words};
 use consensus_player::network_panel;
@@ -271,7 +271,7 @@ fn run_row(cx: &AppContext, runs: &Comparing, comparison: &Comparison, kind: Kin
                     { name }
                 </button>
                 <p class="soft">{ note }</p>
-                <p class="soft">{ conditions(runs, index) }</p>
+                <p class="soft">{ run_conditions(runs, index) }</p>
             </div>
             <div>
                 { timeline(comparison, bar, &missed, violated_at, width) }

@@ -20,7 +20,6 @@ pub use stalls::{Reason, Spell, Stall};
 /// Helpers for the web page. They are not part of the stable API.
 #[doc(hidden)]
 pub mod internal {
-    use super::words::{DIFFERENT_FAULTS, SAME_FAULTS};
     use super::{Comparing, Fault, Kind};
     use consensus_engine::internal::CompactSort;
 
@@ -31,8 +30,14 @@ pub mod internal {
         comparing.missed.get(bar).cloned().unwrap_or_default()
     }
 
-    /// Returns what a reader needs to judge a bar: its timeout, its network and a broken assumption.
+    /// Returns a bar's [`run_conditions`] and its [`omitted_faults`] as one text.
     pub fn conditions(comparing: &Comparing, bar: usize) -> String {
+        let omitted = omitted_faults(comparing, bar).unwrap_or_default();
+        format!("{} {omitted}", run_conditions(comparing, bar)).trim().to_owned()
+    }
+
+    /// Returns what a reader needs to judge a bar: its timeout, its network and a broken assumption.
+    pub fn run_conditions(comparing: &Comparing, bar: usize) -> String {
         let scenario = &comparing.comparison.bars[bar].scenario;
         let network = super::words::network_conditions(scenario, super::faults::changed_delays(scenario));
         let sentences = [
@@ -52,11 +57,11 @@ pub mod internal {
     /// Returns a title and an explanation that summarise a comparison. They distinguish a permanent stall from one that
     /// is merely cut off by the end of the run.
     pub fn headline(comparing: &Comparing, kind: Kind) -> (String, &'static str) {
-        let (title, explanation) = super::words::headline_with(&comparing.comparison, &comparing.stalls, kind);
         let lacks = |bar| (omitted_faults(comparing, bar), missed_faults(comparing, bar));
-        let differ =
-            explanation == SAME_FAULTS && (1..comparing.comparison.bars.len()).any(|bar| lacks(bar) != lacks(0));
-        (own_title(comparing).unwrap_or(title), if differ { DIFFERENT_FAULTS } else { explanation })
+        let faults_differ = (1..comparing.comparison.bars.len()).any(|bar| lacks(bar) != lacks(0));
+        let (title, explanation) =
+            super::words::headline_with(&comparing.comparison, &comparing.stalls, kind, faults_differ);
+        (own_title(comparing).unwrap_or(title), explanation)
     }
 
     fn own_title(comparing: &Comparing) -> Option<String> {

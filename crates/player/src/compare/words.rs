@@ -26,10 +26,6 @@ pub const STILL: &str = "Time stalled:";
 pub const DOTS: &str = "each dot is a run with different random delays. The ring is the run drawn on the left.";
 
 // Captions and status messages.
-pub(super) const SAME_FAULTS: &str =
-    "All protocols get the same faults. Each row gives its timeout, and how it chooses the next leader, if any.";
-pub(super) const DIFFERENT_FAULTS: &str =
-    "Not every protocol could get every fault. Its row says what is missing, so compare the rows with care.";
 pub const FAULTS: &str = "The faults, scheduled in every run";
 pub const WAIT: &str = "One moment …";
 pub const WATCH: &str = "Click a name to watch that run. Its clients hardly pause.";
@@ -203,7 +199,7 @@ impl Outcome {
 /// Returns a title and an explanation that summarise a comparison. It never calls a stall permanent, because a
 /// `Comparison` does not hold the reasons for its stalls.
 pub fn headline(comparison: &Comparison, kind: Kind) -> (String, &'static str) {
-    headline_with(comparison, &[], kind)
+    headline_with(comparison, &[], kind, false)
 }
 
 /// Pairs each bar with its outcome. `stalls` is indexed by bar.
@@ -250,7 +246,12 @@ pub(super) fn own_title(comparison: &Comparison, stalls: &[Vec<Stall>], own: usi
 }
 
 /// Works like [`headline`], but uses each bar's stalls to recognise permanent ones.
-pub(super) fn headline_with(comparison: &Comparison, stalls: &[Vec<Stall>], kind: Kind) -> (String, &'static str) {
+pub(super) fn headline_with(
+    comparison: &Comparison,
+    stalls: &[Vec<Stall>],
+    kind: Kind,
+    faults_differ: bool,
+) -> (String, &'static str) {
     let Comparison { bars, span, .. } = comparison;
     let outcomes = outcomes(comparison, stalls);
     let title = match kind {
@@ -272,16 +273,24 @@ pub(super) fn headline_with(comparison: &Comparison, stalls: &[Vec<Stall>], kind
         Kind::Protocols if comparison.faults.is_empty() && !bars.iter().any(has_network_fault) => {
             "These runs have no fault. Choose one to see how the protocols differ."
         }
+        Kind::Protocols if faults_differ => {
+            "Not every protocol could get every fault. Its row says what is missing, so compare the rows with care."
+        }
         Kind::Protocols
             if has_adversary && bars.iter().all(|bar| bar.scenario.network.model == Model::Asynchronous) =>
         {
             "All protocols run against the adversary in an asynchronous network. Each row gives its timeout."
         }
-        Kind::Protocols => SAME_FAULTS,
+        Kind::Protocols => {
+            "All protocols get the same faults. Each row gives its timeout, and how it chooses the next leader, if any."
+        }
         Kind::Networks if has_adversary => {
             "One adversary, limited only by the model. Δ binds it always, only from GST on, or never."
         }
         Kind::Networks => "The same protocol and the same faults, as far as each network allows them.",
+        Kind::Rule if faults_differ => {
+            "The correct protocol, and a variant that skips one rule. One run could not get every fault, as its row says."
+        }
         Kind::Rule => "The same faults on the correct protocol, and on a variant that skips one rule.",
     };
     (title, explanation)

@@ -93,6 +93,21 @@ pub fn note(
     timing: Timing,
     outlook: Option<Outlook>,
 ) -> Option<(Option<&'static str>, String)> {
+    let Note { warning, explanation, unpromised_progress } = note_parts(protocol, timing, outlook)?;
+    Some((warning, format!("{explanation} {}", unpromised_progress.unwrap_or_default()).trim().to_owned()))
+}
+
+/// The parts of a [`note`], in their order.
+#[doc(hidden)]
+#[non_exhaustive]
+pub struct Note {
+    pub warning: Option<&'static str>,
+    pub explanation: String,
+    pub unpromised_progress: Option<&'static str>,
+}
+
+#[doc(hidden)]
+pub fn note_parts(protocol: &ProtocolInfo, timing: Timing, outlook: Option<Outlook>) -> Option<Note> {
     let timing_text =
         if matches!(timing, Timing::Ended { .. } | Timing::Unenforced) { self::timing(timing) } else { None };
     let title = protocol.title;
@@ -100,17 +115,22 @@ pub fn note(
         let outside = format!("{title} is outside its model: {}.", breach(assumption));
         let timing_is_cause = crate::state::safety::rests_on_bounds(protocol) && timing != Timing::Unenforced;
         let explanation = if timing_is_cause { timing_text.unwrap_or(outside) } else { outside };
-        return Some((Some(lost_guarantee(assumption, protocol)), explanation));
+        return Some(Note {
+            warning: Some(lost_guarantee(assumption, protocol)),
+            explanation,
+            unpromised_progress: None,
+        });
     }
     let safety = (outlook == Some(Outlook::Safe)).then(|| format!("{title} is still safe."));
-    let progress = outlook.and_then(unpromised_progress).map(str::to_owned);
-    let sentences: Vec<String> = [timing_text, safety, progress].into_iter().flatten().collect();
-    (!sentences.is_empty()).then(|| (None, sentences.join(" ")))
+    let sentences: Vec<String> = [timing_text, safety].into_iter().flatten().collect();
+    let unpromised_progress = outlook.and_then(unpromised_progress);
+    if sentences.is_empty() && unpromised_progress.is_none() {
+        return None;
+    }
+    Some(Note { warning: None, explanation: sentences.join(" "), unpromised_progress })
 }
 
-/// Returns the sentence with which the [`note`] ends if progress is not promised.
-#[doc(hidden)]
-pub fn unpromised_progress(outlook: Outlook) -> Option<&'static str> {
+fn unpromised_progress(outlook: Outlook) -> Option<&'static str> {
     match outlook {
         Outlook::SafeWithoutProgress => Some("Still safe; progress is not promised."),
         Outlook::WithoutProgress => Some("Progress is not promised in this network."),

@@ -40,6 +40,23 @@ fn protocol_title(scenario: &Scenario) -> String {
     if scenario.variant == "correct" { name.to_owned() } else { words::without_rule(name) }
 }
 
+/// Renders the note on what the protocol still guarantees. A phone has one line, and leaves out the explanation.
+fn guarantees(note: network_words::Note) -> Html {
+    let network_words::Note { warning, explanation, unpromised_progress, .. } = note;
+    let class = classes!("outside", warning.map(|_| "unsafe"), unpromised_progress.map(|_| "unpromised"));
+    html! {
+        <p {class} id="outside">
+            if let Some(warning) = warning {
+                <b><span aria-hidden="true">{ "!" }</span>{ warning }</b>{ " " }
+            }
+            <span>{ explanation }</span>
+            if let Some(sentence) = unpromised_progress {
+                { " " }{ sentence }
+            }
+        </p>
+    }
+}
+
 /// Renders the sentence and, below it, the panel that is open.
 #[component]
 pub fn RunSentence(props: &RunSentenceProps) -> Html {
@@ -76,8 +93,7 @@ pub fn RunSentence(props: &RunSentenceProps) -> Html {
     let [_summary, first_promise, ..] = words::promises(model);
     let hint = if matches!(timing, Timing::Ended { .. }) { words::MODELS } else { first_promise };
 
-    // A phone has one line, and shows only this end of the note.
-    let unpromised = remaining_guarantees.and_then(network_words::unpromised_progress);
+    let note = network_words::note_parts(scenario.protocol, timing, remaining_guarantees);
     html! {
         <>
             <div class="run-line">
@@ -110,14 +126,7 @@ pub fn RunSentence(props: &RunSentenceProps) -> Html {
                     }
                 </div>
             </div>
-            if let Some((warning, note)) = network_words::note(scenario.protocol, timing, remaining_guarantees) {
-                <p class={classes!("outside", warning.map(|_| "unsafe"), unpromised.map(|_| "unpromised"))} id="outside">
-                    if let Some(warning) = warning {
-                        <b><span aria-hidden="true">{ "!" }</span>{ warning }</b>{ " " }
-                    }
-                    <span>{ note.trim_end_matches(unpromised.unwrap_or_default()) }</span>{ unpromised }
-                </p>
-            }
+            { note.map(guarantees) }
             // An open Network panel lists them beside its dials.
             if !is_network_open && let Some(faults) = unrepeated_faults(&run) {
                 <p class="outside" id="unrepeated" role="status">{ faults }</p>
