@@ -141,6 +141,16 @@ fn a_duplicate_is_marked_and_a_one_way_cut_names_its_direction() {
 }
 
 #[test]
+fn a_duplicate_is_marked_on_a_crowded_axis_of_time() {
+    let session = session_of(json!({"version": 1, "protocol": "paxos", "nodes": 5, "variant": "count-messages",
+        "network": {"model": "partially-synchronous"}, "stop": {"at_ms": 2000},
+        "script": [{"do": "propose", "node": 4, "value": "x"},
+                   {"do": "duplicate", "match": {"kind": "Accepted", "from": 4}, "count": 4}]}));
+    let svg = draw(&session, &Request { steps: Some(false), ..spacetime() }, &Options::default()).0;
+    assert!(svg_text(&svg).contains("duplicate)"), "{}", svg_text(&svg));
+}
+
+#[test]
 fn a_panel_has_its_real_time_although_an_earlier_node_has_decided() {
     let session = session_of(json!({"version": 1, "protocol": "paxos", "nodes": 3, "stop": {"at_ms": 12000},
         "network": {"model": "partially-synchronous"},

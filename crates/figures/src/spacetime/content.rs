@@ -78,6 +78,11 @@ impl Message {
         }
     }
 
+    /// Returns whether the network has made it as a copy of another message.
+    pub fn is_duplicate(&self) -> bool {
+        self.traced.original != self.id
+    }
+
     /// Returns whether it is lost at a partition or cut, or waits there.
     pub fn is_blocked(&self) -> bool {
         self.barrier.is_some_and(|barrier| match self.record.status {

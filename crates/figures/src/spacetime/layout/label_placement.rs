@@ -158,13 +158,15 @@ impl LayoutBuilder<'_> {
             let best = usable_anchors
                 .filter_map(|at| self.best_spot(label, *at, crowded()))
                 .min_by(|a, b| a.cost.total_cmp(&b.cost));
-            let flaws = best.as_ref().map(Spot::flaws);
+            let substitute = if best.is_none() && !frame.folds { self.place_substitute(label) } else { None };
+            // Needing a substitute is a flaw, so that an axis of steps makes room for the label itself.
+            let flaws = best.as_ref().map(Spot::flaws).or(substitute.as_ref().map(|(_, spot)| spot.flaws() + 1));
             if flaws != Some(0) {
                 let width = label.forms.iter().map(|lines| label.width(lines, frame.font)).fold(f64::MAX, f64::min);
                 self.layout.cramped.push(CrampedLabel { event, width, flaws });
             }
-            match (best, label.kind) {
-                (Some(spot), _) => self.draw_label(label, &spot),
+            match (best.map(|spot| (*label, spot)).or(substitute), label.kind) {
+                (Some((label, spot)), _) => self.draw_label(label, &spot),
                 (None, Some(kind)) => {
                     folded.extend(anchors.iter().map(|at| Folded { x: at.x, kind, rank: label.rank }))
                 }
@@ -174,6 +176,13 @@ impl LayoutBuilder<'_> {
         if frame.folds {
             self.draw_brackets(folded);
         }
+    }
+
+    /// Returns the substitute of `label` and its placement, if there is one and it fits.
+    fn place_substitute<'a>(&self, label: &'a Label) -> Option<(&'a Label, Spot<'a>)> {
+        let substitute = label.substitute.as_deref()?;
+        let at = *self.visible_anchors(substitute).first()?;
+        Some((substitute, self.best_spot(substitute, at, false)?))
     }
 
     /// Returns the visible points to which `label` may be attached.

@@ -3,8 +3,10 @@
 
 use crate::drawing::Ink;
 use crate::spacetime::content::{Content, MarkKind, Message, Weight};
+use crate::spacetime::words::DUPLICATE;
 use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, ProtocolInfo, Purpose};
+use consensus_engine::simulation::MessageStatus;
 use consensus_views::text::Font;
 use indexmap::IndexMap;
 
@@ -16,7 +18,7 @@ pub const MAX_LABELS_PER_EVENT: usize = 3;
 pub enum Rank {
     /// A new leader, a violation, or a remark.
     Outcome,
-    /// An election message, the winner's first message, or an emphasised message.
+    /// An election message, the winner's first message, a duplicate, or an emphasised message.
     Election,
     /// A delivered command, or a value from a coin toss or a proposal.
     Result,
@@ -40,6 +42,8 @@ pub(crate) struct Label {
     pub(super) kind: Option<&'static str>,
     pub(super) rank: Rank,
     pub(super) ink: Ink,
+    /// The label to draw instead if there is no room for this one.
+    pub(super) substitute: Option<Box<Label>>,
 }
 
 impl Label {
@@ -67,7 +71,17 @@ impl Label {
             let starts_state = mark.kind == MarkKind::Elected;
             // The brief form of "becomes leader of term 2" is "leader".
             let brief = starts_state.then(|| vec![protocol.leader_word().to_owned()]);
-            labels.push(Label { anchors, on_arrival: false, starts_state, forms, brief, kind: None, rank, ink });
+            labels.push(Label {
+                anchors,
+                on_arrival: false,
+                starts_state,
+                forms,
+                brief,
+                kind: None,
+                rank,
+                ink,
+                substitute: None,
+            });
         }
         labels
     }
@@ -105,13 +119,15 @@ impl Label {
         let name = format!("{prefix}{}", message.kind.name);
         let rest = format!("{details}{suffix}");
         let mut forms = vec![vec![format!("{name}{rest}")]];
-        let brief = if details.is_empty() { None } else { Some(vec![format!("{name}{suffix}")]) };
+        // Only its label tells a duplicate from its original, so even the brief form says it.
+        let mark = if message.is_duplicate() { format!("({DUPLICATE})") } else { String::new() };
+        let brief = if details.is_empty() { None } else { Some(vec![format!("{name}{mark}{suffix}")]) };
         if !rest.is_empty() {
             forms.push(vec![name, rest.trim_start().to_owned()]);
         }
         let ink = if message.kind.reply { Ink::Soft } else { Ink::Text };
         let rank = match message.purpose {
-            _ if message.weight == Weight::Strong => Rank::Election,
+            _ if message.is_duplicate() || message.weight == Weight::Strong => Rank::Election,
             Purpose::AskToLead | Purpose::Support => Rank::Election,
             _ => Rank::Routine,
         };
@@ -124,7 +140,15 @@ impl Label {
             kind: Some(message.kind.name),
             rank,
             ink,
+            substitute: None,
         }
+    }
+
+    /// Returns the label at the departure of a message. That of a duplicate can move to its arrival.
+    fn on_departure(message: &Message, suffix: &str) -> Label {
+        let can_move = message.is_duplicate() && message.record.status == MessageStatus::Arrived;
+        let substitute = can_move.then(|| Box::new(Label::on_arrival(message)));
+        Label { substitute, ..Label::of(message, "", suffix, vec![departure(message)]) }
     }
 
     /// Returns the event of the preferred anchor.
@@ -167,7 +191,7 @@ fn send_labels(messages: &[&Message]) -> Vec<Label> {
         }
         for message in by_label.into_values() {
             let to = if has_several_labels { receivers_suffix(message, sent_together) } else { String::new() };
-            let label = || Label::of(message, "", &to, vec![departure(message)]);
+            let label = || Label::on_departure(message, &to);
             match message.answers {
                 Some((_, request_event)) if !has_several_labels => {
                     let group =
@@ -184,7 +208,7 @@ fn send_labels(messages: &[&Message]) -> Vec<Label> {
     for group in replies.into_values() {
         match shared_reply_label(&group) {
             Some(label) => requests.push(label),
-            None => single_replies.extend(group.iter().map(|reply| Label::of(reply, "", "", vec![departure(reply)]))),
+            None => single_replies.extend(group.iter().map(|reply| Label::on_departure(reply, ""))),
         }
     }
     requests.extend(single_replies);
