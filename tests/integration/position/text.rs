@@ -440,4 +440,7 @@ fn square_pairs_and_a_candidates_term_are_read_like_their_usual_notations() {
     assert_eq!(read("P: [1,1] [1,2] [4,3]\nQ: [1,1] [1,2]\nR: [1,1]"), read("P: 1 1 4\nQ: 1 1\nR: 1"));
     let with_remark = |remark: &str| read(&format!("P: [a(T1), b(T2)]\nQ: [a(T1)] ← {remark}"));
     assert_eq!(with_remark("campaigning in T4"), with_remark("candidate in term 4"));
+
+    let mistake = Position::read("A: (1,x) (2,y)\nB: (1,x) <- times out, starts election in term 3").unwrap_err();
+    assert!(mistake.hint.starts_with("The text after the arrow may change the answer"), "{}", mistake.hint);
 }

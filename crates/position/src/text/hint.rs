@@ -26,6 +26,9 @@ const BROADCASTS: Example = Example {
     text: "broadcast\nP1: send a, deliver a\nP2: receive a, deliver a",
 };
 
+const UNREAD_REMARK: &str = "The text after the arrow may change the answer, so it is not skipped. Delete it, or write \
+                             a fact in a form such as “← candidate in term 4”. ";
+
 /// Adds complete examples for the protocol that the text resembles. A pasted text often has several errors, so fixing
 /// only the first would just reveal the next. `expected` is the protocol that the user has selected.
 pub fn add(mut mistake: Mistake, lines: &[Vec<Token>], expected: Option<Kind>) -> Mistake {
@@ -54,7 +57,9 @@ pub fn add(mut mistake: Mistake, lines: &[Vec<Token>], expected: Option<Kind>) -
     let line = lines.iter().find(|line| line[0].location.line == mistake.line);
     let retyped = line.and_then(|line| retyped_log(line)).unwrap_or_default();
     let condition = if mistake.readings.is_empty() { "If you pasted this text" } else { "If no reading is right" };
-    let hint = format!("{retyped}{condition}, retype one case as shown below, and leave out all other text.");
+    let stops_at_remark = |token: &Token| begins_arrow_remark(token) && token.location.column == mistake.column;
+    let remark = if line.is_some_and(|line| line.iter().any(stops_at_remark)) { UNREAD_REMARK } else { "" };
+    let hint = format!("{remark}{retyped}{condition}, retype one case as shown below, and leave out all other text.");
     Mistake { hint, examples, ..mistake }
 }
 
@@ -65,11 +70,15 @@ fn unanimous_kind(lines: &[Vec<Token>]) -> Option<Kind> {
     kinds.all(|other| other == first).then_some(first)
 }
 
+fn begins_arrow_remark(token: &Token) -> bool {
+    token.is_symbol("←") && token.after_space
+}
+
 /// Retypes a row whose terms are labelled, such as `S1: (index 1, term 1) (index 2, term 3)`.
 fn retyped_log(line: &[Token]) -> Option<String> {
     let (name, body) = names::take(line)?;
     // A term in a remark is no entry.
-    let begins_remark = |token: &Token| (token.is_symbol("←") && token.after_space) || token.is_word("in");
+    let begins_remark = |token: &Token| begins_arrow_remark(token) || token.is_word("in");
     let body = &body[..body.iter().position(begins_remark).unwrap_or(body.len())];
     let labels = (0..body.len()).filter(|&offset| !body[offset].is_number());
     let labelled_entries = labels.filter_map(|offset| entries::term(&body[offset..]));
