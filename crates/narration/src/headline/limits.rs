@@ -10,6 +10,10 @@ use consensus_views::state::run;
 
 /// Adds the limit that matters at present to `summary`, if there is one.
 pub(super) fn add(world: &World, mut summary: Summary) -> Summary {
+    if world.network().adversarial() {
+        let has_decided = has_ballots(world) && world.max_delivered_index() > 0;
+        return summary.with_emphasis(has_decided.then_some(LimitClaim::BoundedSearch));
+    }
     if !world.has_unbounded_adversary() || world.network().manual() {
         return summary;
     }
@@ -26,11 +30,15 @@ pub(super) fn add(world: &World, mut summary: Summary) -> Summary {
 
 /// Returns the only proposer of a run with ballots that can still decide.
 fn lone_proposer(world: &World) -> Option<NodeId> {
-    let protocol = world.scenario().protocol;
-    let has_ballots = protocol.problem == Problem::Consensus && protocol.timing == TimingModel::PartiallySynchronous;
     let proposers = decision::proposers(world);
     let is_lone =
         proposers.len() == 1 && proposers.is_subset(run::running(world)) && world.scenario().clients.is_none();
     let is_open = world.max_delivered_index() == 0 && world.can_progress();
-    if has_ballots && is_lone && is_open { proposers.iter().next() } else { None }
+    if has_ballots(world) && is_lone && is_open { proposers.iter().next() } else { None }
+}
+
+/// Returns whether the protocol decides a single value in ballots, which an adversary can interrupt.
+fn has_ballots(world: &World) -> bool {
+    let protocol = world.scenario().protocol;
+    protocol.problem == Problem::Consensus && protocol.timing == TimingModel::PartiallySynchronous
 }

@@ -12,6 +12,8 @@ pub enum LimitClaim {
     /// The adversary has let a message arrive at this time, µs, although the model allowed it to wait longer. Something
     /// has been delivered since.
     AdversaryGaveUp(u64),
+    /// The FLP scheduler picks the events, and a value has been decided nevertheless.
+    BoundedSearch,
     /// The proposer owns this ballot and every one that is higher by a multiple of `nodes`, and no other node does.
     OwnBallots { proposer: NodeId, ballot: u64, nodes: u64 },
 }
@@ -21,6 +23,9 @@ impl LimitClaim {
         match *self {
             LimitClaim::LoneProposer(node) => {
                 format!("No rival interrupts {node}, so this adversary can only delay the decision.")
+            }
+            LimitClaim::BoundedSearch => {
+                "The simulator’s adversary looks only a few steps ahead, and has let this decision through.".to_owned()
             }
             LimitClaim::OwnBallots { proposer, ballot, nodes } => {
                 format!("No two nodes share a ballot: {proposer} has {ballot}, {} and so on.", ballot + nodes)

@@ -20,6 +20,7 @@ pub fn check(claim: &LimitClaim, moment: &Moment<'_>) -> Checked {
             ensure!(requests.map(|event| event.node).collect::<NodeSet>().is_subset(NodeSet::of(node)));
             ensure!(witness.deliveries.is_empty());
         }
+        LimitClaim::BoundedSearch => ensure!(world.network().adversarial() && !witness.deliveries.is_empty()),
         LimitClaim::OwnBallots { proposer, ballot, nodes } => {
             ensure!(nodes == witness.all.len() as u64 && ballot % nodes == u64::from(proposer.0))
         }
@@ -202,4 +203,14 @@ fn a_report_counts_one_value_in_the_singular() {
     let fields = json!({"protocol": "raft", "nodes": 3, "network": {"model": "synchronous"}, "clients": {"count": 1, "operations": 1}});
     let report = run(5000, fields).report().json();
     assert!(report.contains("\"1 value\""), "{report}");
+}
+
+#[test]
+fn a_decision_that_the_flp_scheduler_lets_through_is_blamed_on_its_search() {
+    let propose = |node, value| json!({"do": "propose", "node": node, "value": value});
+    let fields = json!({"protocol": "paxos", "nodes": 4,
+        "network": {"model": "asynchronous", "min_ms": 1, "scheduler": "adversary"},
+        "script": [propose(1, "x"), propose(2, "y"), propose(3, "z"), {"at_ms": 50, "do": "crash", "node": 1}]});
+    assert_says(&mut run(40, fields.clone()), &[], &["a few steps ahead"]);
+    assert_says(&mut run(80, fields), &["a few steps ahead"], &[]);
 }
