@@ -31,6 +31,11 @@ pub fn count(n: usize, singular: &str, plural: &str) -> String {
     format!("{} {}", number(n), form(n, singular, plural))
 }
 
+/// Returns a count in digits with its noun, as in "1 step" or "2 steps". The noun must form its plural with an s.
+pub fn pluralize(count: u64, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
 /// Converts the first character to upper case. The text must not begin with a node name or a value, because those are
 /// case-sensitive.
 pub fn capitalized(text: &str) -> String {

@@ -8,6 +8,7 @@ use super::cluster::SECOND_LEADER_COVERAGE;
 use super::cluster::stages::{AfterGoals, StageResults};
 use super::cluster::{Channels, ClusterModel, ClusterStep, Counterexample, ModelError, Origin, Question};
 use super::{Bounds, Model, Order, Path, Progress, PropertyKind, Search, StopReason};
+use consensus_protocols::protocol::LeaderModel;
 use consensus_simulation::scenario::Scenario;
 use thiserror::Error;
 
@@ -217,12 +218,16 @@ fn build_answer(
         judged: of_kind(PropertyKind::Always).map(|(property, _)| property.name).collect(),
         seen: of_kind(PropertyKind::Sometimes)
             .map(|(property, count)| (property.name, *count))
-            .filter(|(name, _)| *name != SECOND_LEADER_COVERAGE || origin.scenario().protocol.leader_word.is_some())
+            .filter(|(name, _)| *name != SECOND_LEADER_COVERAGE || can_change_leader(origin.scenario()))
             .collect(),
         reductions: reductions(model),
         heuristics: heuristics(model),
         counterexample,
     }
+}
+
+fn can_change_leader(scenario: &Scenario) -> bool {
+    scenario.protocol.leader_word.is_some() && scenario.protocol.model().leadership != LeaderModel::Fixed
 }
 
 /// Describes the reductions that a model uses.

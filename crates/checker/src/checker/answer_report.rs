@@ -8,6 +8,7 @@ use super::{Progress, StopReason};
 use consensus_protocols::erased::program::NO_FAILURE;
 use consensus_protocols::protocol::NodeId;
 use consensus_protocols::protocol::liars::ByzantineConfig;
+use consensus_simulation::english::pluralize;
 use consensus_simulation::properties::sentence::names;
 use consensus_simulation::scenario::{Names, Scenario, json, link};
 use consensus_simulation::simulation::TooManyLiars;
@@ -232,9 +233,11 @@ impl Answer {
     pub fn text(&self) -> String {
         let Scenario { protocol, variant, nodes, .. } = &self.scenario;
         let Progress { generated, unique, depth, .. } = self.progress;
-        let seen: Vec<String> = self.seen.iter().map(|(name, count)| format!("{name}: in {count} states")).collect();
+        let seen: Vec<String> =
+            self.seen.iter().map(|(name, count)| format!("{name}: in {}", pluralize(*count, "state"))).collect();
+        let nodes = pluralize((*nodes).into(), "node");
         let byzantine = describe_byzantine_nodes(&self.scenario);
-        let mut text = format!("{}, {variant}, {nodes} nodes{byzantine}: {}\n", protocol.id, self.verdict());
+        let mut text = format!("{}, {variant}, {nodes}{byzantine}: {}\n", protocol.id, self.verdict());
         let mut add_line = |name: &str, content: String| text += &format!("  {name:<11}{content}\n");
         add_line("states", format!("{unique} distinct of {generated} generated, depth {depth}"));
         if let Some(event) = self.from {
@@ -244,8 +247,10 @@ impl Answer {
         if self.epochs_left_out {
             add_line("", format!("steps into a later {} were left out", protocol.epoch_word()));
         }
-        if self.commands_left_out > 0 {
-            add_line("", format!("the last {} commands of the script were left out", self.commands_left_out));
+        match self.commands_left_out {
+            0 => {}
+            1 => add_line("", "the last command of the script was left out".to_owned()),
+            count => add_line("", format!("the last {count} commands of the script were left out")),
         }
         if self.scenario.clients.is_some() {
             add_line("", "requests that clients send on their own were left out".to_owned());

@@ -11,6 +11,7 @@ use anyhow::{Context, Result, bail};
 use consensus_engine::internal::audit::{
     Audit, Finding, Log, MAX_BYTES, Names, Reader, Report, Suspicion, UnknownName,
 };
+use consensus_engine::internal::english::pluralize;
 
 /// Check the message log of your own Raft implementation, and report the first event that breaks a rule
 #[derive(clap::Args)]
@@ -78,7 +79,8 @@ fn read_log(files: &[String], names: Names) -> Result<Log> {
 fn format_report(log: &Log, report: &Report) -> String {
     let Report { audit, suspicions, stall, unknown_names, .. } = report;
     let mut lines = Vec::new();
-    let log_size = format!("{} events of {} nodes", log.len(), log.nodes().len());
+    let log_size =
+        format!("{} of {}", pluralize(log.len() as u64, "event"), pluralize(log.nodes().len() as u64, "node"));
     match &audit.finding {
         Some(finding) => {
             lines.push(format!("{}: the rule “{}” is broken.", log.location(finding.event), finding.rule));

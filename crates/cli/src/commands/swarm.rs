@@ -8,6 +8,7 @@ use crate::output::{notice, print};
 use crate::progress::StatusLine;
 use anyhow::{Context, Result};
 use consensus_engine::erased::AnyProtocol;
+use consensus_engine::internal::english::pluralize;
 use consensus_engine::properties::Name;
 use consensus_engine::protocol::Problem;
 use consensus_engine::protocols::registry;
@@ -65,7 +66,8 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let Totals { runs, events, failures, inconclusive } = run_seeds(protocol, variant, &arguments)?;
 
     let inconclusive_text = if inconclusive > 0 { format!("{inconclusive} inconclusive, ") } else { String::new() };
-    print(format!("{}, {variant}: {runs} runs, {events} events, {inconclusive_text}{failures} failed", protocol.id))?;
+    let size = format!("{}, {}", pluralize(runs, "run"), pluralize(events, "event"));
+    print(format!("{}, {variant}: {size}, {inconclusive_text}{failures} failed", protocol.id))?;
     let is_incomplete = arguments.require_complete && inconclusive > 0 && failures == 0;
     Ok(if is_incomplete { Exit::Inconclusive } else { Exit::verdict(failures > 0) })
 }

@@ -330,6 +330,16 @@ fn left_out_commands_are_reported() {
     assert!(answer.json().contains(r#""commands_left_out": 15"#), "{}", answer.json());
 }
 
+#[test]
+fn a_report_uses_the_singular_and_expects_no_election_of_a_fixed_leader() {
+    let proposals = r#"{"do": "propose", "node": 0, "value": "a"}, {"do": "propose", "node": 1, "value": "b"}"#;
+    let scenario = scenario("sequencer", "correct", MANUAL, "{}", 2, proposals);
+    let mut question = question(&scenario, &[], 0, &[], Some(0));
+    question.bounds.commands = 1;
+    let text = ask(Origin::Start(&scenario), &question, 1).text();
+    assert!(text.contains("the last command of the script was left out") && !text.contains("second leader"), "{text}");
+}
+
 /// With a slow disk, another message can overtake the one that a proposer sends to its own acceptor.
 #[test]
 fn own_messages_is_reported_where_a_node_sends_one() {

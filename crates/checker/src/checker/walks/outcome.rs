@@ -5,6 +5,7 @@ use super::plan::WalkConfig;
 use crate::checker::answer_report::{CounterexampleReport, counterexample_text, describe_byzantine_nodes, violation};
 use consensus_protocols::erased::program::NO_FAILURE;
 use consensus_protocols::protocol::Problem;
+use consensus_simulation::english::pluralize;
 use consensus_simulation::scenario::{Scenario, json};
 use serde::Serialize;
 
@@ -76,11 +77,6 @@ struct SeriesReport<'a> {
     with_delivery: u64,
     with_second_leader: u64,
     shortened_from: Option<u32>,
-}
-
-/// Formats a count with its noun, such as "1 step" or "2 steps".
-fn pluralize(count: u64, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
 impl Outcome {
