@@ -438,9 +438,16 @@ fn the_examples_of_a_rejection_are_read_without_a_question() {
 fn square_pairs_and_a_candidates_term_are_read_like_their_usual_notations() {
     let read = |text: &str| Position::read(text).unwrap().to_string();
     assert_eq!(read("P: [1,1] [1,2] [4,3]\nQ: [1,1] [1,2]\nR: [1,1]"), read("P: 1 1 4\nQ: 1 1\nR: 1"));
+    assert_eq!(read("P: {1,1} {2,1} {3,4}\nQ: {1,1} {2,1}\nR: {1,1}"), read("P: 1 1 4\nQ: 1 1\nR: 1"));
     let with_remark = |remark: &str| read(&format!("P: [a(T1), b(T2)]\nQ: [a(T1)] ← {remark}"));
     assert_eq!(with_remark("campaigning in T4"), with_remark("candidate in term 4"));
 
     let mistake = Position::read("A: (1,x) (2,y)\nB: (1,x) <- times out, starts election in term 3").unwrap_err();
     assert!(mistake.hint.starts_with("The text after the arrow may change the answer"), "{}", mistake.hint);
+}
+
+#[test]
+fn a_keyword_in_a_remark_does_not_put_the_error_on_a_valid_log() {
+    let mistake = Position::read("A: x@1 y@2\nB: x@1 -- last heard from T2\nC: x@1 y@2").unwrap_err();
+    assert_eq!(mistake.line, 2, "{}", mistake.message);
 }

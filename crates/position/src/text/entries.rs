@@ -98,7 +98,7 @@ pub struct Style {
     /// Some log is written as `(1, 1, 2)`, so `(1, 3)` is a log too.
     has_tuples: bool,
     /// Some log is written as `[1,1] [1,2]`, so `[1,1]` is an entry too.
-    has_square_pairs: bool,
+    has_bracketed_pairs: bool,
     /// Some log is written as `1 add 1 mov`, so a word after a term is a command.
     has_words: bool,
     /// Some log has only entries such as `x(1)`, `x@1` or `x:1`. Among other entries, such text could be a remark.
@@ -111,10 +111,10 @@ fn tuple(row: &Row) -> Option<&[Token]> {
     (rest.is_empty() && inner.iter().all(|token| token.is_number() || token.is_symbol(","))).then_some(inner)
 }
 
-/// Returns whether the tokens start with two numbers in square brackets, such as `[1,2]`.
-fn is_square_pair(tokens: &[Token]) -> bool {
+/// Returns whether the tokens start with two numbers in brackets that could also hold a log: `[1,2]` or `{1,2}`.
+fn is_bracketed_pair(tokens: &[Token]) -> bool {
     matches!(tokens, [open, first, comma, second, close, ..]
-        if open.is_symbol("[") && first.is_number() && comma.is_symbol(",") && second.is_number() && close.is_symbol("]"))
+        if open.is_symbol("[{") && first.is_number() && comma.is_symbol(",") && second.is_number() && close.is_symbol("]}"))
 }
 
 fn is_command(token: &Token) -> bool {
@@ -127,9 +127,9 @@ impl Style {
             |row: &Row| row.body.windows(2).filter(|pair| pair[0].is_number() && is_command(&pair[1])).count();
         Style {
             has_tuples: rows.iter().filter_map(tuple).any(|inner| count_numbers(inner) > 2),
-            has_square_pairs: rows
+            has_bracketed_pairs: rows
                 .iter()
-                .any(|row| row.body.windows(5).filter(|tokens| is_square_pair(tokens)).count() > 1),
+                .any(|row| row.body.windows(5).filter(|tokens| is_bracketed_pair(tokens)).count() > 1),
             has_words: rows.iter().any(|row| count_commands(row) > 1),
             has_commands_first: rows.iter().any(|row| count_commands_first(&row.body) > Some(0)),
         }
@@ -138,7 +138,7 @@ impl Style {
     /// Returns the body of a row, without enclosing brackets that could be mistaken for those of an entry.
     pub fn body(self, row: &Row) -> &[Token] {
         if self.has_tuples
-            && !self.has_square_pairs
+            && !self.has_bracketed_pairs
             && let Some(inner) = tuple(row)
         {
             return inner;
@@ -177,7 +177,7 @@ impl Style {
             }
         }
         if let Some((inner, rest)) = split_bracketed(tokens) {
-            let is_pair = self.has_square_pairs && is_square_pair(tokens);
+            let is_pair = self.has_bracketed_pairs && is_bracketed_pair(tokens);
             let opener = if is_pair { &Token::symbol('(', first.location) } else { first };
             return Ok(bracketed_entry(inner, opener).map(|(entry, command)| SplitEntry { entry, command, rest }));
         }

@@ -18,7 +18,23 @@ const AS_ACCEPTORS: &str = "The rows are read as Paxos acceptors.";
 /// Parses the rows for the detected protocol. `expected` is the one that the user has selected.
 pub fn read(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) -> Result<Position> {
     let stated = cluster.kind.or_else(|| by_keywords(cluster));
-    match stated.unwrap_or_else(|| by_grammar(cluster, expected, context)) {
+    let kind = stated.unwrap_or_else(|| by_grammar(cluster, expected, context));
+    let mut unused_context = context.clone();
+    read_as(kind, cluster, context).map_err(|mistake| {
+        // A keyword in a remark can suggest the wrong protocol. If more rows are valid as logs, report that mistake.
+        let is_guessed = cluster.kind.is_none() && kind == Kind::Broadcast && expected != Some(kind);
+        if is_guessed
+            && let Err(later) = logs::read(cluster, &mut unused_context)
+            && later.line > mistake.line
+        {
+            return later;
+        }
+        mistake
+    })
+}
+
+fn read_as(kind: Kind, cluster: &Cluster, context: &mut Context) -> Result<Position> {
+    match kind {
         Kind::Raft => logs::read(cluster, context).map(Position::Raft),
         Kind::Paxos => acceptors::read(cluster, context).map(Position::Paxos),
         Kind::Broadcast => diagram::read(cluster, context).map(Position::Broadcast),
