@@ -74,6 +74,19 @@ fn timeouts_that_do_not_vary_are_blamed_before_a_harmless_fault() {
 }
 
 #[test]
+fn delays_are_blamed_beside_timeouts_that_do_not_vary() {
+    let slow = |node| json!({"do": "slow", "node": node, "by_ms": 400});
+    let session = run(
+        15_000,
+        json!({"protocol": "raft", "nodes": 3, "network": {"model": "partially-synchronous"},
+            "settings": {"preset": "figure-2", "election_timeout_ms": [300, 300]},
+            "clients": {"count": 1, "operations": 1000}, "script": [slow(0), slow(1), slow(2)]}),
+    );
+    let why = stall(&session).to_string();
+    assert!(why.contains("Timeouts vary too little, and n0, n1 and n2 are slowed down."), "{why}");
+}
+
+#[test]
 fn an_adversary_makes_no_late_message_arrive_sooner() {
     let shortest_delay = |world: &World| {
         let time = |event: u32| world.trace().events.get(event as usize).map(|event| event.at);

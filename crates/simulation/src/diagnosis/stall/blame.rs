@@ -1,6 +1,7 @@
 //! Chooses the faults that an explanation names as the cause.
 
-use super::faults::Fault;
+use super::evidence::Evidence;
+use super::faults::{Fault, varied_timeouts};
 use super::repair::Repair;
 use super::trial::{Budget, Rerun};
 use super::{FAILOVER_STEPS, timely_step_us};
@@ -76,6 +77,19 @@ pub(super) fn add_triggers(world: &World, blamed: &mut Vec<Fault>) {
     let onset = invoked_at - usual_us..=answered_at + think_us + usual_us;
     let is_trigger = |fault: &Fault| fault.began_at(world).is_some_and(|at| onset.contains(&at));
     blamed.extend(Fault::active(world).into_iter().filter(is_trigger));
+}
+
+/// Adds the delays to the `blamed` timeouts, if these neither vary nor outlast a round trip. Each of the two causes is
+/// then enough for a stall, so removing only the delays has not helped.
+pub(super) fn add_masked_delays(world: &World, evidence: &Evidence, blamed: &mut Vec<Fault>) {
+    let blames_only_timeouts = matches!(blamed[..], [Fault::ShortTimeouts(_)]);
+    if blames_only_timeouts
+        && varied_timeouts(world).is_some()
+        && evidence.has_too_short_timeout(world)
+        && evidence.round_trip_us > Some(2 * timely_step_us(world))
+    {
+        blamed.extend(Fault::active(world).into_iter().filter(Fault::is_delay));
+    }
 }
 
 fn put_first(faults: &mut Vec<Fault>, first: Fault) {

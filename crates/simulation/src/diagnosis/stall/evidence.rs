@@ -38,6 +38,12 @@ pub(super) struct Evidence {
 }
 
 impl Evidence {
+    /// Returns whether the timeout can expire before a round trip has ended.
+    pub fn has_too_short_timeout(&self, world: &World) -> bool {
+        let timeout_us = self.timeout.map(|timeout| timeout.in_force_us(world).0);
+        timeout_us.zip(self.round_trip_us).is_some_and(|(timeout, round_trip)| timeout < round_trip)
+    }
+
     /// Evaluates `forecast`, the unchanged continuation of `world`.
     pub fn of(world: &World, forecast: &mut Trial) -> Evidence {
         let Measurements { arrivals, expiries } = forecast.world.take_measurements();

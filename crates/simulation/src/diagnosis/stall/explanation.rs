@@ -114,9 +114,7 @@ impl Explanation {
 
 /// Says that growing timeouts have reached their limit, if they are still too short.
 fn capped_timeouts(world: &World, finding: &Finding) -> String {
-    let timeout_us = finding.evidence.timeout.map(|timeout| timeout.in_force_us(world).0);
-    let are_too_short =
-        timeout_us.zip(finding.evidence.round_trip_us).is_some_and(|(timeout, round_trip)| timeout < round_trip);
+    let are_too_short = finding.evidence.has_too_short_timeout(world);
     if !are_too_short || world.has_unbounded_adversary() || world.cluster().max_timeout_factor() < MAX_FACTOR {
         return String::new();
     }

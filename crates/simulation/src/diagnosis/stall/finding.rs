@@ -100,6 +100,7 @@ impl Finding {
         };
         blame::add_triggers(&world, &mut finding.blamed);
         if finding.progress == Progress::Stalled {
+            blame::add_masked_delays(&world, &finding.evidence, &mut finding.blamed);
             blame::add_earlier_loss(&world, &mut finding.blamed).await;
         }
         finding.logs_agree = finding.progress != Progress::Recovering && logs_agree(&world);
