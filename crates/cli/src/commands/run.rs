@@ -99,7 +99,9 @@ fn simulate(world: &mut World, at: Option<usize>, until: Option<Condition>, max_
     let status = StatusLine::spinner("simulating");
     let is_slow = world.network().adversarial();
     if is_slow {
-        status.suspend(|| notice("the adversary plans each event, which can take several seconds per 1,000 events; its search is bounded, so it can let a decision through"));
+        let message = "the adversary plans each event, which can take several seconds per 1,000 events; its search is \
+                       bounded, so it can let a decision through";
+        status.suspend(|| notice(message));
     }
     let advance = |world: &mut World| {
         if is_slow || world.events().is_multiple_of(EVENTS_PER_UPDATE) {

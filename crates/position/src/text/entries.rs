@@ -97,7 +97,7 @@ struct SplitEntry<'a> {
 pub struct Style {
     /// Some log is written as `(1, 1, 2)`, so `(1, 3)` is a log too.
     has_tuples: bool,
-    /// Some log is written as `[1,1] [1,2]`, so `[1,1]` is an entry too.
+    /// Some log is written as `[1,1] [1,2]` or `{1,1} {1,2}`, so a single pair is an entry too.
     has_bracketed_pairs: bool,
     /// Some log is written as `1 add 1 mov`, so a word after a term is a command.
     has_words: bool,

@@ -19,17 +19,15 @@ const AS_ACCEPTORS: &str = "The rows are read as Paxos acceptors.";
 pub fn read(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) -> Result<Position> {
     let stated = cluster.kind.or_else(|| by_keywords(cluster));
     let kind = stated.unwrap_or_else(|| by_grammar(cluster, expected, context));
-    let mut unused_context = context.clone();
-    read_as(kind, cluster, context).map_err(|mistake| {
-        // A keyword in a remark can suggest the wrong protocol. If more rows are valid as logs, report that mistake.
-        let is_guessed = cluster.kind.is_none() && kind == Kind::Broadcast && expected != Some(kind);
-        if is_guessed
-            && let Err(later) = logs::read(cluster, &mut unused_context)
-            && later.line > mistake.line
-        {
-            return later;
-        }
-        mistake
+    let is_guessed_broadcast = cluster.kind.is_none() && kind == Kind::Broadcast && expected != Some(kind);
+    if !is_guessed_broadcast {
+        return read_as(kind, cluster, context);
+    }
+    // A keyword in a remark can suggest a broadcast. If more rows are valid as logs, report the mistake in the logs.
+    let mut log_context = context.clone();
+    read_as(kind, cluster, context).map_err(|mistake| match logs::read(cluster, &mut log_context) {
+        Err(log_mistake) if log_mistake.line > mistake.line => log_mistake,
+        _ => mistake,
     })
 }
 

@@ -244,7 +244,7 @@ impl Arrow {
         let traced = &message.traced;
         let mut parts = payload::key_fields(source.world, message.kind, record.from, &traced.contents, &traced.fields);
         parts.extend(message.twin.map(|twin| consensus_stage::words::face(twin as usize)));
-        let is_copy = message.traced.original != message.id;
+        let is_copy = message.is_duplicate();
         if is_copy {
             parts.push(words::DUPLICATE.to_owned());
         } else if message.repeats && !message.kind.reply {

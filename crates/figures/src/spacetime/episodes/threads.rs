@@ -336,7 +336,7 @@ impl<'a> MessageIdentity<'a> {
             twin: message.twin,
             payload,
             round: message.round(),
-            copy_id: (message.traced.original != message.id).then_some(message.id),
+            copy_id: message.is_duplicate().then_some(message.id),
         }
     }
 }

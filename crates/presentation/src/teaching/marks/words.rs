@@ -56,7 +56,7 @@ const MAX_LISTED_NAMES: usize = 3;
 
 /// Formats a number with a singular or plural noun, such as "2 rows".
 fn count(number: usize, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+    consensus_engine::internal::english::pluralize(number as u64, noun)
 }
 
 fn quoted(titles: &[&str]) -> String {
