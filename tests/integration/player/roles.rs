@@ -216,6 +216,19 @@ fn a_replay_against_the_asynchronous_adversary_keeps_the_second_proposer() {
 
 #[test]
 fn a_command_that_is_sent_during_a_prelude_is_replayed() {
+    for value in ["hello", "red"] {
+        let mut player = opening();
+        choose_protocol(&mut player, "reliable");
+        let proposal = Verb::Propose { node: NodeId(3), value: value.to_owned() };
+        perform(&mut player, [proposal.clone(), Verb::Crash { node: NodeId(3) }]);
+        choose_protocol(&mut player, "best-effort");
+        changes::replay_faults(&mut player).unwrap();
+        assert!(player.session().scenario().script.iter().any(|step| step.verb == proposal), "{value}");
+    }
+}
+
+#[test]
+fn a_visitors_command_is_told_from_the_preludes_at_any_time() {
     // The prelude proposes "1st" at 5 ms, and "red" later.
     for (value, at_us) in [("hello", 0), ("red", 0), ("red", 40_000), ("1st", 5_000), ("blue", 40_500)] {
         let mut player = opening();
