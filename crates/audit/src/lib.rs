@@ -46,6 +46,7 @@ pub use report::{Fact, Report, Suspicion};
 
 use accounting::Accounting;
 use class::Class;
+use consensus_simulation::english::form;
 use conventions::Conventions;
 use message::Message;
 use runs::Run;
@@ -290,5 +291,5 @@ impl Log {
 
 /// Returns "1 line" or "2 lines".
 fn pluralize(number: usize, singular: &str, plural: &str) -> String {
-    format!("{number} {}", if number == 1 { singular } else { plural })
+    format!("{number} {}", form(number, singular, plural))
 }
