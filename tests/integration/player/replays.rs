@@ -3,7 +3,7 @@
 use crate::controls::{choose_protocol, controls, perform, random_fault};
 use crate::dials::{crash_leader, drag, hash, play};
 use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Action, Links, Model, Recording, Verb, library};
+use consensus_engine::scenario::{Action, Links, Model, Recording, Scenario, Verb, library};
 use consensus_engine::simulation::{EventKind, Random};
 use consensus_narration::headline::Try;
 use consensus_player::compare::{Comparing, FaultChoice, Kind, internal};
@@ -14,6 +14,7 @@ use consensus_player::player::Player;
 use consensus_player::player::changes;
 use consensus_player::player::internal::{begin_turn, dials};
 use consensus_views::setup;
+use serde_json::json;
 use test_support::effort::TestEffort;
 use test_support::players::{opening, player_of};
 
@@ -205,6 +206,21 @@ fn a_replay_without_loss_brings_back_a_skipped_crash_and_the_ordered_links() {
     changes::open_stall_replay(&mut player, &replay).unwrap();
     assert_eq!((player.session().world().up().len(), player.session().scenario().network.links), (4, Links::InOrder));
     assert_eq!(changes::unrepeated_faults(&player), None);
+}
+
+#[test]
+fn a_replay_that_also_ends_a_slowdown_is_not_named_after_its_timeouts() {
+    let slow = |node| json!({"do": "slow", "node": node, "by_ms": 400});
+    let scenario = json!({"version": 1, "protocol": "raft", "nodes": 3, "network": {"model": "partially-synchronous"},
+        "settings": {"preset": "figure-2", "election_timeout_ms": [300, 300]}, "stop": {"at_ms": 60_000},
+        "clients": {"count": 1, "operations": 1000}, "script": [slow(0), slow(1), slow(2)]});
+    let mut player = player_of(&Scenario::from_json(scenario.to_string()).unwrap());
+    assert_eq!(play(&mut player, 5), 0);
+    let replays = changes::stall_replays(&player);
+    let labels: Vec<_> = replays.iter().map(|replay| replay.label).collect();
+    assert_eq!(labels, ["Replay with these faults repaired", "Replay with longer timeouts"]);
+    changes::open_stall_replay(&mut player, &replays[0]).unwrap();
+    assert!(play(&mut player, 10) > 5);
 }
 
 #[test]

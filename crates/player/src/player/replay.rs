@@ -4,7 +4,7 @@ use super::{Player, StartError};
 use crate::controls::words;
 use crate::network_panel::loss;
 use consensus_engine::internal::replay::{Binding, FaultReplay, FaultSchedule};
-use consensus_engine::internal::stall;
+use consensus_engine::internal::stall::{self, Repair};
 use consensus_engine::protocol::SettingValue;
 use consensus_engine::scenario::{Scenario, Stop};
 use consensus_engine::session::Session;
@@ -117,13 +117,16 @@ pub fn stall_replays(player: &Player) -> Vec<StallReplay> {
         return Vec::new();
     }
     let watch = stall::watch(&player.session);
-    let replays = watch.known_repairs(world).iter().filter_map(|repair| repair.replay.as_ref());
-    replays
-        .map(|replay| StallReplay {
-            label: interventions::replay_in(world, &replay.settings),
-            scenario: replay.scenario.clone(),
-        })
-        .collect()
+    let offer = |repair: &Repair| {
+        let replay = repair.replay.as_ref()?;
+        let label = if repair.is_combined() {
+            words::REPLAY_REPAIRED
+        } else {
+            interventions::replay_in(world, &replay.settings)
+        };
+        Some(StallReplay { label, scenario: replay.scenario.clone() })
+    };
+    watch.known_repairs(world).iter().filter_map(offer).collect()
 }
 
 /// Begins one of the [`stall_replays`].

@@ -1,21 +1,17 @@
 //! Chooses the faults that an explanation names as the cause.
 
-use super::evidence::Evidence;
-use super::faults::{Fault, varied_timeouts};
-use super::repair::Repair;
+use super::faults::Fault;
+use super::repair::{Repair, split_off_timeouts};
+use super::search::Search;
 use super::trial::{Budget, Rerun};
 use super::{FAILOVER_STEPS, timely_step_us};
 use crate::replay::{FaultReplay, FaultSchedule};
 use crate::simulation::World;
 
-/// Returns the faults whose removal has helped. Timeouts count only if no repair works without them.
+/// Returns the faults whose removal has helped. Timeouts count only if the first repair changes them.
 pub(super) fn repaired_faults(world: &World, repairs: &[Repair]) -> Vec<Fault> {
-    let mut faults: Vec<Fault> = repairs.iter().flat_map(|repair| repair.faults.clone()).collect();
-    if faults.iter().all(Fault::is_timeout) {
-        faults.truncate(1);
-    } else if repairs.len() > 1 {
-        faults.retain(|fault| !fault.is_timeout());
-    }
+    let (main_repairs, _) = split_off_timeouts(repairs);
+    let mut faults: Vec<Fault> = main_repairs.iter().flat_map(|repair| repair.faults.clone()).collect();
     // GST also binds the adversary and ends the loss. If the delays are harmless, that is why it has helped.
     if faults.contains(&Fault::Lateness)
         && are_delays_harmless(world, repairs)
@@ -62,7 +58,7 @@ async fn commits_without_loss(world: &World) -> Option<bool> {
 
 /// Adds the faults with which the trouble began, if the log ran at its usual pace under the `blamed` ones before. Removing
 /// such a fault does not help once it has, for example, made a node leave the view.
-pub(super) fn add_triggers(world: &World, blamed: &mut Vec<Fault>) {
+pub(super) async fn add_triggers(world: &World, search: Search<'_>, blamed: &mut Vec<Fault>) {
     let usual_us = FAILOVER_STEPS * timely_step_us(world);
     let last_usual_command = world.clients().history().iter().rev().find_map(|operation| {
         let ((invoked_at, _), (answered_at, ..)) = (operation.invoked, operation.answered?);
@@ -75,21 +71,9 @@ pub(super) fn add_triggers(world: &World, blamed: &mut Vec<Fault>) {
     }
     let think_us = world.scenario().clients.map_or(0, |clients| clients.think_us);
     let onset = invoked_at - usual_us..=answered_at + think_us + usual_us;
-    let is_trigger = |fault: &Fault| fault.began_at(world).is_some_and(|at| onset.contains(&at));
-    blamed.extend(Fault::active(world).into_iter().filter(is_trigger));
-}
-
-/// Adds the delays to the `blamed` timeouts, if these neither vary nor outlast a round trip. Each of the two causes is
-/// then enough for a stall, so removing only the delays has not helped.
-pub(super) fn add_masked_delays(world: &World, evidence: &Evidence, blamed: &mut Vec<Fault>) {
-    let blames_only_timeouts = matches!(blamed[..], [Fault::ShortTimeouts(_)]);
-    if blames_only_timeouts
-        && varied_timeouts(world).is_some()
-        && evidence.has_too_short_timeout(world)
-        && evidence.round_trip_us > Some(2 * timely_step_us(world))
-    {
-        blamed.extend(Fault::active(world).into_iter().filter(Fault::is_delay));
-    }
+    let mut suspects = Fault::active(world);
+    suspects.retain(|fault| fault.began_at(world).is_some_and(|at| onset.contains(&at)));
+    blamed.extend(search.triggers(suspects, *onset.start()).await);
 }
 
 fn put_first(faults: &mut Vec<Fault>, first: Fault) {

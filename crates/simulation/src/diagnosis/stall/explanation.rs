@@ -8,6 +8,7 @@ mod observations;
 use super::Progress;
 use super::faults::Fault;
 use super::finding::Finding;
+use super::repair::split_off_timeouts;
 use super::root_cause::RootCause;
 use super::trial::horizon_us;
 use crate::diagnosis::{Cause, Diagnosis};
@@ -203,8 +204,7 @@ fn repairs(world: &World, finding: &Finding) -> String {
     if finding.repairs.is_empty() {
         return String::new();
     }
-    let first_timeout = finding.repairs.partition_point(|repair| !repair.faults[0].is_timeout());
-    let (repairs, timeouts) = finding.repairs.split_at(first_timeout.max(1));
+    let (repairs, timeouts) = split_off_timeouts(&finding.repairs);
     // Several repairs always remove one fault each.
     let conjunction = if repairs.len() > 1 { "or" } else { "and" };
     let removed: Vec<Fault> = repairs.iter().flat_map(|repair| repair.faults.clone()).collect();

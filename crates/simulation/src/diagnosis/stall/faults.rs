@@ -100,7 +100,13 @@ impl Fault {
 
     /// Returns the time of the last step that has caused this fault, in µs, or `None` if no step has.
     pub fn began_at(&self, world: &World) -> Option<u64> {
-        let is_cause = |verb: &Verb| match (self, verb) {
+        let is_cause = |verb: &Verb| self.is_caused_by(verb);
+        let causes = world.attempts().filter(|attempt| attempt.resolved.as_ref().is_some_and(is_cause));
+        causes.map(|attempt| attempt.at_us).max()
+    }
+
+    pub fn is_caused_by(&self, verb: &Verb) -> bool {
+        match (self, verb) {
             (Fault::Adversary, Verb::StartAdversary)
             | (Fault::Lateness, Verb::Destabilize(_))
             | (Fault::Cuts, Verb::Cut { .. } | Verb::Partition { .. }) => true,
@@ -110,9 +116,7 @@ impl Fault {
             | (Fault::Paused(faulty), Verb::Pause { node })
             | (Fault::Crashed(faulty), Verb::Crash { node }) => faulty == node,
             _ => false,
-        };
-        let causes = world.attempts().filter(|attempt| attempt.resolved.as_ref().is_some_and(is_cause));
-        causes.map(|attempt| attempt.at_us).max()
+        }
     }
 
     pub fn node(&self) -> Option<NodeId> {

@@ -72,14 +72,14 @@ impl Finding {
         if let Some(earlier) = &earlier {
             finding.evidence.keep_similar(&earlier.evidence);
         }
-        let goal = finding.classify(&world, &forecast);
+        let mut search = finding.classify(&world, &forecast).map(|goal| Search::new(&world, goal, budget));
 
         if let Some(earlier) = earlier.as_ref().filter(|earlier| earlier.is_same_recovery(&finding)) {
             // Towards the end of a wait, no repair could shorten it much. Its cause is still the same.
             finding.repairs.clone_from(&earlier.repairs);
             finding.next_commit = earlier.next_commit;
             finding.evidence.round_trip_us = earlier.evidence.round_trip_us;
-        } else if let Some(goal) = goal {
+        } else if let Some(search) = &mut search {
             // An adversary could always delay messages for longer still.
             let may_timeouts_help = world.scenario().protocol.timing == TimingModel::PartiallySynchronous
                 && !world.has_unbounded_adversary()
@@ -87,7 +87,7 @@ impl Finding {
             let delay_us = finding.evidence.round_trip_us.map_or(0, |round_trip_us| round_trip_us / 2);
             let delay_us = delay_us.max(world.network().max_timely_delay_us());
             let timeouts = may_timeouts_help.then(|| longer_timeouts(&world, delay_us));
-            finding.repairs = Search::new(&world, goal, budget).repairs(&[], timeouts).await;
+            finding.repairs = search.repairs(&[], timeouts).await;
         }
         // A protocol that nothing speeds up is running at its normal pace, unless that is very slow.
         let is_bearable = forecast.latency_us().is_some_and(|latency_us| latency_us <= MAX_UNEXPLAINED_US);
@@ -98,9 +98,10 @@ impl Finding {
             Some(earlier) if earlier.has_same_cause(&finding) => earlier.blamed.clone(),
             _ => blame::repaired_faults(&world, &finding.repairs),
         };
-        blame::add_triggers(&world, &mut finding.blamed);
+        if let Some(search) = search {
+            blame::add_triggers(&world, search, &mut finding.blamed).await;
+        }
         if finding.progress == Progress::Stalled {
-            blame::add_masked_delays(&world, &finding.evidence, &mut finding.blamed);
             blame::add_earlier_loss(&world, &mut finding.blamed).await;
         }
         finding.logs_agree = finding.progress != Progress::Recovering && logs_agree(&world);

@@ -37,6 +37,11 @@ impl Repair {
         Repair { faults, actions, replay: None }
     }
 
+    /// Returns whether it removes several faults at once.
+    pub fn is_combined(&self) -> bool {
+        self.faults.len() > 1
+    }
+
     /// Returns the setting that a replay changes, if that is the whole repair.
     pub fn only_setting(&self) -> Option<(&'static str, SettingValue)> {
         match (&self.faults[..], &self.replay.as_ref()?.settings[..]) {
@@ -44,6 +49,12 @@ impl Repair {
             _ => None,
         }
     }
+}
+
+/// Splits `repairs` into the main ones, and the alternatives after them that change only timeouts.
+pub(super) fn split_off_timeouts(repairs: &[Repair]) -> (&[Repair], &[Repair]) {
+    let first_alternative = (1..repairs.len()).find(|&index| repairs[index].faults[0].is_timeout());
+    repairs.split_at(first_alternative.unwrap_or(repairs.len()))
 }
 
 impl Replay {

@@ -4,7 +4,7 @@ use super::faults::{Fault, Settings, long_rounds, varied_timeouts};
 use super::repair::{Repair, Replay};
 use super::trial::{Budget, Rerun, Trial, horizon_us};
 use crate::diagnosis::unavailable_nodes;
-use crate::replay::FaultSchedule;
+use crate::replay::{FaultReplay, FaultSchedule};
 use crate::scenario::{Action, Verb};
 use crate::simulation::World;
 use crate::sorting::CompactSort;
@@ -33,11 +33,13 @@ pub(super) struct Search<'a> {
     fork: World,
     goal: Goal,
     budget: Budget,
+    /// If set, a trial repeats the run without the faults from this time on, in µs. Otherwise it removes them now.
+    undoes_since: Option<u64>,
 }
 
 impl Search<'_> {
     pub fn new(world: &World, goal: Goal, budget: Budget) -> Search<'_> {
-        Search { world, fork: world.fork(), goal, budget }
+        Search { world, fork: world.fork(), goal, budget, undoes_since: None }
     }
 
     /// Returns the smallest repairs, followed by longer and growing timeouts if they are enough by themselves.
@@ -63,13 +65,20 @@ impl Search<'_> {
         }
 
         // If equal timeouts keep splitting the votes, any other change can end that by luck.
-        if let Some(varied) = varied_timeouts(self.world).map(|settings| vec![Fault::ShortTimeouts(settings)])
-            && self.works(&varied).await
+        let varied = varied_timeouts(self.world).map(|settings| vec![Fault::ShortTimeouts(settings)]);
+        if let Some(varied) = &varied
+            && self.works(varied).await
         {
-            return vec![self.complete(varied).await];
+            return vec![self.complete(varied.clone()).await];
         }
 
         let mut sets = self.smallest_sets(&faults).await;
+        if let Some(varied) = varied
+            && sets.is_empty()
+            && !faults.is_empty()
+        {
+            sets.extend(self.shrink([faults.clone(), varied].concat()).await);
+        }
         // Waiting longer lets a few commands through a lossy network, but is no cure for it.
         let is_about_loss = sets.iter().any(|set| *set == [Fault::Loss]);
         if let Some(timeouts) = longer_timeouts.map(Fault::ShortTimeouts)
@@ -94,6 +103,15 @@ impl Search<'_> {
             }
         }
         repairs
+    }
+
+    /// Returns the fewest `suspects` without which the run would have reached the goal. They began after `since`, in µs.
+    pub async fn triggers(mut self, suspects: Vec<Fault>, since: u64) -> Vec<Fault> {
+        if suspects.is_empty() {
+            return Vec::new();
+        }
+        self.undoes_since = Some(since);
+        self.shrink(suspects).await.unwrap_or_default()
     }
 
     /// Returns the change to growing timeouts, if the protocol has them and they are enough.
@@ -183,8 +201,8 @@ impl Search<'_> {
 
     /// Returns the longest time that a trial without `faults` takes, in µs, or `None` if one misses the goal.
     async fn time_to_goal(&mut self, faults: &[Fault]) -> Option<u64> {
-        let mut repaired = self.fork.clone();
-        if faults.iter().any(|fault| fault.remove(&mut repaired).is_err()) || unavailable_nodes(&repaired).is_some() {
+        let repaired = self.copy_without(faults).await?;
+        if unavailable_nodes(&repaired).is_some() {
             return None;
         }
         // Trials with long timeouts are expensive, and their replay is another trial.
@@ -200,6 +218,22 @@ impl Search<'_> {
             longest_us = longest_us.max(self.run_trial(copy).await?);
         }
         Some(longest_us)
+    }
+
+    /// Returns a copy of the run at the present time, without `faults`.
+    async fn copy_without(&mut self, faults: &[Fault]) -> Option<World> {
+        let Some(since) = self.undoes_since else {
+            let mut copy = self.fork.clone();
+            return faults.iter().all(|fault| fault.remove(&mut copy).is_ok()).then_some(copy);
+        };
+        let mut schedule = FaultSchedule::of(self.world);
+        schedule.retain(|at_us, verb| at_us < since || !faults.iter().any(|fault| fault.is_caused_by(verb)));
+        // A replay repeats an intervention up to a microsecond later.
+        let now = self.world.now() + 1;
+        let mut rerun = Rerun::new(FaultReplay::until(&schedule, now, 0).scenario.into())?;
+        rerun.world.follow_roles(schedule.roles());
+        rerun.advance(&mut self.budget, now, |_| false).await?;
+        Some(rerun.world.fork())
     }
 
     /// Continues `copy`. Returns the virtual duration of the trial, in µs, if it reaches the goal.
