@@ -10,11 +10,11 @@ use consensus_views::state::run;
 
 /// Adds the limit that matters at present to `summary`, if there is one.
 pub(super) fn add(world: &World, mut summary: Summary) -> Summary {
-    if world.network().adversarial() {
-        let has_decided = has_ballots(world) && world.max_delivered_index() > 0;
-        return summary.with_emphasis(has_decided.then_some(LimitClaim::BoundedSearch));
+    let network = world.network();
+    if network.adversarial() && has_ballots(world) && run::has_decided(world) {
+        return summary.with_emphasis(Some(LimitClaim::BoundedSearch));
     }
-    if !world.has_unbounded_adversary() || world.network().manual() {
+    if !world.has_unbounded_adversary() || (network.manual() && !network.adversarial()) {
         return summary;
     }
     if let Some(at_us) = world.adversary_gave_up_at()

@@ -25,11 +25,11 @@ pub(crate) fn summary(situation: Situation<'_>, attempts: &Attempts, faultless: 
     let Situation { world, cluster } = situation;
     let try_own_value = suggest_own_value(situation, attempts);
     if let Some(decided) = decision::decided(situation) {
-        // After a decision, suggest the next scenario: an adversary that prevents decisions or, if this run already had
-        // one, Ben-Or, whose coin tosses defeat it.
+        // After a decision, suggest the next scenario: an adversary that prevents decisions or, if the visitor had to take
+        // over from one, Ben-Or, whose coin tosses defeat it.
         let (label, name) = match world.scenario().network.scheduler {
-            Scheduler::Adversary => (words::WITH_COINS, "ben-or-coin"),
-            Scheduler::Random | Scheduler::Manual => (words::NEVER, ADVERSARY_SCENARIO),
+            Scheduler::Adversary if !world.network().adversarial() => (words::WITH_COINS, "ben-or-coin"),
+            _ => (words::NEVER, ADVERSARY_SCENARIO),
         };
         let adopting = attempts.shown().find(|attempt| attempt.chosen && attempt.adopted_other_value());
         let why = adopting.or(attempts.chosen()).and_then(|chosen| value_origin(situation, chosen));
@@ -37,7 +37,8 @@ pub(crate) fn summary(situation: Situation<'_>, attempts: &Attempts, faultless: 
             .with_emphasis(why)
             .with_suggestions([try_own_value.unwrap_or(Suggestion::new(label, Try::Open(name)))]);
     }
-    if world.network().adversarial() && faultless {
+    let has_rivals = decision::proposers(world).len() > 1 || world.scenario().clients.is_some();
+    if world.network().adversarial() && faultless && has_rivals {
         return starved(world, attempts);
     }
     let Some(attempt) = attempts.chosen().or(attempts.shown().last()) else {

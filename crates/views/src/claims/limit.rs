@@ -25,7 +25,8 @@ impl LimitClaim {
                 format!("No rival interrupts {node}, so this adversary can only delay the decision.")
             }
             LimitClaim::BoundedSearch => {
-                "The simulator’s adversary looks only a few steps ahead, and has let this decision through.".to_owned()
+                "The simulator’s adversary needs rival proposers, and even then looks only a few steps ahead."
+                    .to_owned()
             }
             LimitClaim::OwnBallots { proposer, ballot, nodes } => {
                 format!("No two nodes share a ballot: {proposer} has {ballot}, {} and so on.", ballot + nodes)

@@ -6,6 +6,7 @@ use consensus_engine::protocol::NodeSet;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, MessageRecord, MessageStatus, World};
+use consensus_narration::headline::Try;
 use consensus_views::claims::limit::LimitClaim;
 use serde_json::{Value, json};
 use test_support::ensure;
@@ -74,16 +75,15 @@ fn timeouts_that_do_not_vary_are_blamed_before_a_harmless_fault() {
 }
 
 #[test]
-fn delays_are_blamed_beside_timeouts_that_do_not_vary() {
-    let slow = |node| json!({"do": "slow", "node": node, "by_ms": 400});
-    let session = run(
+fn only_harmful_delays_are_blamed_beside_timeouts_that_do_not_vary() {
+    let mut session = run(
         15_000,
         json!({"protocol": "raft", "nodes": 3, "network": {"model": "partially-synchronous"},
             "settings": {"preset": "figure-2", "election_timeout_ms": [300, 300]},
-            "clients": {"count": 1, "operations": 1000}, "script": [slow(0), slow(1), slow(2)]}),
+            "clients": {"count": 1, "operations": 1000},
+            "script": [{"do": "destabilize", "min_ms": 800, "max_ms": 801}, {"do": "slow", "node": 0, "to": 1, "by_ms": 1}]}),
     );
-    let why = stall(&session).to_string();
-    assert!(why.contains("Timeouts vary too little, and n0, n1 and n2 are slowed down."), "{why}");
+    assert_says(&mut session, &["take 800 to 801 ms", "the timeouts do not vary"], &["slowed", "slowdown"]);
 }
 
 #[test]
@@ -172,9 +172,9 @@ fn the_fault_that_began_a_stall_is_named_beside_the_one_whose_repair_ends_it() {
         json!({"protocol": "pbft", "nodes": 5, "seed": 113, "settings": {"view_timeout_ms": [150, 300], "retry_ms": [75, 100]},
             "network": {"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "links": "in-order"},
             "clients": {"count": 3, "operations": 1000, "think_ms": 100, "timeout_ms": 300, "asks_all": true},
-            "script": [{"at_ms": 2190, "do": "crash", "node": 4}, slow(1, 0), slow(0, 1)]}),
+            "script": [{"at_ms": 2190, "do": "crash", "node": 4}, slow(1, 0), slow(0, 1), slow(2, 4)]}),
     );
-    assert_says(&mut session, &["n4 is down", "from n0 to n1"], &[]);
+    assert_says(&mut session, &["n4 is down", "from n0 to n1"], &["from n2 to n4"]);
 }
 
 #[test]
@@ -226,4 +226,19 @@ fn a_decision_that_the_flp_scheduler_lets_through_is_blamed_on_its_search() {
         "script": [propose(1, "x"), propose(2, "y"), propose(3, "z"), {"at_ms": 50, "do": "crash", "node": 1}]});
     assert_says(&mut run(40, fields.clone()), &[], &["a few steps ahead"]);
     assert_says(&mut run(80, fields), &["a few steps ahead"], &[]);
+}
+
+#[test]
+fn a_lone_proposer_is_offered_a_rival_under_the_flp_scheduler_too() {
+    let fields = json!({"protocol": "paxos", "nodes": 3, "script": [{"do": "propose", "node": 0, "value": "tea"}],
+        "network": {"model": "asynchronous", "min_ms": 1, "scheduler": "adversary"}});
+    let mut session = run(1, fields.clone());
+    let view = assert_says(&mut session, &["No rival interrupts n0"], &["another proposer"]);
+    let Try::Act(actions) = &view.headline.suggestion.as_ref().unwrap().what else { panic!("no rival is offered") };
+    for action in actions {
+        session.act(action.clone());
+    }
+    session.advance(100_000);
+    assert_says(&mut session, &["Still nothing is decided", "another proposer"], &["No rival"]);
+    assert_says(&mut run(100, fields), &["decided tea", "needs rival proposers"], &[]);
 }
