@@ -352,6 +352,7 @@ fn compare_shows_one_adversary_in_all_three_models() {
             Vec::from_iter(comparing.comparison.bars.iter().map(|bar| &bar.gaps))
         );
         assert_eq!(internal::conditions(&comparing, 0).contains("growing"), grows);
+        assert!(internal::conditions(&comparing, 1).contains("The network stabilises at "));
     }
 }
 

@@ -43,7 +43,7 @@ pub mod internal {
         let sentences = [
             super::words::timeout(scenario),
             (!network.is_empty()).then(|| network.join(" ")),
-            super::words::missing_gst(&comparing.comparison, bar),
+            super::words::gst(&comparing.comparison, bar),
             crate::network_panel::words::assumes_tcp(scenario),
         ];
         sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")

@@ -10,6 +10,7 @@ use consensus_engine::protocol::{LeaderModel, NodeId, NodeSet, Problem, growing_
 use consensus_engine::scenario::{FOLLOWER, LEADER, Lateness, Model, Scenario, Verb};
 use consensus_narration::details::words::guarantee;
 use consensus_views::english::{are, count, joined, nodes, number, upper};
+use consensus_views::setup;
 use consensus_views::state::origin::missing_rule;
 use indexmap::IndexMap;
 
@@ -101,13 +102,22 @@ pub(super) fn network_conditions(
     sentences
 }
 
-/// Says that a partially synchronous run ends before GST, if it does.
-pub(super) fn missing_gst(comparison: &Comparison, bar: usize) -> Option<String> {
+/// Says that a partially synchronous run ends before GST, or else when Δ begins to bind its adversary.
+pub(super) fn gst(comparison: &Comparison, bar: usize) -> Option<String> {
     let bar = &comparison.bars[bar];
-    let is_unstable_at_end =
-        bar.network_faults(comparison.span).iter().any(|fault| fault.from < fault.to && fault.to == comparison.span);
-    (bar.scenario.network.model == Model::PartiallySynchronous && is_unstable_at_end)
-        .then(|| "This run ends before GST.".to_owned())
+    if bar.scenario.network.model != Model::PartiallySynchronous {
+        return None;
+    }
+    let faults = bar.network_faults(comparison.span);
+    if faults.iter().any(|fault| fault.from < fault.to && fault.to == comparison.span) {
+        return Some("This run ends before GST.".to_owned());
+    }
+    if !bar.has_adversary() {
+        return None;
+    }
+    let steps = setup::steps_with_times(&bar.scenario.script);
+    let (at_us, _) = steps.filter(|(_, step)| step.verb == Verb::Stabilize).last()?;
+    Some(format!("The network stabilises at {} s.", rounded_seconds(at_us)))
 }
 
 fn bar_name(bar: &Bar, kind: Kind) -> String {
