@@ -242,3 +242,31 @@ fn a_lone_proposer_is_offered_a_rival_under_the_flp_scheduler_too() {
     assert_says(&mut session, &["Still nothing is decided", "another proposer"], &["No rival"]);
     assert_says(&mut run(100, fields), &["decided tea", "needs rival proposers"], &[]);
 }
+
+#[test]
+fn a_fault_during_a_stall_does_not_hide_its_earlier_leaders() {
+    let mut session = run(
+        17_624,
+        json!({"protocol": "zab", "nodes": 5, "seed": 113,
+            "network": {"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "drift_ppm": 200, "links": "in-order"},
+            "clients": {"count": 3, "operations": 1000, "think_ms": 500, "timeout_ms": 300, "asks_all": true},
+            "script": [{"at_ms": 3253.771, "do": "pause", "node": 0}, {"at_ms": 4371.871, "do": "start-adversary"},
+                       {"at_ms": 8455.713, "do": "crash", "node": 1}]}),
+    );
+    let world = session.world();
+    assert!(world.leaderships().last().unwrap().from > world.last_new_delivery_at());
+    assert_says(&mut session, &["An adversary stalls the log", "lost office"], &["No leader has taken office"]);
+}
+
+#[test]
+fn one_lucky_commit_in_the_future_is_not_presented_as_a_recovery() {
+    let mut session = run(
+        21_000,
+        json!({"protocol": "raft", "nodes": 3, "seed": 113, "network": {"model": "asynchronous", "min_ms": 12, "loss": 0.4},
+            "settings": {"election_timeout_ms": [20, 40], "heartbeat_ms": 6, "pre_vote": false, "check_quorum": false},
+            "clients": {"count": 3, "operations": 1000, "think_ms": 500, "timeout_ms": 300, "asks_all": true},
+            "script": [{"do": "destabilize", "min_ms": 750, "max_ms": 1200, "share": 0.01},
+                       {"at_ms": 4474.926, "do": "slow", "node": 0, "by_ms": 1000}]}),
+    );
+    assert_says(&mut session, &["The log has almost stalled", "hardly any command"], &["for now"]);
+}

@@ -90,7 +90,7 @@ struct Reading<'a> {
     later: World,
     /// The times of the commits that `later` adds.
     commits: Vec<u64>,
-    /// The time of the last commit or step of `world`.
+    /// The time of the last commit of `world`, from which a reader counts elections.
     since: u64,
     /// The highest epoch at that time.
     epoch_since: u64,
@@ -104,7 +104,7 @@ impl Reading<'_> {
     fn of(world: &World, max_silence_us: u64) -> Reading<'_> {
         let mut scenario = Scenario::clone(world.scenario());
         scenario.stop.at_us = None;
-        let since = scenario.script.iter().filter_map(|step| step.at_us).fold(world.last_new_delivery_at(), u64::max);
+        let since = world.last_new_delivery_at();
         let mut later =
             World::new(Arc::new(scenario), Arc::default(), Options { trace: true, properties: false }).unwrap();
         while later.next_at().is_some_and(|at| at <= since) && later.step() {}
@@ -227,7 +227,7 @@ impl Reading<'_> {
             _ if says("commit comes at") || says("resume at") => {
                 self.commits.first().is_some_and(|at| at.abs_diff(range_us(clause).0) <= 50_000)
             }
-            _ if says("still commit") || says("now and then") => !self.commits.is_empty(),
+            _ if says("still commit") || says("hardly any command") => !self.commits.is_empty(),
             _ if clause.ends_with(" each") => {
                 let later =
                     self.later.clients().history().iter().filter(|operation| operation.invoked.0 > self.world.now());

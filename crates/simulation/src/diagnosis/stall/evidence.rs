@@ -168,7 +168,7 @@ pub(super) fn setting_of(world: &World, max_us: u64) -> Option<(&'static str, u6
     })
 }
 
-/// What the elections since the last commit or fault have achieved.
+/// What the elections since the last commit have achieved.
 #[derive(Clone, Copy)]
 pub(super) enum Elections {
     /// No node has begun a higher epoch (term, ballot or view), and none leads.
@@ -184,10 +184,11 @@ pub(super) enum Elections {
 impl Elections {
     /// Returns the outcome so far, or `None` if it is too early to tell or a leader is in office.
     pub fn of(world: &World) -> Option<Elections> {
-        let since = world.last_new_delivery_at().max(world.faults_changed_at());
+        let since = world.last_new_delivery_at();
+        let changed_at = since.max(world.faults_changed_at());
         let elects =
             matches!(world.scenario().protocol.model().leadership, LeaderModel::Elected | LeaderModel::Rotating);
-        if !elects || world.now() < since + MIN_OBSERVED_TIMEOUTS * timeouts::longest_us(world) {
+        if !elects || world.now() < changed_at + MIN_OBSERVED_TIMEOUTS * timeouts::longest_us(world) {
             return None;
         }
         let elected = world.leaderships().iter().rev().take_while(|leadership| leadership.from > since);

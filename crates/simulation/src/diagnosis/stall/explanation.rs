@@ -77,10 +77,15 @@ impl Explanation {
         // A long standstill matters more than the speed after it.
         let stands_still = finding.is_long_wait() && finding.next_commit_at(world).is_some();
         let shown = if stands_still { Progress::Recovering } else { finding.progress };
+        let title = if finding.is_almost_stalled() {
+            capitalized(&format!("{} has almost stalled.", subject(world)))
+        } else {
+            title(world, shown, cause)
+        };
         let agreement = if finding.logs_agree { "Committed logs still agree." } else { "" };
         let outlook = outlook(world, finding);
         Explanation {
-            title: title(world, shown, cause),
+            title,
             reason,
             waiting: sentences([observations::describe(world, finding, cause), agreement.to_owned()]),
             ending: sentences([outlook.clone(), repairs(world, finding)]),
@@ -189,7 +194,7 @@ fn outlook(world: &World, finding: &Finding) -> String {
         (Progress::Slow, _, Some(latency_us)) => {
             format!("If nothing changes, commands still commit{}.", pace("in", latency_us))
         }
-        (Progress::Slow, _, None) => "Commands commit only now and then.".to_owned(),
+        (Progress::Slow, _, None) => "If nothing changes, hardly any command commits.".to_owned(),
         _ => String::new(),
     }
 }

@@ -166,6 +166,11 @@ impl Finding {
         (world.new_deliveries() == self.commits).then_some(at)
     }
 
+    /// Returns whether the copy has committed a few commands, and then stalled.
+    pub fn is_almost_stalled(&self) -> bool {
+        self.progress == Progress::Slow && self.evidence.latency_us.is_none()
+    }
+
     /// Returns whether commands commit only now and then, or each takes longer than any run should.
     pub fn is_very_slow(&self) -> bool {
         self.progress == Progress::Slow && self.evidence.latency_us.is_none_or(|us| us > MAX_UNEXPLAINED_US)
