@@ -26,11 +26,13 @@ fn wait(player: &mut Player, ms: u64) {
 }
 
 /// A fault in a trace, and whether it hit the leader at either end.
-#[derive(Debug, PartialEq)]
+#[derive(Debug)]
 struct Hit {
     at_ms: u64,
     kind: EventKind,
     is_leader: [bool; 2],
+    /// Whether it hit a follower that was slow or paused already.
+    is_second_fault: bool,
 }
 
 /// Replays a run event by event, and returns its faults and its last state.
@@ -39,6 +41,9 @@ fn hits(recording: Recording, until_us: u64) -> (Vec<Hit>, World) {
     let mut hits = Vec::new();
     while world.now() <= until_us {
         let leader = leader(&world);
+        let is_faulty = |node: &NodeId| world.paused(*node) || world.network().slowness(*node, *node) > 0;
+        let faulty_followers: NodeSet =
+            world.up().iter().filter(is_faulty).filter(|node| Some(*node) != leader).collect();
         assert!(world.step());
         let event = *world.trace().events.last().unwrap();
         let is_leader = match event.kind {
@@ -52,7 +57,8 @@ fn hits(recording: Recording, until_us: u64) -> (Vec<Hit>, World) {
             }
             _ => continue,
         };
-        hits.push(Hit { at_ms: event.at / 1000, kind: event.kind, is_leader });
+        let is_second_fault = event.kind != EventKind::Partition && faulty_followers.contains(event.node);
+        hits.push(Hit { at_ms: event.at / 1000, kind: event.kind, is_leader, is_second_fault });
     }
     (hits, world)
 }
@@ -111,10 +117,9 @@ fn in_a_replay_each_fault_hits_nodes_with_the_same_roles_or_is_listed() {
         for hit in &original {
             let repeated = replayed.iter().find(|other| (other.at_ms, other.kind) == (hit.at_ms, hit.kind));
             let is_listed = listed.contains(&format!("{:?}", hit.kind).to_lowercase());
-            assert!(
-                repeated.map_or(is_listed, |other| other == hit),
-                "seed {seed}: {hit:?} became {repeated:?}: {listed}"
-            );
+            let has_same_roles =
+                |other: &Hit| other.is_leader == hit.is_leader && (hit.is_second_fault || !other.is_second_fault);
+            assert!(repeated.map_or(is_listed, has_same_roles), "seed {seed}: {hit:?} became {repeated:?}: {listed}");
             leader_faults += usize::from(repeated.is_some() && hit.is_leader.contains(&true));
         }
         let network = world.network();

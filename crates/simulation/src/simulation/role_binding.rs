@@ -38,6 +38,14 @@ impl FaultKey {
             _ => return None,
         })
     }
+
+    /// Returns the two ends of the link, or the node twice.
+    fn labels(self) -> [NodeId; 2] {
+        match self {
+            FaultKey::Crash(node) | FaultKey::Pause(node) | FaultKey::Slow(node) => [node; 2],
+            FaultKey::Cut(from, to) | FaultKey::SlowLink(from, to) => [from, to],
+        }
+    }
 }
 
 /// Returns whether a step ends a fault of nodes or links.
@@ -140,10 +148,9 @@ impl RoleBinder {
             (Some(None), Some(leader)) => self.spare(leader, hit, present.running),
             _ => {}
         }
-        if let Some(key) = key
-            && !is_repair(verb)
-        {
-            self.ongoing.push((key, self.nodes.clone()));
+        if !is_repair(verb) {
+            self.match_ongoing_faults(hit, present.leader);
+            self.ongoing.extend(key.map(|key| (key, self.nodes.clone())));
         }
         relabel(&with_nodes(verb, |label| if Some(label) == missing_leader { LEADER } else { label }), &self.nodes)
     }
@@ -153,6 +160,29 @@ impl RoleBinder {
         if let Some(previous) = self.nodes.iter().position(|other| *other == node) {
             self.nodes.swap(previous, label.index());
         }
+    }
+
+    /// Lets each `hit` label of a follower stand for a follower with the same ongoing faults, if there is one. Binding
+    /// the leader may have given that label another node.
+    fn match_ongoing_faults(&mut self, hit: NodeSet, leader: Option<NodeId>) {
+        let labels = NodeSet::all(self.nodes.len());
+        for label in hit.intersection(labels).iter() {
+            let node = self.nodes[label.index()];
+            if Some(node) == leader || self.has_same_faults(label, node) {
+                continue;
+            }
+            let mut others = labels.difference(hit).iter().map(|other| self.nodes[other.index()]);
+            if let Some(other) = others.find(|other| Some(*other) != leader && self.has_same_faults(label, *other)) {
+                self.assign(label, other);
+            }
+        }
+    }
+
+    /// Returns whether the ongoing faults affect `node` in the new run as they affect `label` in the earlier one.
+    fn has_same_faults(&self, label: NodeId, node: NodeId) -> bool {
+        self.ongoing.iter().all(|(key, nodes)| {
+            key.labels().iter().all(|faulty| (*faulty == label) == (nodes.get(faulty.index()) == Some(&node)))
+        })
     }
 
     /// Gives the leader a label that is not `hit`, if a running node has one.
