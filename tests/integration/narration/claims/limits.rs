@@ -270,3 +270,18 @@ fn one_lucky_commit_in_the_future_is_not_presented_as_a_recovery() {
     );
     assert_says(&mut session, &["The log has almost stalled", "hardly any command"], &["for now"]);
 }
+
+#[test]
+fn a_forecast_says_that_the_adversary_will_give_up() {
+    let propose = |node, value| json!({"do": "propose", "node": node, "value": value});
+    let fields = json!({"protocol": "paxos", "nodes": 3, "network": {"model": "asynchronous"},
+        "script": [{"do": "start-adversary"}, propose(0, "x"), propose(1, "y"), {"at_ms": 1000, "do": "crash", "node": 1}]});
+    assert_says(&mut run(4000, fields), &["the simulator’s adversary gives up waiting, and the decision comes"], &[]);
+}
+
+#[test]
+fn a_restarted_node_of_floodset_is_said_to_take_no_part() {
+    let fields = json!({"protocol": "floodset-log", "nodes": 3, "network": {"model": "synchronous"},
+        "script": [{"at_ms": 1000, "do": "crash", "node": 1}, {"at_ms": 2000, "do": "restart", "node": 1}]});
+    assert_says(&mut run(3000, fields), &["n1 has restarted, but takes no part"], &[]);
+}

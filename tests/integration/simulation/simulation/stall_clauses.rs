@@ -159,6 +159,7 @@ impl Reading<'_> {
             _ if says("holds back any message") => {
                 happened(EventKind::StartAdversary) && (self.withholds_a_message() || self.commits.is_empty())
             }
+            _ if says("gives up waiting") => self.later.adversary_gave_up_at().is_some(),
             _ if says("deliver it in the end") => scenario.network.model == Model::Asynchronous,
             _ if says("before gst") => {
                 scenario.network.model == Model::PartiallySynchronous && !happened(EventKind::Stabilize)

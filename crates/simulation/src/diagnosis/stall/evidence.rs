@@ -35,6 +35,8 @@ pub(super) struct Evidence {
     pub has_leader_changes: bool,
     /// Whether the copy ends with a leader that reaches a quorum and has nothing left to commit.
     pub has_idle_leader: bool,
+    /// Whether an adversary will give up waiting before the next commit, although the model would let it go on.
+    pub outlasts_adversary: bool,
 }
 
 impl Evidence {
@@ -53,6 +55,7 @@ impl Evidence {
         let replies = || arrivals.iter().filter(|arrival| arrival.is_reply);
         let rejections = replies().filter(|reply| reply.is_rejection).count();
         let are_timeouts_harmless = steady_leader.is_some() && forecast.keeps_committing();
+        let gave_up_at = forecast.world.adversary_gave_up_at().filter(|at| *at >= world.now());
         Evidence {
             round_trip_us: round_trip_us(world, &arrivals, steady_leader.map_or(world.running(), NodeSet::of)),
             timeout: if are_timeouts_harmless { None } else { Timeout::of(world, &expiries) },
@@ -61,6 +64,7 @@ impl Evidence {
             steady_leader,
             has_leader_changes: elections > 1,
             has_idle_leader: elections <= 1 && last_leader.is_some_and(|leader| is_idle(&forecast.world, leader)),
+            outlasts_adversary: gave_up_at.zip(forecast.first_commit_at).is_some_and(|(at, commit_at)| at <= commit_at),
             are_requests_rejected: forecast.first_commit_at.is_none()
                 && 100 * rejections > MIN_REJECTED_PERCENT * replies().count(),
         }

@@ -186,7 +186,12 @@ fn outlook(world: &World, finding: &Finding) -> String {
         (Progress::Recovering, Some(at), _) => {
             let event =
                 if world.scenario().protocol.problem == Problem::Consensus { "decision" } else { "next commit" };
-            format!("If nothing changes, the {event} comes at {}.", time(at))
+            let limit = if finding.evidence.outlasts_adversary {
+                "the simulator’s adversary gives up waiting, and "
+            } else {
+                ""
+            };
+            format!("If nothing changes, {limit}the {event} comes at {}.", time(at))
         }
         (Progress::Slow, Some(at), Some(latency_us)) if finding.is_long_wait() => {
             format!("If nothing changes, commits resume at {}{}.", time(at), pace("and then take", latency_us))
