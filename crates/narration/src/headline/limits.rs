@@ -1,15 +1,21 @@
-//! Says so if a limit of the simulator, and not the theory, decides how a run fares against an adversary.
+//! Says so if a limit of the simulator shapes a run: one of its adversaries, or a restart that has no effect.
 
 use super::decision;
 use super::suggestion::Suggestion;
 use super::summary::Summary;
-use consensus_engine::protocol::{NodeId, Problem, TimingModel};
+use consensus_engine::protocol::{NodeId, NodeRole, NodeSet, Problem, TimingModel};
 use consensus_engine::simulation::World;
 use consensus_views::claims::limit::LimitClaim;
 use consensus_views::state::run;
 
-/// Adds the limit that matters at present to `summary`, if there is one.
+/// Adds the limits that matter at present to `summary`.
 pub(super) fn add(world: &World, mut summary: Summary) -> Summary {
+    let is_stopped = |node: &NodeId| world.cluster().role(*node) == Some(NodeRole::Stopped);
+    let stopped: NodeSet = run::running(world).iter().filter(is_stopped).collect();
+    if !stopped.is_empty() {
+        summary.body.insert(0, LimitClaim::Stopped(stopped).into());
+    }
+
     let network = world.network();
     if network.adversarial() && has_ballots(world) && run::has_decided(world) {
         return summary.with_emphasis(Some(LimitClaim::BoundedSearch));

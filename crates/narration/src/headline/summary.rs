@@ -5,7 +5,7 @@
 use super::faults::has_slowdown;
 use super::suggestion::Suggestion;
 use consensus_engine::internal::stall::Stall;
-use consensus_engine::protocol::{NodeId, NodeRole, NodeSet};
+use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::World;
 use consensus_views::claims::Statement;
 use consensus_views::claims::nodes::{NodeClaim, QuorumSize};
@@ -119,19 +119,17 @@ impl Situation<'_> {
         self.cluster.manual && self.cluster.scripted
     }
 
-    /// Returns which nodes are crashed, paused, recovering or stopped.
+    /// Returns which nodes are crashed, paused or recovering.
     pub fn unavailable_nodes(self) -> Vec<NodeClaim> {
         let crashed = self.cluster.crashed();
         let running = run::running(self.world);
         let paused = self.world.up().difference(running);
         let recovering = running.difference(self.world.recovered());
-        let is_stopped = |node: &NodeId| self.world.cluster().role(*node) == Some(NodeRole::Stopped);
         let unless_empty = |nodes: NodeSet, claim: fn(NodeSet) -> NodeClaim| (!nodes.is_empty()).then(|| claim(nodes));
         let claims = [
             unless_empty(crashed, NodeClaim::Crashed),
             unless_empty(paused, NodeClaim::Paused),
             unless_empty(recovering, NodeClaim::Recovering),
-            unless_empty(running.iter().filter(is_stopped).collect(), NodeClaim::Stopped),
         ];
         claims.into_iter().flatten().collect()
     }

@@ -1,8 +1,8 @@
 //! The statements that the page can make about a limit or a choice of the simulator that shapes a result, and their
 //! text. This module is internal to the playground.
 
-use crate::english::short_seconds;
-use consensus_engine::protocol::NodeId;
+use crate::english::{have, nodes, short_seconds};
+use consensus_engine::protocol::{NodeId, NodeSet};
 
 /// A statement about a limit. The comment on each variant defines when it is true.
 #[derive(Clone, Debug, PartialEq)]
@@ -16,6 +16,8 @@ pub enum LimitClaim {
     BoundedSearch,
     /// The proposer owns this ballot and every one that is higher by a multiple of `nodes`, and no other node does.
     OwnBallots { proposer: NodeId, ballot: u64, nodes: u64 },
+    /// These nodes have restarted in a protocol in which they never take part again.
+    Stopped(NodeSet),
 }
 
 impl LimitClaim {
@@ -30,6 +32,10 @@ impl LimitClaim {
             }
             LimitClaim::OwnBallots { proposer, ballot, nodes } => {
                 format!("No two nodes share a ballot: {proposer} has {ballot}, {} and so on.", ballot + nodes)
+            }
+            LimitClaim::Stopped(set) => {
+                let take = if set.len() == 1 { "takes" } else { "take" };
+                format!("{} {} restarted, but {take} no part: here a crash is final.", nodes(set), have(set))
             }
             LimitClaim::AdversaryGaveUp(at_us) => format!(
                 "The simulator’s adversary gave up waiting at {}, although the model lets it wait longer.",

@@ -36,8 +36,6 @@ pub enum NodeClaim {
     Paused(NodeSet),
     /// These nodes have restarted and do not take part yet.
     Recovering(NodeSet),
-    /// These nodes have restarted in a protocol in which they never take part again.
-    Stopped(NodeSet),
     /// All links between this node and the others are cut.
     CutOff(NodeId),
     /// The nodes form groups between which no link is open.
@@ -73,10 +71,6 @@ impl NodeClaim {
                     "{names} {} restarted and cannot take part yet: {they} must first recover the log from a quorum of the others.",
                     have(set)
                 )
-            }
-            NodeClaim::Stopped(set) => {
-                let take = if set.len() == 1 { "takes" } else { "take" };
-                format!("{} {} restarted, but {take} no part: here a crash is final.", nodes(set), have(set))
             }
             NodeClaim::CutOff(node) => format!("{node} is cut off."),
             NodeClaim::Partitioned => "The network is partitioned.".to_owned(),

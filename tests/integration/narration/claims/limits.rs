@@ -14,7 +14,7 @@ use test_support::visitor::Moment;
 
 pub fn check(claim: &LimitClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
-    ensure!(world.has_active_adversary() || matches!(claim, LimitClaim::OwnBallots { .. }));
+    ensure!(world.has_active_adversary() || matches!(claim, LimitClaim::OwnBallots { .. } | LimitClaim::Stopped(_)));
     match *claim {
         LimitClaim::LoneProposer(node) => {
             let requests = world.trace().events.iter().filter(|event| event.kind == EventKind::Ask);
@@ -24,6 +24,9 @@ pub fn check(claim: &LimitClaim, moment: &Moment<'_>) -> Checked {
         LimitClaim::BoundedSearch => ensure!(world.network().adversarial() && !witness.deliveries.is_empty()),
         LimitClaim::OwnBallots { proposer, ballot, nodes } => {
             ensure!(nodes == witness.all.len() as u64 && ballot % nodes == u64::from(proposer.0))
+        }
+        LimitClaim::Stopped(nodes) => {
+            ensure!(!world.scenario().protocol.restarts && nodes.is_subset(witness.crashed.intersection(witness.up)))
         }
         LimitClaim::AdversaryGaveUp(at_us) => ensure!(at_us >= 10_000_000 && world.last_new_delivery_at() >= at_us),
     }

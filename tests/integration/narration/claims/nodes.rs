@@ -23,9 +23,6 @@ pub fn check(claim: &NodeClaim, moment: &Moment<'_>) -> Checked {
         NodeClaim::Recovering(nodes) => {
             ensure!(nodes.iter().all(|node| witness.crashed.contains(node) && world.cluster().recovering(node)));
         }
-        NodeClaim::Stopped(nodes) => {
-            ensure!(!world.scenario().protocol.restarts && nodes.is_subset(witness.crashed.intersection(witness.up)));
-        }
         NodeClaim::CutOff(node) => {
             ensure!(witness.all.iter().all(|other| other == node || are_disconnected(node, other)))
         }
