@@ -207,6 +207,18 @@ fn compare_repeats_loss_and_a_late_change_of_the_delays() {
 }
 
 #[test]
+fn compare_does_not_say_that_the_network_stabilises_before_its_adversary_starts() {
+    let text = r#"{"version": 1, "protocol": "raft", "nodes": 5, "network": {"model": "partially-synchronous"},
+                   "clients": {"count": 3, "operations": 100}, "stop": {"at_ms": 60000},
+                   "script": [{"at_ms": 1000, "do": "destabilize", "min_ms": 1000, "max_ms": 1600},
+                              {"at_ms": 2000, "do": "stabilize"}, {"at_ms": 5000, "do": "start-adversary"},
+                              {"at_ms": 8000, "do": "stop-adversary"}]}"#;
+    let comparing = Comparing::new(Recording::new(Scenario::from_json(text).unwrap()), Kind::Protocols).unwrap();
+    let conditions = internal::conditions(&comparing, 0);
+    assert!(conditions.contains("Timeout") && !conditions.contains("stabilises"), "{conditions}");
+}
+
+#[test]
 fn a_replay_against_the_asynchronous_adversary_keeps_the_second_proposer() {
     let paxos = registry::find("paxos").unwrap();
     let mut player = player_of(&setup::run_of(paxos, Model::PartiallySynchronous, 5, 1));

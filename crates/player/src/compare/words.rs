@@ -116,8 +116,9 @@ pub(super) fn gst(comparison: &Comparison, bar: usize) -> Option<String> {
         return None;
     }
     let steps = setup::steps_with_times(&bar.scenario.script);
-    let (at_us, _) = steps.filter(|(_, step)| step.verb == Verb::Stabilize).last()?;
-    Some(format!("The network stabilises at {} s.", rounded_seconds(at_us)))
+    let changes = steps.filter(|(_, step)| step.verb.changes_stability() || step.verb == Verb::StartAdversary);
+    let (at_us, last_change) = changes.last()?;
+    (last_change.verb == Verb::Stabilize).then(|| format!("The network stabilises at {} s.", rounded_seconds(at_us)))
 }
 
 fn bar_name(bar: &Bar, kind: Kind) -> String {
