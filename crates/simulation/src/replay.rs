@@ -3,7 +3,7 @@
 
 mod roles;
 
-pub use crate::simulation::role_binding::{StepRole, hit_nodes, is_repair, sides, with_nodes};
+pub use crate::simulation::role_binding::{Deviation, StepRole, hit_nodes, is_repair, sides, with_nodes};
 pub use roles::substitute_leader;
 
 use crate::scenario::control::Control;
@@ -29,7 +29,7 @@ pub struct FaultSchedule {
     unscriptable: Vec<Omission>,
 }
 
-/// A fault that a replay does not repeat.
+/// A fault that a replay does not repeat, or not exactly.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Omission {
     Action {
@@ -45,12 +45,16 @@ pub enum Omission {
     AfterTakeOver {
         at_us: u64,
     },
+    Inexact {
+        at_us: u64,
+        deviation: Deviation,
+    },
 }
 
 /// A scenario that repeats the faults of another run.
 #[derive(Clone, Debug)]
 pub struct FaultReplay {
-    /// Its steps name the nodes of the other run, until they are [bound](FaultReplay::bound).
+    /// Its steps name the nodes of the other run, until a [`Binding`] has replaced them.
     pub scenario: Scenario,
     pub roles: Vec<StepRole>,
     /// The faults that are impossible in this scenario. Its run can [skip](skipped) further ones.
@@ -200,11 +204,11 @@ impl FaultReplay {
         world.has_unbound_steps().then_some(Binding { world })
     }
 
-    /// Returns the scenario in which each fault hits nodes with the same roles as in the original run.
-    pub fn bound(&self) -> Scenario {
-        let Some(mut binding) = self.binding() else { return self.scenario.clone() };
+    /// Returns the finished [`binding`](FaultReplay::binding).
+    pub fn bound(&self) -> Option<Binding> {
+        let mut binding = self.binding()?;
         while binding.advance(MAX_BINDING_EVENTS) {}
-        binding.scenario().clone()
+        Some(binding)
     }
 
     /// Returns whether a step of `source` names only nodes, messages and values that exist in this scenario.
@@ -266,6 +270,11 @@ impl Binding {
     pub fn scenario(&self) -> &Scenario {
         self.world.scenario()
     }
+
+    /// Returns the faults that have been bound so far, and are [`inexact`].
+    pub fn inexact(&self) -> Vec<Omission> {
+        inexact(&self.world).collect()
+    }
 }
 
 fn proposes_at(step: &Step, proposer: NodeId) -> bool {
@@ -291,4 +300,9 @@ pub fn is_protocol_specific(verb: &Verb) -> bool {
 pub fn skipped(world: &World) -> impl Iterator<Item = Omission> {
     let skipped = world.attempts().filter(|attempt| attempt.origin == StepOrigin::Script && attempt.resolved.is_none());
     skipped.map(|attempt| Omission::Action { at_us: attempt.at_us, action: attempt.action.clone() })
+}
+
+/// Returns the faults for which a run that follows roles has found no nodes that match in every respect.
+pub fn inexact(world: &World) -> impl Iterator<Item = Omission> {
+    world.deviations().iter().map(|&(at_us, deviation)| Omission::Inexact { at_us, deviation })
 }

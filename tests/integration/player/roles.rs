@@ -11,6 +11,7 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, Random, World};
 use consensus_player::compare::{Comparing, FaultChoice, Kind, internal, words};
 use consensus_player::player::{Player, changes};
+use consensus_views::english::short_seconds;
 use consensus_views::setup;
 use test_support::effort::TestEffort;
 use test_support::players::{opening, player_of};
@@ -31,8 +32,38 @@ struct Hit {
     at_ms: u64,
     kind: EventKind,
     is_leader: [bool; 2],
-    /// Whether it hit a follower that was slow or paused already.
-    is_second_fault: bool,
+    /// The state after it, with the slow nodes and the faults of links.
+    all_faults: Vec<[u64; 4]>,
+    /// The sizes of the sides of the network, each with its number of running nodes.
+    sides: Vec<[usize; 2]>,
+}
+
+/// Describes the faults of each node, in a form that does not depend on the ids.
+fn all_faults(world: &World) -> Vec<[u64; 4]> {
+    let network = world.network();
+    let describe = |node: NodeId| {
+        let state = u64::from(world.up().contains(node)) + u64::from(world.paused(node));
+        let sum = |fault: &dyn Fn(NodeId, NodeId) -> u64| {
+            NodeId::all(world.scenario().nodes.into()).map(|other| fault(node, other) + 10 * fault(other, node)).sum()
+        };
+        let parted = sum(&|from, to| network.is_parted(from, to).into());
+        [state, parted, sum(&|from, to| network.is_cut(from, to).into()), sum(&|from, to| network.slowness(from, to))]
+    };
+    let mut nodes: Vec<_> = NodeId::all(world.scenario().nodes.into()).map(describe).collect();
+    nodes.sort();
+    nodes
+}
+
+fn sides(world: &World) -> Vec<[usize; 2]> {
+    let describe = |node: NodeId| {
+        let side: NodeSet = NodeId::all(world.scenario().nodes.into())
+            .filter(|other| !world.network().is_parted(node, *other))
+            .collect();
+        [side.len(), side.intersection(world.up()).iter().filter(|node| !world.paused(*node)).count()]
+    };
+    let mut sides: Vec<_> = NodeId::all(world.scenario().nodes.into()).map(describe).collect();
+    sides.sort();
+    sides
 }
 
 /// Replays a run event by event, and returns its faults and its last state.
@@ -41,9 +72,6 @@ fn hits(recording: Recording, until_us: u64) -> (Vec<Hit>, World) {
     let mut hits = Vec::new();
     while world.now() <= until_us {
         let leader = leader(&world);
-        let is_faulty = |node: &NodeId| world.paused(*node) || world.network().slowness(*node, *node) > 0;
-        let faulty_followers: NodeSet =
-            world.up().iter().filter(is_faulty).filter(|node| Some(*node) != leader).collect();
         assert!(world.step());
         let event = *world.trace().events.last().unwrap();
         let is_leader = match event.kind {
@@ -57,17 +85,16 @@ fn hits(recording: Recording, until_us: u64) -> (Vec<Hit>, World) {
             }
             _ => continue,
         };
-        let is_second_fault = event.kind != EventKind::Partition && faulty_followers.contains(event.node);
-        hits.push(Hit { at_ms: event.at / 1000, kind: event.kind, is_leader, is_second_fault });
+        let (all_faults, sides) = (all_faults(&world), sides(&world));
+        hits.push(Hit { at_ms: event.at / 1000, kind: event.kind, is_leader, all_faults, sides });
     }
     (hits, world)
 }
 
 /// Returns a fault and its repair. Half of them hit the leader.
 fn random_fault(random: &mut Random, world: &World) -> (Verb, Verb) {
-    let running: Vec<NodeId> = world.up().iter().filter(|node| !world.paused(*node)).collect();
-    let any = random.one_of(&running);
-    let node = leader(world).filter(|leader| random.below(2) == 0 && running.contains(leader)).unwrap_or(any);
+    let any = random.one_of(&Vec::from_iter(world.up().iter()));
+    let node = leader(world).filter(|_| random.below(2) == 0).unwrap_or(any);
     let other = NodeId((node.0 + 1 + random.below(4) as u8) % 5);
     let [from, to] = if random.below(2) == 0 { [node, other] } else { [other, node] };
     match random.below(6) {
@@ -88,20 +115,21 @@ fn in_a_replay_each_fault_hits_nodes_with_the_same_roles_or_is_listed() {
         let mut player = opening();
         choose_protocol(&mut player, random.one_of(&LOGS));
         let mut repairs: Vec<Verb> = Vec::new();
-        for _ in 0..5 {
-            wait(&mut player, random.within(300, 2000));
-            if repairs.len() == 2 || (!repairs.is_empty() && random.below(3) == 0) {
-                perform(&mut player, [repairs.remove(random.below(repairs.len() as u64) as usize)]);
+        for _ in 0..6 {
+            // A short wait ends during an election, which one protocol has finished and another has not.
+            let max_ms = random.one_of(&[400, 2000]);
+            wait(&mut player, random.within(150, max_ms));
+            if repairs.len() == 3 || (!repairs.is_empty() && random.below(3) == 0) {
+                let repair = repairs.remove(random.below(repairs.len() as u64) as usize);
+                changes::act_together(&mut player, &[Action::Step(repair)]);
                 continue;
             }
             let (fault, repair) = random_fault(&mut random, player.session().world());
-            if !repairs.contains(&repair) && !repairs.contains(&Verb::Heal) {
+            if !repairs.contains(&repair) {
                 perform(&mut player, [fault]);
                 repairs.push(repair);
             }
         }
-        // Healing also mends the cut links.
-        repairs.sort_by_key(|repair| *repair == Verb::Heal);
         for repair in repairs {
             wait(&mut player, 500);
             changes::act_together(&mut player, &[Action::Step(repair)]);
@@ -114,13 +142,22 @@ fn in_a_replay_each_fault_hits_nodes_with_the_same_roles_or_is_listed() {
         player.run_to(end_us);
         let listed = changes::unrepeated_faults(&player).unwrap_or_default();
         let (replayed, world) = hits(player.session().recording(), end_us);
+        let mut is_complete = true;
+        let mut is_exact = true;
         for hit in &original {
-            let repeated = replayed.iter().find(|other| (other.at_ms, other.kind) == (hit.at_ms, hit.kind));
-            let is_listed = listed.contains(&format!("{:?}", hit.kind).to_lowercase());
-            let has_same_roles =
-                |other: &Hit| other.is_leader == hit.is_leader && (hit.is_second_fault || !other.is_second_fault);
-            assert!(repeated.map_or(is_listed, has_same_roles), "seed {seed}: {hit:?} became {repeated:?}: {listed}");
-            leader_faults += usize::from(repeated.is_some() && hit.is_leader.contains(&true));
+            let Some(repeated) = replayed.iter().find(|other| (other.at_ms, other.kind) == (hit.at_ms, hit.kind))
+            else {
+                assert!(listed.contains(&format!("{:?}", hit.kind).to_lowercase()), "seed {seed}: {hit:?}: {listed}");
+                is_complete = false;
+                continue;
+            };
+            let context = format!("seed {seed}: {hit:?} became {repeated:?}: {listed}");
+            let is_listed = listed.contains(&format!("fault at {}", short_seconds(hit.at_ms * 1000)));
+            is_exact &= is_complete && !is_listed;
+            assert!(repeated.is_leader == hit.is_leader || is_listed, "{context}");
+            assert!(repeated.all_faults == hit.all_faults || !is_exact, "{context}");
+            assert!(repeated.sides == hit.sides || !is_complete, "{context}");
+            leader_faults += usize::from(!is_listed && hit.is_leader.contains(&true));
         }
         let network = world.network();
         let is_sound = |node| world.up().contains(node) && !world.paused(node) && network.slowness(node, node) == 0;
@@ -284,5 +321,24 @@ fn compare_does_not_claim_the_same_faults_if_a_run_lacks_one() {
                    "script": [{"at_ms": 20, "do": "crash", "node": "leader"}]}"#;
     let comparing = compare(player_of(&Scenario::from_json(text).unwrap()).session().recording());
     // Raft has not elected a leader by then.
-    assert!(internal::headline(&comparing, Kind::Protocols).1.starts_with("Not every protocol could get every fault."));
+    assert!(internal::headline(&comparing, Kind::Protocols).1.starts_with("Not every protocol gets the same faults."));
+}
+
+#[test]
+fn compare_crashes_a_node_of_the_larger_side_even_before_that_has_a_leader() {
+    // Raft's n2 leads until the partition, and n1 from 2192 ms on.
+    let text = r#"{"version": 1, "protocol": "raft", "nodes": 5, "seed": 113,
+        "settings": {"pre_vote": false, "check_quorum": false}, "stop": {"at_ms": 60000},
+        "network": {"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "drift_ppm": 200, "links": "in-order"},
+        "clients": {"count": 3, "operations": 1000000, "think_ms": 500, "timeout_ms": 300, "asks_all": true},
+        "script": [{"at_ms": 2000, "do": "partition", "groups": [[2, 3]]}, {"at_ms": 2250, "do": "crash", "node": 1}]}"#;
+    let comparing = compare(Recording::new(Scenario::from_json(text).unwrap()));
+    let mut remarks = Vec::new();
+    for (index, bar) in comparing.comparison.bars.iter().enumerate() {
+        if LOGS.contains(&bar.scenario.protocol.id) {
+            assert!(comparing.stalls(index).last().unwrap().is_lasting, "{}", bar.scenario.protocol.id);
+            remarks.extend(internal::omitted_faults(&comparing, index));
+        }
+    }
+    assert_eq!(remarks[0], "Different here: the fault at 2.25 s hits a follower instead of the leader.");
 }

@@ -49,7 +49,7 @@ pub mod internal {
         sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
 
-    /// Lists the faults that a bar's run lacks, apart from its [`missed_faults`].
+    /// Lists the faults that a bar's run lacks or changes, apart from its [`missed_faults`].
     pub fn omitted_faults(comparing: &Comparing, bar: usize) -> Option<String> {
         crate::controls::omissions::describe(&comparing.comparison.bars[bar].scenario, comparing.omissions[bar].clone())
     }
@@ -183,7 +183,7 @@ pub struct Comparing {
     violations: Vec<Option<u64>>,
     /// For each bar, the leader faults that were skipped for lack of a leader.
     missed: Vec<Vec<Fault>>,
-    /// For each bar, the other faults that its run lacks.
+    /// For each bar, the other faults that its run lacks or changes.
     omissions: Vec<Vec<Omission>>,
     /// For each bar, the roles that its faults follow.
     roles: Vec<Vec<StepRole>>,
@@ -351,6 +351,7 @@ impl Comparing {
             })
         };
         self.omissions[run.bar].extend(replay::skipped(&run.world).filter(|omission| !is_missed(omission)));
+        self.omissions[run.bar].extend(replay::inexact(&run.world));
         // The row of the faults lists the later ones, except for changes of the delays.
         let later = setup::steps_with_times(&run.world.scenario().script).skip(run.world.next_step());
         let later = later.filter(|(_, step)| step.verb.changes_stability() || step.verb.changes_adversary());

@@ -285,7 +285,7 @@ pub(super) fn headline_with(
             "These runs have no fault. Choose one to see how the protocols differ."
         }
         Kind::Protocols if faults_differ => {
-            "Not every protocol could get every fault. Its row says what is missing, so compare the rows with care."
+            "Not every protocol gets the same faults. Its row says what differs, so compare the rows with care."
         }
         Kind::Protocols
             if has_adversary && bars.iter().all(|bar| bar.scenario.network.model == Model::Asynchronous) =>
@@ -300,7 +300,7 @@ pub(super) fn headline_with(
         }
         Kind::Networks => "The same protocol and the same faults, as far as each network allows them.",
         Kind::Rule if faults_differ => {
-            "The correct protocol, and a variant that skips one rule. One run could not get every fault, as its row says."
+            "The correct protocol, and a variant that skips one rule. Their faults differ, as the rows say."
         }
         Kind::Rule => "The same faults on the correct protocol, and on a variant that skips one rule.",
     };

@@ -1,7 +1,7 @@
-//! Lists the faults that a replay does not repeat.
+//! Lists the faults that a replay does not repeat, or not exactly.
 
 use super::words::describe_action;
-use consensus_engine::internal::replay::Omission;
+use consensus_engine::internal::replay::{Deviation, Omission};
 use consensus_engine::scenario::{Action, FOLLOWER, LEADER, Scenario, Verb};
 use consensus_views::english::short_seconds;
 use indexmap::IndexMap;
@@ -9,7 +9,12 @@ use indexmap::IndexMap;
 /// Returns a sentence such as "Not repeated here: crash the leader (at 2.1 s).", or `None` if nothing is omitted.
 pub(crate) fn describe(scenario: &Scenario, omissions: impl IntoIterator<Item = Omission>) -> Option<String> {
     let mut times_by_name: IndexMap<String, Vec<u64>> = IndexMap::new();
+    let mut differences = Vec::new();
     for omission in omissions {
+        if matches!(omission, Omission::Inexact { .. }) {
+            differences.push(name(scenario, &omission));
+            continue;
+        }
         let times = times_by_name.entry(name(scenario, &omission)).or_default();
         if let Omission::Action { at_us, .. } | Omission::AfterTakeOver { at_us } = omission {
             times.push(at_us);
@@ -21,7 +26,10 @@ pub(crate) fn describe(scenario: &Scenario, omissions: impl IntoIterator<Item = 
         [first_us, ..] => format!("{name} (from {} on)", short_seconds(first_us)),
     };
     let items: Vec<String> = times_by_name.into_iter().map(with_times).collect();
-    (!items.is_empty()).then(|| format!("Not repeated here: {}.", items.join("; ")))
+    let lists = [("Not repeated here", items), ("Different here", differences)].into_iter();
+    let lists = lists.filter(|(_, items)| !items.is_empty());
+    let sentences: Vec<String> = lists.map(|(title, items)| format!("{title}: {}.", items.join("; "))).collect();
+    (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 
 fn name(scenario: &Scenario, omission: &Omission) -> String {
@@ -36,5 +44,13 @@ fn name(scenario: &Scenario, omission: &Omission) -> String {
         Omission::Duplication => "duplicated messages".to_owned(),
         Omission::Gst => "the late messages at the start".to_owned(),
         Omission::ByzantineNodes => "the Byzantine fault".to_owned(),
+        Omission::Inexact { at_us, deviation } => {
+            let difference = match deviation {
+                Deviation::HitsFollower => "hits a follower instead of the leader",
+                Deviation::HitsLeader => "hits the leader instead of a follower",
+                Deviation::Overlap => "overlaps differently with an earlier one",
+            };
+            format!("the fault at {} {difference}", short_seconds(*at_us))
+        }
     }
 }

@@ -11,7 +11,7 @@ use super::{Player, StartError};
 use crate::controls::{omissions, words};
 use crate::network_panel::{Baseline, timeout};
 use consensus_engine::internal::CompactSort;
-use consensus_engine::internal::replay::{self, FaultReplay, FaultSchedule, Omission};
+use consensus_engine::internal::replay::{self, Binding, FaultReplay, FaultSchedule, Omission};
 use consensus_engine::protocol::SettingsError;
 use consensus_engine::scenario::{Action, Intervention, Model, Recording, Scenario, Step, Verb};
 use consensus_engine::session::Session;
@@ -58,6 +58,8 @@ struct Revision {
     baseline: Option<Rc<Baseline>>,
     /// The faults of the replaced run that its replay lacks.
     omissions: Vec<Omission>,
+    /// The faults that hit other roles or overlap differently in the new run. A further replay binds them anew.
+    inexact: Vec<Omission>,
     /// The faults that the new run repeats, with the nodes and roles of the run in which they first happened.
     faults: Option<Rc<FaultSchedule>>,
 }
@@ -99,6 +101,7 @@ impl Player {
             description,
             baseline: None,
             omissions: Vec::new(),
+            inexact: Vec::new(),
             faults: None,
         });
         changes.pending = None;
@@ -109,7 +112,7 @@ impl Player {
 
     /// Opens a replay of the run as a revision. During a drag, it takes the place of the previous replay.
     pub(super) fn open_replay(&mut self, pending: PendingReplay) {
-        let PendingReplay { replay, session, description, is_same_drag, .. } = pending;
+        let PendingReplay { replay, inexact, session, description, is_same_drag, .. } = pending;
         let baseline = (!is_same_drag).then(|| Rc::new(Baseline::of(&self.session, self.shown())));
         let dragged = self.changes.dragged;
         let Ok(()) = self.revise_by::<Infallible>(description, |player| {
@@ -122,6 +125,7 @@ impl Player {
         }
         if let Some(revision) = self.changes.revisions.last_mut() {
             revision.faults = Some(Rc::new(replay.schedule()));
+            revision.inexact = inexact;
             if !is_same_drag {
                 revision.baseline = baseline;
                 revision.omissions = replay.omissions;
@@ -356,7 +360,7 @@ pub fn kept_timeout(player: &Player) -> Option<String> {
     (kept != usual).then(|| crate::network_panel::words::kept_timeout(kept, usual))
 }
 
-/// Lists the faults that the replays of this run have left out or skipped so far, if there are any.
+/// Lists the faults that the replays of this run have left out, skipped or changed so far, if there are any.
 pub fn unrepeated_faults(player: &Player) -> Option<String> {
     let scenario = player.session.scenario();
     let is_linked_replay = !restart::is_authored(scenario) && scenario.script.iter().any(|step| step.optional);
@@ -367,7 +371,8 @@ pub fn unrepeated_faults(player: &Player) -> Option<String> {
     // A skipped step has no event, so the cursor can still be before one whose time has passed.
     let skipped = replay::skipped(player.session.head())
         .filter(|omission| matches!(omission, Omission::Action { at_us, .. } if *at_us <= player.shown()));
-    omissions::describe(scenario, omitted.chain(skipped))
+    let inexact = player.changes.revisions.last().into_iter().flat_map(|revision| revision.inexact.clone());
+    omissions::describe(scenario, omitted.chain(skipped).chain(inexact))
 }
 
 /// Goes back to before `event` and takes it out of the run, if it is a crash. Returns false for any other event.
@@ -417,10 +422,13 @@ pub fn can_replay_faults(player: &Player) -> bool {
 /// Restarts the current run with the faults of the previous one, if there are any.
 pub fn replay_faults(player: &mut Player) -> Result<(), StartError> {
     let Some(replay) = player.changes.replay.clone() else { return Ok(()) };
-    player.revise_by(words::REPLAYED_FAULTS, |player| player.try_start(&replay.bound()))?;
+    let binding = replay.bound();
+    let scenario = binding.as_ref().map_or(&replay.scenario, Binding::scenario);
+    player.revise_by(words::REPLAYED_FAULTS, |player| player.try_start(scenario))?;
     if let Some(revision) = player.changes.revisions.last_mut() {
         revision.faults = Some(Rc::new(replay.schedule()));
         revision.omissions = replay.omissions;
+        revision.inexact = binding.as_ref().map_or_else(Vec::new, Binding::inexact);
     }
     Ok(())
 }

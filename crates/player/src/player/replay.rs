@@ -3,7 +3,7 @@
 use super::{Player, StartError};
 use crate::controls::words;
 use crate::network_panel::loss;
-use consensus_engine::internal::replay::{Binding, FaultReplay, FaultSchedule};
+use consensus_engine::internal::replay::{Binding, FaultReplay, FaultSchedule, Omission};
 use consensus_engine::internal::stall::{self, Repair};
 use consensus_engine::protocol::SettingValue;
 use consensus_engine::scenario::{Scenario, Stop};
@@ -25,6 +25,8 @@ pub(super) struct PendingReplay {
     pub replay: FaultReplay,
     /// The search for the nodes that its faults hit, until that has ended. Only then does `session` advance.
     binding: Option<Binding>,
+    /// The faults for which that search has found no exact match.
+    pub inexact: Vec<Omission>,
     pub session: Session,
     /// The name of the change, for Undo.
     pub description: &'static str,
@@ -44,6 +46,7 @@ impl PendingReplay {
                 self.session = session;
                 self.session.start_nodes();
             }
+            self.inexact = binding.inexact();
             self.binding = None;
         }
         moment::advance_to_opening(&mut self.session, SLICE_EVENTS)
@@ -77,7 +80,8 @@ impl Player {
         let mut session = Session::try_new(replay.scenario.clone())?;
         session.start_nodes();
         let binding = replay.binding();
-        self.changes.pending = Some(Box::new(PendingReplay { replay, binding, session, description, is_same_drag }));
+        self.changes.pending =
+            Some(Box::new(PendingReplay { replay, binding, inexact: Vec::new(), session, description, is_same_drag }));
         self.changes.dragged = None;
         Ok(())
     }

@@ -3,6 +3,10 @@
 //!
 //! The script names nodes by their ids in the earlier run, its *labels*. Each fault is bound to nodes when it begins,
 //! and its repair gets the same nodes.
+//!
+//! The two runs can elect their leaders at different times, so a node with the right role may have the wrong earlier
+//! faults. Crashes, pauses and partitions decide whether a quorum remains, so matching them takes precedence over the
+//! role. The role takes precedence over slowdowns and cut links. Each mismatch is recorded as a [`Deviation`].
 
 use crate::scenario::{LEADER, Verb};
 use consensus_protocols::protocol::{NodeId, NodeSet};
@@ -37,14 +41,6 @@ impl FaultKey {
             Verb::SlowLink { from, to, .. } => FaultKey::SlowLink(from, to),
             _ => return None,
         })
-    }
-
-    /// Returns the two ends of the link, or the node twice.
-    fn labels(self) -> [NodeId; 2] {
-        match self {
-            FaultKey::Crash(node) | FaultKey::Pause(node) | FaultKey::Slow(node) => [node; 2],
-            FaultKey::Cut(from, to) | FaultKey::SlowLink(from, to) => [from, to],
-        }
     }
 }
 
@@ -99,11 +95,59 @@ pub fn hit_nodes(verb: &Verb, nodes: u8) -> NodeSet {
     }
 }
 
-/// The roles of the nodes at one moment of the new run.
-#[derive(Clone, Copy)]
-pub(crate) struct PresentRoles {
-    pub leader: Option<NodeId>,
-    pub running: NodeSet,
+/// Returns the sets of nodes that a fault treats alike: the sides of a partition, or else each node that it names.
+fn node_groups(verb: &Verb, nodes: u8) -> Vec<NodeSet> {
+    let groups = match verb {
+        Verb::Partition { groups } => sides(groups, nodes),
+        _ => hit_nodes(verb, nodes).iter().map(NodeSet::of).collect(),
+    };
+    groups.into_iter().map(|group| group.intersection(NodeSet::all(nodes.into()))).collect()
+}
+
+/// How a repeated fault differs from the original one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Deviation {
+    HitsFollower,
+    HitsLeader,
+    /// It shares a node with an ongoing fault in only one of the two runs.
+    Overlap,
+}
+
+/// A fault with the nodes that it was bound to.
+#[derive(Clone, Debug)]
+struct BoundFault {
+    /// The step, with labels.
+    verb: Verb,
+    /// The node that each label stood for when the fault began.
+    nodes: Vec<NodeId>,
+    /// Whether the run was given a role in place of a node. It may then have skipped the fault.
+    is_uncertain: bool,
+}
+
+impl BoundFault {
+    /// Returns each of the [`node_groups`] in the earlier run and in the new one.
+    fn groups(&self) -> impl Iterator<Item = (NodeSet, NodeSet)> {
+        let groups = node_groups(&self.verb, self.nodes.len() as u8).into_iter();
+        groups.map(|labels| (labels, labels.iter().map(|label| self.nodes[label.index()]).collect()))
+    }
+
+    /// Returns whether the fault affects `node` in the new run as it affects `label` in the earlier one.
+    fn treats_alike(&self, label: NodeId, node: NodeId) -> bool {
+        self.groups().all(|(labels, nodes)| labels.contains(label) == nodes.contains(node))
+    }
+
+    /// Returns whether two faults have as many nodes in common in the new run as in the earlier one.
+    fn has_same_overlap(&self, other: &BoundFault) -> bool {
+        self.groups().all(|(labels, nodes)| {
+            other.groups().all(|(other_labels, other_nodes)| {
+                labels.intersection(other_labels).len() == nodes.intersection(other_nodes).len()
+            })
+        })
+    }
+
+    fn affects_quorum(&self) -> bool {
+        !self.is_uncertain && matches!(self.verb, Verb::Crash { .. } | Verb::Pause { .. } | Verb::Partition { .. })
+    }
 }
 
 /// Binds the steps of a script, in the order of their execution.
@@ -112,47 +156,93 @@ pub(crate) struct RoleBinder {
     roles: Vec<StepRole>,
     /// The node that each label stands for.
     nodes: Vec<NodeId>,
-    /// The faults that have not been repaired, each with the value of `nodes` at its beginning.
-    ongoing: Vec<(FaultKey, Vec<NodeId>)>,
+    /// The faults that have not been repaired.
+    ongoing: Vec<BoundFault>,
+    /// The deviations so far, each with the time of its fault, µs.
+    pub deviations: Vec<(u64, Deviation)>,
 }
 
 impl RoleBinder {
     pub fn new(roles: Vec<StepRole>, nodes: u8) -> RoleBinder {
-        RoleBinder { roles, nodes: NodeId::all(nodes.into()).collect(), ongoing: Vec::new() }
+        RoleBinder { roles, nodes: NodeId::all(nodes.into()).collect(), ongoing: Vec::new(), deviations: Vec::new() }
     }
 
-    /// Returns the step with the nodes of the new run. If it is a fault of the leader and no node leads, it names that
-    /// role, so that the run skips it.
-    pub fn bind(&mut self, at_us: Option<u64>, verb: &Verb, present: PresentRoles) -> Verb {
+    /// Returns the step with the nodes of the new run, in which `leader` leads. If it is a fault of the leader and no
+    /// node leads, it names that role, so that the run skips it.
+    pub fn bind(&mut self, at_us: Option<u64>, verb: &Verb, leader: Option<NodeId>) -> Verb {
         let key = FaultKey::of(verb);
-        if let Some(index) = self.ongoing.iter().rposition(|(ongoing, _)| Some(*ongoing) == key) {
-            let bound = relabel(verb, &self.ongoing[index].1);
+        if let Some(index) = self.ongoing.iter().rposition(|fault| key.is_some() && FaultKey::of(&fault.verb) == key) {
+            let bound = relabel(verb, &self.ongoing[index].nodes);
             if is_repair(verb) {
                 self.ongoing.remove(index);
             }
             return bound;
         }
-        if *verb == Verb::Heal {
-            self.ongoing.retain(|(key, _)| !matches!(key, FaultKey::Cut(..)));
+        self.ongoing.retain(|fault| {
+            !matches!(
+                (&fault.verb, verb),
+                (Verb::Partition { .. }, Verb::Partition { .. } | Verb::Heal) | (Verb::Cut { .. }, Verb::Heal)
+            )
+        });
+
+        let role = self.roles.iter().find(|role| Some(role.at_us) == at_us && role.verb == *verb).cloned();
+        match role {
+            // The scenario itself has chosen the node.
+            None if verb.is_proposal() => verb.clone(),
+            _ if is_repair(verb) || verb.is_proposal() => relabel(verb, &self.nodes),
+            _ => self.begin_fault(verb, role.as_ref(), leader),
+        }
+    }
+
+    fn begin_fault(&mut self, verb: &Verb, role: Option<&StepRole>, leader: Option<NodeId>) -> Verb {
+        let size = self.nodes.len() as u8;
+        let mut targets = node_groups(verb, size);
+        // The largest side of a partition gets the remaining nodes.
+        if matches!(verb, Verb::Partition { .. }) {
+            targets.pop();
+        }
+        let leader_label = role.and_then(|role| role.leader);
+        let mut taken = NodeSet::default();
+        for label in leader_label.into_iter().chain(targets.iter().flat_map(|group| group.iter())) {
+            if !taken.contains(self.nodes[label.index()]) {
+                let has_role = |node| role.is_none() || (Some(label) == leader_label) == (Some(node) == leader);
+                let node = self.best_node(label, taken, has_role);
+                self.assign(label, node);
+                taken.insert(node);
+            }
         }
 
-        let role = self.roles.iter().find(|role| Some(role.at_us) == at_us && role.verb == *verb);
-        let hit = hit_nodes(verb, self.nodes.len() as u8);
-        let mut missing_leader = None;
-        match (role.map(|role| role.leader), present.leader) {
-            // The scenario itself has chosen the node.
-            (None, _) if verb.is_proposal() => return verb.clone(),
-            _ if is_repair(verb) || verb.is_proposal() => {}
-            (Some(Some(label)), Some(leader)) => self.assign(label, leader),
-            (Some(Some(label)), None) if hit.contains(label) => missing_leader = Some(label),
-            (Some(None), Some(leader)) => self.spare(leader, hit, present.running),
-            _ => {}
+        let missing_leader = leader_label.filter(|label| leader.is_none() && hit_nodes(verb, size).contains(*label));
+        let bound =
+            relabel(&with_nodes(verb, |label| if Some(label) == missing_leader { LEADER } else { label }), &self.nodes);
+        let is_uncertain = named_nodes(&bound).iter().any(|node| node.0 >= size);
+        let fault = BoundFault { verb: verb.clone(), nodes: self.nodes.clone(), is_uncertain };
+        if let Some(role) = role
+            && !is_uncertain
+            && let Some(deviation) = self.deviation(&fault, &targets, role.leader, leader)
+        {
+            self.deviations.push((role.at_us, deviation));
         }
-        if !is_repair(verb) {
-            self.match_ongoing_faults(hit, present.leader);
-            self.ongoing.extend(key.map(|key| (key, self.nodes.clone())));
+
+        // A crash ends the pause of its node.
+        if let Verb::Crash { node } = *verb {
+            self.ongoing.retain(|fault| fault.verb != Verb::Pause { node });
         }
-        relabel(&with_nodes(verb, |label| if Some(label) == missing_leader { LEADER } else { label }), &self.nodes)
+        if FaultKey::of(verb).is_some() || matches!(verb, Verb::Partition { .. }) {
+            self.ongoing.push(fault);
+        }
+        bound
+    }
+
+    /// Returns the node that matches `label` best, among those that are not `taken`.
+    fn best_node(&self, label: NodeId, taken: NodeSet, has_role: impl Fn(NodeId) -> bool) -> NodeId {
+        let present = self.nodes[label.index()];
+        let mismatches = |node: &NodeId| {
+            let different_faults = || self.ongoing.iter().filter(|fault| !fault.treats_alike(label, *node));
+            let changes_quorum = different_faults().any(BoundFault::affects_quorum);
+            (changes_quorum, !has_role(*node), different_faults().count(), *node != present)
+        };
+        self.nodes.iter().copied().filter(|node| !taken.contains(*node)).min_by_key(mismatches).unwrap_or(present)
     }
 
     /// Lets `label` stand for `node`, whose previous label takes over the other node.
@@ -162,38 +252,20 @@ impl RoleBinder {
         }
     }
 
-    /// Lets each `hit` label of a follower stand for a follower with the same ongoing faults, if there is one. Binding
-    /// the leader may have given that label another node.
-    fn match_ongoing_faults(&mut self, hit: NodeSet, leader: Option<NodeId>) {
-        let labels = NodeSet::all(self.nodes.len());
-        for label in hit.intersection(labels).iter() {
-            let node = self.nodes[label.index()];
-            if Some(node) == leader || self.has_same_faults(label, node) {
-                continue;
-            }
-            let mut others = labels.difference(hit).iter().map(|other| self.nodes[other.index()]);
-            if let Some(other) = others.find(|other| Some(*other) != leader && self.has_same_faults(label, *other)) {
-                self.assign(label, other);
-            }
+    fn deviation(
+        &self,
+        fault: &BoundFault,
+        targets: &[NodeSet],
+        leader_label: Option<NodeId>,
+        leader: Option<NodeId>,
+    ) -> Option<Deviation> {
+        let expected = targets.iter().position(|group| leader_label.is_some_and(|label| group.contains(label)));
+        let is_leader = |label: NodeId| Some(self.nodes[label.index()]) == leader;
+        if leader.is_some() && expected != targets.iter().position(|group| group.iter().any(is_leader)) {
+            return Some(if expected.is_some() { Deviation::HitsFollower } else { Deviation::HitsLeader });
         }
-    }
-
-    /// Returns whether the ongoing faults affect `node` in the new run as they affect `label` in the earlier one.
-    fn has_same_faults(&self, label: NodeId, node: NodeId) -> bool {
-        self.ongoing.iter().all(|(key, nodes)| {
-            key.labels().iter().all(|faulty| (*faulty == label) == (nodes.get(faulty.index()) == Some(&node)))
-        })
-    }
-
-    /// Gives the leader a label that is not `hit`, if a running node has one.
-    fn spare(&mut self, leader: NodeId, hit: NodeSet, running: NodeSet) {
-        if !hit.iter().any(|label| self.nodes.get(label.index()) == Some(&leader)) {
-            return;
-        }
-        let is_spare = |label: &NodeId| !hit.contains(*label) && running.contains(self.nodes[label.index()]);
-        if let Some(label) = NodeId::all(self.nodes.len()).find(is_spare) {
-            self.assign(label, leader);
-        }
+        let differs = |earlier: &BoundFault| !earlier.is_uncertain && !earlier.has_same_overlap(fault);
+        self.ongoing.iter().any(differs).then_some(Deviation::Overlap)
     }
 }
 

@@ -5,7 +5,7 @@ use super::World;
 use crate::scenario::condition::NodeState;
 use crate::scenario::control::Control;
 use crate::scenario::{FOLLOWER, LEADER, Verb};
-use crate::simulation::role_binding::{PresentRoles, RoleBinder, StepRole, named_nodes};
+use crate::simulation::role_binding::{Deviation, RoleBinder, StepRole, named_nodes};
 use crate::simulation::step_failure::{RoleError, VerbError};
 use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet};
 use std::sync::Arc;
@@ -53,11 +53,16 @@ impl World {
         self.scenario.script[self.script.next..].iter().any(|step| names_node(&step.verb))
     }
 
+    /// Returns how the faults that [follow their roles](World::follow_roles) have deviated so far, with their times.
+    pub(crate) fn deviations(&self) -> &[(u64, Deviation)] {
+        self.script.binder.as_ref().map_or(&[], |binder| &binder.deviations)
+    }
+
     pub(super) fn bind_next_step(&mut self) {
         let Some(mut binder) = self.script.binder.take() else { return };
-        let present = PresentRoles { leader: self.try_node_named(LEADER, NodeState::Up).ok(), running: self.running() };
+        let leader = self.try_node_named(LEADER, NodeState::Up).ok();
         let step = &mut Arc::make_mut(&mut self.scenario).script[self.script.next];
-        step.verb = binder.bind(step.at_us, &step.verb, present);
+        step.verb = binder.bind(step.at_us, &step.verb, leader);
         self.script.binder = Some(binder);
     }
 
