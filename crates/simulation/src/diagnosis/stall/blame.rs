@@ -48,7 +48,7 @@ async fn commits_without_loss(world: &World) -> Option<bool> {
     let settled_at = waiting_since + FAILOVER_STEPS * timely_step_us(world);
 
     let mut budget = Budget::default();
-    let mut rerun = Rerun::new(FaultReplay::until(&FaultSchedule::of(world), world.now(), 0).scenario.into())?;
+    let mut rerun = Rerun::new(FaultReplay::until(&FaultSchedule::of(world), world.now(), 0).scenario.into(), &[])?;
     rerun.advance(&mut budget, last_commit_at, |_| false).await?;
     rerun.world.suppress_loss();
     let has_committed = |copy: &World| copy.last_new_delivery_at() > settled_at;

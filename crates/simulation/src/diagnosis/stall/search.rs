@@ -188,8 +188,7 @@ impl Search<'_> {
     /// Returns a replay without `faults`, if they need one and it reaches the goal from the present time on.
     async fn working_replay(&mut self, faults: &[Fault]) -> Option<Replay> {
         let replay = Replay::without(self.world, faults)?;
-        let mut rerun = Rerun::new(replay.scenario.clone())?;
-        rerun.world.follow_roles(FaultSchedule::of(self.world).roles());
+        let mut rerun = Rerun::new(replay.scenario.clone(), FaultSchedule::of(self.world).roles())?;
         rerun.advance(&mut self.budget, self.world.now(), |_| false).await?;
         (super::has_decided(&rerun.world) || self.run_trial(rerun.world.fork()).await.is_some()).then_some(replay)
     }
@@ -230,8 +229,7 @@ impl Search<'_> {
         schedule.retain(|at_us, verb| at_us < since || !faults.iter().any(|fault| fault.is_caused_by(verb)));
         // A replay repeats an intervention up to a microsecond later.
         let now = self.world.now() + 1;
-        let mut rerun = Rerun::new(FaultReplay::until(&schedule, now, 0).scenario.into())?;
-        rerun.world.follow_roles(schedule.roles());
+        let mut rerun = Rerun::new(FaultReplay::until(&schedule, now, 0).scenario.into(), schedule.roles())?;
         rerun.advance(&mut self.budget, now, |_| false).await?;
         Some(rerun.world.fork())
     }

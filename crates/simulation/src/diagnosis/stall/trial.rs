@@ -4,6 +4,7 @@
 
 use super::leaders;
 use crate::diagnosis::{long_wait, newest_leader, timeouts};
+use crate::replay::StepRole;
 use crate::scenario::{Action, Scenario, Verb};
 use crate::simulation::{Options, World};
 use consensus_protocols::protocol::{NodeId, Problem};
@@ -62,9 +63,12 @@ pub(super) struct Rerun {
 }
 
 impl Rerun {
-    pub fn new(scenario: Arc<Scenario>) -> Option<Rerun> {
+    /// Starts a run whose faults follow `roles`.
+    pub fn new(scenario: Arc<Scenario>, roles: &[StepRole]) -> Option<Rerun> {
         let options = Options { trace: false, properties: false };
-        Some(Rerun { world: World::try_new(scenario, Arc::default(), options).ok()? })
+        let mut world = World::try_new(scenario, Arc::default(), options).ok()?;
+        world.follow_roles(roles);
+        Some(Rerun { world })
     }
 
     /// Executes the events up to the time `until`, or until `is_done`. Returns `None` if there are too many.
