@@ -3,7 +3,10 @@
 
 mod roles;
 
-pub use crate::simulation::role_binding::{Deviation, StepRole, hit_nodes, is_repair, sides, with_nodes};
+pub use crate::simulation::fault_roles::{
+    ByzantineRole, FaultRoles, StepRole, hit_nodes, is_repair, sides, with_nodes,
+};
+pub use crate::simulation::role_binder::Deviation;
 pub use roles::substitute_leader;
 
 use crate::scenario::control::Control;
@@ -23,8 +26,7 @@ const MAX_BINDING_EVENTS: u32 = 200_000;
 pub struct FaultSchedule {
     /// The run's scenario. Its script has the user's steps too, and each step is optional and has a time.
     source: Scenario,
-    /// The leaders at the times of the steps, as far as they are known.
-    roles: Vec<StepRole>,
+    roles: FaultRoles,
     /// The user's actions that no script can express.
     unscriptable: Vec<Omission>,
 }
@@ -56,7 +58,7 @@ pub enum Omission {
 pub struct FaultReplay {
     /// Its steps name the nodes of the other run, until a [`Binding`] has replaced them.
     pub scenario: Scenario,
-    pub roles: Vec<StepRole>,
+    pub roles: FaultRoles,
     /// The faults that are impossible in this scenario. Its run can [skip](skipped) further ones.
     pub omissions: Vec<Omission>,
 }
@@ -94,6 +96,7 @@ impl FaultSchedule {
         let mut script: Vec<Step> = roles.iter().map(step).chain(world.remaining_steps()).collect();
         script.compact_sort_by_key(|step| step.at_us);
         roles.retain(|role| has_roles && Control::of(&role.verb).is_none());
+        let roles = FaultRoles { steps: roles, byzantine: world.byzantine_role() };
         FaultSchedule { source: Scenario { script, ..Scenario::clone(scenario) }, roles, unscriptable }
     }
 
@@ -105,16 +108,16 @@ impl FaultSchedule {
     /// Keeps only the steps for whose time and verb `keep` returns `true`.
     pub(crate) fn retain(&mut self, keep: impl Fn(u64, &Verb) -> bool) {
         self.source.script.retain(|step| keep(step.at_us.unwrap_or(0), &step.verb));
-        self.roles.retain(|role| keep(role.at_us, &role.verb));
+        self.roles.steps.retain(|role| keep(role.at_us, &role.verb));
     }
 
-    pub fn roles(&self) -> &[StepRole] {
+    pub fn roles(&self) -> &FaultRoles {
         &self.roles
     }
 
     /// Returns the node that led when a step of the [source](FaultSchedule::source) was executed.
     pub fn role_of(&self, at_us: u64, verb: &Verb) -> Option<&StepRole> {
-        self.roles.iter().find(|role| role.at_us == at_us && role.verb == *verb)
+        self.roles.steps.iter().find(|role| role.at_us == at_us && role.verb == *verb)
     }
 
     /// Returns the run's scenario with all its faults.
@@ -136,7 +139,7 @@ impl FaultSchedule {
         let resizing = Resizing::new(source, target.nodes);
         let mut replay = FaultReplay {
             scenario: Scenario { script: Vec::new(), ..target.clone() },
-            roles: self.roles.iter().filter_map(|role| resizing.role(role)).collect(),
+            roles: resizing.roles(&self.roles),
             omissions: self.unscriptable.clone(),
         };
         replay.copy_network_faults(source);

@@ -258,7 +258,7 @@ pub fn Stage(props: &StageProps) -> Html {
                     highlights={props.highlights(menu)} held_back={props.held_back.clone()} {playing}
                     counts_replicas={props.detail.shows(Topic::Votes)}
                     asks_for_command={props.asks_for_command} on_open={opened.setter()} />
-                { notes::render(&board, cluster, props.problem) }
+                { notes::render(&board, cluster, twins.as_ref(), props.problem) }
                 <p class="hidden" id="links">{ props.links.as_ref().map(|links| links.describe().join(" ")) }</p>
                 <p class="key-hint" id="arrow-keys">{ words::ARROW_KEYS }</p>
                 { commands::render(&board, commands) }

@@ -9,10 +9,11 @@ use consensus_engine::scenario::condition::NodeState;
 use consensus_engine::scenario::{Action, LEADER, Lateness, Model, Recording, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, Random, World};
-use consensus_player::compare::{Comparing, FaultChoice, Kind, internal, words};
+use consensus_player::compare::{Comparing, FaultChoice, Kind, Reason, internal, words};
 use consensus_player::player::{Player, changes};
 use consensus_views::english::short_seconds;
 use consensus_views::setup;
+use std::collections::BTreeSet;
 use test_support::effort::TestEffort;
 use test_support::players::{opening, player_of};
 
@@ -141,20 +142,22 @@ fn in_a_replay_each_fault_hits_nodes_with_the_same_roles_or_is_listed() {
         changes::replay_faults(&mut player).unwrap();
         player.run_to(end_us);
         let listed = changes::unrepeated_faults(&player).unwrap_or_default();
-        let (replayed, world) = hits(player.session().recording(), end_us);
+        let (mut replayed, world) = hits(player.session().recording(), end_us);
         let mut is_complete = true;
         let mut is_exact = true;
         for hit in &original {
-            let Some(repeated) = replayed.iter().find(|other| (other.at_ms, other.kind) == (hit.at_ms, hit.kind))
+            let Some(index) = replayed.iter().position(|other| (other.at_ms, other.kind) == (hit.at_ms, hit.kind))
             else {
                 assert!(listed.contains(&format!("{:?}", hit.kind).to_lowercase()), "seed {seed}: {hit:?}: {listed}");
                 is_complete = false;
                 continue;
             };
+            let repeated = replayed.remove(index);
             let context = format!("seed {seed}: {hit:?} became {repeated:?}: {listed}");
-            let is_listed = listed.contains(&format!("fault at {}", short_seconds(hit.at_ms * 1000)));
+            let name = format!("fault at {}", short_seconds(hit.at_ms * 1000));
+            let is_listed = listed.contains(&name);
             is_exact &= is_complete && !is_listed;
-            assert!(repeated.is_leader == hit.is_leader || is_listed, "{context}");
+            assert_eq!(repeated.is_leader != hit.is_leader, listed.contains(&format!("{name} hits")), "{context}");
             assert!(repeated.all_faults == hit.all_faults || !is_exact, "{context}");
             assert!(repeated.sides == hit.sides || !is_complete, "{context}");
             leader_faults += usize::from(!is_listed && hit.is_leader.contains(&true));
@@ -341,4 +344,65 @@ fn compare_crashes_a_node_of_the_larger_side_even_before_that_has_a_leader() {
         }
     }
     assert_eq!(remarks[0], "Different here: the fault at 2.25 s hits a follower instead of the leader.");
+}
+
+/// Returns a run of four nodes in which `liar` turns Byzantine at 1440 ms.
+fn with_byzantine_node(protocol: &str, liar: u8, script: &str) -> Scenario {
+    let text = format!(
+        r#"{{"version": 1, "protocol": "{protocol}", "nodes": 4, "seed": 113, "stop": {{"at_ms": 60000}},
+        "settings": {{"liars": 1, "first_liar": {liar}, "lie_from_ms": 1440}}, "script": [{script}],
+        "network": {{"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "links": "in-order"}},
+        "clients": {{"count": 3, "operations": 1000000, "think_ms": 500, "timeout_ms": 300, "asks_all": true}}}}"#
+    );
+    Scenario::from_json(&text).unwrap()
+}
+
+#[test]
+fn compare_slows_down_a_byzantine_node_only_if_your_run_did() {
+    for node in 0..4 {
+        let script = format!(r#"{{"at_ms": 5000, "do": "slow", "node": {node}, "by_ms": 200}}"#);
+        let comparing = compare(Recording::new(with_byzantine_node("pbft", 0, &script)));
+        for bar in &comparing.comparison.bars {
+            let (_, world) = hits(Recording::new(Scenario::clone(&bar.scenario)), 5_100_000);
+            let is_slow = world.byzantine_nodes().iter().any(|liar| world.network().slowness(liar, liar) > 0);
+            assert_eq!(is_slow, node == 0, "n{node}, {}", bar.scenario.protocol.id);
+        }
+    }
+}
+
+#[test]
+fn compare_counts_the_second_twin_as_a_leader() {
+    let script = r#"{"at_ms": 5000, "do": "slow", "node": 3, "by_ms": 200}"#;
+    let comparing = compare(Recording::new(with_byzantine_node("pbft", 0, script)));
+    let mut spells_led_by_second_twin = 0;
+    for (index, bar) in comparing.comparison.bars.iter().enumerate() {
+        let mut world = Session::initial_world(Recording::new(Scenario::clone(&bar.scenario))).unwrap();
+        for spell in comparing.stalls(index).iter().flat_map(|stall| &stall.spells) {
+            while world.events() < spell.event && world.step() {}
+            let mut twins = world.byzantine_nodes().iter().filter_map(|node| world.cluster().second_summary(node));
+            if leader(&world).is_none() && twins.any(|(twin, _)| twin.leads) {
+                assert_ne!(spell.reason, Reason::NoLeader, "{}", bar.scenario.protocol.id);
+                spells_led_by_second_twin += 1;
+            }
+        }
+    }
+    assert!(spells_led_by_second_twin > 0);
+}
+
+#[test]
+fn a_replay_says_so_if_its_byzantine_node_has_another_role() {
+    let leader_at_start = |scenario: &Scenario| leader(&hits(Recording::new(scenario.clone()), 1_440_000).1).unwrap();
+    let liar = leader_at_start(&with_byzantine_node("raft", 0, ""));
+    let mut remarks = BTreeSet::new();
+    for seed in 0..8 {
+        let scenario = with_byzantine_node("raft", liar.0, "");
+        let mut player = player_of(&scenario);
+        wait(&mut player, 2000);
+        changes::start_changed(&mut player, |_| Scenario { seed, ..scenario }).unwrap();
+        changes::replay_faults(&mut player).unwrap();
+        let remark = changes::unrepeated_faults(&player);
+        assert_eq!(remark.is_none(), leader_at_start(player.session().scenario()) == liar, "seed {seed}");
+        remarks.extend(remark);
+    }
+    assert_eq!(Vec::from_iter(remarks), ["Different here: the fault at 1.44 s hits a follower instead of the leader."]);
 }

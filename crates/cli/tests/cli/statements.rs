@@ -133,3 +133,12 @@ fn an_accept_without_a_value_gets_the_advice_to_delete_it() {
         assert!(error.contains("line 2, column 16: This Accept has no known value. Delete it"), "{error}");
     }
 }
+
+#[test]
+fn no_figure_says_that_nobody_leads_while_a_second_twin_does() {
+    let name = "second-twin-leads.json";
+    assert!(figure(name, "storyboard").contains("2 of n3 leads"));
+    assert!(figure(name, "rows").contains("Three of four: a quorum. "));
+    let diagram = run_ok(&["export", &run_file(name), "--figure", "spacetime", "--from-ms", "2000", "--to-ms", "2600"]);
+    assert!(!diagram.contains("no leader"), "{diagram}");
+}

@@ -7,7 +7,7 @@ use consensus_views::state::run;
 const RECENT_LEADERSHIPS: usize = 200;
 
 /// Returns the start and end, in µs, of each recent period without a leader up to `now`. The result is empty unless the
-/// protocol is a replicated log that needs a leader.
+/// protocol is a replicated log that needs a leader, and ends when a node turns Byzantine.
 pub fn leaderless(world: &World, now: u64) -> Vec<(u64, u64)> {
     from_leadership(world, world.leaderships().len().saturating_sub(RECENT_LEADERSHIPS), now)
 }
@@ -29,6 +29,12 @@ pub(crate) fn from_leadership(world: &World, first: usize, now: u64) -> Vec<(u64
     }
     if now > led_until {
         periods.push((led_until, now));
+    }
+    // A second twin can lead without a recorded leadership.
+    if !world.byzantine_nodes().is_empty() {
+        let known_until = world.byzantine_config().from_us;
+        periods.retain(|(from, _)| *from < known_until);
+        periods.iter_mut().for_each(|(_, to)| *to = known_until.min(*to));
     }
     periods
 }

@@ -169,7 +169,7 @@ pub fn confirmed_at(session: &Session, position: u64) -> Option<u32> {
 /// Statistics about the leaders and crashes of a run so far.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Summary {
-    /// How many times a node became the leader; `None` if the protocol has no leader.
+    /// How many times a node became the leader; `None` if the protocol has no leader, or a node is Byzantine.
     pub leaders: Option<usize>,
     /// The nodes that have been the leader.
     pub led: NodeSet,
@@ -187,8 +187,10 @@ impl Summary {
         let gaps = leaderless::from_leadership(world, 0, world.now());
         // The period before the first election does not count as a gap.
         let first = world.leaderships().get(0).map_or(u64::MAX, |leadership| leadership.from);
+        let knows_leaders =
+            run::is_log(world) && !origin::may_be_leaderless(world) && world.byzantine_nodes().is_empty();
         Summary {
-            leaders: (run::is_log(world) && !origin::may_be_leaderless(world)).then(|| world.leaderships().len()),
+            leaders: knows_leaders.then(|| world.leaderships().len()),
             led: world.leaderships().iter().map(|leadership| leadership.node).collect(),
             crashes: run::faults(world).filter(|(_, fault)| fault.kind == EventKind::Crash).count(),
             longest_gap: gaps.iter().filter(|(from, _)| *from >= first).map(|(from, to)| to - from).max().unwrap_or(0),

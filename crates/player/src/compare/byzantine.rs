@@ -4,7 +4,7 @@
 //! The engine calls Byzantine nodes *liars*. Each runs two copies of the protocol (*twins*), and every honest node
 //! hears only one of them. The setting `SECOND_FACE` lists the nodes that hear the second twin.
 
-use consensus_engine::internal::replay::StepRole;
+use consensus_engine::internal::replay::FaultRoles;
 use consensus_engine::protocol::liars::{ByzantineConfig, FIRST_LIAR, LIE_FROM_MS, SECOND_FACE};
 use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
 use consensus_engine::scenario::condition::NodeState;
@@ -23,13 +23,13 @@ pub(super) fn of(scenario: &Scenario) -> Option<ByzantineConfig> {
 /// Returns the first node that leads at or after the start of the Byzantine fault, if that node is Byzantine.
 pub(super) fn byzantine_leader(scenario: &Scenario) -> Option<NodeId> {
     let liars = of(scenario)?;
-    let (leader, _) = first_leader_since(scenario.clone(), liars.from_us, &[])?;
+    let (leader, _) = first_leader_since(scenario.clone(), liars.from_us, &FaultRoles::default())?;
     liars.nodes.contains(leader).then_some(leader)
 }
 
 /// Moves the Byzantine fault from `old_leader` to the node that leads in `scenario`. The other Byzantine nodes and the
 /// nodes that hear each twin are rotated by the same offset. The script's faults follow `roles`.
-pub(super) fn moved_to_leader(mut scenario: Scenario, old_leader: NodeId, roles: &[StepRole]) -> Scenario {
+pub(super) fn moved_to_leader(mut scenario: Scenario, old_leader: NodeId, roles: &FaultRoles) -> Scenario {
     let Some(liars) = of(&scenario) else { return scenario };
     let mut honest = scenario.clone();
     setup::liars::remove(&mut honest);
@@ -57,7 +57,7 @@ pub(super) fn moved_to_leader(mut scenario: Scenario, old_leader: NodeId, roles:
 
 /// Simulates until the first whole millisecond, at or after `from_us`, at which a node leads. Returns that node and the
 /// time in µs, or `None` if the run ends first.
-fn first_leader_since(scenario: Scenario, from_us: u64, roles: &[StepRole]) -> Option<(NodeId, u64)> {
+fn first_leader_since(scenario: Scenario, from_us: u64, roles: &FaultRoles) -> Option<(NodeId, u64)> {
     let mut session = Session::try_with(scenario, Vec::new(), Options { trace: false, properties: false }).ok()?;
     session.start_nodes();
     let mut world = session.world().clone();

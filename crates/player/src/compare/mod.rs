@@ -83,7 +83,7 @@ pub mod internal {
 use active_run::ActiveRun;
 use consensus_engine::comparison::ComparisonError;
 use consensus_engine::erased::AnyProtocol;
-use consensus_engine::internal::replay::{self, FaultReplay, FaultSchedule, Omission, StepRole};
+use consensus_engine::internal::replay::{self, FaultReplay, FaultRoles, FaultSchedule, Omission};
 use consensus_engine::protocol::{LeaderModel, NodeId, Problem};
 use consensus_engine::scenario::{Action, Recording, Scenario, Scheduler, Verb};
 use consensus_engine::session::Session;
@@ -186,7 +186,7 @@ pub struct Comparing {
     /// For each bar, the other faults that its run lacks or changes.
     omissions: Vec<Vec<Omission>>,
     /// For each bar, the roles that its faults follow.
-    roles: Vec<Vec<StepRole>>,
+    roles: Vec<FaultRoles>,
     /// The original run's leader, if it is Byzantine. Every run moves that fault to its own leader.
     byzantine_leader: Option<NodeId>,
     left_out: Vec<&'static AnyProtocol>,

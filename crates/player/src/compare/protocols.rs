@@ -5,7 +5,7 @@ use super::plan::has_adversary;
 use crate::network_panel::timeout;
 use consensus_engine::comparison::{self, ComparisonError};
 use consensus_engine::erased::AnyProtocol;
-use consensus_engine::internal::replay::substitute_leader;
+use consensus_engine::internal::replay::{FaultRoles, substitute_leader};
 use consensus_engine::protocol::LeaderModel;
 use consensus_engine::scenario::Scenario;
 use consensus_views::setup::Family;
@@ -61,7 +61,7 @@ pub fn try_with_same_faults(scenario: &Scenario, protocol: &'static AnyProtocol)
     let mut adapted = comparison::try_on_protocol(scenario, protocol)?;
     substitute_leader(&mut adapted);
     Ok(match byzantine::byzantine_leader(scenario) {
-        Some(leader) => byzantine::moved_to_leader(adapted, leader, &[]),
+        Some(leader) => byzantine::moved_to_leader(adapted, leader, &FaultRoles::default()),
         None => adapted,
     })
 }

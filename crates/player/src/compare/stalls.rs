@@ -81,8 +81,12 @@ impl Reason {
     }
 
     fn of_leader(world: &World) -> Reason {
-        let summary = |node| Some((node, world.cluster().summary(node)?));
-        let leaders = run::running(world).iter().filter_map(summary).filter(|(_, summary)| summary.leads);
+        // Either twin of a Byzantine node can lead.
+        let summaries = |node| {
+            let second_twin = world.cluster().second_summary(node).map(|(summary, _)| summary);
+            world.cluster().summary(node).into_iter().chain(second_twin).map(move |summary| (node, summary))
+        };
+        let leaders = run::running(world).iter().flat_map(summaries).filter(|(_, summary)| summary.leads);
         let has_quorum = |node| world.network().neighbors(node, run::taking_part(world)).len() >= world.quorum();
         let Some((leader, state)) = leaders.max_by_key(|(_, summary)| summary.epoch) else {
             return Reason::without_leader(world);

@@ -1,7 +1,9 @@
 //! Records which node led at each fault of a run, and adapts the faults to a cluster of another size.
 
 use crate::scenario::{LEADER, Scenario, Verb};
-use crate::simulation::role_binding::{FaultKey, StepRole, hit_nodes, is_repair, named_nodes, sides, with_nodes};
+use crate::simulation::fault_roles::{
+    FaultKey, FaultRoles, StepRole, hit_nodes, is_repair, named_nodes, sides, with_nodes,
+};
 use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet};
 
 /// Replaces the role "leader" by an id in the faults that were skipped because no node led, if they or their repairs
@@ -68,7 +70,13 @@ impl Resizing {
         Some(with_nodes(&verb, |node| self.node(node)))
     }
 
-    pub fn role(&self, role: &StepRole) -> Option<StepRole> {
+    pub fn roles(&self, roles: &FaultRoles) -> FaultRoles {
+        let steps = roles.steps.iter().filter_map(|role| self.role(role)).collect();
+        let byzantine = if self.old_size == self.new_size { roles.byzantine } else { None };
+        FaultRoles { steps, byzantine }
+    }
+
+    fn role(&self, role: &StepRole) -> Option<StepRole> {
         let is_hit = |leader: &NodeId| hit_nodes(&role.verb, self.old_size).contains(*leader);
         // A leader that the fault spares may have no id in the new cluster, and needs none.
         let leader = if self.old_size > self.new_size { role.leader.filter(is_hit) } else { role.leader };

@@ -14,12 +14,13 @@ mod clients;
 mod clock;
 mod connections;
 mod disks;
+pub(crate) mod fault_roles;
 mod network;
 mod nodes;
 mod progress;
 mod queue;
 mod random;
-pub(crate) mod role_binding;
+pub(crate) mod role_binder;
 mod script;
 #[doc(hidden)]
 pub mod step_failure;

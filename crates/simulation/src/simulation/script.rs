@@ -2,7 +2,7 @@
 //! *interventions* (the actions that the user takes during a run).
 
 use super::network::InFlight;
-use super::role_binding::RoleBinder;
+use super::role_binder::RoleBinder;
 use super::step_failure::{StepError, StepFailure};
 use super::traffic::{MessageHandle, matches_pattern};
 use super::types::EndReason;
@@ -78,7 +78,7 @@ pub(crate) struct Attempt {
     pub origin: StepOrigin,
     /// The step with node ids in place of roles, or `None` if no node was in a state to which it applies.
     pub resolved: Option<Verb>,
-    /// The node that the role "leader" named at that moment.
+    /// The node that led at that moment.
     pub leader: Option<NodeId>,
 }
 

@@ -17,8 +17,8 @@ use crate::evidence::Fact;
 use crate::words::{self, LineState};
 use consensus_engine::protocol::Problem;
 use consensus_views::geometry::{Point, Rect};
+use consensus_views::protocols::faces;
 use consensus_views::protocols::logs::Holders;
-use consensus_views::state::sides::SideNote;
 use consensus_views::text::{self, LINE};
 
 /// The height of a band's lines unless the font is enlarged, as a multiple of the font size.
@@ -166,7 +166,7 @@ impl<'a> Bands<'a> {
         if has_cut_links || content.shows_spacetime_diagram() {
             return None;
         }
-        let note = SideNote::of(cluster, side, content.problem)?;
+        let note = faces::side_note(cluster, content.faces, side, content.problem)?;
         let (title, rest) = note.label(cluster);
         let title = if cluster.divided() { format!("{title}:") } else { title };
         let line = (title, format!(" {rest}"));

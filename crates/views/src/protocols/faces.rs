@@ -6,9 +6,10 @@
 use super::logs::{Cell, List, Logs};
 use crate::colour::Names;
 use crate::perspective::Perspective;
-use crate::state::cluster::{Cluster, Node, Status};
+use crate::state::cluster::{Cluster, Node, Side, Status};
 use crate::state::entry_status::ClusterLogs;
-use consensus_engine::protocol::{NodeId, NodeSet, NodeSummary};
+use crate::state::sides::{Ability, SideNote};
+use consensus_engine::protocol::{NodeId, NodeSet, NodeSummary, Problem};
 use consensus_engine::simulation::World;
 use indexmap::IndexSet;
 use std::rc::Rc;
@@ -75,6 +76,17 @@ impl TwinStates {
     pub fn heard_by(&self, node: NodeId) -> Option<usize> {
         self.audiences.iter().position(|audience| audience.contains(node))
     }
+}
+
+/// Works like [`SideNote::of`], but counts the second twins as leaders too.
+#[doc(hidden)]
+pub fn side_note(cluster: &Cluster, twins: Option<&TwinStates>, side: &Side, problem: Problem) -> Option<SideNote> {
+    let mut note = SideNote::of(cluster, side, problem)?;
+    let leads_side = |twin: &SecondFace| twin.node.status == Status::Leads && side.nodes.contains(twin.node.id);
+    if note.ability == Ability::CanElect && twins.is_some_and(|twins| twins.second.iter().any(leads_side)) {
+        note.ability = Ability::Quorum;
+    }
+    Some(note)
 }
 
 /// Returns the log of a second twin, aligned with the columns of `logs`.

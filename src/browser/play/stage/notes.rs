@@ -7,18 +7,17 @@ use consensus_engine::protocol::Problem;
 use consensus_stage::layout::{Board, Note, NoteKind};
 use consensus_stage::words;
 use consensus_views::english;
-use consensus_views::protocols::faces::TwinStates;
+use consensus_views::protocols::faces::{self, TwinStates};
 use consensus_views::state::cluster::Cluster;
-use consensus_views::state::sides::SideNote;
 use consensus_views::state::violation::BrokenGuarantee;
 use yew::prelude::*;
 
 /// Renders the annotations of a layout. An *audience* is a frame around one twin of a Byzantine node and the nodes that
 /// receive its messages.
-pub fn render(board: &Board, cluster: &Cluster, problem: Problem) -> Html {
+pub fn render(board: &Board, cluster: &Cluster, twins: Option<&TwinStates>, problem: Problem) -> Html {
     // Screen readers get the note of each side, whether or not it is drawn.
     let side_note = |side| {
-        let (title, text) = SideNote::of(cluster, side, problem)?.label(cluster);
+        let (title, text) = faces::side_note(cluster, twins, side, problem)?.label(cluster);
         let wall =
             if cluster.divided() { format!("; {} to the other side", words::NO_MESSAGE_PASSES) } else { String::new() };
         Some(html! { <p class="hidden">{ format!("{}: {title}, {text}{wall}.", english::nodes(side.nodes)) }</p> })

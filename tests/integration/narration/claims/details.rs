@@ -141,14 +141,16 @@ pub fn history(moment: &Moment<'_>) -> Checked {
     ensure!(summary.led == elected.clone().map(|milestone| milestone.node).collect::<NodeSet>());
     let protocol = world.scenario().protocol;
     if protocol.problem == Problem::Replication && protocol.leader_word.is_some() && !moment.has_broken_rules() {
-        ensure!(summary.leaders == Some(elected.count()));
+        // The trace lacks the elections of second twins.
+        let knows_leaders = world.byzantine_nodes().is_empty();
+        ensure!(summary.leaders == knows_leaders.then(|| elected.count()));
         let all = || world.leaderships().iter();
         let leaderless_times = all()
             .filter_map(|led| led.to)
             .filter(|at| !all().any(|led| led.from <= *at && led.to.is_none_or(|to| to > *at)));
         let gap = |at: u64| all().map(|led| led.from).filter(|from| *from > at).min().unwrap_or(world.now()) - at;
         ensure!(
-            summary.longest_gap == leaderless_times.map(gap).max().unwrap_or(0),
+            !knows_leaders || summary.longest_gap == leaderless_times.map(gap).max().unwrap_or(0),
             "the gap is not {}",
             summary.longest_gap
         );

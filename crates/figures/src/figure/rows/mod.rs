@@ -34,7 +34,7 @@ use consensus_stage::traffic::{FrameState, Traffic};
 use consensus_stage::words as stage;
 use consensus_views::english;
 use consensus_views::perspective::{KnownWorlds, Perspective};
-use consensus_views::protocols::faces::TwinStates;
+use consensus_views::protocols::faces::{TwinStates, side_note};
 use consensus_views::protocols::logs::overview::Overview;
 use consensus_views::protocols::logs::{Cell, EntryStyle, Logs};
 use consensus_views::protocols::past::Past;
@@ -43,7 +43,6 @@ use consensus_views::protocols::picture::Picture;
 use consensus_views::protocols::work::OpenWork;
 use consensus_views::protocols::{ben_or, paxos};
 use consensus_views::state::cluster::{Cluster, Node, Status};
-use consensus_views::state::sides::SideNote;
 use consensus_views::state::violation::BrokenGuarantee;
 use consensus_views::text::BOLD;
 use fit::{Fit, Gutter, LEGIBLE_WIDTH};
@@ -284,11 +283,11 @@ fn draw_with(run: &Run<'_>, Fit { columns, gutter, is_tight }: Fit) -> Sheet {
     let table_left = (role_x + role_width).max(bands::right_edge_of_notes(&board, crop)) + TABLE_LEFT_MARGIN;
     sheet.width = rows.table.arrange(table_left) + TABLE_RIGHT_MARGIN;
 
-    let Rows { cluster, logs, table, work, .. } = &rows;
+    let Rows { logs, table, work, .. } = &rows;
     table.draw_headings(&mut sheet.drawing, board.rows[0].area.y as i32);
     let rise = bands::rise(&board, table);
     bands::draw(&mut sheet, &board, table, logs, rise, crop);
-    describe_sides(&mut sheet, cluster, protocol.problem);
+    describe_sides(&mut sheet, &rows, protocol.problem);
     let half_cell = half_cell_height(board.sizes.row as i32, !table.links.is_empty());
     for link in &table.links {
         draw_link(&mut sheet.drawing, link, table, &board, half_cell);
@@ -308,9 +307,10 @@ fn draw_with(run: &Run<'_>, Fit { columns, gutter, is_tight }: Fit) -> Sheet {
 }
 
 /// Adds the quorum note of each side of the network to the description for screen readers.
-fn describe_sides(sheet: &mut Sheet, cluster: &Cluster, problem: Problem) {
+fn describe_sides(sheet: &mut Sheet, rows: &Rows, problem: Problem) {
+    let Rows { cluster, faces, .. } = rows;
     for side in &cluster.sides {
-        if let Some((title, text)) = SideNote::of(cluster, side, problem).map(|note| note.label(cluster)) {
+        if let Some((title, text)) = side_note(cluster, faces.as_ref(), side, problem).map(|note| note.label(cluster)) {
             let nodes = consensus_views::english::nodes(side.nodes);
             let colon = if cluster.divided() { ":" } else { "" };
             sheet.description += &format!("{nodes}: {title}{colon} {text}. ");

@@ -5,7 +5,7 @@ use super::repair::{Repair, split_off_timeouts};
 use super::search::Search;
 use super::trial::{Budget, Rerun};
 use super::{FAILOVER_STEPS, timely_step_us};
-use crate::replay::{FaultReplay, FaultSchedule};
+use crate::replay::{FaultReplay, FaultRoles, FaultSchedule};
 use crate::simulation::World;
 
 /// Returns the faults whose removal has helped. Timeouts count only if the first repair changes them.
@@ -48,7 +48,8 @@ async fn commits_without_loss(world: &World) -> Option<bool> {
     let settled_at = waiting_since + FAILOVER_STEPS * timely_step_us(world);
 
     let mut budget = Budget::default();
-    let mut rerun = Rerun::new(FaultReplay::until(&FaultSchedule::of(world), world.now(), 0).scenario.into(), &[])?;
+    let replay = FaultReplay::until(&FaultSchedule::of(world), world.now(), 0);
+    let mut rerun = Rerun::new(replay.scenario.into(), &FaultRoles::default())?;
     rerun.advance(&mut budget, last_commit_at, |_| false).await?;
     rerun.world.suppress_loss();
     let has_committed = |copy: &World| copy.last_new_delivery_at() > settled_at;

@@ -4,7 +4,7 @@
 
 use super::leaders;
 use crate::diagnosis::{long_wait, newest_leader, timeouts};
-use crate::replay::StepRole;
+use crate::replay::FaultRoles;
 use crate::scenario::{Action, Scenario, Verb};
 use crate::simulation::{Options, World};
 use consensus_protocols::protocol::{NodeId, Problem};
@@ -64,7 +64,7 @@ pub(super) struct Rerun {
 
 impl Rerun {
     /// Starts a run whose faults follow `roles`.
-    pub fn new(scenario: Arc<Scenario>, roles: &[StepRole]) -> Option<Rerun> {
+    pub fn new(scenario: Arc<Scenario>, roles: &FaultRoles) -> Option<Rerun> {
         let options = Options { trace: false, properties: false };
         let mut world = World::try_new(scenario, Arc::default(), options).ok()?;
         world.follow_roles(roles);

@@ -5,6 +5,7 @@
 
 use super::World;
 use crate::scenario::Scenario;
+use crate::simulation::fault_roles::ByzantineRole;
 use consensus_protocols::protocol::liars::ByzantineConfig;
 use consensus_protocols::protocol::{NodeId, NodeSet};
 
@@ -79,12 +80,14 @@ pub(super) struct ByzantineNodes {
     config: ByzantineConfig,
     /// The nodes that are currently Byzantine: none before that time.
     nodes: NodeSet,
+    /// The node that led when they turned Byzantine.
+    leader_at_start: Option<NodeId>,
     no_honest_quorum: Option<NoHonestQuorum>,
 }
 
 impl ByzantineNodes {
     pub fn new(config: ByzantineConfig) -> Self {
-        ByzantineNodes { config, nodes: NodeSet::default(), no_honest_quorum: None }
+        ByzantineNodes { config, nodes: NodeSet::default(), leader_at_start: None, no_honest_quorum: None }
     }
 
     /// Returns whether `node` is currently Byzantine.
@@ -117,6 +120,12 @@ impl World {
     /// Returns the nodes that are currently Byzantine.
     pub fn byzantine_nodes(&self) -> NodeSet {
         self.byzantine.nodes
+    }
+
+    /// Returns the Byzantine nodes and the leader at their start, once they have started.
+    pub(crate) fn byzantine_role(&self) -> Option<ByzantineRole> {
+        let ByzantineNodes { nodes, leader_at_start, .. } = self.byzantine;
+        (!nodes.is_empty()).then_some(ByzantineRole { nodes, leader: leader_at_start })
     }
 
     /// Returns the broken assumption if more nodes are currently Byzantine than the protocol tolerates.
@@ -180,6 +189,11 @@ impl World {
     #[inline]
     pub(super) fn activate_byzantine_nodes(&mut self) {
         if self.byzantine.begin_if_due(self.now) {
+            let leader = self.acting_leader();
+            self.byzantine.leader_at_start = leader;
+            if let Some(binder) = &mut self.script.binder {
+                binder.begin_byzantine_fault(self.byzantine.config.from_us, self.byzantine.nodes, leader);
+            }
             for node in self.byzantine.nodes.iter() {
                 self.cluster.begin_to_lie(node);
             }

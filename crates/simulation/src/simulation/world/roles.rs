@@ -5,7 +5,8 @@ use super::World;
 use crate::scenario::condition::NodeState;
 use crate::scenario::control::Control;
 use crate::scenario::{FOLLOWER, LEADER, Verb};
-use crate::simulation::role_binding::{Deviation, RoleBinder, StepRole, named_nodes};
+use crate::simulation::fault_roles::{FaultRoles, named_nodes};
+use crate::simulation::role_binder::{Deviation, RoleBinder};
 use crate::simulation::step_failure::{RoleError, VerbError};
 use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet};
 use std::sync::Arc;
@@ -33,12 +34,25 @@ impl World {
         }
     }
 
+    /// Returns the node that leads the highest epoch. Unlike the role `"leader"`, this counts the second twin of a
+    /// Byzantine node too.
+    pub(super) fn acting_leader(&self) -> Option<NodeId> {
+        let named = self.try_node_named(LEADER, NodeState::Up).ok();
+        let twins = self.byzantine_nodes().intersection(self.up()).iter().filter_map(|node| {
+            let (twin, _) = self.cluster.second_summary(node)?;
+            twin.leads.then_some((Some(twin.epoch), node))
+        });
+        let (_, leader) = named.map(|node| (self.nodes.led_epoch(node), node)).into_iter().chain(twins).max()?;
+        Some(leader)
+    }
+
     /// Lets the faults of the script follow their `roles`. The run rewrites each step when it is due, so its scenario
     /// repeats it without them.
     #[doc(hidden)]
-    pub fn follow_roles(&mut self, roles: &[StepRole]) {
-        if self.scenario.protocol.model().leadership != LeaderModel::None && !roles.is_empty() {
-            self.script.binder = Some(Box::new(RoleBinder::new(roles.to_vec(), self.scenario.nodes)));
+    pub fn follow_roles(&mut self, roles: &FaultRoles) {
+        let has_roles = !roles.steps.is_empty() || roles.byzantine.is_some();
+        if has_roles && self.scenario.protocol.model().leadership != LeaderModel::None {
+            self.script.binder = Some(Box::new(RoleBinder::new(roles.clone(), self.scenario.nodes)));
         }
     }
 
@@ -47,10 +61,11 @@ impl World {
         self.script.binder.is_some() && self.has_node_faults_ahead()
     }
 
-    /// Returns whether a step that is still to come has a fault or a repair for some nodes.
+    /// Returns whether a fault or a repair of some nodes is still to come.
     pub(crate) fn has_node_faults_ahead(&self) -> bool {
         let names_node = |verb: &Verb| !named_nodes(verb).is_empty() && !Control::fixes_delay(verb);
-        self.scenario.script[self.script.next..].iter().any(|step| names_node(&step.verb))
+        self.byzantine_nodes() != self.byzantine_config().nodes
+            || self.scenario.script[self.script.next..].iter().any(|step| names_node(&step.verb))
     }
 
     /// Returns how the faults that [follow their roles](World::follow_roles) have deviated so far, with their times.
@@ -60,7 +75,7 @@ impl World {
 
     pub(super) fn bind_next_step(&mut self) {
         let Some(mut binder) = self.script.binder.take() else { return };
-        let leader = self.try_node_named(LEADER, NodeState::Up).ok();
+        let leader = self.acting_leader();
         let step = &mut Arc::make_mut(&mut self.scenario).script[self.script.next];
         step.verb = binder.bind(step.at_us, &step.verb, leader);
         self.script.binder = Some(binder);

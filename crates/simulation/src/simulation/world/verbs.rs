@@ -6,9 +6,8 @@
 
 use super::World;
 use crate::properties::Assumption;
-use crate::scenario::condition::NodeState;
 use crate::scenario::control::Control;
-use crate::scenario::{Action, LEADER, Model, Pattern, Verb};
+use crate::scenario::{Action, Model, Pattern, Verb};
 use crate::simulation::clients::RetryPolicy;
 use crate::simulation::queue::Due;
 use crate::simulation::script::*;
@@ -158,7 +157,7 @@ impl World {
         }
         let verb = action.as_verb(self);
         let resolved = verb.as_ref().and_then(|verb| self.resolve_roles(verb).ok()).filter(|verb| self.applies(verb));
-        let leader = self.try_node_named(LEADER, NodeState::Up).ok();
+        let leader = self.acting_leader();
         let action = verb.map_or(action, Action::Step);
         self.script.attempts.push(Attempt { at_us: self.now, action, origin, resolved, leader });
     }

@@ -25,7 +25,7 @@ use consensus_stage::layout::{Board, Content, Flow, NAMED, Places, Room};
 use consensus_stage::scene::Scene;
 use consensus_stage::traffic::{FrameState, Traffic};
 use consensus_stage::words as stage;
-use consensus_views::state::sides::SideNote;
+use consensus_views::protocols::faces::side_note;
 use consensus_views::text::BODY;
 
 const MIN_GUTTER: i32 = 120;
@@ -116,7 +116,8 @@ impl Still {
             sentences.push(words::BETWEEN_SIDES.to_owned());
         }
         for (index, side) in cluster.sides.iter().enumerate() {
-            let Some((title, text)) = SideNote::of(cluster, side, problem).map(|note| note.label(cluster)) else {
+            let note = side_note(cluster, self.rows.faces.as_ref(), side, problem);
+            let Some((title, text)) = note.map(|note| note.label(cluster)) else {
                 continue;
             };
             sentences.push(match cluster.divided() {

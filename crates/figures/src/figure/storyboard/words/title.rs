@@ -139,7 +139,14 @@ fn summarise_progress(snapshot: &Snapshot) -> String {
                 last => format!("{} committed", upper(&count(last as usize, "entry is", "entries are"))),
             }
         }
-        _ if leaders.is_empty() => format!("No {}", world.scenario().protocol.leader_word()),
+        _ if leaders.is_empty() => {
+            let has_leading_twin =
+                |node: &NodeId| world.cluster().second_summary(*node).is_some_and(|(twin, _)| twin.leads);
+            match world.byzantine_nodes().iter().find(has_leading_twin) {
+                Some(node) => format!("Copy\u{a0}2 of {node} leads"),
+                None => format!("No {}", world.scenario().protocol.leader_word()),
+            }
+        }
         _ => leaders.iter().map(leads).collect::<Vec<_>>().join(", "),
     }
 }

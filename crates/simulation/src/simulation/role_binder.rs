@@ -5,95 +5,13 @@
 //! and its repair gets the same nodes.
 //!
 //! The two runs can elect their leaders at different times, so a node with the right role may have the wrong earlier
-//! faults. Crashes, pauses and partitions decide whether a quorum remains, so matching them takes precedence over the
-//! role. The role takes precedence over slowdowns and cut links. Each mismatch is recorded as a [`Deviation`].
+//! faults. Crashes, pauses, partitions and Byzantine nodes decide whether a quorum remains, so matching them takes
+//! precedence over the role. The role takes precedence over slowdowns and cut links. Each mismatch is recorded as a
+//! [`Deviation`].
 
+use super::fault_roles::{FaultKey, FaultRoles, StepRole, hit_nodes, is_repair, named_nodes, sides, with_nodes};
 use crate::scenario::{LEADER, Verb};
 use consensus_protocols::protocol::{NodeId, NodeSet};
-use std::convert::Infallible;
-
-/// A step of a script, with the node that led when the step was first executed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StepRole {
-    pub at_us: u64,
-    pub verb: Verb,
-    pub leader: Option<NodeId>,
-}
-
-/// What a lasting fault and its repair have in common.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum FaultKey {
-    Crash(NodeId),
-    Pause(NodeId),
-    Slow(NodeId),
-    Cut(NodeId, NodeId),
-    SlowLink(NodeId, NodeId),
-}
-
-impl FaultKey {
-    /// Returns the fault that a step begins or ends, if it is a lasting one of a node or a link.
-    pub fn of(verb: &Verb) -> Option<FaultKey> {
-        Some(match *verb {
-            Verb::Crash { node } | Verb::Restart { node, .. } => FaultKey::Crash(node),
-            Verb::Pause { node } | Verb::Resume { node } => FaultKey::Pause(node),
-            Verb::Slow { node, .. } => FaultKey::Slow(node),
-            Verb::Cut { from, to } | Verb::Join { from, to } => FaultKey::Cut(from, to),
-            Verb::SlowLink { from, to, .. } => FaultKey::SlowLink(from, to),
-            _ => return None,
-        })
-    }
-}
-
-/// Returns whether a step ends a fault of nodes or links.
-pub fn is_repair(verb: &Verb) -> bool {
-    use Verb::*;
-    matches!(
-        verb,
-        Restart { .. } | Resume { .. } | Join { .. } | Heal | Slow { by_us: 0, .. } | SlowLink { by_us: 0, .. }
-    )
-}
-
-/// Returns a step with each node replaced by `map`.
-pub fn with_nodes(verb: &Verb, map: impl Fn(NodeId) -> NodeId) -> Verb {
-    let Ok(mapped) = verb.map_nodes(|node| Ok::<_, Infallible>(map(node)));
-    mapped
-}
-
-/// Returns the nodes and roles that a step names.
-pub(crate) fn named_nodes(verb: &Verb) -> NodeSet {
-    let named = std::cell::Cell::new(NodeSet::default());
-    with_nodes(verb, |node| {
-        named.set(named.get().union(NodeSet::of(node)));
-        node
-    });
-    named.get()
-}
-
-/// Returns the sides of a partition of this many `nodes`, the largest one last.
-pub fn sides(groups: &[NodeSet], nodes: u8) -> Vec<NodeSet> {
-    let listed = groups.iter().copied().fold(NodeSet::default(), NodeSet::union);
-    // A role stands for one of the nodes that are not listed.
-    let unlisted = NodeSet::all(nodes.into()).difference(listed);
-    let rest: NodeSet = unlisted.iter().take(usize::from(nodes).saturating_sub(listed.len())).collect();
-    let mut sides: Vec<NodeSet> = groups.iter().copied().chain([rest]).filter(|side| !side.is_empty()).collect();
-    if let Some(largest) = (0..sides.len()).max_by_key(|index| sides[*index].len()) {
-        sides[largest..].rotate_left(1);
-    }
-    sides
-}
-
-/// Returns the nodes that a fault hits. A partition hits the sides that are smaller than its largest one.
-pub fn hit_nodes(verb: &Verb, nodes: u8) -> NodeSet {
-    match verb {
-        Verb::Partition { groups } => {
-            let sides = sides(groups, nodes);
-            let largest = sides.last().map_or(0, |side| side.len());
-            sides.into_iter().filter(|side| side.len() < largest).fold(NodeSet::default(), NodeSet::union)
-        }
-        Verb::Propose { .. } | Verb::ProposeOnce { .. } => NodeSet::default(),
-        _ => named_nodes(verb),
-    }
-}
 
 /// Returns the sets of nodes that a fault treats alike: the sides of a partition, or else each node that it names.
 fn node_groups(verb: &Verb, nodes: u8) -> Vec<NodeSet> {
@@ -116,8 +34,10 @@ pub enum Deviation {
 /// A fault with the nodes that it was bound to.
 #[derive(Clone, Debug)]
 struct BoundFault {
-    /// The step, with labels.
-    verb: Verb,
+    /// The step with its labels, or `None` for the Byzantine fault.
+    verb: Option<Verb>,
+    /// The sets of labels that the fault treats alike.
+    groups: Vec<NodeSet>,
     /// The node that each label stood for when the fault began.
     nodes: Vec<NodeId>,
     /// Whether the run was given a role in place of a node. It may then have skipped the fault.
@@ -125,10 +45,13 @@ struct BoundFault {
 }
 
 impl BoundFault {
-    /// Returns each of the [`node_groups`] in the earlier run and in the new one.
+    fn key(&self) -> Option<FaultKey> {
+        FaultKey::of(self.verb.as_ref()?)
+    }
+
+    /// Returns each group in the earlier run and in the new one.
     fn groups(&self) -> impl Iterator<Item = (NodeSet, NodeSet)> {
-        let groups = node_groups(&self.verb, self.nodes.len() as u8).into_iter();
-        groups.map(|labels| (labels, labels.iter().map(|label| self.nodes[label.index()]).collect()))
+        self.groups.iter().map(|labels| (*labels, labels.iter().map(|label| self.nodes[label.index()]).collect()))
     }
 
     /// Returns whether the fault affects `node` in the new run as it affects `label` in the earlier one.
@@ -146,14 +69,15 @@ impl BoundFault {
     }
 
     fn affects_quorum(&self) -> bool {
-        !self.is_uncertain && matches!(self.verb, Verb::Crash { .. } | Verb::Pause { .. } | Verb::Partition { .. })
+        use Verb::*;
+        !self.is_uncertain && matches!(self.verb, None | Some(Crash { .. } | Pause { .. } | Partition { .. }))
     }
 }
 
 /// Binds the steps of a script, in the order of their execution.
 #[derive(Clone, Debug)]
 pub(crate) struct RoleBinder {
-    roles: Vec<StepRole>,
+    roles: FaultRoles,
     /// The node that each label stands for.
     nodes: Vec<NodeId>,
     /// The faults that have not been repaired.
@@ -163,7 +87,7 @@ pub(crate) struct RoleBinder {
 }
 
 impl RoleBinder {
-    pub fn new(roles: Vec<StepRole>, nodes: u8) -> RoleBinder {
+    pub fn new(roles: FaultRoles, nodes: u8) -> RoleBinder {
         RoleBinder { roles, nodes: NodeId::all(nodes.into()).collect(), ongoing: Vec::new(), deviations: Vec::new() }
     }
 
@@ -171,21 +95,20 @@ impl RoleBinder {
     /// node leads, it names that role, so that the run skips it.
     pub fn bind(&mut self, at_us: Option<u64>, verb: &Verb, leader: Option<NodeId>) -> Verb {
         let key = FaultKey::of(verb);
-        if let Some(index) = self.ongoing.iter().rposition(|fault| key.is_some() && FaultKey::of(&fault.verb) == key) {
+        if let Some(index) = self.ongoing.iter().rposition(|fault| key.is_some() && fault.key() == key) {
             let bound = relabel(verb, &self.ongoing[index].nodes);
             if is_repair(verb) {
                 self.ongoing.remove(index);
             }
             return bound;
         }
-        self.ongoing.retain(|fault| {
-            !matches!(
-                (&fault.verb, verb),
-                (Verb::Partition { .. }, Verb::Partition { .. } | Verb::Heal) | (Verb::Cut { .. }, Verb::Heal)
-            )
+        self.ongoing.retain(|fault| match fault.verb {
+            Some(Verb::Partition { .. }) => !matches!(verb, Verb::Partition { .. } | Verb::Heal),
+            Some(Verb::Cut { .. }) => *verb != Verb::Heal,
+            _ => true,
         });
 
-        let role = self.roles.iter().find(|role| Some(role.at_us) == at_us && role.verb == *verb).cloned();
+        let role = self.roles.steps.iter().find(|role| Some(role.at_us) == at_us && role.verb == *verb).cloned();
         match role {
             // The scenario itself has chosen the node.
             None if verb.is_proposal() => verb.clone(),
@@ -194,9 +117,26 @@ impl RoleBinder {
         }
     }
 
+    /// Binds the Byzantine nodes of the earlier run to `nodes`, which the settings of the new run have chosen.
+    pub fn begin_byzantine_fault(&mut self, at_us: u64, nodes: NodeSet, leader: Option<NodeId>) {
+        let Some(role) = self.roles.byzantine else { return };
+        let mut taken = NodeSet::all(self.nodes.len()).difference(nodes);
+        for label in role.nodes.iter() {
+            let node = self.best_node(label, taken, |node| (Some(label) == role.leader) == (Some(node) == leader));
+            self.assign(label, node);
+            taken.insert(node);
+        }
+        let fault = BoundFault { verb: None, groups: vec![role.nodes], nodes: self.nodes.clone(), is_uncertain: false };
+        // If no node led in the earlier run, the fault had no role.
+        let deviation = self.deviation(&fault, &fault.groups, role.leader, role.leader.and(leader));
+        self.deviations.extend(deviation.map(|deviation| (at_us, deviation)));
+        self.ongoing.push(fault);
+    }
+
     fn begin_fault(&mut self, verb: &Verb, role: Option<&StepRole>, leader: Option<NodeId>) -> Verb {
         let size = self.nodes.len() as u8;
-        let mut targets = node_groups(verb, size);
+        let groups = node_groups(verb, size);
+        let mut targets = groups.clone();
         // The largest side of a partition gets the remaining nodes.
         if matches!(verb, Verb::Partition { .. }) {
             targets.pop();
@@ -216,7 +156,7 @@ impl RoleBinder {
         let bound =
             relabel(&with_nodes(verb, |label| if Some(label) == missing_leader { LEADER } else { label }), &self.nodes);
         let is_uncertain = named_nodes(&bound).iter().any(|node| node.0 >= size);
-        let fault = BoundFault { verb: verb.clone(), nodes: self.nodes.clone(), is_uncertain };
+        let fault = BoundFault { verb: Some(verb.clone()), groups, nodes: self.nodes.clone(), is_uncertain };
         if let Some(role) = role
             && !is_uncertain
             && let Some(deviation) = self.deviation(&fault, &targets, role.leader, leader)
@@ -226,7 +166,7 @@ impl RoleBinder {
 
         // A crash ends the pause of its node.
         if let Verb::Crash { node } = *verb {
-            self.ongoing.retain(|fault| fault.verb != Verb::Pause { node });
+            self.ongoing.retain(|fault| fault.key() != Some(FaultKey::Pause(node)));
         }
         if FaultKey::of(verb).is_some() || matches!(verb, Verb::Partition { .. }) {
             self.ongoing.push(fault);
