@@ -181,3 +181,19 @@ fn verdicts_repairs_and_causes_hold_when_the_script_runs_again() {
     );
     assert!(verdicts["Some((Stalled, true))"] > runs / 10 && verdicts.contains_key("Some((Slow, true))"));
 }
+
+#[test]
+fn the_round_trip_of_a_quorum_does_not_rely_on_a_byzantine_node() {
+    let scenario = json!({
+        "version": 1, "protocol": "pbft", "nodes": 4, "seed": 113, "stop": {"at_ms": 6107},
+        "settings": {"liars": 1, "first_liar": 0, "lie_from_ms": 1440},
+        "network": {"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "links": "in-order"},
+        "clients": {"count": 3, "operations": 1000, "think_ms": 500, "timeout_ms": 300, "asks_all": true},
+        "script": [{"at_ms": 3000, "do": "slow", "node": 3, "by_ms": 200}]
+    });
+    let scenario = Scenario::from_json(scenario.to_string()).unwrap();
+    let mut world = World::new(Arc::new(scenario), Arc::default(), Options::default()).unwrap();
+    while world.step() {}
+    let text = Stall::of(&world, diagnose(&world).as_ref()).unwrap().explanation.text();
+    assert!(text.contains("A round trip takes about 500 ms"), "{text}");
+}

@@ -93,7 +93,8 @@ fn is_idle(world: &World, leader: NodeId) -> bool {
     has_committed_all && leaders::available(world).contains(leader)
 }
 
-/// Returns the median over `nodes` of the round trip to the slowest member of their fastest quorum.
+/// Returns the median over `nodes` of the round trip to the slowest member of their fastest quorum. It has no
+/// Byzantine peer, because the answers of such a node may not count.
 fn round_trip_us(world: &World, arrivals: &[Arrival], nodes: NodeSet) -> Option<u64> {
     let node_count = usize::from(world.scenario().nodes);
     let link = |from: NodeId, to: NodeId| from.index() * node_count + to.index();
@@ -104,7 +105,7 @@ fn round_trip_us(world: &World, arrivals: &[Arrival], nodes: NodeSet) -> Option<
     let medians: Vec<Option<u64>> = delays.into_iter().map(median).collect();
     let to_quorum = |node: NodeId| {
         let to_peer = |peer| Some(medians[link(node, peer)]? + medians[link(peer, node)]?);
-        let mut round_trips: Vec<u64> = world.members().iter().filter_map(to_peer).collect();
+        let mut round_trips: Vec<u64> = world.honest(world.members()).iter().filter_map(to_peer).collect();
         round_trips.sort_unstable();
         // The node itself is one member of the quorum.
         round_trips.get(world.quorum().checked_sub(2)?).copied()
