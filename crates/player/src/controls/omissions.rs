@@ -4,15 +4,15 @@ use super::words::describe_action;
 use consensus_engine::internal::replay::{Deviation, Omission};
 use consensus_engine::scenario::{Action, FOLLOWER, LEADER, Scenario, Verb};
 use consensus_views::english::short_seconds;
-use indexmap::IndexMap;
+use indexmap::{IndexMap, IndexSet};
 
 /// Returns a sentence such as "Not repeated here: crash the leader (at 2.1 s).", or `None` if nothing is omitted.
 pub(crate) fn describe(scenario: &Scenario, omissions: impl IntoIterator<Item = Omission>) -> Option<String> {
     let mut times_by_name: IndexMap<String, Vec<u64>> = IndexMap::new();
-    let mut differences = Vec::new();
+    let mut differences = IndexSet::new();
     for omission in omissions {
         if matches!(omission, Omission::Inexact { .. }) {
-            differences.push(name(scenario, &omission));
+            differences.insert(name(scenario, &omission));
             continue;
         }
         let times = times_by_name.entry(name(scenario, &omission)).or_default();
@@ -26,7 +26,7 @@ pub(crate) fn describe(scenario: &Scenario, omissions: impl IntoIterator<Item = 
         [first_us, ..] => format!("{name} (from {} on)", short_seconds(first_us)),
     };
     let items: Vec<String> = times_by_name.into_iter().map(with_times).collect();
-    let lists = [("Not repeated here", items), ("Different here", differences)].into_iter();
+    let lists = [("Not repeated here", items), ("Different here", Vec::from_iter(differences))].into_iter();
     let lists = lists.filter(|(_, items)| !items.is_empty());
     let sentences: Vec<String> = lists.map(|(title, items)| format!("{title}: {}.", items.join("; "))).collect();
     (!sentences.is_empty()).then(|| sentences.join(" "))
@@ -49,6 +49,7 @@ fn name(scenario: &Scenario, omission: &Omission) -> String {
                 Deviation::HitsFollower => "hits a follower instead of the leader",
                 Deviation::HitsLeader => "hits the leader instead of a follower",
                 Deviation::Overlap => "overlaps differently with an earlier one",
+                Deviation::OtherTwin => "hits a node that hears the other copy of the Byzantine node",
             };
             format!("the fault at {} {difference}", short_seconds(*at_us))
         }

@@ -17,6 +17,8 @@ pub struct StepRole {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ByzantineRole {
     pub nodes: NodeSet,
+    /// For each twin, the honest nodes that hear it.
+    pub audiences: [NodeSet; 2],
     pub leader: Option<NodeId>,
 }
 

@@ -6,11 +6,12 @@
 //!
 //! The two runs can elect their leaders at different times, so a node with the right role may have the wrong earlier
 //! faults. Crashes, pauses, partitions and Byzantine nodes decide whether a quorum remains, so matching them takes
-//! precedence over the role. The role takes precedence over slowdowns and cut links. Each mismatch is recorded as a
-//! [`Deviation`].
+//! precedence over the role. The role takes precedence over slowdowns, cut links and the twin that a node hears.
+//! Each mismatch is recorded as a [`Deviation`].
 
 use super::fault_roles::{FaultKey, FaultRoles, StepRole, hit_nodes, is_repair, named_nodes, sides, with_nodes};
 use crate::scenario::{LEADER, Verb};
+use consensus_protocols::protocol::liars::ByzantineConfig;
 use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// Returns the sets of nodes that a fault treats alike: the sides of a partition, or else each node that it names.
@@ -29,13 +30,23 @@ pub enum Deviation {
     HitsLeader,
     /// It shares a node with an ongoing fault in only one of the two runs.
     Overlap,
+    /// One of its nodes hears the other twin of the Byzantine nodes.
+    OtherTwin,
+}
+
+#[derive(Clone, Debug)]
+enum FaultKind {
+    /// A step of the script, with its labels.
+    Step(Verb),
+    ByzantineNodes,
+    /// The division of the honest nodes by the twin that they hear.
+    Audiences,
 }
 
 /// A fault with the nodes that it was bound to.
 #[derive(Clone, Debug)]
 struct BoundFault {
-    /// The step with its labels, or `None` for the Byzantine fault.
-    verb: Option<Verb>,
+    kind: FaultKind,
     /// The sets of labels that the fault treats alike.
     groups: Vec<NodeSet>,
     /// The node that each label stood for when the fault began.
@@ -46,7 +57,8 @@ struct BoundFault {
 
 impl BoundFault {
     fn key(&self) -> Option<FaultKey> {
-        FaultKey::of(self.verb.as_ref()?)
+        let FaultKind::Step(verb) = &self.kind else { return None };
+        FaultKey::of(verb)
     }
 
     /// Returns each group in the earlier run and in the new one.
@@ -69,8 +81,8 @@ impl BoundFault {
     }
 
     fn affects_quorum(&self) -> bool {
-        use Verb::*;
-        !self.is_uncertain && matches!(self.verb, None | Some(Crash { .. } | Pause { .. } | Partition { .. }))
+        use {FaultKind::*, Verb::*};
+        !self.is_uncertain && matches!(self.kind, ByzantineNodes | Step(Crash { .. } | Pause { .. } | Partition { .. }))
     }
 }
 
@@ -102,9 +114,9 @@ impl RoleBinder {
             }
             return bound;
         }
-        self.ongoing.retain(|fault| match fault.verb {
-            Some(Verb::Partition { .. }) => !matches!(verb, Verb::Partition { .. } | Verb::Heal),
-            Some(Verb::Cut { .. }) => *verb != Verb::Heal,
+        self.ongoing.retain(|fault| match fault.kind {
+            FaultKind::Step(Verb::Partition { .. }) => !matches!(verb, Verb::Partition { .. } | Verb::Heal),
+            FaultKind::Step(Verb::Cut { .. }) => *verb != Verb::Heal,
             _ => true,
         });
 
@@ -117,20 +129,25 @@ impl RoleBinder {
         }
     }
 
-    /// Binds the Byzantine nodes of the earlier run to `nodes`, which the settings of the new run have chosen.
-    pub fn begin_byzantine_fault(&mut self, at_us: u64, nodes: NodeSet, leader: Option<NodeId>) {
+    /// Binds the Byzantine nodes of the earlier run, and the audiences of their twins, to those of the new run.
+    pub fn begin_byzantine_fault(&mut self, config: &ByzantineConfig, leader: Option<NodeId>) {
         let Some(role) = self.roles.byzantine else { return };
-        let mut taken = NodeSet::all(self.nodes.len()).difference(nodes);
-        for label in role.nodes.iter() {
-            let node = self.best_node(label, taken, |node| (Some(label) == role.leader) == (Some(node) == leader));
-            self.assign(label, node);
-            taken.insert(node);
+        for (labels, nodes) in role.audiences.into_iter().zip(config.audiences).chain([(role.nodes, config.nodes)]) {
+            let mut taken = NodeSet::all(self.nodes.len()).difference(nodes);
+            for label in labels.iter() {
+                let node = self.best_node(label, taken, |node| (Some(label) == role.leader) == (Some(node) == leader));
+                self.assign(label, node);
+                taken.insert(node);
+            }
         }
-        let fault = BoundFault { verb: None, groups: vec![role.nodes], nodes: self.nodes.clone(), is_uncertain: false };
+        let bound = |kind, groups| BoundFault { kind, groups, nodes: self.nodes.clone(), is_uncertain: false };
+        let byzantine = bound(FaultKind::ByzantineNodes, vec![role.nodes]);
+        let audiences = bound(FaultKind::Audiences, role.audiences.into());
         // If no node led in the earlier run, the fault had no role.
-        let deviation = self.deviation(&fault, &fault.groups, role.leader, role.leader.and(leader));
-        self.deviations.extend(deviation.map(|deviation| (at_us, deviation)));
-        self.ongoing.push(fault);
+        let deviation = self.deviation(&byzantine, &byzantine.groups, role.leader, role.leader.and(leader));
+        let deviation = deviation.or_else(|| self.different_overlap(&audiences));
+        self.deviations.extend(deviation.map(|deviation| (config.from_us, deviation)));
+        self.ongoing.extend([byzantine, audiences]);
     }
 
     fn begin_fault(&mut self, verb: &Verb, role: Option<&StepRole>, leader: Option<NodeId>) -> Verb {
@@ -156,7 +173,7 @@ impl RoleBinder {
         let bound =
             relabel(&with_nodes(verb, |label| if Some(label) == missing_leader { LEADER } else { label }), &self.nodes);
         let is_uncertain = named_nodes(&bound).iter().any(|node| node.0 >= size);
-        let fault = BoundFault { verb: Some(verb.clone()), groups, nodes: self.nodes.clone(), is_uncertain };
+        let fault = BoundFault { kind: FaultKind::Step(verb.clone()), groups, nodes: self.nodes.clone(), is_uncertain };
         if let Some(role) = role
             && !is_uncertain
             && let Some(deviation) = self.deviation(&fault, &targets, role.leader, leader)
@@ -204,8 +221,12 @@ impl RoleBinder {
         if leader.is_some() && expected != targets.iter().position(|group| group.iter().any(is_leader)) {
             return Some(if expected.is_some() { Deviation::HitsFollower } else { Deviation::HitsLeader });
         }
-        let differs = |earlier: &BoundFault| !earlier.is_uncertain && !earlier.has_same_overlap(fault);
-        self.ongoing.iter().any(differs).then_some(Deviation::Overlap)
+        self.different_overlap(fault)
+    }
+
+    fn different_overlap(&self, fault: &BoundFault) -> Option<Deviation> {
+        let earlier = self.ongoing.iter().find(|earlier| !earlier.is_uncertain && !earlier.has_same_overlap(fault))?;
+        Some(if matches!(earlier.kind, FaultKind::Audiences) { Deviation::OtherTwin } else { Deviation::Overlap })
     }
 }
 

@@ -124,8 +124,8 @@ impl World {
 
     /// Returns the Byzantine nodes and the leader at their start, once they have started.
     pub(crate) fn byzantine_role(&self) -> Option<ByzantineRole> {
-        let ByzantineNodes { nodes, leader_at_start, .. } = self.byzantine;
-        (!nodes.is_empty()).then_some(ByzantineRole { nodes, leader: leader_at_start })
+        let ByzantineNodes { config, nodes, leader_at_start, .. } = self.byzantine;
+        (!nodes.is_empty()).then_some(ByzantineRole { nodes, audiences: config.audiences, leader: leader_at_start })
     }
 
     /// Returns the broken assumption if more nodes are currently Byzantine than the protocol tolerates.
@@ -192,7 +192,7 @@ impl World {
             let leader = self.acting_leader();
             self.byzantine.leader_at_start = leader;
             if let Some(binder) = &mut self.script.binder {
-                binder.begin_byzantine_fault(self.byzantine.config.from_us, self.byzantine.nodes, leader);
+                binder.begin_byzantine_fault(&self.byzantine.config, leader);
             }
             for node in self.byzantine.nodes.iter() {
                 self.cluster.begin_to_lie(node);
