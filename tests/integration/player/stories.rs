@@ -138,8 +138,7 @@ fn a_leader_that_is_only_paused_or_slow_is_wrongly_suspected() {
                 wait(player, 20);
             }
             let headline = headline(player);
-            let admissions = [format!("n{suspect} had not crashed"), format!("n{suspect} was alive")];
-            assert!(admissions.iter().any(|text| headline.contains(text)), "{protocol} {labels:?}: {headline}");
+            assert!(headline.contains(&format!("n{suspect} was alive")), "{protocol} {labels:?}: {headline}");
         }
     }
 }

@@ -55,6 +55,17 @@ impl Faults {
         Some(cut.event.at)
     }
 
+    /// Returns whether the previous leader crashed or was paused, or a clock was changed, before the last election.
+    pub fn explain_last_election(&self, world: &World) -> bool {
+        let mut leaderships = world.leaderships().iter().rev();
+        let (Some(last), Some(previous)) = (leaderships.next(), leaderships.next()) else { return false };
+        let mut events = self.events.iter().map(|fault| fault.event);
+        events.any(|event| {
+            let stops_leader = matches!(event.kind, EventKind::Crash | EventKind::Pause) && event.node == previous.node;
+            (stops_leader || event.kind == EventKind::Skew) && (previous.from..=last.from).contains(&event.at)
+        })
+    }
+
     /// Returns whether no node has crashed and no message was lost.
     pub fn no_crash_or_loss(&self, world: &World) -> bool {
         self.last_crash().is_none() && world.message_counts().iter().all(|counts| counts.dropped == 0)

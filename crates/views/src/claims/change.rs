@@ -64,7 +64,7 @@ impl ChangeClaim {
                 let direction = if by_us < 0 { "back" } else { "ahead" };
                 format!("The clock of {node} was set {direction} by {}.", short_seconds(by_us.unsigned_abs()))
             }
-            ChangeClaim::WronglySuspected(node) => format!("{node} had not crashed: the suspicion was wrong."),
+            ChangeClaim::WronglySuspected(node) => format!("{node} was alive: the suspicion was wrong."),
             ChangeClaim::NeedsReliableLinks => {
                 "This protocol assumes links that lose nothing, so it no longer promises progress.".to_owned()
             }

@@ -39,6 +39,25 @@ fn elections_behind_a_partial_cut_are_the_headline() {
 }
 
 #[test]
+fn a_cut_link_is_not_blamed_for_an_election_that_another_fault_has_caused() {
+    for is_paused in [false, true] {
+        let (mut session, leader) = run_with_leader(setup::opening());
+        let followers: Vec<NodeId> = NodeId::all(5).filter(|node| *node != leader).collect();
+        // Every possible successor has a cut link.
+        for pair in followers.chunks(2) {
+            assert!(session.perform(Verb::Cut { from: pair[0], to: pair[1] }));
+            assert!(session.perform(Verb::Cut { from: pair[1], to: pair[0] }));
+        }
+        session.advance(3_500_000);
+        assert!(session.perform(if is_paused { Verb::Pause { node: leader } } else { Verb::Crash { node: leader } }));
+        while session.world().leaderships().last().unwrap().node == leader {
+            assert!(session.step());
+        }
+        assert_says(&mut session, &[], &["re-election"]);
+    }
+}
+
+#[test]
 fn a_node_that_returns_with_a_newer_term_is_named_as_the_reason() {
     let (mut session, leader) = run_with_leader(setup::opening());
     let cut_off = NodeId((leader.0 + 1) % 5);
