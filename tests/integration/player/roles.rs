@@ -406,3 +406,67 @@ fn a_replay_says_so_if_its_byzantine_node_has_another_role() {
     }
     assert_eq!(Vec::from_iter(remarks), ["Different here: the fault at 1.44 s hits a follower instead of the leader."]);
 }
+
+#[test]
+fn compare_crashes_a_node_that_hears_the_same_twin_or_says_so() {
+    // The crash is before or after n0 turns Byzantine. n2 and n3 hear its second twin.
+    for (at_ms, node) in [1000, 3000].into_iter().flat_map(|at_ms| (1..4).map(move |node| (at_ms, node))) {
+        let script = format!(r#"{{"at_ms": {at_ms}, "do": "crash", "node": {node}}}"#);
+        let comparing = compare(Recording::new(with_byzantine_node("pbft", 0, &script)));
+        for (index, bar) in comparing.comparison.bars.iter().enumerate() {
+            let (_, world) = hits(Recording::new(Scenario::clone(&bar.scenario)), 3_100_000);
+            let hears_second_twin = !world.byzantine_config().audiences[1].difference(world.up()).is_empty();
+            let remark = internal::omitted_faults(&comparing, index);
+            let context = format!("n{node} at {at_ms} ms, {}: {remark:?}", bar.scenario.protocol.id);
+            assert_eq!(hears_second_twin == (node > 1), remark.is_none(), "{context}");
+            assert!(at_ms == 1000 || remark.is_none(), "{context}");
+        }
+    }
+}
+
+/// Returns a run of Raft against an adversary that starts at 2 s. `script` has its further steps.
+fn against_adversary(model: &str, script: &str) -> Recording {
+    let text = format!(
+        r#"{{"version": 1, "protocol": "raft", "nodes": 3, "network": {{"model": "{model}"}}, "stop": {{"at_ms": 60000}},
+        "clients": {{"count": 3, "operations": 100}}, "script": [{{"at_ms": 2000, "do": "start-adversary"}}, {script}]}}"#
+    );
+    Recording::new(Scenario::from_json(&text).unwrap())
+}
+
+#[test]
+fn compare_states_long_pauses_in_a_solid_bar_and_does_not_hide_a_lost_quorum() {
+    let script = r#"{"at_ms": 6000, "do": "partition", "groups": [[0], [1], [2]]}, {"at_ms": 9000, "do": "heal"}"#;
+    let comparing = compare(against_adversary("asynchronous", script));
+    let mut remarks = 0;
+    for (index, bar) in comparing.comparison.bars.iter().enumerate() {
+        let id = bar.scenario.protocol.id;
+        let mut world = Session::initial_world(Recording::new(Scenario::clone(&bar.scenario))).unwrap();
+        let mut commits = Vec::new();
+        let mut committed = 0;
+        while world.step() && world.now() < comparing.comparison.span {
+            if world.max_delivered_index() > committed {
+                committed = world.max_delivered_index();
+                commits.push(world.now());
+            }
+        }
+        commits.push(comparing.comparison.span);
+        let solid = commits.windows(2).filter(|pause| !bar.gaps.contains(&(pause[0], pause[1])));
+        let longest_us = solid.map(|pause| pause[1] - pause[0]).max().unwrap_or(0);
+        let conditions = internal::conditions(&comparing, index);
+        let is_stated = conditions.contains(&format!("pauses of up to {}", short_seconds(longest_us)));
+        assert_eq!(is_stated, longest_us > 200_000, "{id}: {longest_us} µs: {conditions}");
+        remarks += usize::from(is_stated);
+        assert!(bar.gaps.iter().any(|(from, to)| (*from..*to).contains(&8_000_000)), "{id}: {:?}", bar.gaps);
+    }
+    assert!(remarks > 0);
+}
+
+#[test]
+fn compare_names_a_stabilisation_only_if_it_binds_the_adversary() {
+    for (stop_ms, is_named) in [(4000, false), (6000, true)] {
+        let recording =
+            against_adversary("asynchronous", &format!(r#"{{"at_ms": {stop_ms}, "do": "stop-adversary"}}"#));
+        let conditions = internal::conditions(&Comparing::new(recording, Kind::Networks).unwrap(), 1);
+        assert_eq!(conditions.contains("stabilises at 5.0 s"), is_named, "{conditions}");
+    }
+}

@@ -22,13 +22,38 @@ pub(super) struct ActiveRun {
     pub committed: u64,
     /// The start and end of each stall.
     pub gaps: Vec<(u64, u64)>,
+    /// The longest interval without a commit that is not a stall.
+    pub max_pause_us: u64,
+    /// The index of the script's next step, as of the last call of [`ActiveRun::note_faults`].
+    next_step: usize,
+    /// Whether the protocol has lacked the nodes that it needs at some time since the last commit.
+    has_lacked_quorum: bool,
     /// Records the reasons for stalls. `None` if the run is not drawn.
     pub observer: Option<StallObserver>,
 }
 
 impl ActiveRun {
     pub fn new(bar: usize, world: World, observer: Option<StallObserver>) -> ActiveRun {
-        ActiveRun { bar, world, first_commit_at: None, last_commit_at: 0, committed: 0, gaps: Vec::new(), observer }
+        ActiveRun {
+            bar,
+            world,
+            first_commit_at: None,
+            last_commit_at: 0,
+            committed: 0,
+            gaps: Vec::new(),
+            max_pause_us: 0,
+            next_step: 0,
+            has_lacked_quorum: false,
+            observer,
+        }
+    }
+
+    /// Checks for a quorum if the last event was a step of the script.
+    pub fn note_faults(&mut self) {
+        if self.next_step != self.world.next_step() {
+            self.next_step = self.world.next_step();
+            self.has_lacked_quorum |= !self.world.can_progress();
+        }
     }
 
     /// Ends the interval since the last commit, at a new commit or at the end of the run. Records a long interval as a
@@ -40,12 +65,16 @@ impl ActiveRun {
         self.first_commit_at.get_or_insert(now);
 
         let mut stall = None;
-        if !is_start_up && now - self.last_commit_at > self.stall_threshold() {
+        let pause_us = if is_start_up { 0 } else { now - self.last_commit_at };
+        if pause_us > self.stall_threshold() {
             let gap = (self.last_commit_at, now);
             self.gaps.push(gap);
             let recovers = committed > self.committed;
             stall = self.observer.as_mut().map(|observer| observer.finish_stall(gap, &self.world, recovers));
+        } else {
+            self.max_pause_us = self.max_pause_us.max(pause_us);
         }
+        self.has_lacked_quorum = self.has_lacked_quorum && !self.world.can_progress();
         self.last_commit_at = now;
         self.committed = committed;
         if let Some(observer) = &mut self.observer {
@@ -55,6 +84,9 @@ impl ActiveRun {
     }
 
     fn stall_threshold(&self) -> u64 {
+        if self.has_lacked_quorum {
+            return STALL_THRESHOLD_US;
+        }
         let world = &self.world;
         let protocol = world.scenario().protocol;
         if !world.has_active_adversary() {

@@ -36,7 +36,7 @@ pub mod internal {
         format!("{} {omitted}", run_conditions(comparing, bar)).trim().to_owned()
     }
 
-    /// Returns what a reader needs to judge a bar: its timeout, its network and a broken assumption.
+    /// Returns what a reader needs to judge a bar: its timeout, its network, a broken assumption and long pauses.
     pub fn run_conditions(comparing: &Comparing, bar: usize) -> String {
         let scenario = &comparing.comparison.bars[bar].scenario;
         let network = super::words::network_conditions(scenario, super::faults::changed_delays(scenario));
@@ -45,6 +45,7 @@ pub mod internal {
             (!network.is_empty()).then(|| network.join(" ")),
             super::words::gst(&comparing.comparison, bar),
             crate::network_panel::words::assumes_tcp(scenario),
+            super::words::long_pauses(comparing.max_pauses_us[bar]),
         ];
         sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
@@ -179,6 +180,8 @@ pub struct Comparing {
     active: Option<ActiveRun>,
     /// For each bar, its stalls with their reasons.
     stalls: Vec<Vec<Stall>>,
+    /// For each bar, its longest interval without a commit that is not a stall.
+    max_pauses_us: Vec<u64>,
     /// For each bar, the time of its first violation, in µs.
     violations: Vec<Option<u64>>,
     /// For each bar, the leader faults that were skipped for lack of a leader.
@@ -247,6 +250,7 @@ impl Comparing {
             queue,
             active: None,
             stalls: vec![Vec::new(); scenarios.len()],
+            max_pauses_us: vec![0; scenarios.len()],
             violations: vec![None; scenarios.len()],
             missed: vec![Vec::new(); scenarios.len()],
             omissions,
@@ -289,6 +293,7 @@ impl Comparing {
             }
             let has_ended = !run.world.step() || run.world.now() >= span;
             let now = if has_ended { span } else { run.world.now() };
+            run.note_faults();
             let is_drawn = run.observer.is_some();
             if is_drawn && run.world.monitor().violated().is_some() {
                 self.violations[run.bar].get_or_insert(now);
@@ -342,6 +347,7 @@ impl Comparing {
         bar.begins = run.first_commit_at.unwrap_or(span);
         bar.gaps = run.gaps;
         bar.confirmed = run.committed;
+        self.max_pauses_us[run.bar] = run.max_pause_us;
         let shown = self.comparison.faults.iter().filter(|fault| fault.from < span);
         self.missed[run.bar] = shown.filter(|fault| faults::is_missed(fault, &run.world)).cloned().collect();
         let is_missed = |omission: &Omission| {

@@ -2,6 +2,7 @@
 //! faults. Each run is drawn as a *bar* that shows when it commits and when it stalls. Times are in µs, and `span` is
 //! the length of the time axis.
 
+use crate::compare::stalls::STALL_THRESHOLD_US;
 use crate::compare::{Bar, Comparison, Fault, FaultChoice, Kind, NEVER, Reason, Stall, byzantine, has_leader};
 use crate::network_panel;
 use consensus_engine::internal::replay::{hit_nodes, sides};
@@ -9,7 +10,7 @@ use consensus_engine::properties::Name;
 use consensus_engine::protocol::{LeaderModel, NodeId, NodeSet, Problem, growing_timeouts};
 use consensus_engine::scenario::{FOLLOWER, LEADER, Lateness, Model, Scenario, Verb};
 use consensus_narration::details::words::guarantee;
-use consensus_views::english::{are, count, joined, nodes, number, upper};
+use consensus_views::english::{are, count, joined, nodes, number, short_seconds, upper};
 use consensus_views::setup;
 use consensus_views::state::origin::missing_rule;
 use indexmap::IndexMap;
@@ -102,6 +103,13 @@ pub(super) fn network_conditions(
     sentences
 }
 
+/// Says that a bar is solid during pauses that would be stalls in an ordinary run, if it is.
+pub(super) fn long_pauses(max_pause_us: u64) -> Option<String> {
+    let longest = short_seconds(max_pause_us);
+    (max_pause_us > STALL_THRESHOLD_US)
+        .then(|| format!("The solid part has pauses of up to {longest}, which count as slow progress here."))
+}
+
 /// Says that a partially synchronous run ends before GST, or else when Δ begins to bind its adversary.
 pub(super) fn gst(comparison: &Comparison, bar: usize) -> Option<String> {
     let bar = &comparison.bars[bar];
@@ -112,13 +120,17 @@ pub(super) fn gst(comparison: &Comparison, bar: usize) -> Option<String> {
     if faults.iter().any(|fault| fault.from < fault.to && fault.to == comparison.span) {
         return Some("This run ends before GST.".to_owned());
     }
-    if !bar.has_adversary() {
-        return None;
+    let mut is_adversary_active = false;
+    let mut bound_from_us = None;
+    for (at_us, step) in setup::steps_with_times(&bar.scenario.script) {
+        if step.verb.changes_adversary() {
+            is_adversary_active = step.verb == Verb::StartAdversary;
+        }
+        if step.verb.changes_stability() || step.verb == Verb::StartAdversary {
+            bound_from_us = (is_adversary_active && step.verb == Verb::Stabilize).then_some(at_us);
+        }
     }
-    let steps = setup::steps_with_times(&bar.scenario.script);
-    let changes = steps.filter(|(_, step)| step.verb.changes_stability() || step.verb == Verb::StartAdversary);
-    let (at_us, last_change) = changes.last()?;
-    (last_change.verb == Verb::Stabilize).then(|| format!("The network stabilises at {} s.", rounded_seconds(at_us)))
+    bound_from_us.map(|at_us| format!("The network stabilises at {} s.", rounded_seconds(at_us)))
 }
 
 fn bar_name(bar: &Bar, kind: Kind) -> String {
@@ -536,6 +548,6 @@ pub fn described(bar: &Bar) -> String {
     let entries = format!("{} {}", bar.confirmed, if bar.confirmed == 1 { "entry" } else { "entries" });
     match longest {
         0 => format!("{entries} committed; never stalled"),
-        _ => format!("{entries} committed; stalled for at most {}", consensus_views::english::short_seconds(longest)),
+        _ => format!("{entries} committed; stalled for at most {}", short_seconds(longest)),
     }
 }
