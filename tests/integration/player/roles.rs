@@ -9,7 +9,7 @@ use consensus_engine::scenario::condition::NodeState;
 use consensus_engine::scenario::{Action, LEADER, Lateness, Model, Recording, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, Random, World};
-use consensus_player::compare::{Comparing, FaultChoice, Kind, Reason, internal, words};
+use consensus_player::compare::{Comparing, FaultChoice, Kind, Reason, SEEDS, internal, words};
 use consensus_player::player::{Player, changes};
 use consensus_views::english::short_seconds;
 use consensus_views::setup;
@@ -469,4 +469,23 @@ fn compare_names_a_stabilisation_only_if_it_binds_the_adversary() {
         let conditions = internal::conditions(&Comparing::new(recording, Kind::Networks).unwrap(), 1);
         assert_eq!(conditions.contains("stabilises at 5.0 s"), is_named, "{conditions}");
     }
+}
+
+#[test]
+fn compare_counts_the_dots_whose_runs_skip_a_fault() {
+    let text = r#"{"version": 1, "protocol": "raft", "nodes": 3, "seed": 1, "network": {"model": "synchronous"},
+                   "clients": {"count": 1, "operations": 100}, "stop": {"at_ms": 60000},
+                   "script": [{"at_ms": 220, "do": "crash", "node": "leader", "optional": true}]}"#;
+    let scenario = Scenario::from_json(text).unwrap();
+    let mut comparing = Comparing::new(Recording::new(scenario.clone()), Kind::Networks).unwrap();
+    while comparing.advance(10_000) {}
+    let mut source = scenario;
+    source.clients = comparing.comparison.bars[0].scenario.clients.clone();
+    let skips = |seed: &u64| hits(Recording::new(Scenario { seed: *seed, ..source.clone() }), 300_000).0.is_empty();
+    let skipping = (2..=SEEDS).filter(skips).count();
+    let conditions = internal::conditions(&comparing, 0);
+    assert!(
+        skipping > 0 && conditions.contains(&format!("in {skipping} of the other runs")),
+        "{skipping}: {conditions}"
+    );
 }

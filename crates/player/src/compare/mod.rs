@@ -36,7 +36,8 @@ pub mod internal {
         format!("{} {omitted}", run_conditions(comparing, bar)).trim().to_owned()
     }
 
-    /// Returns what a reader needs to judge a bar: its timeout, its network, a broken assumption and long pauses.
+    /// Returns what a reader needs to judge a bar: its timeout, its network, a broken assumption, long pauses, and
+    /// the other seeds whose faults differ.
     pub fn run_conditions(comparing: &Comparing, bar: usize) -> String {
         let scenario = &comparing.comparison.bars[bar].scenario;
         let network = super::words::network_conditions(scenario, super::faults::changed_delays(scenario));
@@ -46,6 +47,7 @@ pub mod internal {
             super::words::gst(&comparing.comparison, bar),
             crate::network_panel::words::assumes_tcp(scenario),
             super::words::long_pauses(comparing.max_pauses_us[bar]),
+            super::words::inexact_runs(comparing.inexact_runs[bar]),
         ];
         sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
@@ -188,6 +190,8 @@ pub struct Comparing {
     missed: Vec<Vec<Fault>>,
     /// For each bar, the other faults that its run lacks or changes.
     omissions: Vec<Vec<Omission>>,
+    /// For each bar, the number of runs that are not drawn, and skip or change a fault.
+    inexact_runs: Vec<usize>,
     /// For each bar, the roles that its faults follow.
     roles: Vec<FaultRoles>,
     /// The original run's leader, if it is Byzantine. Every run moves that fault to its own leader.
@@ -254,6 +258,7 @@ impl Comparing {
             violations: vec![None; scenarios.len()],
             missed: vec![Vec::new(); scenarios.len()],
             omissions,
+            inexact_runs: vec![0; scenarios.len()],
             roles,
             byzantine_leader,
             left_out,
@@ -340,6 +345,8 @@ impl Comparing {
         let is_drawn = bar.awaits_first_run();
         bar.still.push(run.gaps.iter().map(|(from, to)| to - from).sum());
         if !is_drawn {
+            let is_inexact = replay::skipped(&run.world).chain(replay::inexact(&run.world)).next().is_some();
+            self.inexact_runs[run.bar] += usize::from(is_inexact);
             return;
         }
         bar.scenario = Rc::new(Scenario::clone(run.world.scenario()));

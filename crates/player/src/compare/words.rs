@@ -110,6 +110,11 @@ pub(super) fn long_pauses(max_pause_us: u64) -> Option<String> {
         .then(|| format!("The solid part has pauses of up to {longest}, which count as slow progress here."))
 }
 
+/// Says how many of a bar's dots stand for runs that skip or change a fault, if any does.
+pub(super) fn inexact_runs(runs: usize) -> Option<String> {
+    (runs > 0).then(|| format!("A fault is skipped or different in {runs} of the other runs (dots)."))
+}
+
 /// Says that a partially synchronous run ends before GST, or else when Δ begins to bind its adversary.
 pub(super) fn gst(comparison: &Comparison, bar: usize) -> Option<String> {
     let bar = &comparison.bars[bar];
