@@ -480,7 +480,7 @@ fn compare_counts_the_dots_whose_runs_skip_a_fault() {
     let mut comparing = Comparing::new(Recording::new(scenario.clone()), Kind::Networks).unwrap();
     while comparing.advance(10_000) {}
     let mut source = scenario;
-    source.clients = comparing.comparison.bars[0].scenario.clients.clone();
+    source.clients = comparing.comparison.bars[0].scenario.clients;
     let skips = |seed: &u64| hits(Recording::new(Scenario { seed: *seed, ..source.clone() }), 300_000).0.is_empty();
     let skipping = (2..=SEEDS).filter(skips).count();
     let conditions = internal::conditions(&comparing, 0);
