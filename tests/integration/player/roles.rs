@@ -489,3 +489,42 @@ fn compare_counts_the_dots_whose_runs_skip_a_fault() {
         "{skipping}: {conditions}"
     );
 }
+
+#[test]
+fn compare_counts_the_commits_on_the_shorter_branch_of_a_fork() {
+    let text = r#"{"version": 1, "protocol": "pbft", "nodes": 7, "seed": 113, "stop": {"at_ms": 60000},
+        "settings": {"liars": 1, "first_liar": 0, "lie_from_ms": 1252},
+        "network": {"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "drift_ppm": 200, "links": "in-order"},
+        "clients": {"count": 3, "operations": 1000000, "think_ms": 500, "timeout_ms": 300, "asks_all": true},
+        "script": [{"at_ms": 2916, "do": "crash", "node": 2}, {"at_ms": 4211, "do": "slow", "node": 3, "by_ms": 200}]}"#;
+    let mut forked_commits = 0;
+    for bar in compare(Recording::new(Scenario::from_json(text).unwrap())).comparison.bars {
+        let mut session = Session::new(Scenario::clone(&bar.scenario)).unwrap();
+        session.run();
+        let world = session.world();
+        let honest = NodeId::all(7).filter(|node| !world.byzantine_nodes().contains(*node));
+        let mut deliveries = Vec::from_iter(honest.flat_map(|node| world.application(node).delivered.iter()));
+        deliveries.sort_by_key(|delivery| delivery.event);
+        let mut entries = BTreeSet::new();
+        let mut frontier = 0;
+        for delivery in deliveries.into_iter().filter(|delivery| entries.insert((delivery.position, delivery.command)))
+        {
+            let at_us = world.trace().events[delivery.event as usize].at;
+            let is_in_gap = bar.gaps.iter().any(|(from, to)| *from < at_us && at_us < *to);
+            assert!(!is_in_gap, "{}: {delivery:?} at {at_us} µs", bar.scenario.protocol.id);
+            forked_commits += usize::from(delivery.position <= frontier);
+            frontier = frontier.max(delivery.position);
+        }
+    }
+    assert!(forked_commits > 0);
+}
+
+#[test]
+fn compare_names_every_row_that_is_stalled_at_the_end() {
+    let mut comparison = compare(Recording::new(setup::opening())).comparison;
+    let span = comparison.span;
+    comparison.bars[1].gaps = vec![(span - 400_000, span)];
+    assert_eq!(words::headline(&comparison, Kind::Protocols).0, "One of six stalls for a while.");
+    comparison.bars[2].gaps = vec![(span - 2_000_000, span)];
+    assert_eq!(words::headline(&comparison, Kind::Protocols).0, "Still stalled at the end: Raft and Zab.");
+}

@@ -1,8 +1,9 @@
 //! Tracks when one run of a comparison commits, and records each long interval without a commit as a stall.
 
 use super::stalls::{STALL_THRESHOLD_US, Stall, StallObserver};
-use consensus_engine::protocol::LeaderModel;
+use consensus_engine::protocol::{Command, LeaderModel, NodeId};
 use consensus_engine::simulation::World;
+use std::collections::BTreeSet;
 
 /// The stall threshold of a leaderless protocol under an adversary, which slows it down without stopping it.
 const SLOWED_STALL_THRESHOLD_US: u64 = 8_000_000;
@@ -20,6 +21,10 @@ pub(super) struct ActiveRun {
     last_commit_at: u64,
     /// The highest log index committed so far.
     pub committed: u64,
+    /// The entries that any node has delivered, with their indexes. After a fork, one index has several.
+    entries: BTreeSet<(u64, Command)>,
+    /// For each node, how many of its deliveries have been added to `entries`.
+    seen_deliveries: Vec<usize>,
     /// The start and end of each stall.
     pub gaps: Vec<(u64, u64)>,
     /// The longest interval without a commit that is not a stall.
@@ -36,6 +41,8 @@ impl ActiveRun {
     pub fn new(bar: usize, world: World, observer: Option<StallObserver>) -> ActiveRun {
         ActiveRun {
             bar,
+            entries: BTreeSet::new(),
+            seen_deliveries: vec![0; world.scenario().nodes.into()],
             world,
             first_commit_at: None,
             last_commit_at: 0,
@@ -48,6 +55,20 @@ impl ActiveRun {
         }
     }
 
+    /// Returns whether the last event has committed a new entry, on any branch of the log.
+    pub fn poll_commit(&mut self) -> bool {
+        let known = self.entries.len();
+        for (node, seen) in NodeId::all(self.seen_deliveries.len()).zip(&mut self.seen_deliveries) {
+            let delivered = &self.world.application(node).delivered;
+            // A restart can shorten the list.
+            if delivered.len() > *seen {
+                self.entries.extend(delivered.from(*seen).map(|delivery| (delivery.position, delivery.command)));
+            }
+            *seen = delivered.len();
+        }
+        self.entries.len() > known || self.world.max_delivered_index() > self.committed
+    }
+
     /// Checks for a quorum if the last event was a step of the script.
     pub fn note_faults(&mut self) {
         if self.next_step != self.world.next_step() {
@@ -56,9 +77,9 @@ impl ActiveRun {
         }
     }
 
-    /// Ends the interval since the last commit, at a new commit or at the end of the run. Records a long interval as a
-    /// gap, and returns it as a stall if the run is drawn.
-    pub fn close_interval(&mut self, now: u64) -> Option<Stall> {
+    /// Ends the interval since the last commit, at a new commit (`recovers`) or at the end of the run. Records a long
+    /// interval as a gap, and returns it as a stall if the run is drawn.
+    pub fn close_interval(&mut self, now: u64, recovers: bool) -> Option<Stall> {
         let committed = self.world.max_delivered_index();
         // The time before the first commit is start-up rather than a stall, unless the run never commits.
         let is_start_up = self.first_commit_at.is_none() && committed > 0;
@@ -69,7 +90,6 @@ impl ActiveRun {
         if pause_us > self.stall_threshold() {
             let gap = (self.last_commit_at, now);
             self.gaps.push(gap);
-            let recovers = committed > self.committed;
             stall = self.observer.as_mut().map(|observer| observer.finish_stall(gap, &self.world, recovers));
         } else {
             self.max_pause_us = self.max_pause_us.max(pause_us);

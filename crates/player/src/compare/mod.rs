@@ -304,9 +304,9 @@ impl Comparing {
                 self.violations[run.bar].get_or_insert(now);
             }
             // Each commit ends an interval without progress. A long interval is recorded as a stall.
-            let has_new_commit = run.world.max_delivered_index() > run.committed;
+            let has_new_commit = run.poll_commit();
             if has_new_commit || has_ended {
-                let stall = run.close_interval(now);
+                let stall = run.close_interval(now, has_new_commit);
                 self.stalls[run.bar].extend(stall);
             } else if let Some(observer) = &mut run.observer {
                 observer.poll(&run.world);

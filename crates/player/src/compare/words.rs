@@ -244,15 +244,21 @@ pub(super) fn subjects(comparison: &Comparison, stalls: &[Vec<Stall>]) -> Vec<us
         matching.map(|(index, _)| index).collect()
     };
     let worst_first = [Outcome::Violates, Outcome::StaysStalled];
-    let stalled_at_end =
-        || (0..outcomes.len()).filter(|index| ends_stalled(&comparison.bars[*index], comparison.span)).collect();
-    worst_first.into_iter().map(indexes_with).find(|indexes| !indexes.is_empty()).unwrap_or_else(stalled_at_end)
+    let worst = worst_first.into_iter().map(indexes_with).find(|indexes| !indexes.is_empty());
+    worst.unwrap_or_else(|| stalled_at_end(&outcomes, comparison.span))
 }
 
-/// Returns whether a run ends in a stall that has lasted for longer than an ordinary election.
-fn ends_stalled(bar: &Bar, span: u64) -> bool {
+/// Returns the indexes of all runs that end in a stall, if one of these stalls is longer than an ordinary election.
+fn stalled_at_end(outcomes: &[(&Bar, Outcome)], span: u64) -> Vec<usize> {
     const MIN_STALL_US: u64 = 1_000_000;
-    bar.gaps.last().is_some_and(|(from, to)| *to >= span && to - from >= MIN_STALL_US)
+    let last_stall_us = |index: usize| {
+        let (bar, _) = outcomes[index];
+        bar.gaps.last().filter(|(_, to)| *to >= span).map(|(from, to)| to - from)
+    };
+    if (0..outcomes.len()).filter_map(last_stall_us).all(|us| us < MIN_STALL_US) {
+        return Vec::new();
+    }
+    (0..outcomes.len()).filter(|index| last_stall_us(*index).is_some()).collect()
 }
 
 /// Returns a title about the bar `own`, if the usual title would name only other protocols that stall.
@@ -331,7 +337,7 @@ fn stalls_title(outcomes: &[(&Bar, Outcome)], span: u64, kind: Kind) -> String {
     };
     let lasting = names(Outcome::StaysStalled);
     let stalled_at_end =
-        Vec::from_iter(outcomes.iter().filter(|(bar, _)| ends_stalled(bar, span)).map(|(bar, _)| bar_name(bar, kind)));
+        Vec::from_iter(stalled_at_end(outcomes, span).into_iter().map(|index| bar_name(outcomes[index].0, kind)));
     let total = number(outcomes.len());
     let stalled_count = outcomes.len() - names(Outcome::NeverStalls).len();
     let verb_suffix = |count: usize| if count == 1 { "s" } else { "" };
