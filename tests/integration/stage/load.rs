@@ -217,6 +217,28 @@ fn a_client_that_has_given_up_causes_no_outage() {
 }
 
 #[test]
+fn no_outage_is_marked_while_one_branch_of_a_fork_commits() {
+    // The crash stops the longer branch. n5 is on the other one.
+    let json = r#"{"version": 1, "protocol": "raft", "nodes": 7, "seed": 113, "stop": {"at_ms": 6000},
+        "settings": {"election_timeout_ms": [600, 700], "liars": 1, "first_liar": 0, "lie_from_ms": 1252},
+        "network": {"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "drift_ppm": 200, "links": "in-order"},
+        "clients": {"count": 3, "operations": 1000000, "think_ms": 100, "timeout_ms": 300, "asks_all": true},
+        "script": [{"at_ms": 1253, "do": "propose", "node": 0, "value": "red"}, {"do": "propose", "node": 0, "value": "blue"},
+        {"at_ms": 2916, "do": "crash", "node": 2}]}"#;
+    let mut player = player_of(&Scenario::from_json(json).unwrap());
+    while player.shown() < 5_000_000 {
+        player.run_to(player.shown() + 100_000);
+    }
+    player.view();
+    let world = player.session().world();
+    assert!(world.monitor().violated().is_some());
+    for delivery in world.application(NodeId(5)).delivered.iter() {
+        let at = world.trace().events[delivery.event as usize].at;
+        assert!(!player.outages().iter().any(|outage| outage.from < at && at < outage.to), "{delivery:?} at {at} µs");
+    }
+}
+
+#[test]
 fn a_leader_crash_is_an_outage_even_if_the_clients_are_idle() {
     for id in ["raft", "multi-paxos", "zab", "vr", "pbft"] {
         for delay_ms in (1000..3500).step_by(70) {

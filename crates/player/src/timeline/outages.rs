@@ -9,6 +9,7 @@ use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::World;
 use consensus_views::english::short_seconds;
 use consensus_views::state::run;
+use consensus_views::state::violation::BrokenGuarantee;
 
 /// The shortest interval without a leader that is an outage although no client waits.
 const MIN_VACANCY_US: u64 = 100_000;
@@ -53,6 +54,11 @@ impl Outage {
     pub fn last_label(self) -> String {
         format!("last outage: {}", short_seconds(self.to - self.from))
     }
+
+    /// Returns a shorter form of [`Outage::last_label`].
+    pub fn short_last_label(self) -> String {
+        format!("last: {}", short_seconds(self.to - self.from))
+    }
 }
 
 /// An interval in which a client waits, or no node leads.
@@ -73,7 +79,15 @@ pub(crate) fn find(world: &World, steps: &[(u64, u64)], end: u64) -> Vec<Outage>
     let commits = steps.iter().rev().map(|(at, _)| *at);
     let mut next = end;
     let outages = commits.chain([0]).flat_map(|commit| between(world, commit, std::mem::replace(&mut next, commit)));
-    outages.take(MAX_OUTAGES).collect()
+    // After a fork, `steps` lacks the commits on the shorter branch.
+    let forked_at = fork_time(world).unwrap_or(u64::MAX);
+    outages.filter(|outage| outage.to <= forked_at).take(MAX_OUTAGES).collect()
+}
+
+/// Returns when two nodes delivered different commands at one index, if they have.
+fn fork_time(world: &World) -> Option<u64> {
+    let fork = BrokenGuarantee::of(world).filter(|broken| broken.disagreement.is_some())?;
+    Some(world.trace().events.get(fork.event as usize)?.at)
 }
 
 /// Returns the outages between a commit and the next one at `to`, the newest first.

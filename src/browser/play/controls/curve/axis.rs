@@ -65,27 +65,29 @@ impl LabelRow {
     fn add_outage(&mut self, outage: Outage, outages: &[Outage], is_in_outage: bool) -> Option<Html> {
         let axis = self.axis;
         let middle = u64::midpoint(outage.from, outage.to);
-        let is_below_another = |text: &str| {
-            let left = axis.centred(middle, text);
+        let is_below_another = |left: f64, text: &str| {
             let mut others = outages.iter().filter(|other| **other != outage);
             others.any(|other| axis.x(other.from) < left + axis.text_width(text) && left < axis.x(other.to))
         };
-        let [full, short, bare] = outage.labels();
-        let mut texts = Vec::new();
+        let [full, short, bare] = &outage.labels();
+        let last_labels = [outage.last_label(), outage.short_last_label()];
+        let [last, short_last] = &last_labels;
         let is_newest = outages.first() == Some(&outage);
-        if is_newest {
+        let texts = match (is_newest, is_in_outage) {
+            (true, true) => &[full, last, short, short_last, bare][..],
             // While the log grows again, "no commit" would seem to describe the present.
-            texts.push(if is_in_outage && !is_below_another(&full) { full } else { outage.last_label() });
-            texts.push(short);
-        } else if !is_below_another(&short) {
-            texts.push(short);
-        }
-        texts.push(bare);
+            (true, false) => &[last, short, short_last, bare],
+            (false, _) => &[short, bare],
+        };
         // The newest outage is labelled right after the GST, and moves to its left if both share a row.
         let gst_left = if is_newest { self.occupied.first().map(|gst| gst.start - MIN_LABEL_GAP) } else { None };
         let label = texts.iter().find_map(|text| {
+            let centred = axis.centred(middle, text);
             let before_gst = gst_left.map(|right| (right - axis.text_width(text)).floor()).filter(|left| *left >= 0.0);
-            let mut lefts = [axis.centred(middle, text)].into_iter().chain(before_gst);
+            let is_unambiguous = |left: &f64| {
+                last_labels.contains(text) || (*text == bare && *left == centred) || !is_below_another(*left, text)
+            };
+            let mut lefts = [centred].into_iter().chain(before_gst).filter(is_unambiguous);
             lefts.find_map(|left| self.try_add(left, text, Some("outage-label")))
         })?;
         self.pad_last();
