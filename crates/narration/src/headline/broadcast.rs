@@ -106,6 +106,7 @@ fn order_summary(situation: Situation<'_>, orders: &Orders) -> Summary {
         counterexample.is_some().then(|| Suggestion::new(words::NUMBER_THEM, Try::Protocol("sequencer")));
     let all_nodes_up = cluster.crashed().is_empty() && world.started(last_node);
     Summary::titled(title)
+        .with_emphasis(if keeps_promise { OrderClaim::no_reply(world) } else { None })
         .with_emphasis(counterexample.map(OrderClaim::Lacks))
         .with_emphasis(only_at_crashed(situation))
         .with_body(ordering_rule)

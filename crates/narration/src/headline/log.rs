@@ -6,7 +6,7 @@
 mod elections;
 mod tour;
 
-use super::faults::Faults;
+use super::faults::{Faults, has_slowdown};
 use super::network;
 use super::suggestion::Suggestion;
 use super::summary::{Situation, Summary};
@@ -79,8 +79,8 @@ fn split_brain(situation: Situation<'_>, logs: &Logs, leader: NodeId, isolated: 
 fn leader_in_partition(situation: Situation<'_>, logs: &Logs, leader: NodeId) -> Summary {
     let cluster = situation.cluster;
     let others = NodeSet::all(cluster.nodes.len()).difference(cluster.side(leader).nodes);
-    let explanation = entry_of_earlier_epoch(logs, leader).unwrap_or(reachability(situation, leader));
-    Summary::titled(LogClaim::LeadsWithout { leader, others }).with_body([explanation])
+    let explanation = entry_of_earlier_epoch(logs, leader).or_else(|| working_quorum(situation, leader));
+    Summary::titled(LogClaim::LeadsWithout { leader, others }).with_body(explanation)
 }
 
 /// Counts the participating nodes that `leader` can exchange messages with, including itself.
@@ -91,6 +91,12 @@ fn reachable_count(situation: Situation<'_>, leader: NodeId) -> usize {
 /// Returns the claim that compares the number of nodes that `leader` reaches with the quorum size.
 fn reachability(situation: Situation<'_>, leader: NodeId) -> LogClaim {
     LogClaim::Reaches { leader, reached: reachable_count(situation, leader), quorum: situation.quorum() }
+}
+
+/// Returns the [`reachability`] of a leader that has a quorum, unless there is a slowdown. A slowed node may time out
+/// again and again, so the leader cannot count on it.
+fn working_quorum(situation: Situation<'_>, leader: NodeId) -> Option<LogClaim> {
+    (!has_slowdown(situation.world)).then(|| reachability(situation, leader))
 }
 
 /// Names the nodes that are still recovering and so do not count towards a quorum, if there are any.
@@ -277,7 +283,7 @@ fn title_after_fault(situation: Situation<'_>, faults: &Faults, fault: Event, le
 /// Adds how cut links or unavailable nodes affect the leader's quorum, or the commit rule if there are none.
 fn add_quorum_status(situation: Situation<'_>, summary: Summary, leader: NodeId) -> Summary {
     if let Some(cut) = situation.cut() {
-        return summary.with_body([cut]).with_body([reachability(situation, leader)]);
+        return summary.with_body([cut]).with_body(working_quorum(situation, leader));
     }
     let unavailable = situation.unavailable_nodes();
     if unavailable.is_empty() {
@@ -286,7 +292,8 @@ fn add_quorum_status(situation: Situation<'_>, summary: Summary, leader: NodeId)
     let not_in_title: Vec<Statement> =
         unavailable.into_iter().map(Statement::from).filter(|claim| !summary.title.contains(claim)).collect();
     let spare = run::taking_part(situation.world).len() - situation.quorum().need;
-    summary.with_body(not_in_title).with_body([NodeClaim::Spare(spare)])
+    let is_certain = spare == 0 || !has_slowdown(situation.world);
+    summary.with_body(not_in_title).with_body(is_certain.then_some(NodeClaim::Spare(spare)))
 }
 
 /// Returns whether the leader has every committed command.

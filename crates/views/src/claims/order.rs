@@ -2,8 +2,10 @@
 //! that order without a leader: Lamport's, a log built on FloodSet, and a randomised log. The comment on each variant
 //! defines when it is true.
 
+use crate::colour;
 use crate::english::{count, nodes, upper};
 use crate::protocols::broadcast::counterexample::{Counterexample, Order};
+use crate::setup::prelude::{QUESTION, REPLY};
 use crate::state::origin::is_correct_built_in;
 use crate::state::run;
 use consensus_engine::properties::Assumption;
@@ -46,6 +48,9 @@ pub enum OrderClaim {
     /// These deliveries do not keep an order that the broadcast does not promise.
     #[doc(hidden)]
     Lacks(Counterexample),
+    /// The sender of the prelude's reply had not delivered the question, because a fault held that up.
+    #[doc(hidden)]
+    NoReply,
 }
 
 /// Returns the nodes that have started, and are down or paused.
@@ -66,6 +71,22 @@ impl OrderClaim {
             claims.extend(OrderClaim::progress_claim(world));
         }
         claims
+    }
+
+    /// Returns [`OrderClaim::NoReply`] if a node has delivered the reply first, in a run that keeps causal or total order.
+    #[doc(hidden)]
+    pub fn no_reply(world: &World) -> Option<OrderClaim> {
+        const MAX_SEARCHED: usize = 64;
+        if Order::promised_by(world.scenario().protocol) < Some(Order::Causal) {
+            return None;
+        }
+        let is_reversed = |node: NodeId| {
+            let deliveries = world.application(node).delivered.iter().take(MAX_SEARCHED);
+            let names = deliveries.map(|delivery| colour::name(delivery.command, world.values()));
+            let mut pair = names.filter(|name| name == QUESTION || name == REPLY);
+            pair.next().is_some_and(|first| first == REPLY) && pair.any(|name| name == QUESTION)
+        };
+        run::nodes(world).any(is_reversed).then_some(OrderClaim::NoReply)
     }
 
     /// Returns [`OrderClaim::GoesOn`] if a quorum makes progress despite unreachable nodes or an adversary.
@@ -120,6 +141,7 @@ impl OrderClaim {
             }
             .to_owned(),
             OrderClaim::Lacks(ref counterexample) => counterexample.sentence(),
+            OrderClaim::NoReply => format!("“{REPLY}” is no reply: its sender had not delivered “{QUESTION}” yet."),
             OrderClaim::WaitsForAll => {
                 "This protocol waits for every node. A silent node might only be slow, with an earlier message in flight."
                     .to_owned()

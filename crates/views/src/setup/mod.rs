@@ -8,7 +8,7 @@ pub mod delays;
 mod families;
 pub mod liars;
 mod networks;
-mod prelude;
+pub(crate) mod prelude;
 #[doc(hidden)]
 pub mod restart;
 pub mod setting_words;

@@ -22,8 +22,10 @@ const SLOW_US: u64 = 36 * MS;
 const SENDING_US: u64 = 2 * MS;
 /// The time by which every prelude has ended, µs.
 const END_US: u64 = 300 * MS;
+pub(crate) const QUESTION: &str = "2+2?";
+pub(crate) const REPLY: &str = "4";
 /// The values that preludes propose, each at a whole millisecond after the start.
-const VALUES: [&str; 6] = ["1st", "2nd", "2+2?", "4", "red", "blue"];
+const VALUES: [&str; 6] = ["1st", "2nd", QUESTION, REPLY, "red", "blue"];
 
 /// Gives a run its protocol's prelude, if there is one, and links on which messages can overtake each other.
 pub(super) fn with_prelude(mut scenario: Scenario) -> Scenario {
@@ -72,11 +74,11 @@ fn add_conversation(scenario: &mut Scenario) {
     broadcast(scenario, 13 * MS, asker, "2nd", &[(listener, FAST_US)]);
 
     let asked_at = 70 * MS;
-    broadcast(scenario, asked_at, asker, "2+2?", &[(replier, FAST_US), (listener, SLOW_US)]);
+    broadcast(scenario, asked_at, asker, QUESTION, &[(replier, FAST_US), (listener, SLOW_US)]);
     // The reply must follow the question's delivery, whose time depends on the protocol.
     let heard_at = first_time(scenario, |world| world.application(replier).position >= 3).unwrap_or(asked_at);
     let replied_at = (heard_at + SENDING_US).next_multiple_of(MS);
-    broadcast(scenario, replied_at, replier, "4", &[(listener, FAST_US)]);
+    broadcast(scenario, replied_at, replier, REPLY, &[(listener, FAST_US)]);
 
     let concurrent_at = replied_at + 50 * MS;
     broadcast(scenario, concurrent_at, replier, "red", &[]);

@@ -58,6 +58,38 @@ fn a_cut_link_is_not_blamed_for_an_election_that_another_fault_has_caused() {
 }
 
 #[test]
+fn a_slowed_node_is_not_counted_as_a_spare_one() {
+    for is_slowed in [false, true] {
+        let (mut session, leader) = run_with_leader(setup::opening());
+        let followers: Vec<NodeId> = NodeId::all(5).filter(|node| *node != leader).collect();
+        if is_slowed {
+            assert!(session.perform(Verb::Slow { node: followers[0], by_us: 30_000 }));
+        }
+        let faults = [Verb::Crash { node: followers[1] }, Verb::Cut { from: followers[2], to: followers[3] }];
+        for (fault, count) in faults.into_iter().zip(["would survive", "can count on"]) {
+            assert!(session.perform(fault));
+            let (_, body) = &view(&mut session).headline.lead;
+            assert_eq!(body.contains(count), !is_slowed, "{body}");
+        }
+    }
+}
+
+#[test]
+fn an_answer_that_was_sent_before_its_question_arrived_is_not_passed_off_as_a_reply() {
+    for is_slowed in [false, true] {
+        let scenario = setup::run_of(registry::find("causal").unwrap(), Model::Synchronous, 4, 113);
+        let mut session = Session::new(scenario).unwrap();
+        session.advance(50_000);
+        if is_slowed {
+            assert!(session.perform(Verb::Slow { node: NodeId(0), by_us: 200_000 }));
+        }
+        session.advance(600_000);
+        let view = assert_says(&mut session, &["Causal order holds."], &[]);
+        assert_eq!(view.headline.lead.1.contains("is no reply"), is_slowed, "{:?}", view.headline.lead);
+    }
+}
+
+#[test]
 fn a_node_that_returns_with_a_newer_term_is_named_as_the_reason() {
     let (mut session, leader) = run_with_leader(setup::opening());
     let cut_off = NodeId((leader.0 + 1) % 5);

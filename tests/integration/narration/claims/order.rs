@@ -102,6 +102,14 @@ pub fn check(claim: &OrderClaim, moment: &Moment<'_>) -> Checked {
             ensure!(nodes.is_disjoint(witness.up));
             ensure!(messages == at_crashed.iter().filter(|command| !at_up_nodes.contains(command)).count());
         }
+        OrderClaim::NoReply => {
+            let is = |text: &str, command| consensus_views::colour::name(command, world.values()) == text;
+            let reply = world.clients().history().iter().find(|operation| is("4", operation.command));
+            let (_, sent) = reply.ok_or("no reply")?.invoked;
+            let sender = world.trace().events[sent as usize].node;
+            let mut known = world.application(sender).delivered.iter().filter(|delivery| delivery.event < sent);
+            ensure!(!known.any(|delivery| is("2+2?", delivery.command)));
+        }
         OrderClaim::Lacks(ref counterexample) => lacks(counterexample, moment)?,
         OrderClaim::Skipped(messages) => {
             ensure!(messages == distinct(witness.all.iter().flat_map(|node| witness.list(node))).len());
