@@ -35,6 +35,7 @@ const MAX_WIDTH: f64 = 620.0;
 const HEIGHT: f64 = 62.0;
 const BAR_TOP: f64 = 18.0;
 const BAR_HEIGHT: f64 = 22.0;
+const MIN_PROGRESS_WIDTH: f64 = 2.0;
 /// The width of a label such as "adversary", which is left out if the next band would overprint it.
 const BAND_LABEL_WIDTH: f64 = 80.0;
 /// The lower end of the vertical line that marks a fault or a violation.
@@ -321,9 +322,11 @@ fn timeline(comparison: &Comparison, bar: &Bar, missed: &[Fault], violated_at: O
     let width = |from: u64, to: u64| x(to - from);
 
     // The run makes progress between its stalls (`gaps`): from the end of one to the start of the next.
+    // A single commit between two stalls takes no time, but must be visible.
     let starts = std::iter::once(bar.begins).chain(bar.gaps.iter().map(|(_, to)| *to));
     let ends = bar.gaps.iter().map(|(from, _)| *from).chain([comparison.span]);
-    let progress_intervals = starts.zip(ends).filter(|(from, to)| from < to);
+    let progress_intervals = starts.zip(ends).filter(|(from, to)| from <= to && *from < comparison.span);
+    let min_progress_us = (MIN_PROGRESS_WIDTH / axis_width * comparison.span as f64) as u64;
     let middle = BAR_TOP + BAR_HEIGHT / 2.0;
 
     // Labels start slightly after their marker: about 4 px at the full width.
@@ -356,7 +359,7 @@ fn timeline(comparison: &Comparison, bar: &Bar, missed: &[Fault], violated_at: O
             { for bands.iter().map(delay_band) }
             { for visible_faults.map(onset) }
             { for progress_intervals.map(|(from, to)| html! {
-                <rect class="going" x={x(from)} y={BAR_TOP.to_string()} width={width(from, to)}
+                <rect class="going" x={x(from)} y={BAR_TOP.to_string()} width={x((to - from).max(min_progress_us))}
                     height={BAR_HEIGHT.to_string()} rx="3" />
             }) }
             { for bar.gaps.iter().map(|(from, to)| html! {
