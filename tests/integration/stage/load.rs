@@ -219,22 +219,26 @@ fn a_client_that_has_given_up_causes_no_outage() {
 #[test]
 fn no_outage_is_marked_while_one_branch_of_a_fork_commits() {
     // The crash stops the longer branch. n5 is on the other one.
-    let json = r#"{"version": 1, "protocol": "raft", "nodes": 7, "seed": 113, "stop": {"at_ms": 6000},
+    let json = r#"{"version": 1, "protocol": "raft", "nodes": 7, "seed": 113, "stop": {"at_ms": 100000},
         "settings": {"election_timeout_ms": [600, 700], "liars": 1, "first_liar": 0, "lie_from_ms": 1252},
         "network": {"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "drift_ppm": 200, "links": "in-order"},
         "clients": {"count": 3, "operations": 1000000, "think_ms": 100, "timeout_ms": 300, "asks_all": true},
         "script": [{"at_ms": 1253, "do": "propose", "node": 0, "value": "red"}, {"do": "propose", "node": 0, "value": "blue"},
-        {"at_ms": 2916, "do": "crash", "node": 2}]}"#;
+        {"at_ms": 2916, "do": "crash", "node": 2}, {"at_ms": 6000, "do": "restart", "node": 2}]}"#;
     let mut player = player_of(&Scenario::from_json(json).unwrap());
-    while player.shown() < 5_000_000 {
-        player.run_to(player.shown() + 100_000);
-    }
-    player.view();
-    let world = player.session().world();
-    assert!(world.monitor().violated().is_some());
-    for delivery in world.application(NodeId(5)).delivered.iter() {
-        let at = world.trace().events[delivery.event as usize].at;
-        assert!(!player.outages().iter().any(|outage| outage.from < at && at < outage.to), "{delivery:?} at {at} µs");
+    // By the second time, the fork is more than a thousand entries old.
+    for until_us in [5_000_000, 90_000_000] {
+        while player.shown() < until_us {
+            player.run_to(until_us);
+        }
+        player.view();
+        let world = player.session().world();
+        assert!(world.monitor().violated().is_some());
+        for delivery in world.application(NodeId(5)).delivered.iter() {
+            let at = world.trace().events[delivery.event as usize].at;
+            let is_in_outage = player.outages().iter().any(|outage| outage.from < at && at < outage.to);
+            assert!(!is_in_outage, "{delivery:?} at {at} µs, seen at {until_us} µs");
+        }
     }
 }
 

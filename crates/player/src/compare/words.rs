@@ -13,6 +13,7 @@ use consensus_narration::details::words::guarantee;
 use consensus_views::english::{are, count, joined, nodes, number, short_seconds, upper};
 use consensus_views::setup;
 use consensus_views::state::origin::missing_rule;
+use consensus_views::state::violation::LOG_AGREEMENT_PROPERTIES;
 use indexmap::IndexMap;
 
 // Buttons and tabs.
@@ -37,9 +38,6 @@ pub const LEFT_OUT: &str = "Not run: Byzantine nodes are not modelled for this p
 pub const VIOLATION: &str = "violation";
 
 const PARTITIONED: &str = "the network is partitioned";
-
-/// The guarantees whose violation means that two nodes have different logs.
-const LOG_AGREEMENT_PROPERTIES: [Name; 2] = [Name::StateMachineSafety, Name::TotalOrder];
 
 /// Returns the label of the tab for a kind of comparison.
 pub fn kind(kind: Kind) -> &'static str {

@@ -9,7 +9,7 @@ use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::World;
 use consensus_views::english::short_seconds;
 use consensus_views::state::run;
-use consensus_views::state::violation::BrokenGuarantee;
+use consensus_views::state::violation::fork_time;
 
 /// The shortest interval without a leader that is an outage although no client waits.
 const MIN_VACANCY_US: u64 = 100_000;
@@ -82,12 +82,6 @@ pub(crate) fn find(world: &World, steps: &[(u64, u64)], end: u64) -> Vec<Outage>
     // After a fork, `steps` lacks the commits on the shorter branch.
     let forked_at = fork_time(world).unwrap_or(u64::MAX);
     outages.filter(|outage| outage.to <= forked_at).take(MAX_OUTAGES).collect()
-}
-
-/// Returns when two nodes delivered different commands at one index, if they have.
-fn fork_time(world: &World) -> Option<u64> {
-    let fork = BrokenGuarantee::of(world).filter(|broken| broken.disagreement.is_some())?;
-    Some(world.trace().events.get(fork.event as usize)?.at)
 }
 
 /// Returns the outages between a commit and the next one at `to`, the newest first.

@@ -14,6 +14,10 @@ pub use super::safety::outside_model;
 /// The number of most recent log indexes that are searched for a disagreement.
 const MAX_SEARCHED_INDEXES: u64 = 1000;
 
+/// The guarantees whose violation means that two nodes have different logs.
+#[doc(hidden)]
+pub const LOG_AGREEMENT_PROPERTIES: [Name; 2] = [Name::StateMachineSafety, Name::TotalOrder];
+
 /// A property that the run has violated.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BrokenGuarantee {
@@ -73,6 +77,16 @@ impl BrokenGuarantee {
             ..*selected
         })
     }
+}
+
+/// Returns when the logs of two nodes first diverged, in µs, if they have.
+#[doc(hidden)]
+pub fn fork_time(world: &World) -> Option<u64> {
+    world.monitor().violated()?;
+    let broken = world.properties(None).into_iter().filter_map(as_violation);
+    let forks = broken.filter(|broken| LOG_AGREEMENT_PROPERTIES.map(Name::text).contains(&broken.name));
+    let event = forks.map(|fork| fork.event).min()?;
+    Some(world.trace().events.get(event as usize)?.at)
 }
 
 /// Returns the basic description of a violated property, or `None` if the property is not violated.
