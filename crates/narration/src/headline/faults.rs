@@ -56,7 +56,7 @@ impl Faults {
     }
 
     /// Returns whether the previous leader crashed or was paused, or a clock was changed, before the last election.
-    pub fn explain_last_election(&self, world: &World) -> bool {
+    pub fn may_have_caused_last_election(&self, world: &World) -> bool {
         let mut leaderships = world.leaderships().iter().rev();
         let (Some(last), Some(previous)) = (leaderships.next(), leaderships.next()) else { return false };
         let mut events = self.events.iter().map(|fault| fault.event);

@@ -241,7 +241,7 @@ fn before_any_fault(situation: Situation<'_>, logs: &Logs, faults: &Faults, lead
 /// Summarises the elections since a link was cut, if the last one has no other cause and more may follow.
 fn elections_since_cut(situation: Situation<'_>, faults: &Faults, leader: &Node) -> Option<Summary> {
     let Situation { world, cluster } = situation;
-    if cluster.cuts.is_empty() || faults.explain_last_election(world) {
+    if cluster.cuts.is_empty() || faults.may_have_caused_last_election(world) {
         return None;
     }
     let cut_at = faults.last_cut()?;

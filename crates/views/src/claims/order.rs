@@ -73,7 +73,7 @@ impl OrderClaim {
         claims
     }
 
-    /// Returns [`OrderClaim::NoReply`] if a node has delivered the reply first, in a run that keeps causal or total order.
+    /// Returns [`OrderClaim::NoReply`] if a node has delivered the reply first, despite causal or total order.
     #[doc(hidden)]
     pub fn no_reply(world: &World) -> Option<OrderClaim> {
         const MAX_SEARCHED: usize = 64;

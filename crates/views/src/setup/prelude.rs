@@ -22,6 +22,7 @@ const SLOW_US: u64 = 36 * MS;
 const SENDING_US: u64 = 2 * MS;
 /// The time by which every prelude has ended, µs.
 const END_US: u64 = 300 * MS;
+/// The two messages of a broadcast's prelude of which one causes the other.
 pub(crate) const QUESTION: &str = "2+2?";
 pub(crate) const REPLY: &str = "4";
 /// The values that preludes propose, each at a whole millisecond after the start.
