@@ -1,5 +1,7 @@
 //! The program's exit codes.
 
+use anyhow::Result;
+
 /// The outcome of a command. The discriminant is the exit code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exit {
@@ -10,7 +12,7 @@ pub enum Exit {
     Violated = 3,
     /// The run did not meet an expectation in the scenario's script, or ended before `--at` or `--until` was reached.
     Unmet = 4,
-    /// A search has reached a bound, and `--require-complete` is given.
+    /// A check found no violation, but has not read all its input or has not reached a verdict.
     Inconclusive = 5,
 }
 
@@ -18,6 +20,34 @@ impl Exit {
     /// Returns [`Exit::Violated`] if `violated`, and [`Exit::Success`] otherwise.
     pub fn verdict(violated: bool) -> Exit {
         if violated { Exit::Violated } else { Exit::Success }
+    }
+
+    /// Returns the exit code of a check. A violation counts even if the rest of the check is inconclusive.
+    pub fn of_check(violated: bool, inconclusive: bool) -> Exit {
+        if inconclusive && !violated { Exit::Inconclusive } else { Exit::verdict(violated) }
+    }
+}
+
+// The arguments of a command that can be inconclusive. No doc comment, because clap would show it as the command's help.
+#[derive(clap::Args)]
+pub struct Check<A: clap::Args> {
+    /// Exit with 0 instead of 5 if the result is inconclusive
+    #[arg(long)]
+    allow_inconclusive: bool,
+    /// Exit with 5 if the result is inconclusive, which is the default
+    #[arg(long, hide = true, conflicts_with = "allow_inconclusive")]
+    require_complete: bool,
+    #[command(flatten)]
+    arguments: A,
+}
+
+impl<A: clap::Args> Check<A> {
+    /// Runs `command`, and applies `--allow-inconclusive` to its exit code.
+    pub fn run(self, command: fn(A) -> Result<Exit>) -> Result<Exit> {
+        match command(self.arguments)? {
+            Exit::Inconclusive if self.allow_inconclusive => Ok(Exit::Success),
+            exit => Ok(exit),
+        }
     }
 }
 
@@ -28,4 +58,4 @@ Exit codes:
   2  the input is invalid or the output could not be written; see standard error
   3  a promised property is violated, a history is not linearizable, a log breaks a rule, a position cannot occur, or a challenge is not met
   4  an expectation is not met
-  5  with --require-complete: a search has reached a bound, or an audit could not check a rule";
+  5  the result is inconclusive: some input was not read, or no verdict was reached";

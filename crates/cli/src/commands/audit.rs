@@ -26,9 +26,6 @@ pub struct Arguments {
     /// Print the report as JSON
     #[arg(long)]
     json: bool,
-    /// Exit with 5 if some rule cannot be checked in this log
-    #[arg(long)]
-    require_complete: bool,
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
@@ -45,9 +42,8 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     }
     Ok(match report.audit {
         Audit { finding: Some(_), .. } => Exit::Violated,
-        Audit { is_raft: true, unchecked, .. } if unchecked.is_empty() || !arguments.require_complete => Exit::Success,
-        _ if arguments.require_complete => Exit::Inconclusive,
-        _ => Exit::Error,
+        Audit { is_raft: true, unchecked, .. } if unchecked.is_empty() => Exit::Success,
+        _ => Exit::Inconclusive,
     })
 }
 

@@ -46,9 +46,6 @@ pub struct Arguments {
     /// Print the result as JSON
     #[arg(long)]
     json: bool,
-    /// Exit with 5 if the search reaches a limit before it has explored every state
-    #[arg(long)]
-    require_complete: bool,
     /// Save the counterexample, if there is one, as a scenario file
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     out: Option<String>,
@@ -198,7 +195,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let answer = answer::try_ask_watched(origin, &question, order, bounds, threads, &on_progress);
     drop(progress);
     let answer = match answer {
-        Err(error @ AskError::Inconclusive { .. }) if arguments.require_complete => {
+        Err(error @ AskError::Inconclusive { .. }) => {
             notice(error);
             return Ok(Exit::Inconclusive);
         }
@@ -216,11 +213,7 @@ fn finish(arguments: &Arguments, counterexample: Option<&Counterexample>, inconc
     if let Some(path) = &arguments.out {
         write_counterexample(path, counterexample)?;
     }
-    Ok(if arguments.require_complete && inconclusive {
-        Exit::Inconclusive
-    } else {
-        Exit::verdict(counterexample.is_some())
-    })
+    Ok(Exit::of_check(counterexample.is_some(), inconclusive))
 }
 
 /// Writes a counterexample as a scenario file, or says why there is no such file.

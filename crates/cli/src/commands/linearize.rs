@@ -30,9 +30,6 @@ pub struct Arguments {
     /// Give up after this many steps of the search
     #[arg(long, value_name = "N", value_parser = number(1, u64::MAX), default_value_t = DEFAULT_STEPS)]
     max_steps: u64,
-    /// Exit with 5 instead of 2 if the search gives up without a verdict
-    #[arg(long)]
-    require_complete: bool,
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
@@ -59,7 +56,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     }
     let Some(linearizable) = checker.linearizable() else {
         notice(format_args!("{name}: inconclusive: the search was not settled within its steps"));
-        return Ok(if arguments.require_complete { Exit::Inconclusive } else { Exit::Error });
+        return Ok(Exit::Inconclusive);
     };
     Ok(Exit::verdict(!linearizable))
 }

@@ -19,24 +19,24 @@ mod storm;
 mod swarm;
 mod trace;
 
-use crate::exit::Exit;
+use crate::exit::{Check, Exit};
 use anyhow::Result;
 
 #[derive(clap::Subcommand)]
 pub enum Command {
-    Run(run::Arguments),
-    Check(check::Arguments),
+    Run(Check<run::Arguments>),
+    Check(Check<check::Arguments>),
     Link(link::Arguments),
     Scenario(scenario::Arguments),
     Explain(explain::Arguments),
     Trace(trace::Arguments),
     Export(export::Arguments),
-    Swarm(swarm::Arguments),
-    Storm(storm::Arguments),
+    Swarm(Check<swarm::Arguments>),
+    Storm(Check<storm::Arguments>),
     History(history::Arguments),
-    Linearize(linearize::Arguments),
-    Audit(audit::Arguments),
-    Position(position::Arguments),
+    Linearize(Check<linearize::Arguments>),
+    Audit(Check<audit::Arguments>),
+    Position(Check<position::Arguments>),
     List(list::Arguments),
     Grade(grade::Arguments),
     Handout(handout::Arguments),
@@ -48,19 +48,19 @@ impl Command {
     /// Runs the command. `definition` builds clap's definition of the program, which only `completions` needs.
     pub fn run(self, definition: impl FnOnce() -> clap::Command) -> Result<Exit> {
         match self {
-            Command::Run(arguments) => run::run(arguments),
-            Command::Check(arguments) => check::run(arguments),
+            Command::Run(check) => check.run(run::run),
+            Command::Check(check) => check.run(check::run),
             Command::Link(arguments) => link::run(arguments),
             Command::Scenario(arguments) => scenario::run(arguments),
             Command::Explain(arguments) => explain::run(arguments),
             Command::Trace(arguments) => trace::run(arguments),
             Command::Export(arguments) => export::run(arguments),
-            Command::Swarm(arguments) => swarm::run(arguments),
-            Command::Storm(arguments) => storm::run(arguments),
+            Command::Swarm(check) => check.run(swarm::run),
+            Command::Storm(check) => check.run(storm::run),
             Command::History(arguments) => history::run(arguments),
-            Command::Linearize(arguments) => linearize::run(arguments),
-            Command::Audit(arguments) => audit::run(arguments),
-            Command::Position(arguments) => position::run(arguments),
+            Command::Linearize(check) => check.run(linearize::run),
+            Command::Audit(check) => check.run(audit::run),
+            Command::Position(check) => check.run(position::run),
             Command::List(arguments) => list::run(arguments),
             Command::Grade(arguments) => grade::run(arguments),
             Command::Handout(arguments) => handout::run(arguments),

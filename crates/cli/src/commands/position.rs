@@ -22,9 +22,6 @@ pub struct Arguments {
     /// Print the result as JSON, with links to the runs that demonstrate it
     #[arg(long, conflicts_with_all = ["figure", "format", "output", "slide"])]
     json: bool,
-    /// Exit with 5 instead of 2 if the search gives up without a verdict
-    #[arg(long)]
-    require_complete: bool,
     /// Draw a figure instead of printing text, and exit with 0 regardless of the verdict [default: answer, if --format,
     /// --output or --slide is given]
     #[arg(long, value_enum)]
@@ -84,7 +81,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     }
     let Some(possible) = report.answer.possible else {
         output::notice(format_args!("{name}: inconclusive: the search was not settled within its steps"));
-        return Ok(if arguments.require_complete { Exit::Inconclusive } else { Exit::Error });
+        return Ok(Exit::Inconclusive);
     };
     Ok(Exit::verdict(!possible))
 }

@@ -40,9 +40,6 @@ pub struct Arguments {
     /// step until the condition holds
     #[arg(long, value_name = "STEP", value_parser = number(0, bounds::STEPS))]
     at: Option<usize>,
-    /// Exit with 5 if a property is inconclusive because checking it reached a search limit
-    #[arg(long)]
-    require_complete: bool,
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
@@ -76,11 +73,8 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     culprits.iter().map(Culprit::notice).for_each(notice);
     if report.inconclusive() {
         notice("a property is inconclusive: its search has reached a bound");
-        if arguments.require_complete && !report.violated() {
-            return Ok(Exit::Inconclusive);
-        }
     }
-    Ok(Exit::verdict(report.violated()))
+    Ok(Exit::of_check(report.violated(), report.inconclusive()))
 }
 
 /// Prints the settings dialog's notices about loss and duplication that cannot take effect.

@@ -35,6 +35,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     };
     let mut rows = Vec::new();
     let mut is_violated = false;
+    let mut is_inconclusive = false;
     for protocol in protocols {
         let location = format!("{source}: {}", protocol.id);
         let adapted = try_with_same_faults(&scenario, protocol).prefix_error(&location)?;
@@ -50,10 +51,11 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         is_violated |= row.violated.is_some();
         // If a property check was inconclusive, the table must not report that nothing was violated.
         let inconclusive = session.world().monitor().is_inconclusive().then_some(INCONCLUSIVE);
+        is_inconclusive |= inconclusive.is_some();
         rows.push(ProtocolResult { violated: row.violated.or(inconclusive), ..row });
     }
     print(comparison::table(&rows).trim_end())?;
-    Ok(Exit::verdict(is_violated))
+    Ok(Exit::of_check(is_violated, is_inconclusive))
 }
 
 /// Returns the leader-based protocols with majority quorums, plus PBFT if the scenario uses PBFT or Byzantine nodes.

@@ -39,9 +39,6 @@ pub struct Arguments {
     /// Run only the base scenarios. Skip the variations, which change the disks or timeouts, or leave clients idle
     #[arg(long)]
     plain: bool,
-    /// Exit with 5 if a run is inconclusive
-    #[arg(long)]
-    require_complete: bool,
 }
 
 #[derive(Default)]
@@ -68,8 +65,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let inconclusive_text = if inconclusive > 0 { format!("{inconclusive} inconclusive, ") } else { String::new() };
     let size = format!("{}, {}", pluralize(runs, "run"), pluralize(events, "event"));
     print(format!("{}, {variant}: {size}, {inconclusive_text}{failures} failed", protocol.id))?;
-    let is_incomplete = arguments.require_complete && inconclusive > 0 && failures == 0;
-    Ok(if is_incomplete { Exit::Inconclusive } else { Exit::verdict(failures > 0) })
+    Ok(Exit::of_check(failures > 0, inconclusive > 0))
 }
 
 fn find_protocol(id: Option<&str>) -> Result<&'static AnyProtocol> {

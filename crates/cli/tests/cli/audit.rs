@@ -38,8 +38,8 @@ fn a_log_that_allows_too_few_checks_is_inconclusive() {
     };
     let trace = run_ok(&["trace", "raft-replication"]);
     assert_eq!(codes("whole.log", &trace), (0, 0));
-    assert_eq!(codes("partial.log", &trace.replace("lastLogTerm", "other")), (0, 5));
-    assert_eq!(codes("ping.log", r#"{"kind":"send","from":"a","to":"b","type":"Ping"}"#), (2, 5));
+    assert_eq!(codes("partial.log", &trace.replace("lastLogTerm", "other")), (5, 5));
+    assert_eq!(codes("ping.log", r#"{"kind":"send","from":"a","to":"b","type":"Ping"}"#), (5, 5));
 }
 
 #[test]
@@ -49,7 +49,7 @@ fn a_suspicion_names_its_guess_and_does_not_exit_with_3() {
     // The second vote reaches no node, so a killed node may have printed it.
     let log = file("no-starts.log", String::from_iter(without_starts.split_inclusive('\n').take(27)));
     let (code, report, _) = outcome(&["audit", &log]);
-    assert!(code == 0 && report.contains("line 27: the rule “One vote per term” may be broken."), "{report}");
+    assert!(code == 5 && report.contains("line 27: the rule “One vote per term” may be broken."), "{report}");
     assert!(report.starts_with("No proof") && report.contains("This assumes") && report.contains("To settle it"));
     let report: Value = serde_json::from_str(&outcome(&["audit", "--json", &log]).1).unwrap();
     assert_eq!((&report["finding"], &report["suspicions"][0]["at"]["line"]), (&Value::Null, &json!(27)));
@@ -64,7 +64,7 @@ fn a_log_whose_commits_stop_gets_a_stall_report() {
     let text = std::fs::read_to_string(damaged).unwrap();
     let log = file("stalled.log", String::from_iter(text.split_inclusive('\n').filter(|line| !line.contains("debug"))));
     let (code, report, _) = outcome(&["audit", &log]);
-    assert!(code == 0 && report.contains("The commits stop.") && report.contains("have no winner"), "{report}");
+    assert!(code == 5 && report.contains("The commits stop.") && report.contains("have no winner"), "{report}");
     let report: Value = serde_json::from_str(&outcome(&["audit", "--json", &log]).1).unwrap();
     assert_eq!(report["stall"][1]["at"]["line"], 5);
 }
@@ -77,7 +77,7 @@ fn unknown_names_are_listed_and_can_be_mapped() {
     let text = std::fs::read_to_string(known).unwrap().replace("Candidate", "Nominee").replace("Voter", "Elector");
     let log = file("unknown-names.log", &text);
     let (code, report, _) = outcome(&["audit", &log]);
-    assert!(code == 2 && report.contains("Unknown fields: NomineeTerm, ") && report.contains("--name"), "{report}");
+    assert!(code == 5 && report.contains("Unknown fields: NomineeTerm, ") && report.contains("--name"), "{report}");
     let (code, report, _) = outcome(&["audit", &log, "--name", "NomineeTerm=term", "--name", "elector_term=Term"]);
     assert!(code == 3 && report.contains("One vote per term"), "{report}");
     assert!(run_err(&["audit", &log, "--name", "NomineeTerm"]).contains("write NAME=MEANING"));

@@ -80,14 +80,14 @@ fn walks_print_a_counterexample_whose_link_and_file_violate_the_property() {
 }
 
 #[test]
-fn walks_without_a_violation_are_inconclusive() {
+fn walks_without_a_violation_succeed() {
     let path = repository("tests/support/testdata/check/paxos.json");
     let walks = ["check", &path, "--walks", "10", "--seed", "7", "--walk-steps", "50", "--walk-nodes", "7"];
     let output = run_ok(&walks);
     assert!(output.starts_with("paxos, correct: no violation in 10 random walks of up to 50 steps on 7 nodes\n"));
     assert!(output.contains("from seed 7"), "{output}");
-    assert_eq!(outcome(&[&walks[..], &["--require-complete"]].concat()).0, 5);
-    assert!(run_ok(&["check", &path, "--max-states", "3"]).contains("use --walks"));
+    assert_eq!(outcome(&[&walks[..], &["--require-complete"]].concat()).0, 0);
+    assert!(outcome(&["check", &path, "--max-states", "3"]).1.contains("use --walks"));
     assert!(!run_ok(&["check", &path, "--timeouts", "0"]).contains("--walks"));
 }
 
@@ -113,14 +113,14 @@ fn a_search_that_reaches_a_bound_is_inconclusive() {
     let check = |more: &[&str]| outcome(&[&["check", &path, "--timeouts", "0"], more].concat());
     for bound in ["--max-states", "--max-depth"] {
         let (code, output, _) = check(&[bound, "3"]);
-        assert!(code == 0 && output.contains("3 nodes: inconclusive: the bound on"), "{code} {output}");
-        let (code, output, _) = check(&[bound, "3", "--require-complete", "--json"]);
-        assert_eq!((code, &serde_json::from_str::<Value>(&output).unwrap()["inconclusive"]), (5, &json!(true)));
+        assert!(code == 5 && output.contains("3 nodes: inconclusive: the bound on"), "{code} {output}");
+        let (code, output, _) = check(&[bound, "3", "--allow-inconclusive", "--json"]);
+        assert_eq!((code, &serde_json::from_str::<Value>(&output).unwrap()["inconclusive"]), (0, &json!(true)));
     }
     assert_eq!(check(&["--require-complete"]).0, 0);
     let unreached_goal = ["--goal", "epoch@1=5", "--max-states", "2"];
-    assert_eq!((check(&unreached_goal).0, check(&[&unreached_goal[..], &["--require-complete"]].concat()).0), (2, 5));
-    assert_eq!(outcome(&["check", "paxos-own-value", "--require-complete"]).0, 3);
+    assert_eq!(check(&unreached_goal).0, 5);
+    assert_eq!(outcome(&["check", "paxos-own-value", "--allow-inconclusive"]).0, 3);
 }
 
 #[test]
@@ -146,7 +146,7 @@ fn check_ends_although_a_node_never_stops_sending_to_itself() {
         "script": [{ "at_ms": 0, "do": "propose", "node": 0, "value": "0" }], "stop": { "events": 10 }
     });
     let path = file("alone.json", scenario.to_string().as_bytes());
-    assert_eq!(outcome(&["check", &path, "--max-states", "50", "--require-complete"]).0, 5);
+    assert_eq!(outcome(&["check", &path, "--max-states", "50"]).0, 5);
 }
 
 #[test]

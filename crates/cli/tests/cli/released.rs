@@ -43,8 +43,16 @@ fn check_command_lines(commit: &str, count: usize) {
         let strings = |name: &str| released[name].as_array().into_iter().flatten().map(|value| value.as_str().unwrap());
         let arguments: Vec<&str> = strings("arguments").collect();
         let input = released["input"].as_str().unwrap_or_default();
-        let stdin = std::fs::File::open(file("released-input.txt", input)).unwrap();
-        let output = released_program(&arguments).current_dir(&folder).stdin(stdin).output().unwrap();
+        let execute = |arguments: &[&str]| {
+            let stdin = std::fs::File::open(file("released-input.txt", input)).unwrap();
+            released_program(arguments).current_dir(&folder).stdin(stdin).output().unwrap()
+        };
+        let mut output = execute(&arguments);
+        if released["inconclusive"] == true {
+            // This result used to exit with 0. Apply the upgrade step of the changelog.
+            assert_eq!(output.status.code(), Some(5), "{arguments:?} {input}");
+            output = execute(&[&arguments[..], &["--allow-inconclusive"]].concat());
+        }
         assert_eq!(json!(output.status.code()), released["exit"], "{arguments:?} {input}: {}", text(&output.stderr));
         let printed: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
         for path in strings("fields") {

@@ -31,8 +31,8 @@ fn plain_runs_only_the_scenario_of_each_seed() {
 
 #[test]
 fn an_inconclusive_seed_is_named_with_its_property() {
-    let arguments = ["swarm", "--protocol", "ben-or-log", "--runs", "2", "--seed", "555079", "--require-complete"];
-    for (arguments, expected) in [(&arguments[..7], 0), (&arguments[..], 5)] {
+    let arguments = ["swarm", "--protocol", "ben-or-log", "--runs", "2", "--seed", "555079", "--allow-inconclusive"];
+    for (arguments, expected) in [(&arguments[..7], 5), (&arguments[..], 0)] {
         let (code, out, error) = outcome(arguments);
         assert_eq!((code, out.lines().count()), (expected, 1));
         assert!(out.trim_end().ends_with(" 1 inconclusive, 0 failed"), "{out}");

@@ -87,7 +87,7 @@ pub fn run(arguments: &super::Arguments, scenario: &Scenario, count: u64) -> Res
     let outcome = walks.outcome();
     print(if arguments.json { outcome.json() } else { outcome.text() })?;
     let counterexample = outcome.finding.as_ref().map(|finding| &finding.counterexample);
-    super::finish(arguments, counterexample, counterexample.is_none())
+    super::finish(arguments, counterexample, false)
 }
 
 fn build_plan(arguments: &super::Arguments, scenario: &Scenario, count: u64) -> Result<Plan> {
