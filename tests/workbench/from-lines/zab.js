@@ -92,28 +92,30 @@ function receive(s, from, m, ctx) {
 const rank = (vote) => [-vote.lost, vote.currentEpoch, ...vote.zxid, vote.leader];
 const compareVotes = (a, b) => compare(rank(a), rank(b));
 
-function notify(s, to, ctx) {
-  ctx.send(to, { type: "Notification", state: s.state, round: s.round, vote: s.vote });
+function notify(s, to, ctx, afterFailure = false) {
+  ctx.send(to, { type: "Notification", state: s.state, round: s.round, vote: s.vote, afterFailure });
 }
 
-function castVote(s, vote, ctx) {
+function castVote(s, vote, ctx, afterFailure) {
   s.vote = structuredClone(vote);
   s.settling = false;
-  notify(s, ctx.others, ctx);
+  notify(s, ctx.others, ctx, afterFailure);
 }
 
-function enterRound(s, round, ctx) {
+function enterRound(s, round, ctx, afterFailure) {
   s.round = round;
   s.votes = {};
-  s.ticks = 0;
-  castVote(s, { leader: ctx.me, lost: s.lost, currentEpoch: s.currentEpoch, zxid: lastZxid(s.history) }, ctx);
+  s.repeats = s.selfRepeats = 0;
+  const lost = Math.floor(s.lostRepeats / REPEATS);
+  castVote(s, { leader: ctx.me, lost, currentEpoch: s.currentEpoch, zxid: lastZxid(s.history) }, ctx, afterFailure);
 }
 
 function beginLooking(s, ctx) {
+  const afterFailure = s.round > 0 && s.phase !== "Broadcast";
   s.channels = {};
   s.state = "LOOKING";
   s.phase = s.leader = null;
-  enterRound(s, s.round + 1, ctx);
+  enterRound(s, s.round + 1, ctx, afterFailure);
 }
 
 function quorumSharesMyVote(s, ctx) {
@@ -148,7 +150,10 @@ function onNotification(s, from, m, ctx) {
     return;
   }
   if (m.state === "LEADING") return follow(s, from, ctx);
-  if (m.round > s.round) enterRound(s, m.round, ctx);
+  if (m.round > s.round) {
+    if (m.afterFailure && s.vote.leader === ctx.me) s.lostRepeats += s.selfRepeats;
+    enterRound(s, m.round, ctx, m.afterFailure);
+  }
   if (m.round < s.round) return notify(s, from, ctx);
   s.votes[from] = m.vote;
   const order = compareVotes(m.vote, s.vote);
@@ -282,11 +287,9 @@ const HANDLERS = {
 
 const TICKS = {
   LOOKING(s, ctx) {
-    if (s.ticks > REPEATS) {
-      if (s.vote.leader !== ctx.me) return beginLooking(s, ctx);
-      s.lost += 1;
-      s.ticks = 0;
-    }
+    if (s.vote.leader === ctx.me) s.selfRepeats = Math.min(s.selfRepeats + 1, REPEATS);
+    else if (1 + Object.keys(s.votes).length >= ctx.majority) s.repeats += 1;
+    if (s.repeats > REPEATS) return beginLooking(s, ctx);
     notify(s, ctx.others, ctx);
   },
 
@@ -334,7 +337,7 @@ protocol({
       starts: (disk.starts ?? 0) + 1,
       committed: [0, 0],
       round: 0,
-      lost: 0,
+      lostRepeats: 0,
       attempts: 0,
       lastNames: {},
     };

@@ -3,6 +3,7 @@
 use super::*;
 use consensus_engine::scenario::link;
 use consensus_narration::beats;
+use std::ops::RangeInclusive;
 
 fn run_file(name: &str) -> String {
     repository(&format!("crates/cli/tests/runs/{name}"))
@@ -18,15 +19,20 @@ fn figure(name: &str, kind: &str) -> String {
 
 /// Returns the text of the beats that end at `at_ms`, in a story that begins at `from_ms`.
 fn narration(name: &str, from_ms: u64, at_ms: u64) -> String {
+    narration_of_range(name, from_ms, at_ms..=at_ms)
+}
+
+/// Returns the text of the beats that end within `end_ms`, in a story that begins at `from_ms`.
+fn narration_of_range(name: &str, from_ms: u64, end_ms: RangeInclusive<u64>) -> String {
     let (recording, _) = link::try_decode(std::fs::read_to_string(run_file(name)).unwrap().trim()).unwrap();
     let mut session = Session::try_open(recording).unwrap();
-    session.advance((at_ms + 1000) * 1000);
+    session.advance((end_ms.end() + 1000) * 1000);
     let events = events(&session);
     let start = events.partition_point(|event| event.at < from_ms * 1000);
     let beats = beats::between(&session, start as u32..events.len() as u32);
     beats
         .into_iter()
-        .filter(|beat| events[beat.events.end as usize - 1].at / 1000 == at_ms)
+        .filter(|beat| end_ms.contains(&(events[beat.events.end as usize - 1].at / 1000)))
         .map(|beat| beat.sentence)
         .collect()
 }
@@ -70,9 +76,12 @@ fn the_figure_of_a_run_that_has_long_been_idle_shows_its_fault() {
 }
 
 #[test]
-fn a_vote_in_zab_is_credited_to_lost_elections_before_the_id() {
-    let text = narration("zab-vote-reason.link", 49_000, 49_761);
-    assert!(text.contains("has lost fewer elections") && !text.contains("higher id"), "{text}");
+fn a_vote_in_zab_is_credited_to_lost_elections_only_after_a_quorum_has_failed() {
+    let failed = narration_of_range("zab-lost-election.link", 0, 0..=2000);
+    assert!(failed.contains("has lost fewer elections"), "{failed}");
+    // Two nodes have waited for 47 s without a quorum.
+    let waited = narration_of_range("zab-vote-reason.link", 40_000, 40_000..=50_000);
+    assert!(waited.contains("vote") && !waited.contains("lost fewer elections"), "{waited}");
 }
 
 #[test]

@@ -1194,7 +1194,6 @@ fn f1151(zxid: Zxid) { let _: Body = Body::Commit { zxid }; }
 fn f1153() { let _: [consensus_engine::protocols::zab::Sync; _] = [consensus_engine::protocols::zab::Sync::Diff, consensus_engine::protocols::zab::Sync::Trunc, consensus_engine::protocols::zab::Sync::Snap]; }
 fn f1154(a: consensus_engine::protocols::zab::Sync) { let _: &'static str = consensus_engine::protocols::zab::Sync::name(a); }
 fn f1155(x: Vote) { let _: Reverse<u32> = x.lost; let _: Epoch = x.epoch; let _: Zxid = x.zxid; let _: NodeId = x.leader; }
-fn f1156(mode: Mode, round: u32, vote: Vote) { let _: ZabMessage = ZabMessage::Notification { mode, round, vote }; }
 fn f1157(link: Link, body: Body) { let _: ZabMessage = ZabMessage::Channel { link, body }; }
 fn f1158(x: engine::protocols::zab::Write) { let _: bool = x.start; let _: Option<(Epoch, NodeId)> = x.promise; let _: Option<Epoch> = x.current_epoch; let _: Option<(engine::protocols::zab::Index, Txns)> = x.txns; }
 fn f1159(x: ZabStable) { let _: u32 = x.starts; let _: Epoch = x.accepted_epoch; let _: Option<NodeId> = x.promised_to; let _: Epoch = x.current_epoch; let _: engine::protocols::zab::History = x.history; }

@@ -3,8 +3,10 @@
 //! A LOOKING node votes for the best node that it knows in the current round, by currentEpoch, last zxid and id. Safety
 //! does not depend on this choice. Electing the node with the best history only avoids transferring that history.
 //!
-//! Nodes pass on each other's votes, so they can agree on a candidate that most of them cannot reach. Such a candidate
-//! counts the election as lost, and in the next round a node that has lost fewer elections wins.
+//! Nodes pass on each other's votes, so they can agree on a candidate that most of them cannot reach. A node that
+//! notices such a *failure* says so in the vote that begins the next round. The candidate then counts the election as
+//! lost, and a node that has lost fewer elections wins. Waiting without a quorum is no failure, so nodes that start one
+//! by one elect the same leader as in ZooKeeper.
 
 use super::channel::Channel;
 use super::pseudocode as rule;
@@ -12,8 +14,8 @@ use super::{Body, Config, Election, Following, Leadership, Mode, Phase, State, V
 use crate::protocol::{Context, Fact, NodeId, NodeSet};
 use std::cmp::Reverse;
 
-/// How often a node repeats its vote before it gives up. If it votes for itself, it then counts a lost election. If it
-/// votes for another node, it starts a new round.
+/// How often a node that hears a quorum repeats its vote for another node before it starts a new round. For the
+/// candidate, this many repeats in failed rounds make one lost election.
 pub(super) const MAX_VOTE_REPEATS: u32 = 8;
 
 /// Whether the node has already waited `finalize_ms` for a better vote.
@@ -21,6 +23,13 @@ pub(super) const MAX_VOTE_REPEATS: u32 = 8;
 enum FinalizeWait {
     NotElapsed,
     Elapsed,
+}
+
+impl Election {
+    /// Returns whether a quorum, including this node, has voted in this round, for any candidates.
+    fn has_heard_quorum(&self, config: &Config) -> bool {
+        1 + self.received_votes.iter().flatten().count() >= config.quorum()
+    }
 }
 
 impl Following {
@@ -45,10 +54,16 @@ impl Zab {
         }
         ctx.cancel_timer(ZabTimer::Tick);
         ctx.cancel_timer(ZabTimer::Timeout);
+        let after_failure = self.round > 0 && !self.is_in_broadcast();
         self.round += 1;
         ctx.report(rule::LOOK, (self.round, self.current_epoch, self.history.last_zxid()));
         self.reset_votes(config);
-        self.broadcast_vote(config, ctx);
+        self.broadcast_vote(config, after_failure, ctx);
+    }
+
+    /// Returns whether the node has reached the Broadcast phase, as a leader or as a follower.
+    fn is_in_broadcast(&self) -> bool {
+        self.is_primary() || matches!(&self.state, State::Following(following) if following.phase == Phase::Broadcast)
     }
 
     /// Returns whether the node is a leader that has reached the Broadcast phase.
@@ -60,27 +75,28 @@ impl Zab {
     fn reset_votes(&mut self, config: &Config) {
         let vote = self.own_vote();
         let received_votes = vec![None; usize::from(config.nodes)];
-        self.state = State::Looking(Election { vote, received_votes, finalizing: false, repeats: 0 });
+        self.state = State::Looking(Election { vote, received_votes, finalizing: false, repeats: 0, self_repeats: 0 });
     }
 
     /// Returns this node's vote for itself.
     #[doc(hidden)]
     pub fn own_vote(&self) -> Vote {
-        let lost = Reverse(self.self_vote_repeats / MAX_VOTE_REPEATS);
+        let lost = Reverse(self.lost_repeats / MAX_VOTE_REPEATS);
         Vote { lost, epoch: self.current_epoch, zxid: self.history.last_zxid(), leader: self.me }
     }
 
     fn notification(&self, mode: Mode, vote: Vote) -> ZabMessage {
-        ZabMessage::Notification { mode, round: self.round, vote }
+        ZabMessage::Notification { mode, round: self.round, vote, after_failure: false }
     }
 
     /// Sends the vote to all nodes, and checks whether it decides the election.
-    fn broadcast_vote(&mut self, config: &Config, ctx: &mut Context<Self>) {
+    fn broadcast_vote(&mut self, config: &Config, after_failure: bool, ctx: &mut Context<Self>) {
         let State::Looking(election) = &mut self.state else { return };
         election.finalizing = false;
-        let vote = election.vote;
+        let message =
+            ZabMessage::Notification { mode: Mode::Looking, round: self.round, vote: election.vote, after_failure };
         ctx.set_timeout(ZabTimer::Election, config.election.0, config.election.1);
-        ctx.send_each(NodeSet::all(config.nodes.into()).without(self.me), &self.notification(Mode::Looking, vote));
+        ctx.send_each(NodeSet::all(config.nodes.into()).without(self.me), &message);
         self.count_votes(config, FinalizeWait::NotElapsed, ctx);
     }
 
@@ -118,8 +134,8 @@ impl Zab {
         }
         let State::Looking(election) = &mut self.state else { return };
         if election.vote.leader == self.me {
-            self.self_vote_repeats += 1;
-        } else {
+            election.self_repeats = MAX_VOTE_REPEATS.min(election.self_repeats + 1);
+        } else if election.has_heard_quorum(config) {
             election.repeats += 1;
             if election.repeats > MAX_VOTE_REPEATS {
                 ctx.report(rule::GIVE_UP_VOTE, election.vote.leader);
@@ -128,45 +144,64 @@ impl Zab {
             }
         }
         ctx.report(rule::REPEAT_VOTE, (election.vote.leader, self.round));
-        self.broadcast_vote(config, ctx);
+        self.broadcast_vote(config, false, ctx);
     }
 
-    pub(super) fn on_notification(
+    /// Handles the state that a notification reports. Returns whether the vote in it must be handled too.
+    pub(super) fn on_sender_mode(
         &mut self,
         config: &Config,
         from: NodeId,
         mode: Mode,
-        round: u32,
-        vote: Vote,
         ctx: &mut Context<Self>,
-    ) {
+    ) -> bool {
         match &self.state {
             State::Leading(_) if mode == Mode::Looking => {
                 ctx.report(rule::ANNOUNCE, from);
-                return ctx.send(from, self.notification(Mode::Leading, self.own_vote()));
+                ctx.send(from, self.notification(Mode::Leading, self.own_vote()));
+                false
             }
             // The leader has given up. With TCP, it would have closed the connection.
             State::Following(following) if mode == Mode::Looking && from == following.leader => {
                 if following.leader_session.is_none() {
-                    return ctx.report(rule::ELECTION_OVER, ());
+                    ctx.report(rule::ELECTION_OVER, ());
+                    return false;
                 }
                 ctx.report(rule::LEADER_LOOKING, from);
                 self.start_election(config, ctx);
+                true
             }
             State::Looking(_) if mode == Mode::Leading => {
                 ctx.report(rule::LEADER_EXISTS, from);
-                return self.become_follower(config, from, ctx);
+                self.become_follower(config, from, ctx);
+                false
             }
-            State::Looking(_) => {}
-            _ => return ctx.report(rule::ELECTION_OVER, ()),
+            State::Looking(_) => true,
+            _ => {
+                ctx.report(rule::ELECTION_OVER, ());
+                false
+            }
         }
-        self.on_vote(config, from, round, vote, ctx);
     }
 
     /// Handles the vote of another LOOKING node.
-    fn on_vote(&mut self, config: &Config, from: NodeId, round: u32, vote: Vote, ctx: &mut Context<Self>) {
+    pub(super) fn on_vote(
+        &mut self,
+        config: &Config,
+        from: NodeId,
+        round: u32,
+        vote: Vote,
+        after_failure: bool,
+        ctx: &mut Context<Self>,
+    ) {
         let is_new_round = round > self.round;
         if is_new_round {
+            if after_failure
+                && let State::Looking(election) = &self.state
+                && election.vote.leader == self.me
+            {
+                self.lost_repeats += election.self_repeats;
+            }
             self.round = round;
             ctx.report(rule::LOOK, (round, self.current_epoch, self.history.last_zxid()));
             self.reset_votes(config);
@@ -189,7 +224,8 @@ impl Zab {
             ctx.report(rule::KEEP_VOTE, (from, vote.leader, my_vote.leader));
         }
         if is_new_round || vote > my_vote {
-            self.broadcast_vote(config, ctx);
+            // Pass the failure on, because the candidate may not hear the node that noticed it.
+            self.broadcast_vote(config, is_new_round && after_failure, ctx);
         } else {
             self.count_votes(config, FinalizeWait::NotElapsed, ctx);
         }

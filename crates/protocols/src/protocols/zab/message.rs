@@ -71,12 +71,25 @@ pub enum Body {
 }
 
 /// A message between nodes. The table in the [module documentation](super) says when each one is sent.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ZabMessage {
-    /// A vote of the leader election.
-    Notification { mode: Mode, round: u32, vote: Vote },
+    /// A vote of the leader election. `after_failure` marks the sender's first vote in a round that began because a
+    /// quorum had not established a leader.
+    Notification { mode: Mode, round: u32, vote: Vote, after_failure: bool },
     /// A message on the channel between a follower and its leader.
     Channel { link: Link, body: Body },
+}
+
+impl Hash for ZabMessage {
+    /// Leaves out `after_failure`, which only changes a count of repeated votes. The checker, which does not model
+    /// those counts, thus treats both forms of a vote as one message, and recorded traces keep their hashes.
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        std::mem::discriminant(self).hash(state);
+        match self {
+            ZabMessage::Notification { mode, round, vote, after_failure: _ } => (mode, round, vote).hash(state),
+            ZabMessage::Channel { link, body } => (link, body).hash(state),
+        }
+    }
 }
 
 impl Message for ZabMessage {
@@ -114,12 +127,15 @@ impl Message for ZabMessage {
 
     fn data(&self) -> Fields {
         let (link, body) = match self {
-            ZabMessage::Notification { mode, round, vote } => {
+            ZabMessage::Notification { mode, round, vote, after_failure } => {
                 let mut fields = fields![
                     "state": mode.name(), "round": round, "leader": vote.leader, "currentEpoch": vote.epoch, "zxid": vote.zxid,
                 ];
                 if vote.lost.0 > 0 {
                     fields.extend(fields!["lost elections": vote.lost.0]);
+                }
+                if *after_failure {
+                    fields.extend(fields!["after a failure": after_failure]);
                 }
                 return fields;
             }

@@ -57,6 +57,7 @@
 //!   Here it is ZooKeeper's fast leader election, simplified: nodes exchange votes (currentEpoch, zxid, node) in rounds
 //!   until a quorum agrees, and a node that hears from a leader follows it at once. Nodes that have lost fewer
 //!   elections are preferred, because even the node with the best history cannot lead if it does not reach a quorum.
+//!   An election is lost only if a quorum took part in it.
 //! - Channels are not TCP connections: a channel numbers its messages, and a missing one breaks it. A follower that
 //!   detects the gap returns to LOOKING, and a leader drops the follower. Both detect a silent break by their timeouts.
 //! - CEPOCH is sent again until the leader answers. Nothing else is sent twice.
@@ -136,8 +137,9 @@ pub struct Zab {
     last_session: u64,
     /// The round of the election, ZooKeeper's logical clock.
     round: u32,
-    /// How many times the node has repeated the vote for itself since it last took part in an established epoch.
-    self_vote_repeats: u32,
+    /// How many times the node has repeated the vote for itself in rounds that failed, since it last took part in an
+    /// established epoch.
+    lost_repeats: u32,
     /// The highest accepted epoch that a follower has reported to this node in CEPOCH.
     seen_epoch: Epoch,
     /// For [`Broken::HoleInDiff`]: the first and the last index that NEWLEADER omits. The range is initially empty.
@@ -290,7 +292,7 @@ impl Zab {
             State::Leading(_) => {
                 // Count the failed attempt towards a lost election, as if the node had spent that time repeating its
                 // vote.
-                self.self_vote_repeats += (config.init_timeout / config.election.1.max(1)) as u32;
+                self.lost_repeats += (config.init_timeout / config.election.1.max(1)) as u32;
                 ctx.report(rule::NEVER_ESTABLISHED, ());
             }
             State::Following(_) => ctx.report(rule::LEADER_SILENT, ()),
@@ -339,7 +341,7 @@ impl Protocol for Zab {
             committed: 0,
             last_session: u64::from(stable.starts + 1) << 32,
             round: 0,
-            self_vote_repeats: 0,
+            lost_repeats: 0,
             seen_epoch: 0,
             omitted_range: (1, 0),
             // A placeholder, which `start_election` replaces below.
@@ -355,8 +357,10 @@ impl Protocol for Zab {
 
     fn on_message(&mut self, config: &Config, from: NodeId, message: ZabMessage, ctx: &mut Context<Self>) {
         match message {
-            ZabMessage::Notification { mode, round, vote } => {
-                self.on_notification(config, from, mode, round, vote, ctx);
+            ZabMessage::Notification { mode, round, vote, after_failure } => {
+                if self.on_sender_mode(config, from, mode, ctx) {
+                    self.on_vote(config, from, round, vote, after_failure, ctx);
+                }
             }
             ZabMessage::Channel { link, body } => match self.state {
                 State::Looking(_) => ctx.report(rule::OTHER_CHANNEL, ()),

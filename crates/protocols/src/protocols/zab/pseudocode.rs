@@ -60,8 +60,10 @@ crate::pseudocode! {
         "ACK-LD of": "leader: the nodes that have accepted it";
     }
     [Message] {
-        "Notification(state, round, leader, currentEpoch, zxid, lost elections)":
-            "the sender's state and round, and its vote";
+        "Notification(state, round, leader, currentEpoch, zxid, lost elections, after a failure)":
+            "the sender's state and round, and its vote. The first vote after a look() is marked as after a failure, \
+             unless the node has just started or was in Broadcast. A node that this vote brings into the round marks \
+             its first vote too.";
         "CEPOCH(epoch, channel, number)":
             "the follower's acceptedEpoch. Every message on a channel has the channel's name and a number, which the \
              lines leave out.";
@@ -264,9 +266,10 @@ crate::pseudocode! {
     }
     Detail, "Keeping an election going", "" {
         "on a timer: repeat my vote"
-        "after 8 repeats:"
-        "  if vote = me: count a lost election"
-        "  else: look()"
+        "if vote ≠ me, and a quorum has voted:"
+        "  after 8 repeats: look()"
+        "on a later round after a failure, if vote = me:"
+        "  8 such repeats count as a lost election"
             REPEAT_VOTE: "I still vote for {0} in round {1}";
             GIVE_UP_VOTE: "the election of {0} takes too long";
         "leader, on a LOOKING node's vote:"

@@ -14,7 +14,7 @@ impl Reductions for Zab {
     /// - `acked` matters only if it exceeds the commit index.
     /// - The counts of repeated votes measure time, which the checker does not model.
     fn canonicalize(&mut self, config: &Config) {
-        self.self_vote_repeats = 0;
+        self.lost_repeats = 0;
         // A new epoch depends only on the maximum of these two.
         if self.seen_epoch <= self.accepted_epoch {
             self.seen_epoch = 0;
@@ -22,6 +22,7 @@ impl Reductions for Zab {
         match &mut self.state {
             State::Looking(election) => {
                 election.repeats = 0;
+                election.self_repeats = 0;
                 for received in &mut election.received_votes {
                     if *received != Some(election.vote) {
                         *received = None;

@@ -54,8 +54,10 @@ pub struct Election {
     pub(super) received_votes: Vec<Option<Vote>>,
     /// Whether a quorum agrees, and the node is waiting `finalize_ms` for a better vote.
     pub(super) finalizing: bool,
-    /// How many times the node has repeated a vote for another node.
+    /// How many times the node has repeated a vote for another node since it has heard a quorum.
     pub(super) repeats: u32,
+    /// How many times the node has repeated the vote for itself, up to the count of one lost election.
+    pub(super) self_repeats: u32,
 }
 
 /// The state of a follower.

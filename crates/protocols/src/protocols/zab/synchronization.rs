@@ -168,7 +168,7 @@ impl Zab {
             return;
         }
         leadership.phase = Phase::Broadcast;
-        self.self_vote_repeats = 0;
+        self.lost_repeats = 0;
         ctx.report(rule::ESTABLISH, (epoch, self.history.last_zxid()));
         self.send_to_followers(synced, Body::CommitLeader { zxid: self.history.last_zxid() }, ctx);
         self.deliver_up_to(self.history.last(), ctx);
@@ -181,7 +181,7 @@ impl Zab {
         let State::Following(following) = &mut self.state else { return };
         following.phase = Phase::Broadcast;
         ctx.report(rule::COMMIT_HISTORY, zxid);
-        self.self_vote_repeats = 0;
+        self.lost_repeats = 0;
         if config.broken == Some(Broken::HoleInDiff) {
             self.omitted_range = (following.synced_to.unwrap_or(0) + 1, self.history.last());
         }

@@ -11,7 +11,7 @@ use consensus_engine::protocols::zab::{Body, Mode, Sync, Zab, ZabMessage, Zxid};
 pub fn message(sent: &Sent<'_>) -> Option<Speech> {
     let to = sent.to();
     let body = match sent.message::<Zab>()? {
-        ZabMessage::Notification { mode: Mode::Looking, round, vote } => {
+        ZabMessage::Notification { mode: Mode::Looking, round, vote, .. } => {
             let leader = if vote.leader == sent.flight.from { "itself".to_owned() } else { vote.leader.to_string() };
             return Some(Speech::new(format!("tells {to} that it votes for {leader} in election round {round}")));
         }
@@ -72,6 +72,7 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
         "state" => ("State of the sender", Plain),
         "round" => ("Election round", Plain),
         "lost elections" => ("Elections lost in a row", Plain),
+        "after a failure" => ("The last round failed", Answer),
         "zxid" => ("Transaction id ⟨epoch, counter⟩", Plain),
         "sync" => ("Kind of synchronization", Plain),
         "after" => ("Position before these transactions", Plain),
