@@ -1,11 +1,12 @@
 //! Tests `Record`, a learner's saved progress, and the *Test me* quiz that is built from it.
 
 use super::lessons;
+use consensus_engine::learning::lesson::Exercise;
 use consensus_engine::learning::{Challenge, Document, Lesson};
 use consensus_presentation::learning::course::pages;
 use consensus_presentation::practice::{KINDS, Kind};
 use consensus_presentation::record::internal::{
-    end, enter, next_challenge, next_lesson, next_page, pass, ranked, start_test, to_retry,
+    end, enter, finish_if_complete, go_to, next_challenge, next_lesson, next_page, pass, ranked, start_test, to_retry,
 };
 use consensus_presentation::record::{KEPT_ANSWERS, Record, words};
 use consensus_presentation::topics::{self, TOPICS};
@@ -114,6 +115,38 @@ fn a_lesson_is_done_only_when_each_question_and_task_is_passed() {
     pass(&mut other, "a", &[0, 2]);
     assert!(end(&mut other, &lesson));
     assert_eq!(other.to_json().parse::<Value>().unwrap(), json!({"lessons": ["a"], "challenges": []}));
+}
+
+#[test]
+fn a_lesson_is_complete_once_its_exercises_and_the_texts_after_them_are_passed() {
+    let mut with_text = (*lesson("a")).clone();
+    with_text.steps[3].exercise = Exercise::Read;
+    let mut only_texts = with_text.clone();
+    only_texts.steps.iter_mut().for_each(|step| step.exercise = Exercise::Read);
+    for (lesson, passed, is_complete) in [
+        (&*lesson("a"), &[0, 1, 2][..], true),
+        (&*lesson("a"), &[0, 2, 3], false),
+        (&with_text, &[0, 1, 2], false),
+        (&with_text, &[0, 1, 2, 3], true),
+        (&only_texts, &[3], false),
+        (&only_texts, &[0, 1, 2, 3], true),
+    ] {
+        let mut record = Record::default();
+        pass(&mut record, "a", passed);
+        assert_eq!(finish_if_complete(&mut record, lesson), is_complete, "{passed:?}");
+        assert_eq!(record.has_finished_lesson("a"), is_complete);
+    }
+}
+
+#[test]
+fn the_saved_page_moves_backwards_only_from_itself() {
+    let lesson = lesson("a");
+    for (from, to, saved) in [(Some(2), 1, 1), (Some(0), 1, 2), (None, 0, 2), (Some(0), 3, 3)] {
+        let mut record = Record::default();
+        enter(&mut record, "a", 2);
+        go_to(&mut record, &lesson, from, to);
+        assert_eq!(record.last_opened_page(&lesson), Some(saved), "from {from:?} to {to}");
+    }
 }
 
 #[test]

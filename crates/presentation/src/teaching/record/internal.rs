@@ -34,7 +34,8 @@ fn start_tracking(record: &mut Record, id: &str) {
     pass(record, id, &[]);
 }
 
-fn has_passed(record: &Record, lesson: &Lesson, page: usize) -> bool {
+/// Returns whether the learner has passed a page of an unfinished lesson.
+pub fn has_passed(record: &Record, lesson: &Lesson, page: usize) -> bool {
     record.passed.iter().any(|(id, pages)| *id == lesson.id && pages.contains(&page))
 }
 
@@ -42,6 +43,28 @@ fn has_passed(record: &Record, lesson: &Lesson, page: usize) -> bool {
 pub fn enter(record: &mut Record, id: &str, page: usize) {
     start_tracking(record, id);
     record.visit(id, page);
+}
+
+/// Records that the learner has gone to the page `to` of a lesson, from the page `from` if one was open. The saved
+/// page moves backwards only if the learner came from it, so a tab that is behind cannot undo another tab's progress.
+pub fn go_to(record: &mut Record, lesson: &Lesson, from: Option<usize>, to: usize) {
+    let saved = record.last_opened_page(lesson);
+    let page = if saved == from { to } else { to.max(saved.unwrap_or(0)) };
+    enter(record, &lesson.id, page);
+}
+
+/// Finishes a lesson if the learner has passed all its questions and tasks, and the texts after the last of them. A
+/// summary or a list of challenges need not be opened. Returns whether this call has finished the lesson.
+pub fn finish_if_complete(record: &mut Record, lesson: &Lesson) -> bool {
+    let is_started = record.passed.iter().any(|(id, pages)| *id == lesson.id && !pages.is_empty());
+    let has_unread_ending = (lesson.steps.iter().enumerate().rev())
+        .take_while(|(_, step)| matches!(step.exercise, Exercise::Read | Exercise::Challenges(_)))
+        .any(|(page, step)| matches!(step.exercise, Exercise::Read) && !has_passed(record, lesson, page));
+    let is_complete = is_started && !has_unread_ending && open_steps(record, lesson).is_empty();
+    if is_complete {
+        record.finish_lesson(&lesson.id);
+    }
+    is_complete
 }
 
 /// Records that the learner has passed `pages`, by reading them, answering their questions or completing their tasks.
