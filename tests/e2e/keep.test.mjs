@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
-  addressed, assertQuiet, button, choose, drawn, headless, headline, leaders, moment, nodes, open, openFile, playUntil, press, reaches,
+  addressed, assertQuiet, button, choose, drawn, headless, headline, leaders, moment, nodes, open, openFile, openTab, playUntil, press, reaches,
   refused, says, scenarioFile, setUp, until,
 } from "./lib.mjs";
 
@@ -19,8 +19,11 @@ test("a reload keeps the run and the theme, and the browser's buttons lead from 
   await nodes(page, /crashed/).waitFor();
   await press(page, ".", 4);
   const there = await moment(page);
+  const other = await openTab(page);
   await choose(page, "More");
   await page.getByLabel("Colours").selectOption("dark");
+  await other.locator("html[data-theme=dark]").waitFor();
+  await other.close();
   await says(page.getByRole("dialog"), /Language\s*English\. Your browser can translate the page/);
   await press(page, "Escape");
   const paper = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);

@@ -88,6 +88,17 @@ export async function open({ host, browser }, { address = "", url, first, ...opt
   return page;
 }
 
+/** Opens another tab in the browser of `page`, which shares its storage. */
+export async function openTab(page, url = page.url()) {
+  const tab = await page.context().newPage();
+  paceActions(tab);
+  tab.complaints = listen(tab);
+  await tab.goto(url);
+  await tab.locator("[data-event]").waitFor({ state: "attached" });
+  await drawn(tab);
+  return tab;
+}
+
 /** Closes all pages of a browser. A page that stays open and plays slows down the later tests. */
 export const closePages = (browser) => Promise.all(browser.contexts().map((context) => context.close()));
 

@@ -132,20 +132,23 @@ test("all handouts of one course and its lecturer's copy give one card", async (
   }
 });
 
-test("handing out saves the lecturer's copy, and asks the browser to keep the drafts", async (t) => {
+test("a draft follows a second tab and says that the browser may delete it, and handing out saves the lecturer's copy", async (t) => {
   const first = () => {
-    navigator.storage.persist = async () => Boolean((document.documentElement.dataset.persists = "asked"));
+    navigator.storage.persist = async () => false;
   };
   const page = await open(t, { address: "?page=teach", first });
   await openFile(page, TASK);
   await headline(page, /^Unseat/);
-  await page.reload();
+  await says(page.locator(".draft-tools"), /This browser may delete the draft/);
+  const other = await lib.openTab(page);
+  await other.getByLabel("Title", { exact: true }).fill("Renamed");
+  await headline(page, /^Renamed$/);
+  assert.equal(await page.getByLabel("Title", { exact: true }).inputValue(), "Renamed");
   const [own] = await Promise.all([page.waitForEvent("download"), button(page, "Hand out").click()]);
   assert.deepEqual(JSON.parse(readFileSync(await own.path(), "utf8")).solution, TASK.solution);
   await page.getByText(`Your own copy was saved as ${own.suggestedFilename()}.`).waitFor();
   await assertAccessible(page);
   assert.equal(JSON.parse(String(await saveAs(page, "JSON file"))).solution, undefined);
-  await page.locator("html[data-persists]").waitFor();
   assertQuiet(page);
 });
 

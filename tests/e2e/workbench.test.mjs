@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 import { verdictOf } from "../workbench/engine.mjs";
 import { solution } from "../workbench/mistakes.mjs";
 import {
-  anchor, assertAccessible, assertQuiet, button, choose, drawn, eventually, headline, moment, open, openFile, says, setUp,
+  anchor, assertAccessible, assertQuiet, button, choose, drawn, eventually, headline, moment, open, openFile, openTab, says, setUp,
 } from "./lib.mjs";
 import { code, editor, openWorkbench, program, shared, write } from "./workbench.mjs";
 
@@ -117,10 +117,21 @@ test("bad code ends with a sentence and its line, and page and draft are intact"
   await page.context().close();
 });
 
-test("a draft survives a reload, a template and someone's link, whose code runs only after consent", async () => {
-  const author = await openWorkbench(stage, { reducedMotion: "reduce" });
+test("a draft survives a reload, a second tab, a template and someone's link, whose code runs only after consent", async () => {
+  const first = () => {
+    navigator.storage.persist = async () => !(window.requests = (window.requests ?? 0) + 1);
+  };
+  const author = await openWorkbench(stage, { reducedMotion: "reduce", first });
+  const other = await openTab(author, `${stage.host.url}?workbench`);
+  const requests = () => author.evaluate(() => window.requests ?? 0);
+  await write(other, "// from the other tab");
+  await eventually(async () => assert.equal(await code(author), "// from the other tab"));
+  await other.close();
+  assert.equal(await requests(), 0);
   const theirs = program({ extra: "// theirs" });
   await write(author, theirs);
+  await says(author.locator(".bench-code .links"), /Save\s+This browser may delete your draft/);
+  assert.equal(await requests(), 1);
   await button(author, "Check").click();
   await headline(author, /breaks after/);
   const [failure, { hash }] = [await moment(author), await shared(author)];

@@ -1,9 +1,9 @@
 //! Stores a lecturer's drafts (homework, lessons, slides and courses that are being edited) in the browser.
 //!
 //! Each draft has up to three storage entries: its content, its undo history, and the version last given to students.
-//! An index lists the drafts. Every change rereads the storage, so several tabs can edit at once.
+//! An index lists the drafts.
 
-use crate::browser::platform::storage;
+use crate::browser::platform::storage::{self, Durability};
 use consensus_engine::learning::Challenge;
 use consensus_presentation::authoring::{Draft, History, Kind};
 use serde::de::DeserializeOwned;
@@ -34,6 +34,7 @@ fn load<T: DeserializeOwned>(name: &str) -> Option<T> {
 }
 
 fn store(name: &str, value: &impl Serialize) {
+    storage::ask_to_persist();
     storage::write(name, &serde_json::to_string(value).unwrap_or_default());
 }
 
@@ -88,13 +89,12 @@ pub fn handed_out(key: Key) -> Option<Draft> {
 
 /// Records `draft` as the version that students were given.
 pub fn hand_out(key: Key, draft: &Draft) {
-    storage::ask_to_persist();
     store(&handed_out_name(key), &Draft::new(draft.kind, draft.file.clone()));
 }
 
-/// Returns whether a draft will survive a reload.
-pub fn is_persisted(key: Key) -> bool {
-    storage::is_persisted(INDEX) && storage::is_persisted(&draft_name(key))
+/// Returns how long the browser keeps a draft.
+pub fn durability(key: Key) -> Durability {
+    storage::durability(INDEX).min(storage::durability(&draft_name(key)))
 }
 
 /// Stores `draft` and returns its key. If an active draft has the same content, reuses that draft instead.
@@ -107,7 +107,6 @@ pub fn add_or_reuse(draft: Draft) -> Key {
 
 /// Stores `draft` under a new key, and returns the key.
 pub fn add(draft: Draft) -> Key {
-    storage::ask_to_persist();
     let key = index().last + 1;
     store(&draft_name(key), &draft);
     move_to_front(key);

@@ -1,14 +1,14 @@
 //! Stores the learner's progress in the current course in the browser.
-//!
-//! Every change rereads the stored record, so that tabs do not overwrite each other's progress.
 
 use super::courses::store;
-use crate::browser::platform::storage;
-use consensus_engine::learning::Challenge;
+use crate::browser::platform::storage::{self, Durability};
 use consensus_engine::learning::grade::belongs;
+use consensus_engine::learning::{Challenge, Lesson};
 use consensus_engine::scenario::link;
 use consensus_presentation::homework::student_of;
 use consensus_presentation::record::Record;
+use consensus_presentation::record::internal::finish_if_complete;
+use std::rc::Rc;
 
 /// The storage key of the record. `store` scopes it to the current course.
 const RECORD_KEY: &str = "progress";
@@ -22,6 +22,16 @@ pub fn record() -> Record {
     // Prefer this course's record. Fall back to the legacy snapshot, or to its source if no snapshot exists yet.
     let text = [&store::scoped_key(RECORD_KEY), LEGACY_RECORD_KEY, RECORD_KEY].into_iter().find_map(storage::read);
     Record::from_json(&text.unwrap_or_default())
+}
+
+/// Returns the record, in which each of `lessons` is finished if it is complete. An earlier release, or merging a
+/// progress file, can leave a complete lesson unfinished.
+pub fn record_for<'a>(lessons: impl Iterator<Item = &'a Rc<Lesson>>) -> Record {
+    let mut record = record();
+    for lesson in lessons {
+        finish_if_complete(&mut record, lesson);
+    }
+    record
 }
 
 /// Applies `change` to the record, and stores the result.
@@ -38,7 +48,7 @@ pub fn update<T>(change: impl FnOnce(&mut Record) -> T) -> T {
 
 /// Returns whether the record will survive a reload.
 pub fn is_persisted() -> bool {
-    storage::is_persisted(&store::scoped_key(RECORD_KEY))
+    storage::durability(&store::scoped_key(RECORD_KEY)) != Durability::InMemory
 }
 
 /// Marks a challenge as solved, and stores the link to the solving run. The link is stored outside the record, so that

@@ -2,7 +2,7 @@
 //! versions, the last failing run and the last version that passed.
 
 use super::courses::store;
-use crate::browser::platform::storage;
+use crate::browser::platform::storage::{self, Durability};
 use js_sys::{Date, JSON};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -19,7 +19,7 @@ pub struct Work {
     /// The draft. There is none before the first edit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub code: Option<String>,
-    /// The drafts that a template, a file, a link or another tab replaced, the newest first.
+    /// The drafts that a template, a file or a link replaced, the newest first.
     pub earlier: Vec<Version>,
     /// The draft as it was last run.
     pub ran: Option<String>,
@@ -82,9 +82,9 @@ impl Work {
     }
 }
 
-/// Returns whether the work on an exercise will survive a reload.
-pub fn is_persisted(key: &str) -> bool {
-    storage::is_persisted(&store::scoped_key(&storage_key(key)))
+/// Returns how long the browser keeps the work on an exercise.
+pub fn durability(key: &str) -> Durability {
+    storage::durability(&store::scoped_key(&storage_key(key)))
 }
 
 /// Records that the visitor has run `code` as their draft.

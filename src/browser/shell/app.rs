@@ -17,7 +17,7 @@ use crate::browser::navigation::router::show_route;
 use crate::browser::navigation::state::{Activity, Overlay, Screen, ScreenState};
 use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::parts::Part;
-use crate::browser::platform::preferences::Preferences;
+use crate::browser::platform::preferences::{Preferences, use_stored_preferences};
 use crate::browser::platform::storage::use_storage;
 use crate::browser::platform::{address, dom, panic_panel};
 use crate::browser::play::actions::planning::cancel_planning;
@@ -127,6 +127,7 @@ fn Page(properties: &AppProps) -> Html {
     let notes = help::use_notes(&run, state.activity(), view);
     let announcements = announcer::use_announcer(&cx, &run, &library, &learn, &state, &notes);
     host::use_host(&cx, embed);
+    use_stored_preferences(&cx);
     use_theme(preferences.theme, &Playback::of(&cx));
     use_goal_notice(&cx, view.clock.run_until, run.scenario.protocol.problem);
     use_notice(&cx, &state.notice);

@@ -6,8 +6,8 @@ use crate::browser::navigation::router::{save_to_history, show_route};
 use crate::browser::navigation::sections;
 use crate::browser::navigation::state::{Activity, Screen, ScreenState};
 use crate::browser::platform::context::AppContext;
-use crate::browser::platform::preferences::{THEME_KEY, Theme};
-use crate::browser::platform::{address, dom, storage};
+use crate::browser::platform::preferences::Theme;
+use crate::browser::platform::{address, dom};
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::Run;
 use crate::route::Page;
@@ -98,21 +98,12 @@ fn document_title(library: &CourseState, state: &ScreenState, site_title: &str) 
     }
 }
 
-/// Applies and saves the colour scheme, and repaints the canvases, which cache colours from the style sheet.
+/// Applies the colour scheme, and repaints the canvases, which cache colours from the style sheet.
 #[hook]
 pub(super) fn use_theme(theme: Theme, playback: &Playback) {
     let playback = playback.clone();
     use_effect_with(theme, move |theme| {
-        let name = match theme {
-            Theme::System => None,
-            Theme::Light => Some("light"),
-            Theme::Dark => Some("dark"),
-        };
-        dom::set_root_attribute("data-theme", name);
-        // An iframe gets its scheme from the host page, which must not overwrite the user's saved choice.
-        if !address::embedded() && storage::read(THEME_KEY).as_deref().unwrap_or_default() != name.unwrap_or_default() {
-            storage::write(THEME_KEY, name.unwrap_or_default());
-        }
+        dom::set_root_attribute("data-theme", theme.name());
         playback.reload_colours();
         let media_query = window().match_media("(prefers-color-scheme: dark)").ok().flatten();
         let listener = media_query

@@ -7,7 +7,7 @@ use crate::browser::navigation::router::navigate;
 use crate::browser::navigation::state::{Overlay, Screen, ScreenState};
 use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
-use crate::browser::platform::preferences::Preferences;
+use crate::browser::platform::preferences::{self, Preferences};
 use crate::browser::play::actions::changes::undo_change;
 use crate::browser::play::actions::layout::{select_tool, set_details};
 use crate::browser::play::actions::run::perform;
@@ -143,7 +143,7 @@ fn page_is_scrollable() -> bool {
 /// Renders the dialog that lists the shortcuts, with a checkbox for whether they are `enabled`.
 pub fn keys(cx: &AppContext, enabled: bool) -> Html {
     let onchange = cx.handler(|cx, event| {
-        cx.update(|preferences: &mut Preferences| preferences.shortcuts_enabled = dom::checked(&event))
+        preferences::change(cx, |preferences| preferences.shortcuts_enabled = dom::checked(&event))
     });
     let key = |(keys, effect): &(&'static str, &'static str)| {
         html! { <div><dt>{ *keys }</dt><dd>{ *effect }</dd></div> }

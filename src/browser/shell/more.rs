@@ -8,7 +8,7 @@ use crate::browser::navigation::sections;
 use crate::browser::navigation::state::{Overlay, Screen, ScreenState};
 use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
-use crate::browser::platform::preferences::{Preferences, Theme};
+use crate::browser::platform::preferences::{self, Preferences, Theme};
 use crate::browser::play::actions::layout::{set_details, show_pane};
 use crate::browser::play::controls::{byzantine, changes, network};
 use crate::browser::play::playback::Playback;
@@ -166,7 +166,7 @@ fn theme_menu(cx: &AppContext, preferences: &Preferences) -> Html {
     let on_theme = cx.handler(|cx, event: Event| {
         let index: Option<usize> = dom::value(&event).parse().ok();
         if let Some(theme) = index.and_then(|index| THEMES.get(index)) {
-            cx.update(|preferences: &mut Preferences| preferences.theme = *theme);
+            preferences::change(cx, |preferences| preferences.theme = *theme);
         }
     });
     let theme_option = |(index, name): (usize, &'static str)| {

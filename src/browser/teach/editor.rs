@@ -7,6 +7,7 @@ use crate::browser::library::drafts::{self, Key};
 use crate::browser::navigation::actions::{report_error, spawn_action};
 use crate::browser::navigation::router::navigate;
 use crate::browser::platform::context::AppContext;
+use crate::browser::platform::storage::Durability;
 use crate::browser::widgets::field;
 use crate::route::Page;
 use consensus_presentation::authoring::{Draft, Kind, words};
@@ -66,11 +67,11 @@ fn header(cx: &AppContext, key: Key, draft: &Draft) -> Html {
                     { words::SAVE }
                 </button>
                 <button type="button" class="tool" id="remove-draft" onclick={remove}>{ words::REMOVE }</button>
-                if drafts::is_persisted(key) {
-                    <span class="soft">{ words::KEPT }</span>
-                } else {
-                    <b class="alarm" role="alert">{ words::NOT_KEPT }</b>
-                }
+                { match drafts::durability(key) {
+                    Durability::Stored => html! { <span class="soft">{ words::KEPT }</span> },
+                    Durability::Evictable => html! { <b role="status">{ words::MAY_BE_DELETED }</b> },
+                    Durability::InMemory => html! { <b class="alarm" role="alert">{ words::NOT_KEPT }</b> },
+                } }
             </p>
         </>
     }

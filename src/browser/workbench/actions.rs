@@ -25,6 +25,7 @@ use crate::browser::navigation::router::{navigate, save_to_history, shown_route}
 use crate::browser::navigation::state::{Screen, ScreenState};
 use crate::browser::platform::address::{self, HistoryEntry};
 use crate::browser::platform::context::AppContext;
+use crate::browser::platform::storage;
 use crate::browser::play::actions::screens::{Autoplay, set_screen};
 use crate::route::Destination;
 use consensus_engine::scenario::program;
@@ -197,7 +198,6 @@ fn show_draft(cx: &AppContext) {
     let task = current_bench(cx).task.clone();
     let draft = Work::of(&task.key).code;
     show_code(cx, draft.as_ref().unwrap_or(&task.starter), None);
-    change_bench(cx, |bench| bench.last_synced_draft = draft);
 }
 
 /// Shows `code` in the editor. If it comes from a shared run, given as `guest`, the editor is read-only.
@@ -217,20 +217,24 @@ fn show_code(cx: &AppContext, code: &str, guest: Option<String>) {
     });
 }
 
-/// Stores the draft after an edit. A draft that another tab has stored meanwhile is archived as an earlier version.
+/// Stores the draft after an edit.
 fn on_code_edited(cx: &AppContext, code: String) {
+    storage::ask_to_persist();
+    Work::update(&current_bench(cx).task.key, |work| work.code = Some(code.clone()));
+    change_bench(cx, |bench| bench.code = code);
+    note_if_run_is_outdated(cx);
+}
+
+/// Shows the stored draft, if the editor holds the draft and another tab has changed it.
+pub fn follow_stored_draft(cx: &AppContext) {
     let bench = current_bench(cx);
-    Work::update(&bench.task.key, |work| {
-        let Some(stored) = work.code.replace(code.clone()) else { return };
-        let is_from_other_tab = bench.last_synced_draft.as_ref() != Some(&stored);
-        if is_from_other_tab && stored != code {
-            work.keep(stored);
-        }
-    });
-    change_bench(cx, |bench| {
-        bench.last_synced_draft = Some(code.clone());
-        bench.code = code;
-    });
+    if bench.guest.is_none() && Work::of(&bench.task.key).code.is_some_and(|stored| !bench.shows(&stored)) {
+        show_draft(cx);
+        note_if_run_is_outdated(cx);
+    }
+}
+
+fn note_if_run_is_outdated(cx: &AppContext) {
     let run_is_outdated = running_code(cx).is_some_and(|running_code| !current_bench(cx).shows(&running_code));
     set_editor_note(cx, run_is_outdated.then_some(words::EDITED));
 }

@@ -23,8 +23,6 @@ pub struct Workbench {
     pub note: Option<Note>,
     /// The guest programs that the visitor has agreed to run. They are forgotten on reload.
     pub(super) approved_programs: Vec<String>,
-    /// The draft as this tab last read or wrote it, for detecting changes by other tabs.
-    pub(super) last_synced_draft: Option<String>,
     pub(super) document: Option<Document>,
     pub(super) tests: TestState,
 }
@@ -63,7 +61,6 @@ impl Workbench {
             summary: Summary::default(),
             note: None,
             approved_programs: Vec::new(),
-            last_synced_draft: None,
             document: None,
             tests: TestState::default(),
         }

@@ -38,6 +38,7 @@ pub const LEAVE: &str = "Esc, then Tab leaves the editor.";
 pub const YOURS: &str = "Your protocol, in JavaScript";
 pub const SAVE: &str = "Save";
 pub const KEPT: &str = "This browser keeps your draft.";
+pub const MAY_BE_DELETED: &str = "This browser may delete your draft. Save it as a file to keep it.";
 pub const NOT_KEPT: &str = "This browser does not store your draft. Save it as a file before you leave.";
 pub const EDITED: &str = "The stage shows the code before your edit. Ctrl+Enter runs the new code.";
 pub const TASK: &str = "The whole task";

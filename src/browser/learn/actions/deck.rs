@@ -145,8 +145,10 @@ pub fn open_deck(cx: &AppContext, deck: Rc<Deck>) {
     show_slide(cx, Place { deck, slide: 0, entry: Entry::Beginning });
 }
 
-/// Stores the text of a deck from a local file, so that the deck survives a reload.
+/// Stores the text of a deck from a local file, so that the deck survives a reload. Each tab keeps its own deck, and a
+/// new tab gets the latest one.
 pub fn store_deck(text: &str) {
+    storage::write_in_tab(DECK_KEY, text);
     storage::write(DECK_KEY, text);
 }
 
@@ -164,7 +166,8 @@ pub async fn load_slide(
     link: Option<String>,
 ) -> Result<OpenScreen, ActionError> {
     let deck = if source.is_empty() {
-        let text = storage::read(DECK_KEY).ok_or(ActionError::DeckNotStored)?;
+        let text = storage::read_in_tab(DECK_KEY).or_else(|| storage::read(DECK_KEY));
+        let text = text.ok_or(ActionError::DeckNotStored)?;
         courses::read_deck(&text, "").await?.ok_or(ActionError::DeckNotStored)?
     } else {
         courses::load_deck(source).await?

@@ -6,9 +6,9 @@ use crate::browser::navigation::actions::open_overlay;
 use crate::browser::navigation::state::Overlay;
 use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::download::save;
-use crate::browser::platform::storage::use_storage;
+use crate::browser::platform::storage::{Durability, use_storage};
 use crate::browser::widgets::link::Link;
-use crate::browser::workbench::actions::replace_draft;
+use crate::browser::workbench::actions::{follow_stored_draft, replace_draft};
 use crate::browser::workbench::model::{Note, Trust, Workbench};
 use crate::browser::workbench::words;
 use crate::route::{Destination, Page};
@@ -36,7 +36,11 @@ pub struct CodeProps {
 #[component]
 pub fn Code(CodeProps { bench: SharedWorkbench(bench) }: &CodeProps) -> Html {
     let cx = use_app_context();
-    use_storage();
+    let storage_revision = use_storage();
+    use_effect_with(storage_revision, {
+        let cx = cx.clone();
+        move |_| follow_stored_draft(&cx)
+    });
     let editor = use_memo((), |()| Html::VRef(bench.editor.element()));
     // The exercise's key and its open tab. Only one tab is open at a time, to leave space for the code.
     let open_tab = use_state(|| None::<(String, usize)>);
@@ -75,6 +79,7 @@ pub fn Code(CodeProps { bench: SharedWorkbench(bench) }: &CodeProps) -> Html {
                             { words::TEMPLATES }
                         </button>
                         <button type="button" class="link" onclick={download}>{ words::SAVE }</button>
+                        { storage_warning(key) }
                     }
                 </div>
             </div>
@@ -99,18 +104,26 @@ fn replace_button(cx: &AppContext, label: &'static str, code: &str) -> Html {
     html! { <button type="button" class="link" {onclick}>{ label }</button> }
 }
 
-/// Renders the note below the editor, followed by a warning if the draft is not stored.
+/// Renders a warning if the browser may lose the draft.
+fn storage_warning(key: &str) -> Html {
+    match saved_code::durability(key) {
+        Durability::Stored => html! {},
+        Durability::Evictable => html! { <small role="status">{ words::MAY_BE_DELETED }</small> },
+        Durability::InMemory => html! { <small class="alarm" role="alert">{ words::NOT_KEPT }</small> },
+    }
+}
+
+/// Renders the note below the editor.
 fn status_note(cx: &AppContext, bench: &Workbench) -> Html {
-    let is_unsaved = bench.guest.is_none() && !saved_code::is_persisted(&bench.task.key);
     let note = match &bench.note {
         Some(Note::Text(text)) => html! { text },
         Some(Note::Replaced(previous_code)) => {
             html! { <>{ words::REPLACED }{ " " }{ replace_button(cx, words::RESTORE, previous_code) }</> }
         }
         None if bench.guest.is_some() => html! { words::READ_ONLY },
-        None => html! { if !is_unsaved { { words::KEPT } } },
+        None => html! { if saved_code::durability(&bench.task.key) == Durability::Stored { { words::KEPT } } },
     };
-    html! { <p class="note" role="status">{ note }if is_unsaved { { " " }{ words::NOT_KEPT } }</p> }
+    html! { <p class="note" role="status">{ note }</p> }
 }
 
 /// Renders the task or a hint. Omits the first of the task's paragraphs if the header already shows it.

@@ -12,6 +12,7 @@ pub const REMOVE: &str = "Remove";
 pub const RESTORE: &str = "Bring it back";
 pub const OPEN: &str = "Edit a file of yours";
 pub const KEPT: &str = "This browser keeps the draft.";
+pub const MAY_BE_DELETED: &str = "This browser may delete the draft. Save your copy to keep it.";
 pub const NOT_KEPT: &str = "This browser cannot keep the draft. Save your copy before you leave.";
 pub const NO_DRAFT: &str = "This browser does not have this draft. Open its file under Teach.";
 pub const HANDOUT: &str =
