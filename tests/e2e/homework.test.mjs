@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { answerSet, CHALLENGE, chooseForm, download, prepare, saveAs, SET, solve, upload } from "./homework.mjs";
-import { assertAccessible, assertQuiet, button, choose, headless, headline, node, open, says, setUp, speed } from "./lib.mjs";
+import { assertAccessible, assertQuiet, button, choose, eventually, headless, headline, node, open, openTab, says, setUp, speed } from "./lib.mjs";
 
 let stage;
 const folder = mkdtempSync(join(tmpdir(), "playground-homework-"));
@@ -108,15 +108,35 @@ test("a practice set keeps its answers over a reload and the back button, and is
   }
 });
 
-test("a practice set keeps a choice that the page has not rendered when the next one comes", async () => {
+test("a practice set keeps each choice, despite quick clicks, a second tab and someone else’s link", async () => {
   const lecturer = await prepare(stage, JSON.stringify({ ...SET, questions: ["fifo-deliver"], pass: 1 }));
   await chooseForm(lecturer, "Link");
-  const page = await open(stage, { url: await lecturer.locator(".copy input").first().inputValue() });
+  const url = await lecturer.locator(".copy input").first().inputValue();
+  const selected = (tab, count) => eventually(async () => assert.equal(await tab.locator(".answers [aria-pressed=true]").count(), count));
+  const page = await open(stage, { url });
   await begin(page, "s1");
   await page.locator(".answers.several").waitFor();
+  const other = await openTab(page);
   await page.locator(".answers button").evaluateAll((choices) => choices.slice(0, 2).forEach((choice) => choice.click()));
-  await page.locator(".answers [aria-pressed=true]").first().waitFor();
-  assert.equal(await page.locator(".answers [aria-pressed=true]").count(), 2);
+  for (const tab of [page, other]) await selected(tab, 2);
+
+  // The link has the same ID, so that only its origin tells the answers apart.
+  const friend = await openTab(lecturer, url);
+  await begin(friend, "s1");
+  await friend.locator(".answers button").first().click();
+  await selected(friend, 1);
+  await other.goto(friend.url());
+  await selected(other, 1);
+  await other.locator(".answers button").first().click();
+  await selected(other, 0);
+  await other.goBack();
+  await selected(other, 2);
+  for (const [id, count] of [["s2", 0], ["s1", 2]]) {
+    await button(page, "Change the ID").click();
+    await begin(page, id);
+    await says(page.locator("#student"), new RegExp(id));
+    await selected(page, count);
+  }
   for (const own of [page, lecturer]) await own.context().close();
 });
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { download, upload } from "./homework.mjs";
-import { anchor, assertAccessible, assertQuiet, button, choose, headline, node, open, says, setUp } from "./lib.mjs";
+import { anchor, assertAccessible, assertQuiet, button, choose, headline, node, open, openTab, says, setUp } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -28,13 +28,25 @@ test("a lesson goes on at the step where it stopped, also in another browser, wi
   const page = await openPage(t, "?practice=raft-vote&seed=0");
   assert.equal(await answerFirst(page), false);
   await page.reload();
+  await says(page.locator(".outcome h2"), /^Not quite/);
+  await page.goto("about:blank");
+  await page.goto(`${stage.host.url}?practice=raft-vote&seed=0`);
   await answerFirst(page);
   await page.getByText("does not count again").waitFor();
   await choose(page, "Lessons");
   await page.getByText("Going deeper").click();
   await page.locator("[data-lesson=zab]").click();
+  await says(page.locator(".where"), /1 of/);
+  const [behind, list] = [await openTab(page), await openTab(page, `${stage.host.url}?page=lessons`)];
+  await button(list, /^Continue: .*step 1 of/).waitFor();
   await page.locator("#next-step").click();
-  await says(page.locator(".where"), /2 of/);
+  await button(list, /^Continue: .*step 2 of/).click();
+  await says(list.locator(".where"), /2 of/);
+  // Neither a tab that is behind nor a link moves the saved step.
+  await behind.reload();
+  await says(behind.locator(".where"), /1 of/);
+  await behind.goto(`${stage.host.url}?lesson=paxos&part=3`);
+  await says(behind.locator(".where"), /3 of/);
   await page.goto(stage.host.url);
   await choose(page, "Lessons");
   const file = await download(page, "Save your progress as a file");
@@ -51,18 +63,27 @@ test("a lesson goes on at the step where it stopped, also in another browser, wi
   }
 });
 
-test("a test survives a reload, names each missed topic with a lesson, and brings a mistake back", async (t) => {
+test("a test survives a reload and a second tab, names each missed topic with a lesson, and brings a mistake back", async (t) => {
   const page = await openPage(t, "?page=test");
   // The seed of a test is random. This one makes it the same each time.
   await page.evaluate(() => (crypto.getRandomValues = (bytes) => bytes.fill(7)));
+  const other = await openTab(page);
+  await button(other, "Start the test").waitFor();
   await button(page, "Start the test").click();
   const missed = new Set();
   for (let number = 1; number <= 10; number += 1) {
-    if (number === 4) await page.reload();
-    await says(page.locator(".where b"), new RegExp(`^Question ${number} of 10$`));
-    const topic = await page.locator(".where span").first().innerText();
-    if (!(await answerFirst(page))) missed.add(topic);
-    await button(page, number < 10 ? "Next question" : "See the result").click();
+    const where = new RegExp(`^Question ${number} of 10$`);
+    for (const tab of [page, other]) await says(tab.locator(".where b"), where);
+    const tab = number === 8 ? other : page;
+    const topic = await tab.locator(".where span").first().innerText();
+    if (!(await answerFirst(tab))) missed.add(topic);
+    if (number === 4) {
+      const verdict = await tab.locator(".outcome").innerText();
+      await tab.reload();
+      await says(tab.locator(".where b"), where);
+      assert.equal(await tab.locator(".outcome").innerText(), verdict);
+    }
+    await button(tab, number < 10 ? "Next question" : "See the result").click();
   }
   await headline(page, new RegExp(`^You answered ${10 - missed.size} of 10`));
   assert(missed.size > 0);
@@ -112,11 +133,21 @@ test("the first lesson shows FIFO broadcast holding a message back, also without
   assertQuiet(page);
 });
 
-test("a lesson from a file survives a reload", async (t) => {
+test("a lesson from a file survives a reload, and is done however it is left", async (t) => {
   const page = await openPage(t, "?page=lessons");
-  await upload(page, JSON.stringify({ ...lesson("zab"), id: "own", title: "My own" }));
-  await page.locator("#next-step").click();
-  await says(page.locator(".where"), /My own\s+2 of/);
-  await page.reload();
-  await says(page.locator(".where"), /My own\s+2 of/);
+  const { steps, ...election } = lesson("electing-a-leader");
+  const exits = { card: () => page.locator(".offered .card").click(), header: () => choose(page, "Lessons") };
+  for (const [id, leave] of Object.entries(exits)) {
+    await upload(page, JSON.stringify({ ...election, id, title: "My own", steps: [{ text: "Read this." }, steps[0], steps.at(-1)] }));
+    await page.locator("#next-step").click();
+    await says(page.locator(".where"), /My own\s+2 of/);
+    await page.reload();
+    await says(page.locator(".where"), /My own\s+2 of/);
+    await node(page, 1).click();
+    await headline(page, /^(Right|Not this time)\.$/);
+    if (id === "card") await page.locator("#next-step").click();
+    await leave();
+    await choose(page, "Lessons");
+    assert.equal(JSON.parse(await download(page, "Save your progress as a file")).lessons.at(-1), id);
+  }
 });

@@ -17,6 +17,7 @@ after(() => stage?.tearDown());
 const openPage = (options = {}) => open(stage, { reducedMotion: "reduce", ...options });
 const file = (name) => JSON.parse(readFileSync(new URL(`../../www/${name}.json`, import.meta.url), "utf8"));
 const solution = (id) => headless("grade", `www/challenges/${id}.json`, "--solution").trim();
+const solvedChallenges = (page) => page.evaluate(() => JSON.parse(localStorage.getItem("progress"))?.challenges ?? []);
 const next = (page) => page.locator("#next-step");
 
 /** Points at a moment that is too early, and then at the right one. */
@@ -357,9 +358,15 @@ test("the link to a challenge opens the run of the one who shares it", async () 
   assert.equal(await moment(), await begun.locator(".page").getAttribute("data-event"));
   await button(begun, "Let all arrive").click();
   await headline(begun, /^Solved\.$/);
+  assert.deepEqual(await solvedChallenges(begun), [], "someone else has made the first move");
 
+  // The learner's own moves count, also from an address.
+  const own = page.url();
+  await page.goto("about:blank");
+  await page.goto(own);
   await button(page, "Let all arrive").click();
   await headline(page, /^Solved\.$/);
+  assert.deepEqual(await solvedChallenges(page), ["winner-of-term-4"]);
   const solved = await share();
   assert.equal(JSON.parse(headless("grade", "www/challenges/winner-of-term-4.json", solved)).met, true);
   await headline(await openLink(solved), /^Solved\.$/);
@@ -435,6 +442,8 @@ test("on a phone, an opened inbox, the verdict and the reply are in sight", asyn
   await rule.evaluate((own) => own.scrollIntoView());
   await rule.click();
   await inSight(page.locator(".say b", { hasText: /^Yes/ }));
+  await page.reload();
+  await says(page.locator(".say b"), /^Yes/);
 });
 
 test("solving a challenge closes the open inbox", async () => {
@@ -538,13 +547,19 @@ test("the claim that a challenge is impossible is examined by the checker", asyn
   const link = await page.getByRole("dialog").getByRole("textbox").first().inputValue();
   assert.match(link, /&impossible$/);
   await page.keyboard.press("Escape");
+  await page.locator("#again").click();
+  await page.locator("#open-solved").click();
+  await headline(page, /^Solved\.$/);
+  assert.deepEqual(await solvedChallenges(page), [impossible]);
   // The lecturer marks it, and looks at what was handed in.
-  await choose(page, "Lessons");
+  const lecturer = await openPage({ address: "?page=lessons" });
   const table = { name: "class.csv", mimeType: "text/csv", buffer: Buffer.from(`Ada,${link}\n`) };
-  await page.locator("input[type=file]").setInputFiles(table);
-  await says(page.locator(".lead"), /^1 of 1 have solved it/);
-  const opened = page.waitForEvent("popup");
-  await page.getByRole("link", { name: "Ada" }).click();
+  await lecturer.locator("input[type=file]").setInputFiles(table);
+  await says(lecturer.locator(".lead"), /^1 of 1 have solved it/);
+  const opened = lecturer.waitForEvent("popup");
+  await lecturer.getByRole("link", { name: "Ada" }).click();
   await headline(await opened, /^Solved\.$/);
-  assertQuiet(page);
+  assert.deepEqual(await solvedChallenges(lecturer), []);
+  await says((await opened).locator("#foreign-run"), /not saved as your own/);
+  [page, lecturer].forEach(assertQuiet);
 });

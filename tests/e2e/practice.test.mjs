@@ -49,11 +49,14 @@ test("a wrong answer gets the reason and the rule, and leads on to the run and t
   assert.match(await page.getByLabel("as a plain HTML frame").inputValue(), /\?view=embed&practice=raft-vote&seed=1"/);
   await press(page, "Escape");
   await button(page, "It refuses").click();
+  const explanation = await outcome(page).innerText();
   await button(page, "See it in the run").click();
   await says(details(page), /RequestVote/);
   assert.doesNotMatch(page.url(), /practice/);
   await page.goBack();
   await headline(page, /grant its vote/);
+  assert.equal(await outcome(page).innerText(), explanation);
+  await says(answers(page).locator("[aria-pressed=true]"), /^It refuses/);
   assertQuiet(page);
   await page.context().close();
 });

@@ -29,7 +29,6 @@ use crate::browser::widgets::glossary::Explained;
 use crate::browser::widgets::link::Link;
 use crate::route::{Destination, Filter, Page};
 use consensus_engine::learning::challenge::Solution;
-use consensus_engine::learning::class::claims;
 use consensus_engine::learning::grade::Reason;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Action as Intervention, Verb};
@@ -57,24 +56,14 @@ pub struct ChallengeProps {
 pub fn Challenge(props: &ChallengeProps) -> Html {
     let run = use_run();
     let library = use_store_value::<CourseState>();
-    use_storage();
+    let storage_revision = use_storage();
     let ChallengeProps { attempt, by_hand, notes, .. } = props;
     let cx = use_app_context();
     let Attempt { challenge, grade, .. } = attempt;
     let lang = || library.language_of(&challenge.id);
-    use_effect_with((), {
-        let (cx, attempt) = (cx.clone(), attempt.clone());
-        move |()| {
-            // The page was opened from a link that contains a claim, so check that claim.
-            if !attempt.challenge.handout && attempt.grade.is_none() && attempt.solved.as_deref().is_some_and(claims) {
-                submit_claim(&cx, &attempt);
-            }
-        }
-    });
-
-    let earlier_solution_link = use_memo((challenge.clone(), attempt.solved.is_some()), |(challenge, is_solved)| {
-        if *is_solved { None } else { learner::solved_link(challenge) }
-    });
+    let saved_solution = use_memo((challenge.clone(), storage_revision), |_| learner::solved_link(challenge));
+    let shows_own_solution = attempt.solved.is_some() && !attempt.is_foreign;
+    let earlier_solution_link = if shows_own_solution { None } else { (*saved_solution).clone() };
 
     if attempt.helped.watching {
         return solution(&cx, &run, &library, attempt);
@@ -130,10 +119,13 @@ pub fn Challenge(props: &ChallengeProps) -> Html {
                 { help::rejection(notes) }
                 { help::hints(&activity, lang()) }
             }
+            if attempt.is_foreign && !address::embedded() {
+                <p class="soft" id="foreign-run">{ words::FOREIGN_RUN }</p>
+            }
             <Examination attempt={attempt.clone()} />
             <div class="controls">
                 { main_buttons(&cx, &run, &library, props, &activity) }
-                { secondary_buttons(&cx, &run, props, &activity, (*earlier_solution_link).clone()) }
+                { secondary_buttons(&cx, &run, props, &activity, earlier_solution_link) }
             </div>
         </section>
     }
@@ -437,7 +429,10 @@ fn reason_handler(cx: &AppContext, attempt: &Attempt) -> Callback<Why> {
         match attempt.challenge.solution {
             // The challenge is solvable, so the claim fails whatever the reason is.
             Solution::Steps(_) => submit_claim(&cx, &attempt),
-            Solution::Impossible { .. } if why.suffices() => submit_claim(&cx, &Attempt { why, ..attempt.clone() }),
+            // The reason solves the challenge, whoever has made the moves in the run.
+            Solution::Impossible { .. } if why.suffices() => {
+                submit_claim(&cx, &Attempt { why, is_foreign: false, ..attempt.clone() });
+            }
             Solution::Impossible { .. } => set_attempt(&cx, Attempt { why, ..attempt.clone() }),
         }
     })

@@ -4,7 +4,7 @@
 use super::actions::attempts::{finish_challenge, set_attempt};
 use crate::browser::platform::checker::{Checker, Finding, Job, Question, Update};
 use crate::browser::platform::context::use_app_context;
-use consensus_engine::learning::challenge::{Challenge, Solution};
+use consensus_engine::learning::challenge::Challenge;
 use consensus_engine::learning::claim::{Claim, ClaimVerdict};
 use consensus_player::check::words;
 use consensus_presentation::learning::course::{Attempt, Why};
@@ -72,7 +72,7 @@ pub fn Examination(ExaminationProps { attempt }: &ExaminationProps) -> Html {
                 <span id="examining-state">{ words::examining(*state_count) }</span>
                 <button type="button" class="link" onclick={cancel}>{ words::CANCEL }</button>
             </p>
-        } else if attempt.met() && matches!(attempt.challenge.solution, Solution::Impossible { .. }) {
+        } else if attempt.met() && !bounds_text.is_empty() {
             <p class="soft" id="claim-bounds">{ &*bounds_text }</p>
         }
     }

@@ -26,7 +26,7 @@ use yew::prelude::*;
 
 /// Renders the course's title, the learner's progress, and a section for each kind of item.
 pub fn page(cx: &AppContext, library: &CourseState, course: &Course) -> Html {
-    let record = learner::record();
+    let record = learner::record_for(course.all_lessons());
     let lessons_done = course.all_lessons().map(|lesson| record.has_finished_lesson(&lesson.id));
     let challenges_done =
         course.listed_challenges().map(|challenge| record.has_challenge(&challenge.id) && !has_changed(challenge));

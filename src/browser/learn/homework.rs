@@ -2,10 +2,14 @@
 //! the ID, and the questions of a practice set. A [`Sheet`] holds one student's answers to a set.
 
 use super::actions::attempts::begin_as;
-use super::actions::homework::{change_student, current_sheet, fill_in};
+use super::actions::homework::{
+    adopt_sheet, begin_sheet, change_student, current_sheet, fill_in, follow_stored_answers,
+};
 use super::practice;
+use super::state::LearnState;
 use crate::browser::library::state::CourseState;
 use crate::browser::platform::context::{AppContext, use_app_context};
+use crate::browser::platform::storage::use_storage;
 use crate::browser::platform::{address, dom, results, storage};
 use crate::browser::widgets::copy_field::answer_field;
 use crate::browser::widgets::field::{Content, Prompt, Validator};
@@ -18,6 +22,7 @@ use consensus_presentation::practice::{Question, words as practice_words};
 use serde_json::json;
 use std::rc::Rc;
 use yew::prelude::*;
+use yewdux::use_store_value;
 
 /// The storage key of the most recently entered ID.
 const ID_STORAGE_KEY: &str = "student";
@@ -39,7 +44,7 @@ pub fn sheet(cx: &AppContext, library: &CourseState, sheet: &Sheet) -> Html {
     let content = match sheet.student {
         None => ask_for_id(
             sheet.set.student_id.as_deref(),
-            Callback::from(move |student| fill_in(&cx, Sheet::new(set.clone(), Some(student)))),
+            Callback::from(move |student| begin_sheet(&cx, set.clone(), student)),
         ),
         Some(_) => html! { <Questions key={Sheet::new(set, sheet.student.clone()).link()} sheet={sheet.clone()} /> },
     };
@@ -124,6 +129,12 @@ struct QuestionsProps {
 #[component]
 fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
     let cx = use_app_context();
+    let is_foreign = use_store_value::<LearnState>().is_sheet_foreign;
+    let storage_revision = use_storage();
+    use_effect_with(storage_revision, {
+        let cx = cx.clone();
+        move |_| follow_stored_answers(&cx)
+    });
     let total = sheet.answers.len();
     let current_index = use_state(|| sheet.answers.iter().position(Option::is_none).unwrap_or(0));
     // The index `total`, after the last question, is the hand-in page.
@@ -179,6 +190,12 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
                     </button>
                 }
             </p>
+            if is_foreign && !address::embedded() {
+                <p class="soft">
+                    { words::FOREIGN_ANSWERS }{ " " }
+                    <button type="button" class="link" onclick={cx.on(adopt_sheet)}>{ words::ADOPT_ANSWERS }</button>
+                </p>
+            }
         </>
     }
 }

@@ -304,21 +304,28 @@ fn challenges_view(cx: &AppContext, library: &CourseState, progress: &LessonProg
                 <p class="lead" lang={lang()}><Explained text={text.clone()} /></p>
             }
             <ul class="choices offered">
-                { for practice.iter().filter_map(|practice| practice_card(cx, practice)) }
+                { for practice.iter().filter_map(|practice| practice_card(cx, progress, practice)) }
                 { for challenges.into_iter().map(|challenge| challenge_card(cx, library, progress, challenge)) }
             </ul>
         </>
     }
 }
 
-/// Renders a card that opens practice questions, or returns `None` if their kind is unknown.
-fn practice_card(cx: &AppContext, &Practice { kind, seed }: &Practice) -> Option<Html> {
+/// Renders a card that opens practice questions, or returns `None` if their kind is unknown. On the last step,
+/// clicking it also ends the lesson.
+fn practice_card(cx: &AppContext, progress: &LessonProgress, &Practice { kind, seed }: &Practice) -> Option<Html> {
     let kind = Kind::find(kind)?;
     let Kind { title, about, .. } = kind;
-    let cx = cx.clone();
+    let (cx, progress) = (cx.clone(), progress.clone());
+    let onclick = move |_| {
+        if progress.is_last() {
+            end_lesson(&cx, &progress.lesson);
+        }
+        open_practice(&cx, kind, seed);
+    };
     Some(html! {
         <li>
-            <button type="button" class="card" onclick={move |_| open_practice(&cx, kind, seed)}>
+            <button type="button" class="card" {onclick}>
                 <b>{ words::practice(title) }</b><span>{ *about }</span>
             </button>
         </li>
@@ -336,7 +343,7 @@ fn challenge_card(
     let (cx, id, progress) = (cx.clone(), challenge.id.clone(), progress.clone());
     let onclick = move |_: MouseEvent| {
         if progress.is_last() {
-            end_lesson(&progress.lesson);
+            end_lesson(&cx, &progress.lesson);
         }
         navigate(&cx, Destination::Challenge(id.clone()));
     };

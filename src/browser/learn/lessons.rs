@@ -4,6 +4,7 @@
 //! last opened step. One who reached the end without passing every step *retries* the first such step.
 
 use super::actions::attempts::has_changed;
+use super::actions::lessons::continue_lesson;
 use crate::browser::library::courses::Course;
 use crate::browser::library::learner;
 use crate::browser::library::state::CourseState;
@@ -40,7 +41,7 @@ pub fn files(open: Callback<Vec<u8>>) -> Html {
 /// Renders the lessons of the built-in course. The first group is the *core path*, recommended for everyone. The other
 /// groups are collapsed until the learner finishes it or starts one of them.
 pub fn lessons(cx: &AppContext, course: &Course) -> Html {
-    let progress = learner::record();
+    let progress = learner::record_for(course.all_lessons());
     let core = core_path(course);
     let mut lists = lesson_lists(cx, course).into_iter();
     let group = |((title, _), list): (&(String, _), Html)| {
@@ -94,12 +95,12 @@ pub(super) fn core_path(course: &Course) -> &[Rc<Lesson>] {
 }
 
 fn open_lesson(cx: &AppContext, lesson: &Rc<Lesson>, step: usize) -> Callback<MouseEvent> {
-    cx.on_with(Destination::Lesson(lesson.id.clone(), step), navigate)
+    cx.on_with((lesson.clone(), step), |cx, (lesson, step)| continue_lesson(cx, &lesson, step))
 }
 
 /// Renders the button that resumes, retries or starts the next lesson. Returns `None` if all are finished.
 pub(super) fn continue_button(cx: &AppContext, course: &Course) -> Option<Html> {
-    let progress = learner::record();
+    let progress = learner::record_for(course.all_lessons());
     let (lesson, step, label) = match progress.resume(course.all_lessons()) {
         Some((lesson, step)) => (lesson, step, record::words::resume(lesson, step)),
         None => {
@@ -119,7 +120,7 @@ pub(super) fn continue_button(cx: &AppContext, course: &Course) -> Option<Html> 
 
 /// Renders one list per group of lessons, numbered consecutively across the groups.
 pub(super) fn lesson_lists(cx: &AppContext, course: &Course) -> Vec<Html> {
-    let progress = learner::record();
+    let progress = learner::record_for(course.all_lessons());
     let mut number = 0;
     let mut lesson = |lesson: &Rc<Lesson>| {
         number += 1;

@@ -5,8 +5,8 @@ mod facts;
 pub use facts::table;
 
 use super::actions::lessons::open_step;
-use super::actions::practice::{open_practice, watch_question};
-use super::state::LearnState;
+use super::actions::practice::{open_practice, set_answer, watch_question};
+use super::state::{AnswerStatus, LearnState, PracticeAnswer};
 use crate::browser::library::learner;
 use crate::browser::navigation::sections::words::{ALL_PRACTICE, EDIT_STATE};
 use crate::browser::navigation::state::Drill;
@@ -25,6 +25,7 @@ use consensus_presentation::record;
 use consensus_presentation::topics::{TOPICS, Topic};
 use std::rc::Rc;
 use yew::prelude::*;
+use yewdux::use_store_value;
 
 /// Renders the kinds of question with the learner's results, topic by topic.
 pub fn kinds(cx: &AppContext) -> Html {
@@ -96,13 +97,6 @@ struct PracticeProps {
     children: Html,
 }
 
-#[derive(PartialEq)]
-struct LastAnswer {
-    seed: u64,
-    /// Whether the answer counted towards the score. A repeated answer to the same question does not.
-    was_counted: bool,
-}
-
 /// Renders the question for `seed` and records the answer. The next question uses the next seed.
 #[component]
 fn Practice(PracticeProps { kind, seed, children }: &PracticeProps) -> Html {
@@ -111,13 +105,8 @@ fn Practice(PracticeProps { kind, seed, children }: &PracticeProps) -> Html {
     let kind = *kind;
     let seed = *seed;
     let posed = use_memo(seed, |seed| pose(kind, *seed).map(Rc::new));
-    let last_answer = use_state(|| None);
     let score = learner::record().score(kind);
-    let is_repeat = *last_answer == Some(LastAnswer { seed, was_counted: false });
-    let on_answer = Callback::from(move |is_correct| {
-        let was_counted = learner::update(|record| record.answer(kind, seed, is_correct));
-        last_answer.set(Some(LastAnswer { seed, was_counted }));
-    });
+    let on_answer = Callback::from(move |is_correct| learner::update(|record| record.answer(kind, seed, is_correct)));
     let on_next = Callback::from(move |()| open_practice(&cx, kind, Some(seed.wrapping_add(1))));
     let href = address::shareable_url(&Destination::Practice(kind.id.to_owned(), Some(seed.to_string())).into());
     html! {
@@ -131,10 +120,7 @@ fn Practice(PracticeProps { kind, seed, children }: &PracticeProps) -> Html {
                 { children.clone() }
             </p>
             if let Some(posed) = (*posed).clone() {
-                <Exercise key={seed} {posed} next={words::NEXT} {on_answer} {on_next} />
-                if is_repeat {
-                    <p class="soft">{ record::words::ANSWERED_BEFORE }</p>
-                }
+                <Exercise key={seed} {kind} {seed} {posed} next={words::NEXT} {on_answer} {on_next} />
             } else {
                 <h1>{ words::NO_QUESTION }</h1>
                 <p><button type="button" class="button" onclick={on_next.reform(|_| ())}>{ words::NEXT }</button></p>
@@ -145,58 +131,61 @@ fn Practice(PracticeProps { kind, seed, children }: &PracticeProps) -> Html {
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ExerciseProps {
+    pub kind: &'static Kind,
+    pub seed: u64,
     pub posed: Rc<Posed>,
     /// The label of the button that continues after the answer.
     pub next: &'static str,
-    /// Called with whether the answer is correct.
-    pub on_answer: Callback<bool>,
+    /// Called with whether the answer is correct. Returns whether it counts.
+    pub on_answer: Callback<bool, bool>,
     pub on_next: Callback<()>,
 }
 
 /// Renders a question with its choices and, once it is answered, the verdict and explanation.
 #[component]
-pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProps) -> Html {
+pub fn Exercise(ExerciseProps { kind, seed, posed, next, on_answer, on_next }: &ExerciseProps) -> Html {
     let cx = use_app_context();
     let question = &posed.question;
-    let chosen = use_state(Vec::<usize>::new);
-    let answered = use_state(|| false);
+    let (kind, seed) = (*kind, *seed);
+    let learn = use_store_value::<LearnState>();
+    let answer = learn.practice_answer.as_ref().filter(|answer| answer.is_for(kind, seed));
+    let chosen = answer.map_or(&[][..], |answer| &answer.chosen);
+    let answered = answer.is_some_and(PracticeAnswer::is_submitted);
     let heading = use_node_ref();
     let outcome = use_node_ref();
 
-    let announcement = answered.then(|| format!("{} {}", words::verdict(question, &chosen), question.why));
+    let announcement = answered.then(|| format!("{} {}", words::verdict(question, chosen), question.why));
     use_effect_with(announcement, {
         let cx = cx.clone();
         move |announcement| cx.update(|learn: &mut LearnState| learn.practice_verdict.clone_from(announcement))
     });
     // Move the focus to the new content, which also scrolls it into view on a phone.
-    use_effect_with(if *answered { outcome.clone() } else { heading.clone() }, |target| {
+    use_effect_with(if answered { outcome.clone() } else { heading.clone() }, |target| {
         if dom::may_take_focus() {
             dom::focus(target.cast());
         }
     });
 
+    let select = {
+        let cx = cx.clone();
+        Callback::from(move |chosen| set_answer(&cx, Some(PracticeAnswer::new(kind, seed, chosen, AnswerStatus::Open))))
+    };
     let submit = {
-        let (posed, answered, on_answer) = (posed.clone(), answered.setter(), on_answer.clone());
+        let (cx, posed, on_answer) = (cx.clone(), posed.clone(), on_answer.clone());
         Callback::from(move |chosen: Vec<usize>| {
-            answered.set(true);
-            on_answer.emit(chosen == posed.question.answer);
+            let counts = on_answer.emit(chosen == posed.question.answer);
+            let status = if counts { AnswerStatus::Counted } else { AnswerStatus::Repeated };
+            set_answer(&cx, Some(PracticeAnswer::new(kind, seed, chosen, status)));
         })
     };
 
     let choice = |(index, text): (usize, &String)| {
         let selected = chosen.contains(&index);
-        let show_as_correct = *answered && question.answer.contains(&index);
-        let toggled = toggle_choice(&chosen, index);
-        let chosen = chosen.setter();
-        let submit = submit.clone();
+        let show_as_correct = answered && question.answer.contains(&index);
+        let toggled = toggle_choice(chosen, index);
         let is_multi_select = question.several;
-        let onclick = move |_| {
-            chosen.set(toggled.clone());
-            if !is_multi_select {
-                submit.emit(toggled.clone());
-            }
-        };
-        let (mark, label) = match (*answered && selected, show_as_correct) {
+        let onclick = if is_multi_select { &select } else { &submit }.reform(move |_| toggled.clone());
+        let (mark, label) = match (answered && selected, show_as_correct) {
             (true, true) => (Some("right"), None),
             (true, false) => (Some("mistaken"), Some(YOUR_ANSWER)),
             (false, true) => (Some("missed"), Some(if is_multi_select { MISSED } else { RIGHT_ANSWER })),
@@ -205,7 +194,7 @@ pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProp
         html! {
             <li>
                 <button type="button" class={classes!("card", mark)} aria-pressed={selected.to_string()}
-                    disabled={*answered} {onclick}>
+                    disabled={answered} {onclick}>
                     { text }
                     if let Some(label) = label {
                         <small>{ label }</small>
@@ -216,7 +205,7 @@ pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProp
     };
 
     let watch = cx.on_with(posed.clone(), |cx, posed| watch_question(cx, &posed.question));
-    let check = cx.on_with((submit.clone(), (*chosen).clone()), |_, (submit, chosen)| submit.emit(chosen));
+    let check = cx.on_with((submit.clone(), chosen.to_vec()), |_, (submit, chosen)| submit.emit(chosen));
     html! {
         <>
             <h1 ref={heading} tabindex="-1">{ &question.ask }</h1>
@@ -230,10 +219,10 @@ pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProp
                     <ul class={classes!("answers", question.several.then_some("several"))}>
                         { for question.choices.iter().enumerate().map(choice) }
                     </ul>
-                    if *answered {
+                    if answered {
                         // The label keeps screen readers from reading the verdict again on focus.
                         <div class="outcome" role="group" aria-label={words::OUTCOME} ref={outcome} tabindex="-1">
-                            { verdict(question, &chosen) }
+                            { verdict(question, chosen) }
                             <p class="onward">
                                 <button type="button" class="button" onclick={on_next.reform(|_| ())}>{ *next }</button>
                                 if question.run.is_some() {
@@ -252,6 +241,9 @@ pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProp
                     }
                 </div>
             </div>
+            if answer.is_some_and(|answer| answer.status == AnswerStatus::Repeated) {
+                <p class="soft">{ record::words::ANSWERED_BEFORE }</p>
+            }
         </>
     }
 }

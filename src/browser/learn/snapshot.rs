@@ -1,4 +1,4 @@
-//! Saves and restores a JSON *snapshot* of the screen, the lesson progress and the playback state.
+//! Saves and restores a JSON *snapshot* of the screen, the learner's answers and the playback state.
 //!
 //! The browser's history stores the snapshot across a reload. For an embedded playground the host page stores it, so
 //! that it can remove the iframe and recreate it later.
@@ -9,10 +9,11 @@
 
 use super::actions::attempts::open_solved;
 use super::actions::deck::matches_current_scenario;
+use super::actions::homework::follow_stored_answers;
 use super::actions::lessons::set_step;
 use super::actions::practice::open_practice;
 use super::actions::screen::show_activity;
-use super::state::LearnState;
+use super::state::{LearnState, PracticeAnswer};
 use crate::browser::navigation::actions::report_error;
 use crate::browser::navigation::error::ActionError;
 use crate::browser::navigation::router::{navigate, open_link, shown_route};
@@ -29,7 +30,7 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{link, program};
 use consensus_player::player::internal::BeatBookmark;
 use consensus_player::player::{Player, SPEEDS};
-use consensus_presentation::learning::course::pages;
+use consensus_presentation::learning::course::{Attempt, Why, pages};
 use consensus_presentation::learning::help::Helped;
 use consensus_presentation::learning::right_answer::RightAnswer;
 use consensus_presentation::practice::Kind;
@@ -56,6 +57,20 @@ struct Place {
     beat: Option<BeatBookmark>,
     #[serde(default)]
     playing: bool,
+    practice_answer: Option<PracticeAnswer>,
+    attempt: Option<AttemptAnswers>,
+    /// Whether the screen is a practice set with the learner's own answers, which may have changed since.
+    #[serde(default)]
+    is_own_sheet: bool,
+}
+
+/// The parts of an [`Attempt`] that its link omits.
+#[derive(Serialize, Deserialize)]
+struct AttemptAnswers {
+    rule: Option<usize>,
+    why: Why,
+    claimed: bool,
+    is_foreign: bool,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -79,6 +94,14 @@ pub fn take_snapshot(cx: &AppContext) -> Result<String, ActionError> {
         route.run = Some(Playback::of(cx).query(Player::try_link)?);
     }
     let helped = state.activity().map(Activity::helped).unwrap_or_default();
+    let learn = cx.get::<LearnState>();
+    let attempt = match state.activity() {
+        // The address of a watched solution has the learner's earlier attempt.
+        Some(Activity::Challenge(Attempt { rule, why, claimed, is_foreign, .. })) if !helped.watching => {
+            Some(AttemptAnswers { rule: *rule, why: why.clone(), claimed: *claimed, is_foreign: *is_foreign })
+        }
+        _ => None,
+    };
     let snapshot = Place {
         address: route.print(&Context::default()),
         step: match &state.screen {
@@ -92,6 +115,9 @@ pub fn take_snapshot(cx: &AppContext) -> Result<String, ActionError> {
         speed: Playback::of(cx).query(|player| SPEEDS.iter().position(|speed| *speed == player.speed())),
         beat: Playback::of(cx).query(Player::beat_bookmark),
         playing: Playback::of(cx).playing(),
+        practice_answer: learn.practice_answer.clone(),
+        attempt,
+        is_own_sheet: matches!(state.screen, Screen::Sheet(_)) && !learn.is_sheet_foreign,
     };
     serde_json::to_string(&snapshot).map_err(ActionError::Snapshot)
 }
@@ -115,6 +141,7 @@ pub fn restore_snapshot(cx: &AppContext, text: &str) -> Result<(), ActionError> 
         _ => state.activity().and_then(Activity::challenged),
     };
     restore_screen(cx, &route, challenge, snapshot.hints)?;
+    restore_answers(cx, &snapshot);
 
     if cx.get::<ScreenState>().has_run() {
         cx.update(|state: &mut ScreenState| state.layout = route.layout);
@@ -161,7 +188,12 @@ pub fn restore_progress(cx: &AppContext, text: &str) {
     let Ok(snapshot) = serde_json::from_str::<Place>(text) else { return };
     let (route, _) = Route::parse(&snapshot.address);
     let state = cx.get::<ScreenState>();
-    if !state.has_run() || route.destination != state.screen.destination() {
+    if route.destination != state.screen.destination() {
+        return;
+    }
+    restore_answers(cx, &snapshot);
+    let state = cx.get::<ScreenState>();
+    if !state.has_run() {
         return;
     }
     match (state.activity(), &route.run) {
@@ -179,6 +211,25 @@ pub fn restore_progress(cx: &AppContext, text: &str) {
         (None, _) => {}
     }
     restore_playback(cx, &snapshot);
+}
+
+/// Restores the answers to a practice question, a practice set or a challenge.
+fn restore_answers(cx: &AppContext, snapshot: &Place) {
+    cx.update(|learn: &mut LearnState| {
+        learn.practice_answer.clone_from(&snapshot.practice_answer);
+        learn.is_sheet_foreign &= !snapshot.is_own_sheet;
+    });
+    follow_stored_answers(cx);
+    cx.update(|state: &mut ScreenState| {
+        if let Screen::Activity(Activity::Challenge(attempt)) = &mut state.screen
+            && let Some(saved) = &snapshot.attempt
+        {
+            attempt.rule = saved.rule;
+            attempt.why = saved.why.clone();
+            attempt.claimed |= saved.claimed;
+            attempt.is_foreign &= saved.is_foreign;
+        }
+    });
 }
 
 /// Restores the speed and the beat. In a lesson or a challenge, the speed is only a temporary override.

@@ -14,7 +14,9 @@ pub use fetching::fetch;
 pub use items::{
     find_challenge, find_lesson, find_shipped_lesson, site_has_challenge, site_has_lesson, with_site_edits,
 };
-pub use saved::{OpenedCourse, store_course, store_file, store_sheet, stored_course, stored_file, stored_sheet};
+pub use saved::{
+    OpenedCourse, store_course, store_file, store_sheet, stored_answers, stored_course, stored_file, stored_sheet,
+};
 
 use super::exercises::{CATALOGUE, CatalogueEntry};
 use super::{learner, topics};

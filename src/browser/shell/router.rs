@@ -79,14 +79,15 @@ fn save_to_history(cx: &AppContext) {
     address::write_with_progress(&current_route(cx), HistoryEntry::Same, progress.as_deref());
 }
 
-/// Returns whether the history entry must store state that the URL omits: progress in a lesson, a challenge or a
-/// narration. A slide restores its narration from the URL, and an iframe's progress is stored by its host page.
+/// Returns whether the history entry must store state that the URL omits: an answer, or progress in a lesson, a
+/// challenge or a narration. A slide restores its narration from the URL, and an iframe's host page stores its progress.
 fn has_progress(cx: &AppContext) -> bool {
     if address::embedded() {
         return false;
     }
     match cx.get::<ScreenState>().screen {
         Screen::Activity(_) => cx.get::<ScreenState>().has_run(),
+        Screen::Practice(_) | Screen::Sheet(_) | Screen::Page(Page::Test) => true,
         Screen::Run => Playback::of(cx).query(|player| !player.narrated_beats().is_empty()),
         _ => false,
     }
@@ -303,6 +304,7 @@ fn open_screen(cx: &AppContext, screen: Screen) {
     cx.update(|play: &mut PlayState| play.deferred = None);
     cx.update(|learn: &mut LearnState| {
         learn.right_answer = None;
+        learn.practice_answer = None;
         learn.practice_verdict = None;
     });
 }

@@ -7,7 +7,7 @@
 //! and `view.held` has a flag for each that says whether it has been met. Once all are met, the activity is graded.
 //! [`Helped`] records how many hints are revealed, and whether the learner is `watching` the author's solution.
 
-use super::attempts::{finish_challenge, open_challenge, resume_challenge, set_challenge};
+use super::attempts::{finish_challenge, open_challenge, record_moves, resume_challenge, set_challenge};
 use super::lessons::{begin_lesson, open_step, passed_step, record_pass, show_feedback};
 use super::screen::{set_activity, show_activity, show_session};
 use crate::browser::learn::state::LearnState;
@@ -180,14 +180,18 @@ fn grade_activity(cx: &AppContext, activity: &Activity) {
     }
 }
 
-/// Drives the open activity: resumes the run once a question is answered, records passed steps, and grades the activity
-/// when its conditions are met.
+/// Drives the open activity: resumes the run once a question is answered, records passed steps and moves, and grades
+/// the activity when its conditions are met.
 #[hook]
 pub fn use_activity(cx: &AppContext, run: &Run, state: &ScreenState) {
     use_resume_after_answer(cx, state);
     use_effect_with(passed_step(state, &run.view.held), {
         let cx = cx.clone();
         move |_| record_pass(&cx)
+    });
+    use_effect_with((run.view.clock.changes, run.session().interventions().len()), {
+        let cx = cx.clone();
+        move |_| record_moves(&cx)
     });
     use_grading(cx, run, state);
 }

@@ -7,18 +7,20 @@
 
 use super::homework::prepare_instance;
 use super::screen::{set_activity, show_activity, show_session};
-use super::versions;
+use super::{own_runs, versions};
 use crate::browser::library::learner;
 use crate::browser::navigation::actions::{notify, report_error, set_notice, show_error};
 use crate::browser::navigation::error::ActionError;
 use crate::browser::navigation::router::{open_link, save_to_history};
-use crate::browser::navigation::state::{Activity, Notice, Screen};
+use crate::browser::navigation::state::{Activity, Notice, Screen, ScreenState};
 use crate::browser::platform::context::AppContext;
 use crate::browser::platform::{address, dom, results};
 use crate::browser::play::actions::layout::set_details;
 use crate::browser::play::actions::screens::{run_link, visit_with};
 use crate::browser::play::playback::Playback;
 use consensus_engine::learning::challenge::Solution;
+use consensus_engine::learning::claim::ClaimVerdict;
+use consensus_engine::learning::class::claims;
 use consensus_engine::learning::grade::{belongs, grade};
 use consensus_engine::learning::internal::Stamp;
 use consensus_engine::learning::{Challenge, rescue};
@@ -35,9 +37,22 @@ use std::rc::Rc;
 /// some challenges take seconds of simulated time.
 const CHALLENGE_SPEED: usize = 6;
 
-/// Replaces the state of the attempt at the open challenge.
+/// Replaces the state of the attempt at the open challenge, and saves it for a reload or the back button.
 pub fn set_attempt(cx: &AppContext, attempt: Attempt) {
     set_activity(cx, Activity::Challenge(attempt));
+    record_moves(cx);
+    save_to_history(cx);
+}
+
+/// Remembers the moves and the claim in the open challenge as the learner's, unless they are someone else's.
+pub fn record_moves(cx: &AppContext) {
+    if let Some(Activity::Challenge(attempt)) = cx.get::<ScreenState>().activity()
+        && !attempt.is_foreign
+        && !attempt.helped.watching
+    {
+        let recording = Playback::of(cx).read(|session, _| session.recording());
+        own_runs::remember(&attempt.challenge, &recording, attempt.solved.as_deref().is_some_and(claims));
+    }
 }
 
 /// Goes to the beginning of a challenge. A personal one first asks for the student's ID.
@@ -93,9 +108,21 @@ pub fn resume_challenge(cx: &AppContext, challenge: Rc<Challenge>, link: &str) -
         // With manual delivery (`by_hand`), the learner can continue even if no event is scheduled.
         let has_ended = clock.over && !clock.by_hand;
         attempt.grade = attempt.grade.filter(|grade| grade.met || has_ended);
+        attempt.is_foreign = own_runs::is_foreign(&attempt.challenge, &recording, link);
+        if claims(link) && !attempt.challenge.handout {
+            resume_claim(&mut attempt, link);
+        }
         show_activity(cx, Activity::Challenge(attempt));
     }
     Ok(())
+}
+
+/// Accepts the claim in `link` if it has already solved this version of the challenge. Otherwise has it examined.
+fn resume_claim(attempt: &mut Attempt, link: &str) {
+    let challenge = &attempt.challenge;
+    let is_verified = own_runs::is_saved_solution(challenge, link) && versions::is_for_this_version(challenge, link);
+    attempt.grade = is_verified.then(|| ClaimVerdict { met: true, sentence: String::new() }.into());
+    attempt.claimed = !is_verified;
 }
 
 /// Returns whether a challenge has changed since the learner solved it.
@@ -122,12 +149,14 @@ pub fn finish_challenge(cx: &AppContext, mut attempt: Attempt) {
             Solution::Impossible { .. } => stamp.claim(&link),
             Solution::Steps(_) => stamp.solution(&link),
         });
-        versions::record_solved(&attempt.challenge);
-        learner::solve_challenge(&attempt.challenge, attempt.solved.as_deref());
+        if !attempt.is_foreign {
+            versions::record_solved(&attempt.challenge);
+            learner::solve_challenge(&attempt.challenge, attempt.solved.as_deref());
+        }
     }
+    // This updates the URL, which a SCORM package reads when the result is announced. The package also gets the result
+    // of a foreign run, because the learning platform resumes a student's attempt from its link, in any browser.
     set_attempt(cx, attempt.clone());
-    // Update the URL first: a SCORM package reads it when the result is announced.
-    save_to_history(cx);
     if attempt.met() {
         results::announce(&json!({"kind": "challenge", "id": attempt.challenge.id, "link": attempt.solved}));
     }
@@ -159,6 +188,5 @@ pub fn claim_unjudged(cx: &AppContext, attempt: &Attempt) {
     // `solved` is the link to hand in. The stamp adds the claim and the challenge's version to it.
     let solved = run_link(cx).ok().map(|link| Stamp::of(&attempt.challenge).claim(&link));
     set_attempt(cx, Attempt { solved: solved.clone(), grade: None, ..attempt.clone() });
-    save_to_history(cx);
     results::announce(&json!({"kind": "claim", "id": attempt.challenge.id, "link": solved}));
 }

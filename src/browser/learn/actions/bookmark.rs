@@ -9,7 +9,7 @@ use crate::browser::library::learner;
 use crate::browser::platform::{address, storage};
 use consensus_engine::learning::Lesson;
 use consensus_presentation::learning::course::pages;
-use consensus_presentation::record::internal::enter;
+use consensus_presentation::record::internal::go_to;
 use std::cell::Cell;
 
 thread_local! {
@@ -34,10 +34,10 @@ pub fn initial_step(lesson: &Lesson, requested: Option<usize>) -> usize {
     step.unwrap_or(0).min(pages(lesson) - 1)
 }
 
-/// Saves `step` as the one at which the lesson reopens.
-pub fn set(lesson: &Lesson, step: usize) {
+/// Saves `step` as the one at which the lesson reopens. `previous` is the step that the learner has come from.
+pub fn set(lesson: &Lesson, previous: Option<usize>, step: usize) {
     if !address::embedded() {
-        learner::update(|record| enter(record, &lesson.id, step));
+        learner::update(|record| go_to(record, lesson, previous, step));
     } else if !address::in_element() {
         storage::write_in_tab(&storage_key(lesson), &step.to_string());
     }

@@ -3,6 +3,7 @@
 //! A *personal* challenge has a different *instance* for each student ID. A [`Sheet`] is a practice set with one
 //! student's answers. A *handout* is the students' copy of a challenge, without the solution.
 
+use crate::browser::learn::state::LearnState;
 use crate::browser::library::courses;
 use crate::browser::library::drafts::drafted_challenges;
 use crate::browser::navigation::error::ActionError;
@@ -96,24 +97,63 @@ pub fn change_student(cx: &AppContext) {
     save_to_history(cx);
 }
 
-/// Shows the updated answers to a practice set, and saves them in the URL and with the course's progress.
+/// Opens a student's questions from a practice set, with the answers that this browser has for the student.
+pub fn begin_sheet(cx: &AppContext, set: Rc<PracticeSet>, student: Student) {
+    set_sheet(cx, Sheet::new(set, Some(student)));
+    adopt_sheet(cx);
+}
+
+/// Saves the answers on the screen as the learner's own.
+pub fn adopt_sheet(cx: &AppContext) {
+    let Some(sheet) = current_sheet(cx) else { return };
+    cx.update(|learn: &mut LearnState| learn.is_sheet_foreign = false);
+    fill_in(cx, sheet);
+}
+
+/// Shows the updated answers to a practice set and saves them in the URL. Stores them unless they are foreign.
 pub fn fill_in(cx: &AppContext, sheet: Sheet) {
-    courses::store_sheet(&sheet);
-    set_sheet(cx, sheet);
+    if !cx.get::<LearnState>().is_sheet_foreign {
+        courses::store_sheet(&sheet);
+    }
+    show_answers(cx, sheet);
+}
+
+fn show_answers(cx: &AppContext, sheet: Sheet) {
+    cx.update(|state: &mut ScreenState| state.screen = Screen::Sheet(sheet));
     save_to_history(cx);
+}
+
+/// Shows the stored answers, if the learner's own sheet is open and they were changed elsewhere.
+pub fn follow_stored_answers(cx: &AppContext) {
+    if let Screen::Sheet(shown) = &cx.get::<ScreenState>().screen
+        && let Some(current) = current_sheet(cx)
+        && current != *shown
+    {
+        show_answers(cx, current);
+    }
 }
 
 /// Returns the practice set on the screen, with all answers so far. The page may not have rendered the last one
 /// yet.
 pub fn current_sheet(cx: &AppContext) -> Option<Sheet> {
-    match &cx.get::<ScreenState>().screen {
-        Screen::Sheet(sheet) => Some(sheet.clone()),
-        _ => None,
+    let Screen::Sheet(mut sheet) = cx.get::<ScreenState>().screen.clone() else { return None };
+    if !cx.get::<LearnState>().is_sheet_foreign
+        && let Some(answers) = courses::stored_answers(&sheet)
+    {
+        sheet.answers = answers;
     }
+    Some(sheet)
 }
 
+/// Opens a sheet. It is *foreign* if it has answers other than the stored ones. An empty sheet gets the stored ones.
 fn set_sheet(cx: &AppContext, mut sheet: Sheet) {
     sheet.student = sheet.student.or_else(address::student);
+    let stored = courses::stored_answers(&sheet);
+    let is_foreign = sheet.answers.iter().any(Option::is_some) && stored.as_ref() != Some(&sheet.answers);
+    if !is_foreign && let Some(answers) = stored {
+        sheet.answers = answers;
+    }
+    cx.update(|learn: &mut LearnState| learn.is_sheet_foreign = is_foreign);
     set_screen(cx, Screen::Sheet(sheet));
 }
 

@@ -1,10 +1,11 @@
 //! Actions that move through a lesson, take the learner's answers, and store passed steps in the learner's [`Record`].
 //!
-//! A lesson is a sequence of steps, each with a text, a question or tasks about a simulated run.
+//! A lesson is a sequence of steps, each with a text, a question or tasks about a simulated run. Only
+//! what the learner does changes the record. Opening an address does not, because it may be someone else's link.
 
 use super::bookmark;
 use super::screen::{set_activity, show_activity, show_session};
-use crate::browser::learn::state::LearnState;
+use crate::browser::learn::state::{CompletedLesson, LearnState};
 use crate::browser::library::learner;
 use crate::browser::navigation::actions::{notify, report_error};
 use crate::browser::navigation::error::ActionError;
@@ -16,7 +17,7 @@ use crate::browser::play::actions::planning::{defer, plan_for};
 use crate::browser::play::actions::screens::{resume_playback, set_screen, visit_with};
 use crate::browser::play::playback::Playback;
 use crate::browser::play::state::PlayState;
-use crate::route::Page;
+use crate::route::{Destination, Page};
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::lesson::{Answer, Exercise};
 use consensus_engine::protocol::NodeId;
@@ -24,26 +25,50 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use consensus_player::player::Player;
 use consensus_player::player::internal::Planning;
+use consensus_presentation::learning::course::pages;
 use consensus_presentation::learning::right_answer::RightAnswer;
 use consensus_presentation::record::Record;
-use consensus_presentation::record::internal::{end, next_page, pass};
+use consensus_presentation::record::internal::{end, finish_if_complete, has_passed, next_page, pass};
 use serde_json::json;
 use std::rc::Rc;
 
 /// Shows a lesson at the requested step, or where the learner left off.
 pub fn begin_lesson(cx: &AppContext, lesson: Rc<Lesson>, requested_step: Option<usize>) -> Result<(), ActionError> {
+    cx.update(|learn: &mut LearnState| learn.completed_lesson = None);
     let step = bookmark::initial_step(&lesson, requested_step);
     if let Some(planning) = plan_step(cx, &lesson, step) {
-        defer(cx, planning, move |cx| open_step(cx, lesson.clone(), step));
+        defer(cx, planning, move |cx| visit_step(cx, lesson.clone(), step));
         return Ok(());
     }
     set_step(cx, lesson, step)
 }
 
-/// Goes to a step of a lesson.
+/// Opens a lesson from a list, at the saved step or else at `default_step`.
+pub fn continue_lesson(cx: &AppContext, lesson: &Lesson, default_step: usize) {
+    let step = learner::record().last_opened_page(lesson).unwrap_or(default_step);
+    if !address::embedded() {
+        record_arrival(cx, lesson, step);
+    }
+    navigate(cx, Destination::Lesson(lesson.id.clone(), step));
+}
+
+/// Goes to a step of a lesson, and saves it as the one at which the lesson reopens.
 pub fn open_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) {
+    record_arrival(cx, &lesson, step);
+    visit_step(cx, lesson, step);
+}
+
+/// Bookmarks a step that the learner is going to, and passes it if it only has to be read.
+fn record_arrival(cx: &AppContext, lesson: &Lesson, step: usize) {
+    let state = cx.get::<ScreenState>();
+    let previous = state.lesson().filter(|progress| progress.lesson.id == lesson.id).map(|progress| progress.step);
+    bookmark::set(lesson, previous, step);
+    record_reading(cx, lesson, step);
+}
+
+fn visit_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) {
     if let Some(planning) = plan_step(cx, &lesson, step) {
-        return defer(cx, planning, move |cx| open_step(cx, lesson.clone(), step));
+        return defer(cx, planning, move |cx| visit_step(cx, lesson.clone(), step));
     }
     report_error(cx, visit_with(cx, || set_step(cx, lesson, step)));
 }
@@ -90,7 +115,6 @@ pub fn set_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) -> Result<(), 
         Some(Exercise::Tasks { .. }) => resume_playback(cx),
         _ => {}
     }
-    bookmark::set(&lesson, step);
     Ok(())
 }
 
@@ -98,29 +122,78 @@ pub fn set_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) -> Result<(), 
 pub fn next_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) {
     // A quick click can arrive before `use_activity` has recorded the pass.
     record_pass(cx);
-    // An embedded lesson ignores saved progress, so that it skips no steps.
-    let record = if address::embedded() { Record::default() } else { learner::record() };
-    if let Some(next) = next_page(&record, &lesson, step) {
+    record_reading(cx, &lesson, step);
+    if let Some(next) = page_after(cx, &lesson, step) {
         return open_step(cx, lesson, next);
     }
-    end_lesson(&lesson);
+    end_lesson(cx, &lesson);
     if cx.get::<ScreenState>().item.is_some() {
         return notify(cx, consensus_views::labels::host::END_OF_LESSON.to_owned());
     }
     navigate(cx, Page::Lessons);
 }
 
-/// Records the current lesson step as passed, if the learner has passed it.
+fn page_after(cx: &AppContext, lesson: &Lesson, step: usize) -> Option<usize> {
+    // An embedded lesson ignores saved progress, so that it skips no steps.
+    if address::embedded() {
+        return next_page(&Record::default(), lesson, step);
+    }
+    let last = pages(lesson) - 1;
+    match &cx.get::<LearnState>().completed_lesson {
+        Some(completed) if completed.id == lesson.id && completed.was_retried && step < last => Some(last),
+        _ => next_page(&learner::record(), lesson, step),
+    }
+}
+
+/// Records the current lesson step as passed, if the learner has answered its question or done its tasks.
 pub fn record_pass(cx: &AppContext) {
-    if let Some((id, step)) = passed_step(&cx.get(), &cx.get::<PlayState>().view.held) {
-        learner::update(|record| pass(record, &id, &[step]));
+    let state = cx.get::<ScreenState>();
+    if let Some(progress) = state.lesson()
+        && passed_step(&state, &cx.get::<PlayState>().view.held).is_some()
+    {
+        pass_step(cx, &progress.lesson, progress.step);
+    }
+}
+
+/// Records a page as passed if it has no question and no tasks.
+fn record_reading(cx: &AppContext, lesson: &Lesson, page: usize) {
+    let exercise = lesson.steps.get(page).map(|step| &step.exercise);
+    if !address::embedded() && !matches!(exercise, Some(Exercise::Question(_) | Exercise::Tasks { .. })) {
+        pass_step(cx, lesson, page);
+    }
+}
+
+/// Records a step as passed. If that completes the lesson, records and announces that as well.
+fn pass_step(cx: &AppContext, lesson: &Lesson, step: usize) {
+    let before = learner::record();
+    if !has_passed(&before, lesson, step) {
+        bookmark::set(lesson, None, step);
+    }
+    let is_completed = learner::update(|record| {
+        pass(record, &lesson.id, &[step]);
+        finish_if_complete(record, lesson)
+    });
+    if is_completed {
+        let completed =
+            CompletedLesson { id: lesson.id.clone(), was_retried: has_passed(&before, lesson, pages(lesson) - 1) };
+        cx.update(|learn: &mut LearnState| learn.completed_lesson = Some(completed));
+        announce_result(lesson, true);
     }
 }
 
 /// Records and announces that the learner has reached the end of a lesson, even if some steps were not passed.
-pub fn end_lesson(lesson: &Lesson) {
+pub fn end_lesson(cx: &AppContext, lesson: &Lesson) {
     let done = learner::update(|record| end(record, lesson));
     bookmark::clear(lesson);
+    let is_announced =
+        cx.get::<LearnState>().completed_lesson.as_ref().is_some_and(|completed| completed.id == lesson.id);
+    cx.update(|learn: &mut LearnState| learn.completed_lesson = None);
+    if !is_announced {
+        announce_result(lesson, done);
+    }
+}
+
+fn announce_result(lesson: &Lesson, done: bool) {
     results::announce(&json!({"kind": "lesson", "id": lesson.id, "done": done}));
 }
 
@@ -135,7 +208,7 @@ pub fn give_answer(cx: &AppContext, answer: Answer) {
     if let Some(progress) = cx.get::<ScreenState>().lesson()
         && progress.answered()
     {
-        learner::update(|record| pass(record, &progress.lesson.id, &[progress.step]));
+        pass_step(cx, &progress.lesson, progress.step);
     }
 }
 
@@ -169,14 +242,15 @@ pub fn show_feedback(cx: &AppContext, progress: LessonProgress, world: fn(&Sessi
     set_activity(cx, Activity::Lesson(progress));
 }
 
-/// Returns the id of the open lesson and the index of its current step, if the learner has passed that step.
+/// Returns the id of the open lesson and the index of its current step, if the learner has answered its question
+/// or done its tasks.
 pub fn passed_step(state: &ScreenState, tasks_done: &[bool]) -> Option<(String, usize)> {
     let progress = state.lesson()?;
     let passes = match progress.exercise() {
         // A wrong prediction counts too, because its feedback has shown the answer.
         Exercise::Question(_) => progress.feedback.is_some(),
         Exercise::Tasks { .. } => progress.finished(tasks_done) && !progress.helped.watching,
-        Exercise::Read | Exercise::Challenges(_) => !address::embedded(),
+        Exercise::Read | Exercise::Challenges(_) => false,
     };
     passes.then(|| (progress.lesson.id.clone(), progress.step))
 }

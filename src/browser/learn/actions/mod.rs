@@ -7,6 +7,7 @@ pub mod course;
 pub mod deck;
 pub mod homework;
 pub mod lessons;
+mod own_runs;
 pub mod position;
 pub mod practice;
 pub mod screen;

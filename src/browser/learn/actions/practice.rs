@@ -1,7 +1,8 @@
 //! Actions that open practice questions and the runs they ask about. A question is generated from a kind and a seed.
 
+use crate::browser::learn::state::{LearnState, PracticeAnswer};
 use crate::browser::navigation::error::ActionError;
-use crate::browser::navigation::router::navigate;
+use crate::browser::navigation::router::{navigate, save_to_history};
 use crate::browser::navigation::state::{Drill, Screen, ScreenState};
 use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
@@ -31,6 +32,12 @@ pub fn open_named_practice(cx: &AppContext, id: &str, seed: Option<&str>) -> Res
     let seed = seed.map(parse_seed).transpose()?;
     set_screen(cx, Screen::Practice(Drill { kind, seed: seed.unwrap_or_else(dom::random_seed), lesson: None }));
     Ok(())
+}
+
+/// Sets or clears the answer to the question on the screen, and saves it for a reload or the back button.
+pub fn set_answer(cx: &AppContext, answer: Option<PracticeAnswer>) {
+    cx.update(|learn: &mut LearnState| learn.practice_answer = answer);
+    save_to_history(cx);
 }
 
 /// Opens a question's run just after the event that it asks about, in the view that explains the answer.

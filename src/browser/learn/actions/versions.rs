@@ -40,6 +40,11 @@ fn fails_grading(challenge: &Challenge, text: &str) -> bool {
     !claims(text) && link::try_decode(text).is_ok_and(|(run, _)| !grade(challenge, &run).met)
 }
 
+/// Returns whether the link in `text` was submitted for this version of the challenge.
+pub fn is_for_this_version(challenge: &Challenge, text: &str) -> bool {
+    link::best(text).as_ref().and_then(Stamp::read).is_some_and(|stamp| stamp.version == Stamp::of(challenge).version)
+}
+
 /// Returns whether the link in `text` was submitted for another version of the challenge.
 pub fn is_for_other_version(challenge: &Challenge, text: &str) -> bool {
     let stamp = link::best(text).as_ref().and_then(Stamp::read);

@@ -5,10 +5,11 @@ use super::store;
 use crate::browser::library::drafts::Key;
 use crate::browser::library::topics::read_document;
 use crate::browser::platform::{address, storage};
+use consensus_engine::fingerprint;
 use consensus_engine::learning::Document;
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::scenario::link;
-use consensus_presentation::homework::Sheet;
+use consensus_presentation::homework::{Sheet, Student};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -67,28 +68,53 @@ pub fn stored_course() -> Option<Rc<OpenedCourse>> {
     COURSE.with_borrow(Clone::clone)
 }
 
-fn sheet_key(set: &PracticeSet) -> String {
+/// Returns the storage key of the sheet that was last filled in for a set.
+fn latest_sheet_key(set: &PracticeSet) -> String {
     format!("sheet {}", set.id)
 }
 
-/// Saves a student's answers, so that the front page of a lecturer's course can link back to them.
-pub fn store_sheet(sheet: &Sheet) {
-    if super::is_custom() && !address::embedded() {
-        store::write(&sheet_key(&sheet.set), &sheet.link());
-    }
+/// Returns the storage key under which a sheet is kept once another student, or another set with its ID, has replaced
+/// it as the latest one. Two sheets have the same key if they ask the same questions.
+fn replaced_sheet_key(sheet: &Sheet) -> String {
+    let student = sheet.student.as_ref().map_or("", Student::key);
+    let questions = fingerprint::of(&sheet.set.questions.join(" "));
+    format!("sheet {} {questions:x} {student}", sheet.set.id)
 }
 
-/// Returns the saved answers to a set, or an empty sheet if there are none or the URL names a different student.
-pub fn stored_sheet(set: &Rc<PracticeSet>) -> Sheet {
-    let saved = store::read(&sheet_key(set)).and_then(|text| Sheet::try_from_link(&link::best(&text)?)?.ok());
-    let url_student = address::student();
-    let mut sheet = Sheet::new(set.clone(), None);
-    if let Some(saved) = saved
-        && saved.belongs_to(set)
-        && (url_student.is_none() || url_student == saved.student)
-    {
-        sheet.student = saved.student;
-        sheet.answers = saved.answers;
+fn read_sheet(key: &str) -> Option<Sheet> {
+    Sheet::try_from_link(&link::best(&store::read(key)?)?)?.ok()
+}
+
+/// Saves a student's answers. Does nothing in an iframe, whose host decides whether an attempt continues.
+pub fn store_sheet(sheet: &Sheet) {
+    if address::embedded() {
+        return;
     }
+    let key = latest_sheet_key(&sheet.set);
+    if let Some(latest) = read_sheet(&key)
+        && replaced_sheet_key(&latest) != replaced_sheet_key(sheet)
+    {
+        store::write(&replaced_sheet_key(&latest), &latest.link());
+    }
+    store::write(&key, &sheet.link());
+}
+
+/// Returns the saved answers to the questions of `sheet`, or `None` if its student has none or the page is an iframe.
+pub fn stored_answers(sheet: &Sheet) -> Option<Vec<Option<u64>>> {
+    if address::embedded() {
+        return None;
+    }
+    let key = replaced_sheet_key(sheet);
+    let latest = read_sheet(&latest_sheet_key(&sheet.set)).filter(|latest| replaced_sheet_key(latest) == key);
+    let saved = latest.or_else(|| read_sheet(&key))?;
+    saved.belongs_to(&sheet.set).then_some(saved.answers)
+}
+
+/// Returns the saved sheet of the student in the URL, or else of the one who last worked on the set. It may be empty.
+pub fn stored_sheet(set: &Rc<PracticeSet>) -> Sheet {
+    let latest_student = || read_sheet(&latest_sheet_key(set))?.student;
+    let mut sheet = Sheet::new(set.clone(), address::student().or_else(latest_student));
+    let Some(answers) = stored_answers(&sheet) else { return Sheet::new(set.clone(), None) };
+    sheet.answers = answers;
     sheet
 }

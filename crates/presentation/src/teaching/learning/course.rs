@@ -13,6 +13,7 @@ use consensus_engine::learning::{Challenge, Grade, Lesson};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Condition, Recording};
 use consensus_engine::session::Session;
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 // Aliases kept for compatibility with earlier releases.
@@ -55,10 +56,12 @@ pub struct Attempt {
     pub why: Why,
     /// The help that the learner has taken.
     pub helped: Helped,
+    /// Whether the run or the claim comes from a link that the learner did not make, and so earns no credit.
+    pub is_foreign: bool,
 }
 
 /// The reason for the claim that a challenge is impossible.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Why {
     /// The learner has made no claim.
     #[default]
@@ -198,6 +201,7 @@ impl Attempt {
             rule: None,
             why: Why::NoClaim,
             helped: Helped::default(),
+            is_foreign: false,
         }
     }
 

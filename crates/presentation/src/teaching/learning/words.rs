@@ -156,6 +156,8 @@ pub const HAND_IN_TITLE: &str = "Hand in";
 pub const HAND_IN_NOTE: &str = "This link is your answer. Copy it and paste the whole address as plain text. Do not hide it \
     behind a word: your teacher may get only the word.";
 pub const HAND_IN_FROM_DISK: &str = "The link names a file on your computer. You can hand it in as it is.";
+pub const FOREIGN_RUN: &str =
+    "This run comes from a link, and is not saved as your own. Start again to solve it yourself.";
 pub const OPEN_SOLVED: &str = "Open your solved run to hand it in";
 pub const SOLVED: &str = "Solved.";
 pub const WHICH_RULE: &str = "Which rule is missing?";
