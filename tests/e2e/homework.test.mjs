@@ -281,7 +281,7 @@ test("a worksheet is saved with points, as the command line prints it", async ()
   await page.context().close();
 });
 
-test("the lecturer gives or denies the points of open rows", async () => {
+test("the lecturer gives or denies the points of open rows, in any tab", async () => {
   const file = JSON.stringify(CHALLENGE);
   const link = headless("grade", saved("file.json", file), "--solution", "--student", "9999").trim();
   const table = (...grades) =>
@@ -294,7 +294,11 @@ test("the lecturer gives or denies the points of open rows", async () => {
   await decide("Ada, 1001", "Give the points");
   await decide("Bob, 1002", "Give 0 points");
   await decide("Cat, 1003", "Give the points");
-  await decide("Cat, 1003", "Decide …");
+  const other = await openTab(page, `${stage.host.url}?page=marking`);
+  await upload(other, table());
+  assert.equal(await other.getByLabel("Points for Bob, 1002").inputValue(), "Give 0 points");
+  await other.getByLabel("Points for Cat, 1003").selectOption("Decide …");
+  await eventually(async () => assert.equal(await page.getByLabel("Points for Cat, 1003").inputValue(), "Decide …"));
   await says(page.locator(".lead"), /^3 of 4 have solved it, but their IDs could not be checked\. Decide on 1 answer/);
   await assertAccessible(page);
   assert.equal((await download(page, "Save with points")).toString(), table("10.00", "0.00", "", "0.00"));

@@ -93,6 +93,22 @@ pub fn bind<T: 'static, E: AsRef<Event>>(state: &UseStateHandle<T>, read: fn(&Ev
     Callback::from(move |event: E| state.set(read(event.as_ref())))
 }
 
+/// Returns a reference for a `<select>`, and keeps its option at `index` selected. Browsers ignore the `selected`
+/// attribute once the user has made a choice.
+#[hook]
+pub fn use_selected_index(index: usize) -> NodeRef {
+    let node = use_node_ref();
+    use_effect({
+        let node = node.clone();
+        move || {
+            if let Some(select) = node.cast::<HtmlSelectElement>() {
+                select.set_selected_index(index as i32);
+            }
+        }
+    });
+    node
+}
+
 /// Sets a style property of an element. The content security policy forbids `style` attributes in markup.
 pub fn set_style(element: &Element, property: &str, value: &str) {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {

@@ -7,7 +7,6 @@ use crate::browser::widgets::field::{Content, TextField};
 use consensus_presentation::authoring::steps;
 use consensus_presentation::authoring::steps::texts::Field;
 use serde_json::Value;
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// The approximate number of characters in one row of a text area.
@@ -67,16 +66,7 @@ pub struct ChoiceProps {
 /// Renders a drop-down menu. `chosen` is the selected index, and `choose` receives the new one.
 #[component]
 pub fn Choice(ChoiceProps { label, options, chosen, choose }: &ChoiceProps) -> Html {
-    let node = use_node_ref();
-    // Browsers ignore the `selected` attribute once the user has made a choice. Set the index, so that undo works.
-    use_effect({
-        let (node, chosen) = (node.clone(), *chosen as i32);
-        move || {
-            if let Some(select) = node.cast::<HtmlSelectElement>() {
-                select.set_selected_index(chosen);
-            }
-        }
-    });
+    let node = dom::use_selected_index(*chosen);
     let onchange = choose.reform(|event: Event| dom::selected_index(&event));
     html! {
         <label class="step-choice">

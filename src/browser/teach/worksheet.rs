@@ -9,7 +9,9 @@
 //! the student has a better quiz attempt.
 
 use crate::browser::library::courses;
+use crate::browser::library::decisions::{Decisions, TableKey};
 use crate::browser::platform::download::save;
+use crate::browser::platform::storage::use_storage;
 use crate::browser::platform::{address, dom};
 use crate::browser::widgets::field::{self, Content, TextField, Validator};
 use crate::route::{Destination, Route};
@@ -63,9 +65,10 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
         use_memo((), |()| (Submissions::of(table), Worksheet::parse(file.as_deref().unwrap_or_default(), table)));
     let (submissions, worksheet) = &*parsed;
     let maximum = worksheet.as_ref().ok().and_then(Worksheet::maximum);
-    let points_text = use_state(|| maximum.map_or("1".to_owned(), |maximum| maximum.to_string()));
-    let deadline = use_state(String::new);
-    let policy = use_state(Policy::default);
+    let key = *use_memo((), |()| TableKey::new(file.as_deref().unwrap_or_default(), assignment, marks));
+    use_storage();
+    let Decisions { points, deadline, policy } = key.read();
+    let points_text = points.unwrap_or_else(|| maximum.map_or("1".to_owned(), |maximum| maximum.to_string()));
     let mut marks = marks.to_vec();
     submissions.flag(&mut marks, submissions.deadline(&deadline).ok());
     let marks: Rc<[Mark]> = marks.into();
@@ -98,11 +101,9 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
             Ok(points)
         }
     });
-    let set_points = {
-        let points_text = points_text.setter();
-        move |text| points_text.set(text)
-    };
-    let checkboxes = policy_checkboxes(&policy, &marks, &outcomes, points.is_some());
+    let set_points = move |text| key.update(|decisions| decisions.points = Some(text));
+    let set_deadline = move |event: InputEvent| key.update(|decisions| decisions.deadline = dom::value(&event));
+    let checkboxes = policy_checkboxes(key, &policy, &marks, &outcomes, points.is_some());
     let file_name = |kind| words::internal::file_name(assignment.title(), kind);
     let save_points = {
         let name = file_name("points");
@@ -127,7 +128,7 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
     let table_row = |index: usize| {
         let row = &table.rows[index];
         let outcome = outcomes.get(index).copied();
-        let points = outcome.map(|outcome| points_cell(index, &row.name, outcome, &policy));
+        let points = outcome.map(|outcome| points_cell(key, index, &row.name, outcome, &policy));
         student_row(assignment, row, &marks[index], is_undecided(index), points, outcome.and_then(points_explanation))
     };
     let undecided = (0..marks.len()).filter(|row| is_undecided(*row)).count();
@@ -143,13 +144,13 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
             <div class="marking">
                 if worksheet.is_ok() {
                     <TextField id="points" class="inline" label={words::POINTS} content={Content::Decimal}
-                        value={(*points_text).clone()} validate={validate_points} on_change={set_points} />
+                        value={points_text} validate={validate_points} on_change={set_points} />
                 }
                 if submissions.have_times() {
                     <label>
                         { words::internal::DEADLINE }{ " " }
                         <input id="deadline" class="short" type="datetime-local"
-                            oninput={dom::bind(&deadline, dom::value)} />
+                            value={deadline} oninput={set_deadline} />
                     </label>
                 }
                 <>{ for checkboxes }</>
@@ -174,7 +175,8 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
 
 /// Renders the options that apply to this class: accepting flagged answers, and overwriting existing grades.
 fn policy_checkboxes(
-    policy: &UseStateHandle<Policy>,
+    key: TableKey,
+    policy: &Policy,
     marks: &[Mark],
     outcomes: &[Outcome],
     has_points: bool,
@@ -182,7 +184,7 @@ fn policy_checkboxes(
     let mut checkboxes = Vec::new();
     if has_points {
         for &flag in Flag::ACCEPTABLE.iter().filter(|flag| marks.iter().any(|mark| mark.flags.contains(flag))) {
-            let onchange = policy_handler(policy, move |policy, event| {
+            let onchange = policy_handler(key, move |policy, event| {
                 policy.accepted.retain(|other| *other != flag);
                 if dom::checked(event) {
                     policy.accepted.push(flag);
@@ -195,20 +197,15 @@ fn policy_checkboxes(
     // Regrading matters if a row keeps an unlocked grade from the file that differs from what its answer earns.
     let can_regrade = |row: &Outcome| !row.is_protected && row.given.is_some() && row.earned != row.own;
     if policy.regrade || outcomes.iter().any(can_regrade) {
-        let onchange = policy_handler(policy, |policy, event| policy.regrade = dom::checked(event));
+        let onchange = policy_handler(key, |policy, event| policy.regrade = dom::checked(event));
         checkboxes.push(checkbox(words::internal::REGRADE, policy.regrade, onchange));
     }
     checkboxes
 }
 
 /// Returns an event handler that applies `edit` to the policy.
-fn policy_handler(policy: &UseStateHandle<Policy>, edit: impl Fn(&mut Policy, &Event) + 'static) -> Callback<Event> {
-    let policy = policy.clone();
-    Callback::from(move |event| {
-        let mut next = (*policy).clone();
-        edit(&mut next, &event);
-        policy.set(next);
-    })
+fn policy_handler(key: TableKey, edit: impl Fn(&mut Policy, &Event) + 'static) -> Callback<Event> {
+    Callback::from(move |event| key.update(|decisions| edit(&mut decisions.policy, &event)))
 }
 
 fn checkbox(label: &'static str, checked: bool, onchange: Callback<Event>) -> Html {
@@ -230,21 +227,32 @@ fn points_explanation(outcome: Outcome) -> Option<String> {
 }
 
 /// Renders a row's points or, if the lecturer has to decide, a menu to award or deny them.
-fn points_cell(row: usize, name: &str, outcome: Outcome, policy: &UseStateHandle<Policy>) -> Html {
+fn points_cell(key: TableKey, row: usize, name: &str, outcome: Outcome, policy: &Policy) -> Html {
     if !outcome.is_open {
         return Html::from(outcome.saved.map(|points| points.to_string()).unwrap_or_default());
     }
     const CHOICES: [Option<bool>; 3] = [None, Some(true), Some(false)];
-    let option = |(awards_points, label): (Option<bool>, &'static str)| {
-        html! { <option selected={awards_points == policy.decision(row)}>{ label }</option> }
-    };
-    let onchange = policy_handler(policy, move |policy, event| {
+    let onchange = policy_handler(key, move |policy, event| {
         policy.decisions.retain(|(other, _)| *other != row);
         policy.decisions.extend(CHOICES[dom::selected_index(event)].map(|awards_points| (row, awards_points)));
     });
+    let chosen = CHOICES.iter().position(|choice| *choice == policy.decision(row)).unwrap_or_default();
+    html! { <DecisionMenu label={words::internal::points_of(name)} {chosen} {onchange} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct DecisionMenuProps {
+    label: String,
+    chosen: usize,
+    onchange: Callback<Event>,
+}
+
+#[component]
+fn DecisionMenu(DecisionMenuProps { label, chosen, onchange }: &DecisionMenuProps) -> Html {
+    let node = dom::use_selected_index(*chosen);
     html! {
-        <select aria-label={words::internal::points_of(name)} {onchange}>
-            { for CHOICES.into_iter().zip(words::internal::YOUR_DECISION).map(option) }
+        <select ref={node} aria-label={label.clone()} {onchange}>
+            for choice in words::internal::YOUR_DECISION { <option>{ choice }</option> }
         </select>
     }
 }
