@@ -232,6 +232,46 @@ const READINGS: &[(&str, &[&str])] = &[
             "P1: s(a) d(a) d(b)\nP2: r(a) s(b) crash\nP3: -",
         ],
     ),
+    (
+        "broadcast / A: send x / B: send y / C: deliver x, deliver y / D: deliver x, deliver y",
+        &[
+            "A sends x, B sends y.\nC delivers x then y.\nD delivers x then y.",
+            "A sends x. B sends y. C delivers x then y. D delivers x, y.",
+            "A sends x; B sends y\nC delivers x and y; D delivers both x and y, in that order",
+            "A sends x and B sends y.\nC and D deliver x and y.",
+            "A broadcasts a message x while B broadcasts msg y, and C and D deliver x before y.",
+            "A sent x to B, C and D, B sent y to everyone, then C delivered x, y and D delivered x, y.",
+            "1. A sends x.\n2. Then B also sends y.\n3. Later, C delivers x, then D delivers x.\nFinally C and D deliver y.",
+            "A: send x, B sends y\nC: x y\nD: x -> y",
+        ],
+    ),
+    (
+        "broadcast / Alice: send hi, crash / Bob: receive hi, deliver hi, send bye",
+        &["Alice sends hi, Bob receives hi and delivers it, then sends bye. Alice crashes."],
+    ),
+    ("broadcast / A: send x, crash, send z / B: send y", &["A sends x, B sends y, A crashes. A sends z."]),
+    ("broadcast / A: send X, send Y / B: deliver Y, deliver X", &["A sends X and Y, B delivers Y and X"]),
+    (
+        "broadcast / A: send x / B: receive x, deliver nothing, crash",
+        &["A sends x. B gets x but delivers nothing, and crashes."],
+    ),
+    (
+        "broadcast / A: deliver x, deliver y, deliver z / B: deliver y, deliver x, deliver z",
+        &[
+            "broadcast\nA: x, y, z\nB: y, x, z",
+            "Broadcast: A = [x, y, z]; B = [y, x, z]",
+            "multicast\n| A | x | y | z |\n| B | y | x | z |",
+            "broadcast\nA: x → y → z\nB: y x z",
+            "A delivers x, y, z, B delivers y, x, z",
+        ],
+    ),
+    ("broadcast / A: deliver 1, deliver 2 / B: deliver 1, deliver 3", &["broadcast\nA: 1 2\nB: 1 3"]),
+    (
+        "paxos / A: promised 5 / B: accepted 3 red / down B",
+        &["A promised 5, B accepted 3 red. B is down.", "A has promised 5 and B has accepted (3, red), but B crashed"],
+    ),
+    ("raft / S1: 1 1 / S2: 1 2 / leader S2", &["S1 has 1 1, S2 has [1, 2], and S2 is the leader."]),
+    ("raft / A: 2 2 / B: 2", &["A: (1, 2) (2, 2)\nB: (1, 2)"]),
 ];
 
 /// Invalid texts, each with the start of its error message.
@@ -294,6 +334,28 @@ const ERRORS: &[(&str, &str)] = &[
     ("P1: send a to P2\nP2:\nP3:", "line 1, column 12: A broadcast goes to every process"),
     ("P1: send a\nP2: deliver a from P2", "line 2, column 20: The row of P2 has no “send a”."),
     ("P1: send a, deliver", "line 1, column 13: Name the message"),
+    ("A sends x B sends y\nC delivers x", "line 1, column 11: This could be a process or a message"),
+    ("A sends x before B sends y", "line 1, column 18: This could be a process or a message"),
+    ("alice sends hi, bob sends bye", "line 1, column 17: This could be a process or a message"),
+    ("p sends x, sends y\nq receives x, y delivers x", "line 2, column 15: This could be a process or a message"),
+    ("A sends x, B y", "line 1, column 12: This could be a process or a message"),
+    ("Alice sends x.\nAfter receiving x, Bob sends y.", "line 2, column 1: Begin with the name of a node"),
+    ("Alice sends x. She delivers x.", "line 1, column 16: Begin with the name of a node"),
+    ("A sends x\nx arrives at B", "line 2, column 11: A row lists only events"),
+    ("A sends x at t1", "line 1, column 11: A row lists only events"),
+    ("A sends x\nB sends y in reply to x", "line 2, column 11: A row lists only events"),
+    ("A sends x, y\nB delivers x but never y", "line 2, column 18: A row lists only what happens"),
+    ("A: deliver red or blue\nB: deliver red or blue", "line 1, column 16: This row shows several cases"),
+    ("A sends x, y\nB delivers both", "line 2, column 12: This word could be a message or describe one"),
+    ("A sends update x", "line 1, column 9: This word could be a message or describe one"),
+    ("A sends x, y and delivers it, then receives z", "line 1, column 18: Name the message"),
+    ("A sends m1-m3", "line 1, column 11: This could be a range"),
+    ("A sends x\nB: x, lost", "line 2, column 7: Expected an event"),
+    ("broadcast\nA: xyz\nB: yxz", "line 2, column 4: This could be one message or several"),
+    ("What did the leader broadcast?\nA: 1 1 2\nB: 1", "line 2, column 4: These rows could be Raft logs"),
+    ("A: 1 1\nB: 1 (now unreachable)", "line 2, column 11: Expected"),
+    ("A: 1 1 ← primary\nB: 1", "line 1, column 8: Expected"),
+    ("Bob is isolated\nAlice: 1 1\nBob: 1", "line 1, column 8: This may change the answer"),
 ];
 
 #[test]
@@ -321,6 +383,10 @@ fn an_ambiguous_text_offers_readings_that_read_back() {
         ("Knoten,1,2\nS1,1,1\nS2,1,", &["raft / S1: 1 1 / S2: 1", "raft / Knoten: 1 2 / S1: 1 1 / S2: 1"]),
         ("1 2 3\n1 1 1", &["raft / n0: 1 1 1", "raft / n0: 1 2 3 / n1: 1 1 1"]),
         ("A: 1:5 2:7", &["raft / A: 5 7", "raft / A: 1:\"5\" 2:\"7\""]),
+        ("A: (1, 5) (2, 3)\nB: (1, 5)", &["raft / A: 5 3 / B: 5", "raft / A: 1:\"5\" 2:\"3\" / B: 1:\"5\""]),
+        ("A: [1,5] [2,7] [3,9]", &["raft / A: 5 7 9", "raft / A: 1:\"5\" 2:\"7\" 3:\"9\""]),
+        ("A: <7,1> <4,1>", &["raft / A: 7:\"1\" 4:\"1\"", "raft / A: 1:\"7\" 1:\"4\""]),
+        ("A: x y\nB: y x", &["broadcast / A: deliver x, deliver y / B: deliver y, deliver x"]),
         ("A: 1:x 2:y 3:z", &["raft / A: 1:x 2:y 3:z"]),
         ("A: 12\nB: 1", &["raft / A: 1 2 / B: 1", "raft / A: 12 / B: 1"]),
         ("A: 1:x", &["raft / A: 1:x", "paxos / A: accepted 1 x"]),
@@ -386,6 +452,8 @@ fn a_rejection_shows_the_standard_notation() {
 #[test]
 fn the_expected_kind_counts_only_where_the_text_has_none() {
     let kind = |text| Position::read_as(text, Kind::Paxos).unwrap().kind();
+    assert_eq!(Position::read_as("A: 1 2\nB: 1", Kind::Broadcast).unwrap().kind(), Kind::Raft);
+    assert_eq!(Position::read_as("A: x y\nB: y x", Kind::Broadcast).unwrap().kind(), Kind::Broadcast);
     assert_eq!(["A: 5\nB: ?", "raft\nA: 5", "A: send a"].map(kind), [Kind::Paxos, Kind::Raft, Kind::Broadcast]);
 }
 

@@ -10,11 +10,11 @@ pub fn possible(seed: u64) -> Diagram {
     let (rows, max_messages) = (2 + below(3), 2 + below(4));
     // Most courses draw only some kinds of event.
     let (delivers_at_once, shows_receives, is_lossy) = (below(2) == 0, below(2) == 0, below(3) == 0);
-    let mut nodes = Vec::from_iter((0..rows).map(|row| Process { name: format!("n{row}"), events: Vec::new() }));
+    let mut events_by_row = vec![Vec::new(); rows];
     let (mut pending, mut sent) = (vec![Vec::new(); rows], 0);
     for _ in 0..below(60) {
         let row = below(rows);
-        let events = &mut nodes[row].events;
+        let events = &mut events_by_row[row];
         if events.last() == Some(&Event::Crash) {
             continue;
         }
@@ -43,7 +43,8 @@ pub fn possible(seed: u64) -> Diagram {
             events.push(event);
         }
     }
-    Diagram { nodes }
+    let process = |(row, events)| Process::with_explicit_deliveries(format!("n{row}"), events);
+    Diagram { nodes: events_by_row.into_iter().enumerate().map(process).collect() }
 }
 
 /// Returns a diagram with two random events swapped in each row, which often makes it impossible.

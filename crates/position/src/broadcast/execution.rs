@@ -2,13 +2,13 @@
 //! vector clocks. Each process is one row of the diagram, and a `Cell` identifies one event.
 //!
 //! Diagrams in course material often omit events, so the following defaults apply:
-//! - If no process delivers anything, each message is delivered when it is received.
+//! - A row without deliveries delivers each message when it receives it, and its own messages when it sends them.
 //! - If no process delivers a message of its own, each sender has its message from the moment that it sends it.
 //! - A message without a send has an unknown sender. It gets an entry of its own in the clocks, so it follows no other
 //!   message.
 
 use crate::answer::Cell;
-use crate::position::{Diagram, Event};
+use crate::position::{Diagram, Event, Process};
 use consensus_engine::internal::english::{and, form};
 
 /// A message of a diagram.
@@ -43,8 +43,8 @@ pub struct Execution<'a> {
     pub(super) cycle: Vec<Cell>,
     /// For each row, its deliveries without repetitions.
     pub(super) deliveries: Vec<Vec<Delivery>>,
-    /// Whether each receive counts as a delivery.
-    pub(super) delivers_on_receipt: bool,
+    /// Whether the diagram has receives that count as deliveries, and no other deliveries.
+    pub(super) shows_only_receives: bool,
     /// Whether the diagram leaves out that senders deliver their own messages.
     pub(super) omits_own_deliveries: bool,
     /// For each row, the index of each event's message.
@@ -66,7 +66,7 @@ impl<'a> Execution<'a> {
             order,
             cycle,
             deliveries: vec![Vec::new(); rows],
-            delivers_on_receipt: has_event(|event| matches!(event, Event::Receive(_)))
+            shows_only_receives: diagram.nodes.iter().any(Process::delivers_on_receipt)
                 && !has_event(|event| matches!(event, Event::Deliver(_))),
             omits_own_deliveries: false,
             message_indices: vec![Vec::new(); rows],
@@ -201,16 +201,19 @@ impl<'a> Execution<'a> {
     pub(super) fn delivers(&self, cell: Cell) -> bool {
         match self.event(cell) {
             Event::Deliver(_) => true,
-            Event::Receive(_) => self.delivers_on_receipt,
+            Event::Receive(_) => self.diagram.nodes[cell.row].delivers_on_receipt(),
             Event::Send(_) | Event::Crash => false,
         }
     }
 
-    /// Returns the event at which a process delivers a message. If the diagram omits the senders' own deliveries, a
-    /// send counts as one.
+    /// Returns the event at which a process delivers a message. If the diagram omits the senders' own deliveries, or
+    /// the row omits all deliveries, a send counts as one.
     pub(super) fn effective_delivery(&self, row: usize, message: usize) -> Option<Cell> {
-        let own_send = self.messages[message].send.filter(|send| self.omits_own_deliveries && send.row == row);
-        self.delivery(row, message).or(own_send)
+        let delivery = self.delivery(row, message);
+        if !self.omits_own_deliveries && !self.diagram.nodes[row].delivers_on_receipt() {
+            return delivery;
+        }
+        delivery.or(self.messages[message].send.filter(|send| send.row == row))
     }
 
     /// Returns the messages whose send the diagram does not show.

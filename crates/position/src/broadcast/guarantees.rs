@@ -6,6 +6,7 @@
 use super::execution::Execution;
 use super::verdict::abridged_list;
 use crate::answer::{Cell, Finding};
+use crate::position::Event;
 use consensus_engine::internal::english::{self, form};
 
 const AGREEMENT: &str = "Agreement holds: all correct processes deliver the same messages.";
@@ -33,8 +34,7 @@ pub fn describe_unsent(execution: &Execution<'_>) -> Option<String> {
     Some(abridged_list(unsent.iter().map(|message| execution.message_name(*message).to_owned())))
 }
 
-/// Names the processes that receive messages but deliver none. They trivially satisfy every order, and the user may
-/// have forgotten their deliveries.
+/// Names the processes that receive messages but deliver none. They trivially satisfy every order.
 pub fn describe_non_delivering(execution: &Execution<'_>) -> Option<String> {
     let receives =
         |cell| execution.message_at(cell).is_some_and(|message| execution.arrival(cell.row, message) == Some(cell));
@@ -78,9 +78,7 @@ fn describe_events(
 fn check_no_duplication(execution: &Execution<'_>) -> Option<Finding> {
     // Where receives count as deliveries, a second one is only a copy from the network.
     let is_repeated = |cell: Cell, message: usize| {
-        !execution.delivers_on_receipt
-            && execution.delivers(cell)
-            && execution.delivery(cell.row, message) != Some(cell)
+        matches!(execution.event(cell), Event::Deliver(_)) && execution.delivery(cell.row, message) != Some(cell)
     };
     let (list, cells) = describe_events(execution, "delivers", is_repeated)?;
     let text = format!(

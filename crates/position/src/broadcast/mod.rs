@@ -51,11 +51,7 @@ pub fn answer(diagram: &Diagram) -> Answer {
     if execution.unsent_messages().is_empty() {
         answer.details.extend([Order::Fifo, Order::Causal].map(|order| hold_back::detail(&execution, order)));
     }
-    let receipt = "The diagram shows no deliveries, so each message counts as delivered as soon as it is received. \
-                   The details say what FIFO and causal broadcast would do with these arrivals.";
-    if execution.delivers_on_receipt {
-        answer.findings.push(Finding::new(receipt));
-    }
+    answer.findings.extend(describe_receipts(&execution));
     for verdict in verdicts {
         answer.findings.push(verdict.finding);
         answer.details.extend(verdict.further);
@@ -64,6 +60,21 @@ pub fn answer(diagram: &Diagram) -> Answer {
     answer.assumptions = assumptions(&execution);
     answer.witness = witness::run(&execution);
     answer
+}
+
+/// Says which receives count as deliveries, if any do.
+fn describe_receipts(execution: &Execution<'_>) -> Option<Finding> {
+    let rows = execution.diagram.nodes.iter().filter(|node| node.delivers_on_receipt());
+    let names = Vec::from_iter(rows.map(|node| &node.name));
+    if names.is_empty() {
+        return None;
+    }
+    let names = english::and(names);
+    Some(Finding::new(format!(
+        "The diagram shows no deliveries for {names}, so there each message counts as delivered as soon as it is \
+         received. Add “deliver nothing” to a row that holds its messages back. The details say what FIFO and causal \
+         broadcast would do with these arrivals."
+    )))
 }
 
 fn distinct<'a>(cells: impl Iterator<Item = &'a Cell>) -> Vec<Cell> {
@@ -104,7 +115,7 @@ fn assumptions(execution: &Execution<'_>) -> String {
     let general = "Assumes that every message is a broadcast to all processes, and that a message depends on what \
                    its sender had sent or delivered before, directly or through other messages.";
     if execution.omits_own_deliveries {
-        let except = if execution.delivers_on_receipt { "" } else { ", except for total order" };
+        let except = if execution.shows_only_receives { "" } else { ", except for total order" };
         format!(
             "{general} No sender is shown delivering its own message, so that delivery counts as part of the \
              send{except}."

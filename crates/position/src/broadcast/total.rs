@@ -17,7 +17,7 @@ const ADJECTIVE: &str = "totally ordered";
 /// Returns whether the diagram is totally ordered, with the reason.
 pub fn check(execution: &Execution<'_>) -> Verdict {
     // If receives count as deliveries, a send also counts as the sender's own delivery.
-    let locate = if execution.delivers_on_receipt { Execution::effective_delivery } else { Execution::delivery };
+    let locate = if execution.shows_only_receives { Execution::effective_delivery } else { Execution::delivery };
     let sequences = execution.sequences(locate);
     let pairs = disagreements(&sequences);
     if !pairs.is_empty() {

@@ -20,6 +20,25 @@ pub struct Process {
     pub name: String,
     /// Its events, in their order.
     pub events: Vec<Event>,
+    /// Whether the row states that it delivers none of the messages that it receives. Otherwise, a row without
+    /// deliveries delivers each message on receipt.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub delivers_nothing: bool,
+}
+
+impl Process {
+    /// Creates a process that delivers only where `events` say so.
+    pub fn with_explicit_deliveries(name: String, events: Vec<Event>) -> Process {
+        let process = Process { name, events, delivers_nothing: false };
+        Process { delivers_nothing: process.delivers_on_receipt(), ..process }
+    }
+
+    /// Returns whether each of its receives counts as a delivery, because the row shows no deliveries.
+    pub fn delivers_on_receipt(&self) -> bool {
+        let receives = self.events.iter().any(|event| matches!(event, Event::Receive(_)));
+        let delivers = self.events.iter().any(|event| matches!(event, Event::Deliver(_)));
+        receives && !delivers && !self.delivers_nothing
+    }
 }
 
 /// An event, with the name of its message.

@@ -148,6 +148,7 @@ fn add_row(rows: &mut Vec<Row>, row: Row) -> Result<()> {
     {
         let has_events = row.body.iter().any(|token| token.meaning.kind() == Some(Kind::Broadcast));
         if has_events {
+            earlier.body.push(Token::symbol(';', row.location));
             earlier.body.extend(row.body);
             return earlier.notes.add(row.notes);
         }

@@ -2,6 +2,7 @@
 //!
 //! ```text
 //! events = { verb { verb } message { message } [ "to" names | "from" name ] | message verb | "crash" }
+//!        | message { message }                                       a list of deliveries
 //! verb   = "send" | "receive" | "deliver"
 //! ```
 //!
@@ -13,9 +14,18 @@ use super::context::Context;
 use super::mistake::{Location, Result};
 use super::names::{self, Family, Name};
 use super::rows::Row;
-use super::tokens::{CLOSERS, OPENERS, SEPARATORS, Token, check_case, check_length, skip_while};
-use super::words::Meaning;
+use super::sentences::ADVERBS;
+use super::tokens::{CLOSERS, OPENERS, SEPARATORS, Token, TokenKind, check_case, check_length, skip_while};
+use super::words::{ALTERNATIVE, Meaning};
 use crate::position::{Diagram, Event, MAX_EVENTS, MAX_MESSAGES, Process};
+
+pub const AS_DELIVERIES: &str = "A row without a verb is read as the messages that the process delivers.";
+
+/// The verbs of the standard notation, and their short forms. They take no subject.
+const BASE_FORMS: &str = "send receive deliver crash broadcast bcast multicast mcast recv rcv snd dlv";
+
+/// The words that refer to messages without naming them.
+const PRONOUNS: &str = "both them all everything either these those this that same";
 
 /// The messages seen so far, for the checks that need all rows.
 #[derive(Default)]
@@ -32,6 +42,8 @@ struct Parser {
 struct ListItem {
     token: Token,
     follows_ordinary_word: bool,
+    /// Whether it could be the subject of a verb after it, as in `send a, bob sends b`.
+    may_be_subject: bool,
 }
 
 /// The progress through the events of one row.
@@ -43,6 +55,10 @@ struct RowState<'a> {
     /// The last verb, until a message follows it.
     pending_verb: Option<&'a Token>,
     last_message: Option<String>,
+    /// The message that "it" stands for: the only one of the last verb, within the same sentence.
+    referent: Option<&'a Token>,
+    /// Whether the row says "deliver nothing".
+    delivers_nothing: bool,
 }
 
 /// Parses all rows, and records its assumptions in `context`.
@@ -50,12 +66,20 @@ pub fn read(cluster: &Cluster, context: &mut Context) -> Result<Diagram> {
     let mut nodes = Vec::new();
     let mut parser = Parser::default();
     for (row, down) in cluster.rows.iter().zip(cluster.crashed()?) {
-        let mut events = parser.events(row, cluster, down)?;
+        let body = verbs_first(&row.body);
+        let RowState { mut events, delivers_nothing, .. } = parser.events(row, &body, cluster, down, context)?;
         if down.is_some() && !events.contains(&Event::Crash) {
             push_event(&mut events, Event::Crash, row.location)?;
         }
-        nodes.push(Process { name: row.name.clone(), events });
+        let name = row.name.clone();
+        nodes.push(if delivers_nothing {
+            Process::with_explicit_deliveries(name, events)
+        } else {
+            Process { name, events, delivers_nothing: false }
+        });
     }
+    check_delivery_lists(cluster, &nodes, context)?;
+    parser.check_subjects(cluster, context);
     parser.check_list_items(&nodes, context)?;
     for (message, name) in parser.senders {
         if !nodes[cluster.find(&name)?].events.contains(&Event::Send(message.clone())) {
@@ -63,6 +87,40 @@ pub fn read(cluster: &Cluster, context: &mut Context) -> Result<Diagram> {
         }
     }
     Ok(Diagram { nodes })
+}
+
+fn has_verb(body: &[Token]) -> bool {
+    (0..body.len()).any(|offset| verb(&body[offset..]).is_some())
+}
+
+/// Checks the rows that list messages without a verb, because nearly any words would parse as such a list.
+fn check_delivery_lists(cluster: &Cluster, nodes: &[Process], context: &mut Context) -> Result<()> {
+    let has_verbs = cluster.bodies().any(has_verb);
+    let is_sent = |name: &str| nodes.iter().any(|node| node.events.contains(&Event::Send(name.to_owned())));
+    let mut lists = Vec::new();
+    for (row, node) in cluster.rows.iter().zip(nodes).filter(|(row, _)| !has_verb(&row.body)) {
+        let is_delivered = |token: &&Token| node.events.contains(&Event::Deliver(token.text.clone()));
+        let list = Vec::from_iter(row.body.iter().filter(is_delivered));
+        if has_verbs && let Some(unsent) = list.iter().find(|token| !is_sent(&token.text)) {
+            return unsent.unexpected(EXPECTED_EVENT);
+        }
+        lists.push(list);
+    }
+    let Some(first) = lists.iter().flatten().next() else { return Ok(()) };
+    context.assume(AS_DELIVERIES);
+    if has_verbs {
+        return Ok(());
+    }
+
+    let repeats_number =
+        |list: &Vec<&Token>| list.windows(2).any(|pair| pair[0].is_number() && pair[0].text == pair[1].text);
+    if lists.iter().any(repeats_number) {
+        context.confirm(first.location, "These rows could be Raft logs or lists of deliveries.", AS_DELIVERIES);
+    } else if lists.iter().all(|list| list.len() <= 1) {
+        let message = "This could be one message or several, so put “deliver” before each message.";
+        context.confirm(first.location, message, AS_DELIVERIES);
+    }
+    Ok(())
 }
 
 fn push_event(events: &mut Vec<Event>, event: Event, location: Location) -> Result<()> {
@@ -152,6 +210,20 @@ fn is_ignorable(token: &Token) -> bool {
 
 const EXPECTED_EVENT: &str = "an event, such as “send a”, “receive a” or “deliver a”";
 
+const PROCESS_OR_MESSAGE: &str = "This could be a process or a message, so type one process on a line.";
+
+/// Asks the user to confirm a word after a verb that may not be a message's name, as in `deliver both` or
+/// `send update x`.
+fn check_word(state: &RowState, token: &Token, next: Option<&Token>, context: &mut Context) {
+    let is_short_name = |next: &Token| next.is_identifier() && !is_ordinary_word(&next.text);
+    let describes_next =
+        is_ordinary_word(&token.text) && token.kind == TokenKind::Word && next.is_some_and(is_short_name);
+    if state.pending_verb.is_some() && (token.is_word(PRONOUNS) || describes_next) {
+        let message = "This word could be a message or describe one, so type only the names of the messages.";
+        context.confirm(token.location, message, format!("“{}” is read as a message.", token.text));
+    }
+}
+
 /// Fails if a verb could be part of a remark, or could apply to the message before it.
 fn check_verb(verb: &Token, previous: Option<&Token>, body: &[Token]) -> Result<()> {
     if previous.is_some_and(|token| token.is_symbol("(")) && !body[0].is_symbol("(") {
@@ -163,7 +235,72 @@ fn check_verb(verb: &Token, previous: Option<&Token>, body: &[Token]) -> Result<
     Ok(())
 }
 
+/// Fails at a token that would drop or change the meaning of the name after it, as in `but never b` or `at t1`.
+fn check_qualifier(token: &Token, after: &[Token], state: &RowState) -> Result<()> {
+    let is_name = |token: &Token| token.is_identifier() || token.is_number();
+    let Some(next) = skip_while(after, |next| next.is_word("the")).first().filter(|next| is_name(next)) else {
+        return Ok(());
+    };
+    if token.is_word("no never neither nor except") && !next.is_word("but message messages") && verb(after).is_none() {
+        return token.location.fail(ONLY_WHAT_HAPPENS);
+    }
+    if token.is_word(ALTERNATIVE) && state.pending_verb.is_none() {
+        return token.unexpected(EXPECTED_EVENT);
+    }
+    let introduces_message = token.is_word("with") && state.pending_verb.is_some();
+    if token.is_word("at by in of for with") && !introduces_message && verb(after).is_none() {
+        let message =
+            format!("A row lists only events and their messages, so leave out “{} {}”.", token.text, next.text);
+        return token.location.fail(message);
+    }
+    // In `m1-m3`, the dash could stand for m2.
+    let is_range_mark = token.is_symbol("-") || (token.is_symbol(".") && !next.after_space);
+    let is_numbered = |text: &str| matches!(Family::of(text), Family::Numbered(_));
+    if is_range_mark
+        && state.pending_verb.is_none()
+        && state.last_message.as_ref().is_some_and(|last| is_numbered(last) && is_numbered(&next.text))
+        && verb(after).is_none()
+    {
+        return token.location.fail("This could be a range, so list each message, with commas.");
+    }
+    Ok(())
+}
+
+/// Skips words that only introduce a message, as in `a new message x`, `both x and y` or `in this order`. Returns the
+/// tokens after them.
+fn after_introduction<'a>(tokens: &'a [Token], state: &RowState) -> Option<&'a [Token]> {
+    let (first, after) = tokens.split_first()?;
+    let precedes_name = after.first().is_some_and(|next| {
+        next.after_space
+            && (next.is_identifier() || next.is_number())
+            && verb(after).is_none()
+            && !next.is_word("to from")
+    });
+    if first.is_word("both only msg") && precedes_name {
+        return Some(after);
+    }
+    let is_before_verb = state.pending_verb.is_none() && verb(after).is_some();
+    if first.is_word(ADVERBS) && (precedes_name || is_before_verb) {
+        return Some(after);
+    }
+    match skip_while(after, |token| token.is_word("new the this that")) {
+        [noun, rest @ ..] if first.is_word("a") && noun.is_word("message msg") && state.pending_verb.is_some() => {
+            Some(rest)
+        }
+        [noun, rest @ ..] if first.is_word("in") && noun.is_word("order") => Some(rest),
+        _ => None,
+    }
+}
+
+const ONLY_WHAT_HAPPENS: &str = "A row lists only what happens, so leave out what does not.";
+
 impl<'a> RowState<'a> {
+    /// Fails if the last verb has no message.
+    fn check_complete(&self) -> Result<()> {
+        let Some(verb) = self.pending_verb else { return Ok(()) };
+        verb.location.fail(format!("Name the message, as in “{} a”.", verb.text))
+    }
+
     fn add_verb(&mut self, verb: Verb, token: &'a Token) {
         if self.pending_verb.is_none() {
             self.verbs.clear();
@@ -177,12 +314,14 @@ impl<'a> RowState<'a> {
     fn is_connective(&self, token: &Token, after: &[Token]) -> Result<bool> {
         let negates_verb = token.is_word("not never no") && verb(after).is_some();
         if negates_verb || token.is_word("not doesn't didn't does did without") {
-            return token.location.fail("A row lists only what happens, so leave out what does not.");
+            return token.location.fail(ONLY_WHAT_HAPPENS);
         }
 
         // Directly after a verb, "first" is the name of a message.
         let is_adverb_first = token.is_word("first") && self.pending_verb.is_none();
-        if token.is_word("after once when while until") || (is_adverb_first && !self.events.is_empty()) {
+        let leads_clause = token.is_word("before") && self.events.is_empty();
+        if token.is_word("after once when while until") || leads_clause || (is_adverb_first && !self.events.is_empty())
+        {
             return token
                 .location
                 .fail(format!("Type the events in the order in which they happen, without “{}”.", token.text));
@@ -192,23 +331,37 @@ impl<'a> RowState<'a> {
 }
 
 impl Parser {
-    /// Parses the events of a row. `down` locates a statement that the process has crashed. If the row spans several
-    /// lines and the statement is between them, the crash is inserted there.
-    fn events(&mut self, row: &Row, cluster: &Cluster, down: Option<Location>) -> Result<Vec<Event>> {
-        let body = verbs_first(&row.body);
+    /// Parses the `body` of a row. `down` locates a statement that the process has crashed. If the row spans several
+    /// sentences and the statement is between them, the crash is inserted there.
+    fn events<'a>(
+        &mut self,
+        row: &Row,
+        body: &'a [Token],
+        cluster: &Cluster,
+        down: Option<Location>,
+        context: &mut Context,
+    ) -> Result<RowState<'a>> {
         let mut state = RowState::default();
-        let mut rest = &body[..];
+        if !has_verb(body) {
+            state.verbs.push(Event::Deliver);
+        }
+        let mut rest = body;
         while let [token, after @ ..] = rest {
-            let lines_passed = row.location.line + 1..token.location.line;
-            if down.is_some_and(|down| lines_passed.contains(&down.line)) && !state.events.contains(&Event::Crash) {
+            let passed = body[0].location..token.location;
+            if down.is_some_and(|down| passed.contains(&down)) && !state.events.contains(&Event::Crash) {
                 push_event(&mut state.events, Event::Crash, token.location)?;
             }
+            if let Some(after) = after_introduction(rest, &state) {
+                rest = after;
+                continue;
+            }
+            check_qualifier(token, after, &state)?;
 
             let previous = body[..body.len() - rest.len()].last();
             let leading_verb = verb(rest);
             rest = after;
             if let Some(verb) = leading_verb {
-                check_verb(token, previous, &body)?;
+                check_verb(token, previous, body)?;
                 state.add_verb(verb, token);
             } else if token.meaning == Meaning::Down && state.pending_verb.is_none() {
                 state.verbs.clear();
@@ -226,18 +379,27 @@ impl Parser {
                 // The word adds nothing.
             } else if token.meaning == Meaning::Nothing {
                 // `delivers nothing` needs no message.
+                let delivers = state.verbs.iter().any(|verb| matches!(verb(String::new()), Event::Deliver(_)));
+                state.delivers_nothing |= delivers && state.pending_verb.is_some();
                 state.pending_verb = None;
+            } else if token.is_word("it")
+                && state.pending_verb.is_some()
+                && let Some(referent) = state.referent
+            {
+                self.apply_verbs(&mut state, referent)?;
+            } else if token.is_symbol(";.") || token.is_word("it") {
+                state.check_complete()?;
+                state.referent = None;
             } else if (token.is_identifier() || token.is_number()) && !token.is_word("message messages") {
-                self.record_mention(&state, token, previous, after.first())?;
+                self.record_mention(&state, token, previous, after)?;
+                check_word(&state, token, after.first(), context);
                 self.apply_verbs(&mut state, token)?;
             } else if !token.is_placeholder() && !is_ignorable(token) {
                 return token.unexpected(EXPECTED_EVENT);
             }
         }
-        match state.pending_verb {
-            Some(verb) => verb.location.fail(format!("Name the message, as in “{} a”.", verb.text)),
-            None => Ok(state.events),
-        }
+        state.check_complete()?;
+        Ok(state)
     }
 
     /// Records whether a message's name follows a verb or continues a list. Fails if no message can appear here.
@@ -246,7 +408,7 @@ impl Parser {
         state: &RowState,
         token: &Token,
         previous: Option<&Token>,
-        next: Option<&Token>,
+        after: &[Token],
     ) -> Result<()> {
         if state.verbs.is_empty() {
             return token.unexpected(EXPECTED_EVENT);
@@ -260,23 +422,44 @@ impl Parser {
             return token.location.fail("Leave out times and clocks; the order of the events is enough.");
         }
         let is_annotation = previous.is_some_and(|previous| previous.is_symbol(OPENERS) || previous.is_symbol(":"));
-        let has_arguments = next.is_some_and(|next| next.is_symbol("(") && !next.after_space);
+        let has_arguments = after.first().is_some_and(|next| next.is_symbol("(") && !next.after_space);
         if is_annotation || has_arguments {
             return token.unexpected(EXPECTED_EVENT);
         }
-        self.listed.push(ListItem { token: token.clone(), follows_ordinary_word: is_ordinary_word(last_message) });
+        let starts_clause =
+            previous.is_some_and(|previous| !previous.is_identifier() || previous.is_word("before but"));
+        let precedes_verb = after.first().is_some_and(|next| next.meaning == Meaning::Down || verb(after).is_some());
+        self.listed.push(ListItem {
+            token: token.clone(),
+            follows_ordinary_word: is_ordinary_word(last_message),
+            may_be_subject: starts_clause && precedes_verb && !after[0].is_word(BASE_FORMS) && after[0].key.len() > 1,
+        });
         Ok(())
     }
 
     /// Adds one event for each current verb, with the message that `token` names.
-    fn apply_verbs(&mut self, state: &mut RowState, token: &Token) -> Result<()> {
+    fn apply_verbs<'a>(&mut self, state: &mut RowState<'a>, token: &'a Token) -> Result<()> {
         let message = self.message(token)?;
         for verb in &state.verbs {
             push_event(&mut state.events, verb(message.clone()), token.location)?;
         }
+        state.referent = state.pending_verb.and(Some(token));
         state.pending_verb = None;
         state.last_message = Some(message);
         Ok(())
+    }
+
+    /// Asks the user to confirm a process that begins within a line, if a message has the same name.
+    fn check_subjects(&self, cluster: &Cluster, context: &mut Context) {
+        if self.messages.iter().all(|message| cluster.rows.iter().any(|row| row.name == *message)) {
+            return;
+        }
+        for row in cluster.rows.iter().filter(|row| self.messages.contains(&row.name)) {
+            let line_start = Location { column: 1, ..row.location };
+            if cluster.bodies().flatten().any(|token| (line_start..row.location).contains(&token.location)) {
+                context.confirm(row.location, PROCESS_OR_MESSAGE, format!("“{}” is read as a process.", row.name));
+            }
+        }
     }
 
     /// Checks the names that appear only as list items: a word such as "lost" in `receive a, lost` is not a message.
@@ -293,8 +476,16 @@ impl Parser {
                     .fail("A broadcast goes to every process, so leave out its sender and its receivers.");
             }
 
+            let family = Family::of(&token.text);
+            let is_named_like_process = family != Family::Word
+                && nodes.iter().any(|node| Family::of(&node.name) == family)
+                && self.certain.iter().all(|message| Family::of(message) != family);
+            if item.may_be_subject || is_named_like_process {
+                return token.location.fail(PROCESS_OR_MESSAGE);
+            }
+
             let may_be_sent = sends.is_empty() || sends.contains(&&Event::Send(token.text.clone()));
-            let is_word = is_ordinary_word(&token.key);
+            let is_word = !token.is_number() && is_ordinary_word(&token.key);
             let fits_list = item.follows_ordinary_word && may_be_sent;
             if is_word && !fits_list {
                 return token.unexpected(EXPECTED_EVENT);

@@ -22,6 +22,7 @@ enum PairFormat {
     IndexTerm,
     TermIndex,
     TermCommand,
+    CommandTerm,
 }
 
 impl PairFormat {
@@ -31,6 +32,7 @@ impl PairFormat {
             PairFormat::IndexTerm => "an index and a term",
             PairFormat::TermIndex => "a term and an index",
             PairFormat::TermCommand => "a term and a command",
+            PairFormat::CommandTerm => "a command and a term",
         };
         format!("Entries such as {} are read as {parts}.", quote(example))
     }
@@ -46,6 +48,10 @@ pub fn resolve_pairs(bodies: &mut [Body], first_index: usize, context: &mut Cont
             PairFormat::TermIndex if !entry.second_has_term_label => {}
             PairFormat::TermCommand if entry.second_may_be_command && !entry.second_has_term_label => {
                 entry.command = Some(check_length(second, "A command", entry.location)?);
+            }
+            PairFormat::CommandTerm if entry.second_may_be_command && !entry.first_has_term_label => {
+                let command = std::mem::replace(&mut entry.term, second);
+                entry.command = Some(check_length(command, "A command", entry.location)?);
             }
             _ => {
                 return entry
@@ -68,6 +74,8 @@ fn infer_pair_format(bodies: &[Body], first_index: usize, context: &mut Context)
     let has_only_pairs = bodies.iter().flat_map(Body::entries).all(|entry| entry.second.is_some());
     let pair = if has_only_pairs && !sample.first_has_term_label && matches_indexes(bodies, first_index, first_number) {
         choose_index_or_term(bodies, sample, tokens, context)
+    } else if has_only_pairs && may_end_with_term(bodies, sample, tokens, context) {
+        PairFormat::CommandTerm
     } else if has_only_pairs && matches_indexes(bodies, first_index, second_number) {
         PairFormat::TermIndex
     } else {
@@ -87,11 +95,7 @@ fn infer_pair_format(bodies: &[Body], first_index: usize, context: &mut Context)
 
 /// Chooses the format of entries whose first numbers equal their indexes. `tokens` is the text of `sample`.
 fn choose_index_or_term(bodies: &[Body], sample: &RawEntry, tokens: &[Token], context: &mut Context) -> PairFormat {
-    let is_bare_pair = sample.second_may_be_command && !sample.has_term_label() && !tokens[0].is_symbol(OPENERS);
-    // `2:7` could also be a term and a command, but that is unlikely with three consecutive indexes and
-    // non-decreasing terms.
-    let is_convincing = max_length(bodies) > 2 && neighbours(bodies, second_number).all(|(left, right)| left <= right);
-    if !is_bare_pair || is_convincing {
+    if !sample.second_may_be_command || sample.has_term_label() || ends_with_term(bodies, tokens) {
         return PairFormat::IndexTerm;
     }
 
@@ -102,6 +106,34 @@ fn choose_index_or_term(bodies: &[Body], sample: &RawEntry, tokens: &[Token], co
     } else {
         PairFormat::TermCommand
     }
+}
+
+/// Returns whether the second numbers behave so much like terms that they are not commands. `sample` is one entry.
+fn ends_with_term(bodies: &[Body], sample: &[Token]) -> bool {
+    let never_falls = never_falls(bodies, second_number);
+    let repeats = neighbours(bodies, second_number).any(|(left, right)| left == right);
+    let starts_at_one = bodies.iter().any(|body| body.entries().next().and_then(second_number) == Some(1));
+    if max_length(bodies) > 2 && never_falls && (repeats || starts_at_one) {
+        return true;
+    }
+    // `1:2` is the standard notation of a term and a command, so it needs more evidence than `(1, 2)`.
+    let numbers_agree = bodies.iter().flat_map(Body::entries).all(|entry| first_number(entry) == second_number(entry));
+    sample[0].is_symbol(OPENERS) && (numbers_agree || (repeats && (never_falls || starts_at_one)))
+}
+
+/// Offers to read entries such as `(7, 1) (4, 2)`, whose first numbers fall, with the term last. Returns whether this
+/// pass does so.
+fn may_end_with_term(bodies: &[Body], sample: &RawEntry, tokens: &[Token], context: &mut Context) -> bool {
+    let is_unlabelled = sample.second_may_be_command && !sample.has_term_label() && tokens[0].is_symbol(OPENERS);
+    if !is_unlabelled || never_falls(bodies, first_number) || !never_falls(bodies, second_number) {
+        return false;
+    }
+    let options = ["The first number of an entry is read as its term.", "The second number is read as the term."];
+    !context.choose(sample.location, "Either of these numbers could be the entry’s term.", options)
+}
+
+fn never_falls(bodies: &[Body], field: Field) -> bool {
+    neighbours(bodies, field).all(|(left, right)| left <= right)
 }
 
 const INDEX_OR_TERM: &str = "This number could be the entry’s index or its term.";

@@ -61,11 +61,13 @@ fn by_keywords(cluster: &Cluster) -> Option<Kind> {
 
 /// Detects the protocol by trying each parser on a copy of the context. Asks the user if the result is ambiguous.
 fn by_grammar(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) -> Kind {
-    if expected == Some(Kind::Broadcast) && diagram::read(cluster, &mut context.clone()).is_ok() {
-        return Kind::Broadcast;
-    }
     let fits_logs = logs::read(cluster, &mut context.clone()).is_ok();
     let has_history = cluster.bodies().any(messages::starts_history);
+    let fits_deliveries = diagram::read(cluster, &mut context.clone()).is_ok();
+    let has_states = cluster.bodies().flatten().any(|token| token.is_number() || token.is_identifier());
+    if expected == Some(Kind::Broadcast) && fits_deliveries && !(has_states && (fits_logs || has_history)) {
+        return Kind::Broadcast;
+    }
     match try_acceptors(cluster, context) {
         Ok(_) if has_history => Kind::Paxos,
         Ok(acceptors) => by_accepted_values(cluster, &acceptors, fits_logs, expected, context),
@@ -74,6 +76,12 @@ fn by_grammar(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) 
                 context.assume(AS_LOGS);
             }
             Kind::Raft
+        }
+        Err(_) if fits_deliveries && !has_history && !cluster.bodies().flatten().any(Token::is_number) => {
+            let message = "These rows could be logs without terms, or lists of deliveries. Give each entry its \
+                           term, or begin with a line “broadcast”.";
+            context.confirm(cluster.rows[0].location, message, diagram::AS_DELIVERIES);
+            Kind::Broadcast
         }
         // No grammar fits, so the result only selects the parser that reports the error.
         Err(_) if has_history => Kind::Paxos,

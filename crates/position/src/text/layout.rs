@@ -15,7 +15,7 @@ use super::notes::{self, Notes};
 use super::rows::{Head, Item, Row, has_rows, head, is_verb};
 use super::tokens::{SEPARATORS, Token, skip_while, split, trim};
 use super::words::{self, Meaning};
-use super::{outliers, prose};
+use super::{outliers, prose, sentences};
 use crate::position::Kind;
 
 /// The rows and statements of a text, with the information from its other lines.
@@ -41,7 +41,8 @@ struct Sections<'a> {
 
 pub fn read(lines: &[Vec<Token>], context: &mut Context) -> Result<Layout> {
     let lines: Vec<_> = lines.iter().filter(|line| !prose::skip_pointer_line(line, context)).collect();
-    let lines = lines.into_iter().map(|line| prose::without_arrow_remark(line, context));
+    let lines =
+        lines.into_iter().map(|line| sentences::without_introduction(prose::without_arrow_remark(line, context)));
     let lines: Vec<Vec<Token>> = lines.map(|line| names::range(line).unwrap_or_else(|| line.to_vec())).collect();
     let Sections { kind, columns, indexes, mentioned_sizes, mut content } = sections(&lines, context)?;
 
@@ -63,7 +64,11 @@ pub fn read(lines: &[Vec<Token>], context: &mut Context) -> Result<Layout> {
             continue;
         }
         let must_not_split = !has_rows(line) || columns.is_some();
-        let parts = if must_not_split { vec![line.to_vec()] } else { split_rows(line, is_only_line) };
+        let parts = if must_not_split {
+            vec![line.to_vec()]
+        } else {
+            split_rows(line, is_only_line).iter().flat_map(|part| sentences::split(part)).collect()
+        };
         for part in parts {
             if let Some(statements) = notes::statements(&part) {
                 items.extend(statements.into_iter().map(Item::Statement));
@@ -226,6 +231,11 @@ fn row(tokens: &[Token], line: Location, columns: Option<&Columns>, context: &mu
     let (name, notes, body) = match head(tokens) {
         None => (String::new(), Notes::default(), tokens),
         Some(Head { name, notes, symbol: Some(_), body }) => (name.text, notes, skip_to_first_cell(body, context)),
+        Some(Head { name, symbol: None, body, .. })
+            if tokens[0].is_word(sentences::NOT_NAMES) && body.iter().any(is_verb) =>
+        {
+            return location.fail(format!("Begin with the name of a node, not with “{}”.", name.text));
+        }
         Some(Head { name, mut notes, symbol: None, body }) => {
             // Notes can share the name's cell, as in `S1 (leader) | 1 | 2`.
             let body = if body.first().is_some_and(|first| first.is_symbol("(")) { notes.take_all(body) } else { body };

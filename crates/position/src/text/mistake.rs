@@ -37,7 +37,7 @@ fn list_readings(readings: &[Reading]) -> String {
 pub type Result<T> = std::result::Result<T, Mistake>;
 
 /// A location in a text.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Location {
     pub line: usize,
     pub column: usize,

@@ -4,7 +4,8 @@
 //! text      = { line }                                              layout
 //! line      = title | question | heading                            prose
 //!           | rule | indexes | column titles                        header
-//!           | part { ("|" | ";") part } [ "←" remark ]
+//!           | part { ("|" | ";") part } [ "←" remark ]              line_parts
+//!           | part { ("," | "." | "and") part }                     sentences
 //! part      = statement | row
 //! statement = size | names notes | notes [ names ]                  notes
 //! row       = [ names [ notes ] [ ":" ] ] body                      rows, names, cluster
@@ -38,6 +39,7 @@ mod notes;
 mod outliers;
 mod prose;
 mod rows;
+mod sentences;
 mod spacing;
 mod tokens;
 mod words;

@@ -31,6 +31,10 @@ const OTHER_TITLE_WORDS: &str =
 const QUESTION_WORDS: &str =
     "can could which who what is are was were has have does do did will would how why when explain justify";
 
+/// The words that are no keywords, but may say that a node leads or cannot take part.
+const STATUS_WORDS: &str = "primary master ldr elected stopped stops killed halted halts crashing failing unavailable \
+                            unreachable disconnected isolated partitioned";
+
 /// Returns what follows the title in a line, or the whole line if it has no title.
 pub fn after_title(line: &[Token]) -> &[Token] {
     let mut rest = skip_while(line, |token| token.is_symbol(SEPARATORS));
@@ -123,6 +127,14 @@ pub fn ignore(tokens: &[Token], context: &mut Context) -> Result<()> {
     {
         return crash.location.fail("State this crash in a line such as “down S1”, and put “#” before the question.");
     }
+    let is_heading = !is_question(after_title(tokens));
+    let is_condition = tokens.iter().any(|token| token.is_word("if suppose assume"));
+    if let Some(status) = tokens.iter().find(|token| token.is_word(STATUS_WORDS) && !token.is_word("elected"))
+        && (is_heading || is_condition)
+    {
+        let message = "This may change the answer, so state it in a line such as “down S1” or “leader S1”.";
+        context.confirm(status.location, message, ignored(tokens));
+    }
     if tokens.iter().any(|token| token.kind != TokenKind::Symbol && words::kind_named(&token.key).is_none()) {
         context.assume(ignored(tokens));
     }
@@ -136,9 +148,11 @@ pub fn ignored(tokens: &[Token]) -> String {
 
 /// Returns whether a remark may say something that changes the answer.
 pub fn may_state_fact(remark: &[Token]) -> bool {
-    use Meaning::{CurrentTerm, Down, Leader, Term};
+    use Meaning::{CurrentTerm, Down, Leader, Restart, Term};
     let is_fact = |token: &Token| {
-        matches!(token.meaning, Leader | Down | Term | CurrentTerm) || words::term_digits(&token.text).is_some()
+        matches!(token.meaning, Leader | Down | Restart | Term | CurrentTerm)
+            || token.is_word(STATUS_WORDS)
+            || words::term_digits(&token.text).is_some()
     };
     remark.iter().any(is_fact) || find_size(remark).is_some()
 }

@@ -116,7 +116,12 @@ pub fn acceptor(node: &Acceptor, can_be_empty: bool) -> String {
 }
 
 fn process(node: &Process) -> String {
-    row(&name(&node.name), node.events.iter().map(Event::to_string), ", ")
+    let mut events = Vec::from_iter(node.events.iter().map(Event::to_string));
+    if node.delivers_nothing {
+        let before_crash = node.events.iter().position(|event| *event == Event::Crash).unwrap_or(events.len());
+        events.insert(before_crash, "deliver nothing".to_owned());
+    }
+    row(&name(&node.name), events.into_iter(), ", ")
 }
 
 impl fmt::Display for Request {

@@ -65,7 +65,11 @@ fn a_verdict_that_depends_on_the_definition_says_so() {
         [None, None, YES],
         &["It is totally ordered pair by pair;", "n0 delivers a before b", "n2 delivers c before a"],
     );
-    check("send a, send b | receive b, receive a | deliver a, deliver b", [YES; 3], &["ordered. n1 delivers nothing."]);
+    check(
+        "send a, send b | receive b, receive a, deliver nothing | deliver a, deliver b",
+        [YES; 3],
+        &["ordered. n1 delivers nothing."],
+    );
     check("send a, receive b | send b, receive a", [YES, YES, NO], &["The receives alone agree."]);
     check("send a, deliver b | send b, deliver a", [YES; 3], &["in the deliveries shown", "n1 delivers b before a"]);
     check("send a, send b | deliver a, deliver b | deliver b", [NO, NO, YES], &["A weaker definition", "forbids gaps"]);
@@ -94,12 +98,26 @@ fn what_a_course_leaves_out_is_no_violation() {
 }
 
 #[test]
+fn a_row_without_deliveries_delivers_what_it_receives() {
+    let reply = "send question | receive question, send answer | deliver answer, deliver question";
+    check(reply, [YES, NO, YES], &["shows no deliveries for n1,", "question → answer"]);
+    check("send a, send b | receive b, receive a | deliver a, deliver b", [NO; 3], &[]);
+    // Such a row also has its own messages, although another sender shows that delivery.
+    check("send a, receive b | deliver a, send b, deliver b", [YES; 3], &[]);
+    check("send a | receive a, send b, deliver nothing | deliver b, deliver a", [YES; 3], &["n1 delivers nothing."]);
+}
+
+#[test]
 fn crashes_gaps_and_duplicates_are_named() {
     let uniform = "Uniform agreement is broken: n0 delivers a before it crashes, but n1 and n2 do not deliver it.";
     check("send a, deliver a, crash | |", [YES; 3], &["Validity holds", "Agreement holds", uniform]);
     check("send a, crash | deliver a |", [YES; 3], &["so is uniform agreement: n1 delivers a, but n2 does not"]);
     check("send a, crash | |", [YES; 3], &["Uniform agreement holds"]);
-    check("send a, deliver a | receive a", [YES; 3], &["it breaks validity and agreement", "without delivering it"]);
+    check(
+        "send a, deliver a | receive a, deliver nothing",
+        [YES; 3],
+        &["it breaks validity and agreement", "without delivering it"],
+    );
     check("send a | deliver a, deliver a", [YES; 3], &["n1 delivers a more than once"]);
 }
 

@@ -64,6 +64,6 @@ pub fn acceptors(rows: impl Iterator<Item = Option<AcceptorState>>) -> Position 
 /// Builds a broadcast position, which is a space–time diagram, from the events of each node.
 pub fn diagram(rows: impl Iterator<Item = Vec<Event>>) -> Position {
     Position::Broadcast(Diagram {
-        nodes: with_node_names(rows).map(|(name, events)| Process { name, events }).collect(),
+        nodes: with_node_names(rows).map(|(name, events)| Process::with_explicit_deliveries(name, events)).collect(),
     })
 }
