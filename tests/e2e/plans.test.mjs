@@ -150,11 +150,15 @@ test("a slide without stops names the rule that its variant skips once a guarant
   assertQuiet(page);
 });
 
+const RELIABLE_WITHOUT_RELAYS = "#v2.RZDBTsQwDET_xeciLay49MxfIIRCYmi0qV0cp2hV9d-ZVKvdY8YzzxNvxPKThWl8HqhGlmBZadxoZatZ5dA9e4GDaKDF1DVqwcu45PCFwUArUkEcougT9HCFKJq40ngGlzkdIGH_U7t0_oxpp4R6lTiZiraK0Jzlc0bqtbeZOLXCBtccpIVCe1ctL9j0vlFC0V5o0cq3fTSeepvS-CiYkLj5EnydHzxOff-36Xy4HdOXgS5Z0JHeggfa76looU4P9l2v7P0k-wcKOcAA8srivfnpBOpvy9zPiaZujUGk2KwqPnPe_wHRNIlB";
+
 test("a slide whose variant violates nothing names the rule at its last stop", async (t) => {
-  const place = slides.findIndex((slide) => slide.caption === "Best-effort broadcast");
-  const page = await lib.open(stage, { ...PROJECTOR, address: `?deck=courses/total-order.json&slide=${place + 1}` });
+  const slide = { ...slides.find(({ caption }) => caption === "Best-effort broadcast"), link: RELIABLE_WITHOUT_RELAYS };
+  const page = await lib.open(stage, { ...PROJECTOR, url: "about:blank" });
   t.after(() => page.context().close());
-  for (const { text } of slides[place].stops) {
+  await page.route((url) => url.pathname.endsWith("/own.json"), (route) => route.fulfill({ json: { version: 1, title: "Relays", scenarios: [slide] } }));
+  await page.goto(`${stage.host.url}?deck=own.json`);
+  for (const { text } of slide.stops) {
     await says(page.locator("#variant"), /^This variant skips a rule\.$/);
     await press(page, "PageDown");
     await page.locator(".lead", { hasText: text }).waitFor();

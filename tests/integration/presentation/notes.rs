@@ -85,7 +85,7 @@ fn claims() -> Vec<(&'static str, &'static str, Value, Value)> {
             "silent",
             "n2 begins ballot 2 for blue",
             json!([{"node": 0, "logged": "red"}, {"epoch": 1}]),
-            json!([{"epoch": 2}, {"possible": "red"}, {"possible": "blue"}, {"crashes": 0}]),
+            json!([{"epoch": 2}, {"possible": "red"}, {"possible": "blue"}, no_faults]),
         ),
         (
             "duel",
@@ -115,7 +115,7 @@ fn each_figure_does_what_the_text_says() {
     }
     let mut paxos = figure("paxos");
     paxos.run_to(1_000_000);
-    assert!(paxos.view().headline.lead.0.starts_with("n1’s promise reported red"));
+    assert!(paxos.view().headline.lead.0.starts_with("n1’s promise reported red, the value with the highest ballot"));
     let mut causal = figure("causal");
     causal.run_to(230_000);
     assert!(held_back::note(causal.session().world(), NodeId(2)).unwrap().starts_with("Holds back “4”"));

@@ -70,6 +70,17 @@ fn each_plan_has_homework_that_is_shipped_or_its_own() {
     }
 }
 
+/// The page says that a variant skips a rule, so a weaker protocol must not be shown as a variant of a stronger one.
+#[test]
+fn a_slide_runs_a_broken_variant_only_if_its_text_says_so() {
+    for slide in all_slides() {
+        let (Run::Link(text), Some(narration)) = (&slide.run, &slide.narration) else { panic!("no caption") };
+        let is_broken = link::decode(text).unwrap().0.scenario.variant != "correct";
+        let says_so = ["broken variant", "lacks one rule"].iter().any(|phrase| narration.text.contains(phrase));
+        assert!(says_so || !is_broken, "{}", narration.caption);
+    }
+}
+
 #[test]
 fn each_slide_keeps_its_caption_and_reaches_exactly_its_stops() {
     for slide in all_slides() {

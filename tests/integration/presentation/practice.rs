@@ -5,16 +5,23 @@
 //! more than 60%. `practice.txt` pins three questions of each kind, because a change of the generator would change what
 //! existing links open.
 
+use test_support::effort::TestEffort;
 use test_support::generated;
 
 use consensus_engine::learning::practice;
 use consensus_engine::scenario::{Model, link};
 use consensus_engine::session::Session;
+use consensus_narration::algorithm::{Access, Algorithm};
 use consensus_player::player::status::PlaybackStatus;
 use consensus_player::view::{View, ViewCache, ViewOptions};
 use consensus_position::internal::{Effort, Event, Facts, Position, answer};
 use consensus_presentation::practice::internal::{Posed, pose};
 use consensus_presentation::practice::{Cell, KINDS, Kind, Question, Row};
+use consensus_views::perspective::Perspective;
+use consensus_views::protocols::broadcast::held_back::HeldBack;
+use consensus_views::protocols::past::Past;
+use consensus_views::protocols::paxos::attempts::Attempts;
+use consensus_views::state::cluster::Cluster;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
@@ -516,15 +523,63 @@ fn ben_or_has_digits_only_for_values_and_formulas_and_keeps_no_foreign_estimate(
     }
 }
 
+/// Returns how the opened run of a question contradicts its answer, if it does.
+fn contradiction(id: &str, question: &Question) -> Option<&'static str> {
+    let session = open(question);
+    let world = session.world();
+    let answer = question.texts(&question.answer).join(" ");
+    let mentions = |word: &str| answer.split([' ', ',']).any(|other| other == word);
+    if id == "paxos-chosen" {
+        let perspective = Perspective::everything(world);
+        let mut past = Past::default();
+        past.follow(&session);
+        let ballots = Attempts::of(&perspective, &Cluster::of(&perspective, world.now()), &past, 15);
+        let chosen = ballots.chosen().and_then(|ballot| ballot.proposes.as_ref());
+        return (chosen.map_or("None yet", |value| &value.text) != answer).then_some("another value is chosen");
+    }
+
+    let explanation = question.explanation.as_ref()?;
+    let receiver = explanation.event.node;
+    if world.writing(receiver) {
+        return Some("the node has not acted yet, because it waits for its disk");
+    }
+    let shown = Algorithm::of(&session, Some(receiver), Access::Full).and_then(|algorithm| algorithm.step);
+    if shown.map(|step| step.event) != Some(explanation.number) {
+        return Some("the pseudocode explains another event");
+    }
+
+    let node = &session.report().nodes[receiver.index()];
+    let has_delivered = |name: &str| node.delivered.iter().any(|value| value == name);
+    let rows = &question.table.rows;
+    let agrees = match id {
+        "fifo-deliver" | "causal-deliver" | "lamport-deliver" => {
+            let held = HeldBack::all(world, Some(receiver));
+            let is_held = |name: &str| held.iter().flat_map(|held| &held.messages).any(|held| &*held.text == name);
+            let mut names =
+                rows[1..].iter().filter_map(|row| row.name.split(' ').next()).filter(|name| name.len() == 1);
+            names.all(|name| has_delivered(name) == mentions(name) && is_held(name) != mentions(name))
+        }
+        "ben-or-log-round" => ["red", "green", "blue"].into_iter().all(|name| has_delivered(name) == mentions(name)),
+        "ben-or-step" => {
+            ["0", "1"].into_iter().all(|value| has_delivered(value) == (mentions("decides") && mentions(value)))
+        }
+        "pbft-votes" => has_delivered("red") == mentions("executes"),
+        "raft-commit" => node.committed.to_string() == answer,
+        _ => true,
+    };
+    (!agrees).then_some("the node has delivered other messages")
+}
+
 #[test]
-fn the_link_to_the_run_of_a_question_ends_with_the_event_that_decided() {
-    for kind in KINDS {
-        let question = questions(kind.id).find(|question| question.run.is_some()).unwrap();
-        let session = open(&question);
-        if question.handled {
-            assert_eq!(session.explain(session.world().events() - 1), question.explanation, "{}", kind.id);
+fn the_run_of_a_question_shows_what_the_answer_says() {
+    let mut wrong = Vec::new();
+    for kind in KINDS.iter().filter(|kind| kind.id == "paxos-chosen" || kind.question(0).unwrap().handled) {
+        for seed in (0..TestEffort::new(40, 400).count as u64).chain([44_504, 50_880]) {
+            let found = contradiction(kind.id, &kind.question(seed).unwrap());
+            wrong.extend(found.map(|found| format!("{} {seed}: {found}", kind.id)));
         }
     }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]

@@ -109,7 +109,7 @@ const EXAMPLES: &[(&str, &str, &str, u8)] = &[
     ("coin", "ben-or-coin", "coins", 0),
     ("broadcast", "fifo-two-orders", "the-answer-came-first", 0),
     ("delivered", "causal-reply", "the-answer-came-first", 0),
-    ("best-effort", "reliable-no-relay", "the-answer-came-first", 4),
+    ("best-effort", "best-effort-crash", "the-answer-came-first", 4),
     ("reliable", "reliable-no-relay", "the-answer-came-first", 2),
     ("fifo", "fifo-no-gap-check", "the-answer-came-first", 0),
     ("causal", "causal-reply", "the-answer-came-first", 3),

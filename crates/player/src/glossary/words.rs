@@ -59,10 +59,6 @@ pub(super) fn example_note(id: &str) -> &'static str {
         "gst" | "partially-synchronous" => "GST comes after nine seconds. Until then, the network may lose messages.",
         "delta" | "synchronous" => "Every message arrives within Δ = 50 ms, and so within its round.",
         "timeout" => "The backups hear nothing from the crashed primary, until their timers fire.",
-        "best-effort" => {
-            "Without relaying, this variant of reliable broadcast is best-effort broadcast. The sender crashes, and \
-             only one of the others delivers."
-        }
         "fifo" => "This variant violates FIFO order: n1 delivers “two” without waiting for “one”, which n0 sent first.",
         "zxid" => "A zxid is an epoch and a counter. When a new leader begins its epoch, the counter restarts.",
         "clock-drift" => {

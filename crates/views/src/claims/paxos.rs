@@ -50,7 +50,7 @@ impl PaxosClaim {
                 format!("{proposer} wanted {wanted}. It had to propose {value}.")
             }
             PaxosClaim::Adopts { proposer, acceptor, value, .. } => format!(
-                "{acceptor}’s promise reported {value}, the newest accepted value that {proposer} heard of. That value might be chosen already, so {proposer} had to propose it."
+                "{acceptor}’s promise reported {value}, the value with the highest ballot in {proposer}’s quorum. That value might be chosen already, so {proposer} had to propose it."
             ),
             PaxosClaim::Free { proposer, value, .. } => {
                 format!(

@@ -72,7 +72,7 @@ pub fn reason(chosen: &Attempt, quorum: usize) -> String {
         && chosen.adopted_other_value()
     {
         return format!(
-            "{proposer} wanted {}, but had to repeat {text}, the newest value that it heard of.",
+            "{proposer} wanted {}, but had to repeat {text}, the reported value with the highest ballot.",
             wanted.text
         );
     }
@@ -89,7 +89,7 @@ pub fn reason(chosen: &Attempt, quorum: usize) -> String {
         Some((node, value)) => format!(" {node} had accepted {}, but its answer came later.", value.text),
         None => String::new(),
     };
-    let cause = format!("In the answers of {responders}, the newest value was {text}.");
+    let cause = format!("In the answers of {responders}, the value with the highest ballot was {text}.");
     format!("{opening} {cause} So it had to propose {text}.{late_reply}")
 }
 

@@ -23,9 +23,9 @@ pub struct Question {
     pub why: String,
     /// A typical wrong answer, if one is known.
     pub mistake: Option<Mistake>,
-    /// A run that stops right after the event in question, or `None` if the situation cannot occur in any run.
+    /// A run that stops once the event in question has taken effect, or `None` if the situation cannot occur in any run.
     pub run: Option<Recording>,
-    /// Whether the answer is what a node's handler did in the last event of `run`.
+    /// Whether the answer is what a node's handler did in the event of `explanation`.
     pub handled: bool,
     /// Whether the question is about what the clients see.
     pub about_clients: bool,

@@ -4,7 +4,7 @@
 use super::moment::{Arrival, Moment, nodes};
 use super::question::Posed;
 use consensus_engine::protocol::{Inspect, Message, NodeId, NodeSet, Problem};
-use consensus_engine::scenario::{Scenario, Verb};
+use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::{Explanation, Session};
 use consensus_engine::simulation::{EventKind, Random, World, letters};
 use serde_json::{Value, json};
@@ -30,6 +30,9 @@ const AFTER_PARTITION_MS: u64 = 80;
 
 /// The time between two commands to the same leader.
 const COMMAND_GAP_MS: u64 = 2;
+
+/// How much later a message arrives if it would interfere with the event in question. A disk write takes less.
+const INTERFERENCE_DELAY_US: u64 = 1000;
 
 /// Creates a session with a random seed. `fields` are the scenario's JSON fields that depend on the kind of question.
 pub fn session(random: &mut Random, protocol: &str, nodes: u8, mut fields: Value) -> Session {
@@ -168,11 +171,31 @@ impl<'a> Run<'a> {
                 break;
             }
             if let Some(mut posed) = before.and_then(|before| self.ask_about_last_event(&before)) {
+                self.finish_last_handler();
                 posed.question.run = Some(self.session.recording());
                 return ControlFlow::Break(posed);
             }
         }
         Continue(())
+    }
+
+    /// Plays on until the node of the last event has finished its disk writes. Its deliveries and replies wait for
+    /// them, so only then does the run show the answer. A message that would reach the node in between is delayed,
+    /// because it could change what the node shows.
+    fn finish_last_handler(&mut self) {
+        let Some(node) = self.session.world().trace().events.last().map(|event| event.node) else { return };
+        while self.session.world().writing(node) {
+            let mut next = self.session.world().clone();
+            next.step();
+            let arrival =
+                next.trace().events.last().filter(|event| event.kind == EventKind::Arrive && event.node == node);
+            // For an arrival, `data` is the message's id.
+            let delay = arrival.map(|event| Action::DelayMessage { id: event.data, by_us: INTERFERENCE_DELAY_US });
+            let was_delayed = delay.is_some_and(|delay| self.session.act(delay));
+            if !was_delayed && !self.session.step() {
+                return;
+            }
+        }
     }
 
     /// Returns whether a watched message is due no later than the next event.
