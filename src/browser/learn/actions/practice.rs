@@ -44,7 +44,9 @@ pub fn set_answer(cx: &AppContext, answer: Option<PracticeAnswer>) {
 pub fn watch_question(cx: &AppContext, question: &Question) {
     let Some(Ok(link)) = question.run.as_ref().map(link::try_encode) else { return };
     let layout = match question {
-        Question { handled: true, .. } => Layout { details: Some(Details::Algorithm(None)), ..Layout::default() },
+        Question { explanation: Some(explanation), .. } => {
+            Layout { details: Some(Details::Algorithm(Some(explanation.event.node))), ..Layout::default() }
+        }
         Question { about_clients: true, .. } => Layout { pane: Pane::Clients, ..Layout::default() },
         _ => Layout::default(),
     };
