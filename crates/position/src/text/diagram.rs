@@ -66,6 +66,12 @@ pub fn read(cluster: &Cluster, context: &mut Context) -> Result<Diagram> {
     let mut nodes = Vec::new();
     let mut parser = Parser::default();
     for (row, down) in cluster.rows.iter().zip(cluster.crashed()?) {
+        if let Some(down) = down
+            && (cluster.rows[0].location..row.location).contains(&down)
+        {
+            let message = "This crash comes before the events of its process, so put “crash” into the row.";
+            context.confirm(down, message, format!("{} crashes after its events.", row.name));
+        }
         let body = verbs_first(&row.body);
         let RowState { mut events, delivers_nothing, .. } = parser.events(row, &body, cluster, down, context)?;
         if down.is_some() && !events.contains(&Event::Crash) {
@@ -319,9 +325,17 @@ impl<'a> RowState<'a> {
 
         // Directly after a verb, "first" is the name of a message.
         let is_adverb_first = token.is_word("first") && self.pending_verb.is_none();
-        let leads_clause = token.is_word("before") && self.events.is_empty();
-        if token.is_word("after once when while until") || leads_clause || (is_adverb_first && !self.events.is_empty())
-        {
+        let reorders = match self.events.len() {
+            0 => token.is_word("before"),
+            // `deliver y first, then x` is in order.
+            1 if is_adverb_first => after.first().is_some_and(|next| !ends_clause(next) && !next.is_word("and")),
+            _ => {
+                is_adverb_first
+                    || token.is_word("had")
+                    || (token.is_word("last") && after.iter().any(Token::is_identifier))
+            }
+        };
+        if reorders || token.is_word("after once when while until") {
             return token
                 .location
                 .fail(format!("Type the events in the order in which they happen, without “{}”.", token.text));

@@ -22,6 +22,8 @@ use crate::position::Kind;
 pub struct Layout {
     /// The protocol that the text's title names, if any.
     pub kind: Option<Kind>,
+    /// Whether a heading or a question speaks of deliveries.
+    pub mentions_deliveries: bool,
     pub indexes: Option<Indexes>,
     pub items: Vec<Item>,
     /// The cluster sizes in skipped questions.
@@ -32,6 +34,7 @@ pub struct Layout {
 #[derive(Default)]
 struct Sections<'a> {
     kind: Option<Kind>,
+    mentions_deliveries: bool,
     columns: Option<Columns>,
     mentioned_sizes: Vec<(usize, Location)>,
     indexes: Option<Indexes>,
@@ -44,7 +47,8 @@ pub fn read(lines: &[Vec<Token>], context: &mut Context) -> Result<Layout> {
     let lines =
         lines.into_iter().map(|line| sentences::without_introduction(prose::without_arrow_remark(line, context)));
     let lines: Vec<Vec<Token>> = lines.map(|line| names::range(line).unwrap_or_else(|| line.to_vec())).collect();
-    let Sections { kind, columns, indexes, mentioned_sizes, mut content } = sections(&lines, context)?;
+    let Sections { kind, mentions_deliveries, columns, indexes, mentioned_sizes, mut content } =
+        sections(&lines, context)?;
 
     // Nearly any line parses as a row, so first look for lines that probably mean something else, such as `f = 1`.
     outliers::check_settings(&content)?;
@@ -81,7 +85,7 @@ pub fn read(lines: &[Vec<Token>], context: &mut Context) -> Result<Layout> {
     }
     outliers::check_inline_names(&items, context);
     outliers::note_empty_rows(&items, context);
-    Ok(Layout { kind, indexes, items, mentioned_sizes })
+    Ok(Layout { kind, mentions_deliveries, indexes, items, mentioned_sizes })
 }
 
 /// Separates titles, questions and headers from the lines that describe the cluster.
@@ -135,6 +139,8 @@ impl Sections<'_> {
     fn skip_prose(&mut self, tokens: &[Token], context: &mut Context) -> Result<()> {
         prose::ignore(tokens, context)?;
         self.mentioned_sizes.extend(prose::find_size(tokens));
+        self.mentions_deliveries |=
+            tokens.iter().any(|token| token.is_word("delivery deliveries delivered ordered fifo causal"));
         if self.kind.is_none() {
             self.kind = tokens.iter().find_map(|token| words::kind_named(&token.key));
         }

@@ -59,8 +59,9 @@ impl Reading {
     pub fn of(text: &str, expected: Option<Kind>) -> Result<Reading> {
         let lines = tokens::lines(text).map_err(|mistake| hint::add(mistake, &[], expected))?;
         let read = |context: &mut Context| {
-            let cluster = Cluster::of(layout::read(&lines, context)?)?;
-            kind::read(&cluster, expected, context)
+            let layout = layout::read(&lines, context)?;
+            let expected = if layout.mentions_deliveries { Some(Kind::Broadcast) } else { expected };
+            kind::read(&Cluster::of(layout)?, expected, context)
         };
         context::only_reading(text, read).map_err(|mistake| hint::add(mistake, &lines, expected))
     }

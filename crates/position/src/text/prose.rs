@@ -105,7 +105,7 @@ pub fn is_heading(line: &[Token]) -> bool {
     }
     match Vec::from_iter(line.iter().filter(|token| token.kind == TokenKind::Word))[..] {
         [] => false,
-        [only] => only.is_word("logs acceptors servers nodes processes state states"),
+        [only] => only.is_word("logs acceptors servers nodes processes state states deliveries"),
         _ => line.iter().all(is_neutral) && !begins_with_node_name(line) && find_size(line).is_none(),
     }
 }
@@ -127,11 +127,15 @@ pub fn ignore(tokens: &[Token], context: &mut Context) -> Result<()> {
     {
         return crash.location.fail("State this crash in a line such as “down S1”, and put “#” before the question.");
     }
-    let is_heading = !is_question(after_title(tokens));
-    let is_condition = tokens.iter().any(|token| token.is_word("if suppose assume"));
-    if let Some(status) = tokens.iter().find(|token| token.is_word(STATUS_WORDS) && !token.is_word("elected"))
-        && (is_heading || is_condition)
-    {
+    // A question states only what follows its "if".
+    let stated = if is_question(after_title(tokens)) {
+        skip_while(tokens, |token| !token.is_word("if suppose assume"))
+    } else {
+        tokens
+    };
+    let names_leader = |token: &Token| token.is_word("leader") && stated.iter().any(is_node);
+    let is_status = |token: &&Token| names_leader(token) || (token.is_word(STATUS_WORDS) && !token.is_word("elected"));
+    if let Some(status) = stated.iter().find(is_status) {
         let message = "This may change the answer, so state it in a line such as “down S1” or “leader S1”.";
         context.confirm(status.location, message, ignored(tokens));
     }
