@@ -11,6 +11,7 @@ use test_support::generated;
 use consensus_engine::learning::practice;
 use consensus_engine::scenario::{Model, link};
 use consensus_engine::session::Session;
+use consensus_engine::simulation::EventKind;
 use consensus_narration::algorithm::{Access, Algorithm};
 use consensus_player::player::status::PlaybackStatus;
 use consensus_player::view::{View, ViewCache, ViewOptions};
@@ -544,8 +545,10 @@ fn contradiction(id: &str, question: &Question) -> Option<&'static str> {
         return Some("the node has not acted yet, because it waits for its disk");
     }
     let shown = Algorithm::of(&session, Some(receiver), Access::Full).and_then(|algorithm| algorithm.step);
-    if shown.map(|step| step.event) != Some(explanation.number) {
-        return Some("the pseudocode explains another event");
+    // A timer or a client's request can fall into the time of the write, because only a message can be delayed.
+    let shown = shown.expect("a step").event;
+    if shown != explanation.number && world.trace().events[shown as usize].kind == EventKind::Arrive {
+        return Some("the pseudocode explains another message");
     }
 
     let node = &session.report().nodes[receiver.index()];

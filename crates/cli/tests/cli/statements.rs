@@ -81,7 +81,7 @@ fn a_vote_in_zab_is_credited_to_lost_elections_only_after_a_quorum_has_failed() 
     assert!(failed.contains("has lost fewer elections"), "{failed}");
     // Two nodes have waited for 47 s without a quorum.
     let waited = narration_of_range("zab-vote-reason.link", 40_000, 40_000..=50_000);
-    assert!(waited.contains("vote") && !waited.contains("lost fewer elections"), "{waited}");
+    assert!(waited.contains("n3 starts again") && !waited.contains("lost fewer elections"), "{waited}");
 }
 
 #[test]
