@@ -199,7 +199,9 @@ impl Zab {
             if after_failure
                 && let State::Looking(election) = &self.state
                 && election.vote.leader == self.me
+                && election.self_repeats > 0
             {
+                ctx.report(rule::ROUND_FAILED, self.round);
                 self.lost_repeats += election.self_repeats;
             }
             self.round = round;

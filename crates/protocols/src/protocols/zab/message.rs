@@ -83,6 +83,7 @@ pub enum ZabMessage {
 impl Hash for ZabMessage {
     /// Leaves out `after_failure`, which only changes a count of repeated votes. The checker, which does not model
     /// those counts, thus treats both forms of a vote as one message, and recorded traces keep their hashes.
+    /// [`Message::data`] must leave it out too, because the checker finds its messages in a run by their fields.
     fn hash<H: Hasher>(&self, state: &mut H) {
         std::mem::discriminant(self).hash(state);
         match self {
@@ -127,15 +128,12 @@ impl Message for ZabMessage {
 
     fn data(&self) -> Fields {
         let (link, body) = match self {
-            ZabMessage::Notification { mode, round, vote, after_failure } => {
+            ZabMessage::Notification { mode, round, vote, after_failure: _ } => {
                 let mut fields = fields![
                     "state": mode.name(), "round": round, "leader": vote.leader, "currentEpoch": vote.epoch, "zxid": vote.zxid,
                 ];
                 if vote.lost.0 > 0 {
                     fields.extend(fields!["lost elections": vote.lost.0]);
-                }
-                if *after_failure {
-                    fields.extend(fields!["after a failure": after_failure]);
                 }
                 return fields;
             }

@@ -60,7 +60,7 @@ crate::pseudocode! {
         "ACK-LD of": "leader: the nodes that have accepted it";
     }
     [Message] {
-        "Notification(state, round, leader, currentEpoch, zxid, lost elections, after a failure)":
+        "Notification(state, round, leader, currentEpoch, zxid, lost elections)":
             "the sender's state and round, and its vote. The first vote after a look() is marked as after a failure, \
              unless the node has just started or was in Broadcast. A node that this vote brings into the round marks \
              its first vote too.";
@@ -272,6 +272,7 @@ crate::pseudocode! {
         "  8 such repeats count as a lost election"
             REPEAT_VOTE: "I still vote for {0} in round {1}";
             GIVE_UP_VOTE: "the election of {0} takes too long";
+            ROUND_FAILED: "round {0} has failed, so the repeats of my vote count towards a lost election";
         "leader, on a LOOKING node's vote:"
         "  answer a Notification that I lead"
             ANNOUNCE: "I tell {0} that I lead";

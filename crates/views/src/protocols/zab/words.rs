@@ -72,7 +72,6 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
         "state" => ("State of the sender", Plain),
         "round" => ("Election round", Plain),
         "lost elections" => ("Elections lost in a row", Plain),
-        "after a failure" => ("The last round failed", Answer),
         "zxid" => ("Transaction id ⟨epoch, counter⟩", Plain),
         "sync" => ("Kind of synchronization", Plain),
         "after" => ("Position before these transactions", Plain),
