@@ -109,7 +109,11 @@ test("a lesson keeps its step, its verdict and its tasks, and stays in its frame
 test("a challenge and a random practice question come back as they were", async (t) => {
   const page = await show(t, element('challenge="unseat-a-leader"') + element('practice="raft-vote"') + gap(4000), { reducedMotion: "reduce" });
   const [challenge, practice] = await elements(page).all();
-  const question = await (await visit(practice)).locator(".practice").innerText();
+  const exercise = await visit(practice);
+  await exercise.locator(".answers button").first().click();
+  await exercise.locator(".outcome").waitFor();
+  await drawn(exercise);
+  const question = await exercise.locator(".practice").innerText();
   const frame = await visit(challenge);
   await frame.locator(".tools button").first().click();
   await node(frame, 1).click();

@@ -33,7 +33,11 @@ pub fn files(open: Callback<Vec<u8>>) -> Html {
             <button type="button" class="link" {onclick}>{ record::words::SAVE }</button>
             <OpenBytes label={words::OPEN_FILE} accept=".json,.txt,.csv,.tsv,application/json,text/plain,text/csv"
                 max_bytes={class::bounds::BYTES} {open} />
-            <span class="soft">{ record::words::STORED_HERE }</span>
+            if learner::is_persisted() {
+                <span class="soft">{ record::words::STORED_HERE }</span>
+            } else {
+                <b class="alarm">{ record::words::NOT_STORED_HERE }</b>
+            }
         </p>
     }
 }

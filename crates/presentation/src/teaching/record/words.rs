@@ -16,6 +16,7 @@ pub const RESULTS_NOTE: &str = "Scores count your last 50 questions of each kind
 pub const ANSWERED_BEFORE: &str = "You have answered this question before, so it does not count again.";
 pub const SAVE: &str = "Save your progress as a file";
 pub const OPEN: &str = "Open a progress file";
+pub const NOT_STORED_HERE: &str = "This browser does not store your progress. Save it as a file before you leave.";
 pub const STORED_HERE: &str = "Your progress is stored in this browser only. Use a file to move it to another one.";
 
 pub const TEST: &str = "Test me";
