@@ -13,9 +13,10 @@ use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::play::playback::Playback;
 use crate::browser::widgets::dialog::Dialog;
 use crate::browser::widgets::field::{self, TextField};
+use consensus_engine::checker::cluster::runs_in_rounds;
 use consensus_engine::checker::request::CheckRequest;
 use consensus_engine::protocol::Problem;
-use consensus_engine::scenario::{Model, Network, Scenario, Scheduler};
+use consensus_engine::scenario::{Network, Scenario, Scheduler};
 use consensus_player::check::words;
 use consensus_player::player::Player;
 use consensus_presentation::forms::number::NumberFormat;
@@ -154,7 +155,7 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
 
 /// Returns whether to offer random walks, the fallback for a state space that is too large to exhaust.
 fn offers_walks(scenario: &Scenario, search: &Search) -> bool {
-    if search.is_running() || scenario.network.model == Model::Synchronous {
+    if search.is_running() || runs_in_rounds(scenario) {
         return false;
     }
     scenario.nodes > MAX_EXHAUSTIVE_NODES || search.results.inconclusive || *search.kind == SearchKind::RandomWalks

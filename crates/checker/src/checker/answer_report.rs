@@ -6,9 +6,9 @@ use super::cluster::trace_step::{TraceAction, TraceStep};
 use super::cluster::{ClusterBounds, Counterexample, Goal};
 use super::{Progress, StopReason};
 use consensus_protocols::erased::program::NO_FAILURE;
-use consensus_protocols::protocol::NodeId;
 use consensus_protocols::protocol::liars::ByzantineConfig;
-use consensus_simulation::english::pluralize;
+use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_simulation::english::{pluralize, printable};
 use consensus_simulation::properties::sentence::names;
 use consensus_simulation::scenario::{Names, Scenario, json, link};
 use consensus_simulation::simulation::TooManyLiars;
@@ -160,7 +160,7 @@ impl<'a> CounterexampleReport<'a> {
 pub(super) fn counterexample_text(counterexample: &Counterexample, steps: &[String]) -> String {
     let mut text = String::new();
     for (number, step) in (1..).zip(steps) {
-        text += &format!("  {number:>3}. {step}\n");
+        text += &format!("  {number:>3}. {}\n", printable(step));
     }
     match &counterexample.run {
         Ok(run) => {
@@ -193,9 +193,14 @@ impl Answer {
         self.counterexample.is_some()
     }
 
-    /// Returns whether the search has stopped before it had seen every state, without a violation.
+    /// Returns whether the search found no violation, but stopped early or never saw the protocol do its job.
     pub fn inconclusive(&self) -> bool {
-        !self.violated() && self.progress.ended != Some(StopReason::Exhausted)
+        !self.violated() && (self.progress.ended != Some(StopReason::Exhausted) || self.is_vacuous())
+    }
+
+    /// Returns whether no state of the search has a decision, a delivery or a commit.
+    fn is_vacuous(&self) -> bool {
+        self.seen.first().is_none_or(|(_, states)| *states == 0)
     }
 
     /// Returns the verdict in a few words.
@@ -204,6 +209,16 @@ impl Answer {
             return violation(counterexample.property, &self.scenario);
         }
         match self.progress.ended {
+            Some(StopReason::Exhausted) if self.is_vacuous() => {
+                let outcome = match self.scenario.protocol.problem {
+                    Problem::Consensus => "decided",
+                    Problem::Broadcast => "delivered",
+                    Problem::Replication => "committed",
+                };
+                let has_requests = self.proposals.len() > self.commands_left_out;
+                let cause = if has_requests { "within the bounds" } else { "in a search without a client's command" };
+                format!("inconclusive: nothing is {outcome} {cause}")
+            }
             Some(StopReason::Exhausted) if !self.question.bounds.goals.is_empty() => {
                 "no violation in runs through the goals; other runs were not explored".to_owned()
             }

@@ -14,10 +14,10 @@ pub use report::{AdversaryReport, LookaheadReport, StepReport};
 use super::adversary::{Decision, Next, ReachByMajorities};
 use super::cluster::bounds::UNCOUNTED;
 use super::cluster::trace_step::{TraceAction, TraceStep};
-use super::cluster::{ClusterModel, ModelError, Origin, Question, State};
+use super::cluster::{ClusterModel, ModelError, Origin, Question, State, runs_in_rounds};
 use super::valence::{self, ReachableDecisions, ValenceSearch};
 use consensus_protocols::protocol::*;
-use consensus_simulation::scenario::{Model, Scenario, Scheduler};
+use consensus_simulation::scenario::{Scenario, Scheduler};
 use consensus_simulation::simulation::{self, InFlight, Values, World};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -110,7 +110,7 @@ impl Lookahead {
         }
         let origin = Origin::Run(world);
         let mut question = question.clone();
-        if scenario.network.model == Model::Synchronous {
+        if runs_in_rounds(&scenario) {
             // A synchronous run has finitely many rounds, so allow as many timeouts as can be counted. Allow a crash
             // too, because only crashes make such runs differ.
             question.bounds.timeouts = UNCOUNTED - 1;
@@ -129,7 +129,7 @@ impl Lookahead {
 
         let restarts_at_once = model.cache().restarts_at_once();
         // In the synchronous model, a majority cannot run in isolation.
-        let can_isolate = scenario.network.model != Model::Synchronous;
+        let can_isolate = !runs_in_rounds(&scenario);
         Ok(Lookahead {
             proposals: origin.proposals().map(str::to_owned).collect(),
             restarts_at_once,

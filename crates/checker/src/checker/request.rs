@@ -19,7 +19,7 @@ pub use error::{RequestError, RequestFieldError, TimerError};
 use super::cluster::{self, EnabledReductions, Question};
 use super::walks::Plan;
 use super::{Bounds, Order};
-use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
+use consensus_protocols::protocol::{NodeId, NodeSet, TimingModel};
 use consensus_simulation::input::InputError;
 use consensus_simulation::properties::Name;
 use consensus_simulation::scenario::json::{self, unsigned};
@@ -59,14 +59,12 @@ impl CheckRequest {
         Ok(request)
     }
 
-    /// Returns the default limit on how often each timer may fire. A synchronous replicated log gets f + 2, enough for
-    /// one epoch, because it could commit nothing with fewer.
+    /// Returns the default limit on how often each timer may fire. A synchronous protocol gets f + 2, which starts and
+    /// ends f + 1 rounds, because it could decide nothing with fewer.
     pub fn usual_timeouts(scenario: &Scenario) -> u8 {
         let protocol = scenario.protocol;
-        let is_synchronous_log =
-            (protocol.timing, protocol.problem) == (TimingModel::Synchronous, Problem::Replication);
         match protocol.faults(scenario.nodes.into(), &scenario.settings) {
-            Some(f) if is_synchronous_log => f as u8 + 2,
+            Some(f) if protocol.timing == TimingModel::Synchronous => f as u8 + 2,
             _ => Question::default().bounds.timeouts,
         }
     }

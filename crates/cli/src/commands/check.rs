@@ -18,7 +18,7 @@ use consensus_engine::checker::cluster::{self, Counterexample, EnabledReductions
 use consensus_engine::checker::{self, Bounds, Order, answer, request};
 use consensus_engine::properties::{Name, Property, Status};
 use consensus_engine::protocol::{MAX_NODES, NodeId, NodeSet};
-use consensus_engine::scenario::{Disk, Model, Network, Recording, Scenario, Stop};
+use consensus_engine::scenario::{Disk, Network, Recording, Scenario, Stop};
 use consensus_engine::session::Session;
 use indicatif::{HumanBytes, HumanCount};
 
@@ -189,7 +189,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     };
     let threads = arguments.threads.unwrap_or_else(crate::numbers::default_threads);
     let progress = StatusLine::spinner("searching");
-    let can_walk = scenario.network.model != Model::Synchronous;
+    let can_walk = !cluster::runs_in_rounds(&scenario);
     let hint = if can_walk && scenario.nodes > 3 { "; --walks is faster" } else { "" };
     let on_progress = |search: checker::Progress| progress.set_message(|| describe_progress(search, bounds) + hint);
     let answer = answer::try_ask_watched(origin, &question, order, bounds, threads, &on_progress);
@@ -246,6 +246,7 @@ fn build_question(arguments: &Arguments, scenario: &Scenario) -> Result<Question
     let mut question = Question { only: arguments.property.clone(), ..Question::default() };
     arguments.disabled_reductions.apply(&mut question.reductions);
     let bounds = &mut question.bounds;
+    bounds.timeouts = request::CheckRequest::usual_timeouts(scenario);
     bounds.crashes = arguments.crashes.unwrap_or(bounds.crashes);
     bounds.crashes_at = arguments.crashes_at.or(bounds.crashes_at);
     bounds.restarts |= arguments.restarts;

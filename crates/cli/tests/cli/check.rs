@@ -192,3 +192,77 @@ fn a_check_says_when_it_writes_no_file() {
     assert!(notices.contains("unwritten.json was not written: no counterexample was found"), "{notices}");
     assert_eq!(std::fs::read_to_string(out).unwrap(), "old");
 }
+
+#[test]
+fn the_default_bounds_reach_the_last_round_of_a_synchronous_protocol() {
+    let bugs = ["own-only", "one-round-less", "first-quiet-round", "log-one-round-less", "log-order-of-arrival"];
+    for bug in bugs {
+        let (code, output, _) = outcome(&["check", &format!("floodset-{bug}"), "--crashes", "1"]);
+        assert_eq!(code, 3, "{output}");
+    }
+}
+
+#[test]
+fn a_search_in_which_nothing_is_decided_is_inconclusive() {
+    let no_commands = scenario("paxos", manual_network(), json!([]), json!({ "variant": "own-value" }));
+    let path = file("nothing.json", no_commands.to_json());
+    for (arguments, verdict) in [
+        (&[&*path][..], "inconclusive: nothing is decided in a search without a client's command"),
+        (&["floodset-own-only", "--timeouts", "1"], "inconclusive: nothing is decided within the bounds"),
+        (&["floodset-log-one-round-less", "--timeouts", "1"], "inconclusive: nothing is committed within the bounds"),
+    ] {
+        let (code, output, _) = outcome(&[&["check", "--json"], arguments].concat());
+        let answer: Value = output.parse().unwrap();
+        assert_eq!((code, &answer["verdict"], &answer["inconclusive"]), (5, &json!(verdict), &json!(true)));
+    }
+}
+
+/// In lockstep, both nodes would time out at once, and neither would win a second election.
+#[test]
+fn a_protocol_without_rounds_is_not_searched_in_lockstep() {
+    let network = json!({ "model": "synchronous", "min_ms": 1, "delta_ms": 50 });
+    let settings = json!({ "pre_vote": false, "check_quorum": false });
+    let script = json!([{ "do": "propose", "node": 0, "value": "red" }]);
+    let broken = scenario("raft", network, script, json!({ "variant": "vote-ignores-log", "settings": settings }));
+    let path = file("synchronous.json", broken.to_json());
+    let (code, output, _) = outcome(&["check", &path, "--timeouts", "Heartbeat=0", "--json"]);
+    assert_eq!(code, 3, "{output}");
+    assert_eq!(outcome(&["run", output.parse::<Value>().unwrap()["link"].as_str().unwrap()]).0, 3);
+}
+
+#[test]
+fn a_value_cannot_control_the_terminal_or_forge_a_line() {
+    let path = file(
+        "control-characters.json",
+        json!({
+            "version": 1, "protocol": "paxos", "variant": "own-value", "nodes": 3, "title": "t\u{1b}[2J\u{9b}",
+            "network": { "model": "asynchronous" }, "stop": { "at_ms": 1000 },
+            "script": [
+                { "do": "propose", "node": 0, "value": "r\u{1b}[31m\u{9b}\u{202e}X" },
+                { "at_ms": 500, "do": "propose", "node": 2, "value": "b\nforged" }
+            ]
+        })
+        .to_string(),
+    );
+    for command in [
+        &["check"][..],
+        &["check", "--json"],
+        &["check", "--walks", "100"],
+        &["run"],
+        &["run", "--brief"],
+        &["trace"],
+        &["history"],
+        &["scenario"],
+        &["explain", "--event", "30"],
+        &["export", "--format", "svg"],
+        &["export", "--format", "mermaid"],
+    ] {
+        let (code, output, errors) = outcome(&[command, &[&path]].concat());
+        assert_ne!(code, 2, "{command:?}: {errors}");
+        let printed = output + &errors;
+        assert!(!printed.contains(['\u{1b}', '\u{9b}']) && !printed.contains("\nforged"), "{command:?}: {printed}");
+    }
+    assert!(outcome(&["check", &path]).1.contains(r"a client sends r\u001b[31m\u009b\u202eX to n0"));
+    let repeated: Value = run_ok(&["scenario", &path]).parse().unwrap();
+    assert_eq!(repeated["script"][0]["value"], "r\u{1b}[31m\u{9b}\u{202e}X");
+}

@@ -6,6 +6,7 @@
 
 use super::challenge::{Challenge, Solution};
 use super::error::ClaimError;
+use consensus_checker::checker::cluster::runs_in_rounds;
 use consensus_checker::checker::request::CheckRequest;
 use consensus_checker::checker::{StopReason, answer, answer_report};
 use consensus_protocols::protocol::NodeId;
@@ -167,7 +168,7 @@ fn unsupported_moves(challenge: &Challenge) -> Vec<String> {
     let allows = |verbs: &[&str]| verbs.iter().any(|verb| challenge.allow.contains(verb));
     // In the synchronous model, the search delivers each message once and in its round. FIFO channels neither lose nor
     // duplicate messages.
-    let in_rounds = network.model == Model::Synchronous;
+    let in_rounds = runs_in_rounds(&challenge.scenario);
     let reliable = in_rounds || protocol.fifo_channels;
     let kinds = [
         (allows(&["propose"]) || clients.is_some(), "requests beyond those of the script"),

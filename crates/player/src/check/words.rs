@@ -19,6 +19,8 @@ pub const WALKS_NOTE: &str = "Random walks reach longer runs than a search. They
                               the bounds above.";
 pub const WALKS_LIMITS: &str = "Walks try only some runs, so this is no proof. They check neither liveness nor linearizability. \
                                 Try again for different walks.";
+pub const UNEXPLORED: &str =
+    "The unexplored states may contain a counterexample. Allow more states, or fewer crashes and timeouts.";
 pub const WALKED: &str = "Walks taken";
 pub const CRASHES: &str = "Crashes";
 pub const TIMEOUTS: &str = "Timeouts of each kind at each node";
@@ -112,12 +114,9 @@ pub fn load(waiting: u64, bytes: u64) -> String {
     format!("{} states are waiting. The search uses {} MB.", thousands(waiting as usize), bytes.div_ceil(1 << 20))
 }
 
-/// Lists the caveats of a search that found no counterexample. `heuristics` names the pruning heuristics that it used.
-pub fn limits(inconclusive: bool, heuristics: &[String]) -> String {
-    if inconclusive {
-        return "The unexplored states may contain a counterexample. Allow more states, or fewer crashes and timeouts."
-            .to_owned();
-    }
+/// Lists the caveats of a search that has reached its verdict without a counterexample.
+/// `heuristics` names the pruning heuristics that it used.
+pub fn limits(heuristics: &[String]) -> String {
     let left_out = heuristics.iter().map(|name| match name.as_str() {
         "own-messages" => {
             " The search left out runs in which another message overtakes one that a node sent to itself."

@@ -32,7 +32,7 @@ pub(super) struct Results {
     pub verdict: Option<String>,
     /// The caveats of a search that found no counterexample.
     caveats: Option<String>,
-    /// Whether the search ended without a violation before it had visited every state.
+    /// Whether the search ended without a verdict.
     pub inconclusive: bool,
     /// What went wrong in the last step of a walk.
     why: Option<String>,
@@ -51,6 +51,7 @@ struct Report {
     nodes: u8,
     verdict: String,
     violated: Option<String>,
+    exhausted: bool,
     inconclusive: bool,
     why: Option<String>,
     steps: Vec<String>,
@@ -78,8 +79,10 @@ impl Results {
             None
         } else if report.walks.is_some() {
             Some(words::WALKS_LIMITS.to_owned())
+        } else if report.exhausted {
+            Some(words::limits(&report.heuristics))
         } else {
-            Some(words::limits(report.inconclusive, &report.heuristics))
+            Some(words::UNEXPLORED.to_owned())
         };
         self.why = report.why.as_deref().map(words::why);
         self.link = report.link;

@@ -4,7 +4,7 @@
 use super::cluster_model::{ClusterModel, ClusterStep};
 use super::error::ReplayError;
 use super::manual_run::{self, CounterexampleRun};
-use super::start::{Origin, Question};
+use super::start::{Origin, Question, runs_in_rounds};
 use super::state::State;
 use super::trace_step::TraceStep;
 use super::{continued_run, scenario_export, synchronous_run};
@@ -13,7 +13,6 @@ use crate::checker::model::{Model, ModelProperty, Steps};
 use crate::checker::{Bounds, Order, Search};
 use consensus_protocols::protocol::*;
 use consensus_simulation::properties::Name;
-use consensus_simulation::scenario;
 
 /// The state limit of the search for the steps in which learners learn the chosen values.
 const MAX_LEARNING_STATES: u64 = 1_000_000;
@@ -99,9 +98,7 @@ fn replay_violation(
     property: &'static str,
 ) -> Result<CounterexampleRun, ReplayError> {
     let mut run = match origin {
-        Origin::Start(scenario) if scenario.network.model == scenario::Model::Synchronous => {
-            synchronous_run::build(scenario, trace)?
-        }
+        Origin::Start(scenario) if runs_in_rounds(scenario) => synchronous_run::build(scenario, trace)?,
         Origin::Start(scenario) => manual_run::try_of(scenario, trace, restarts_at_once)?,
         Origin::Run(world) => continued_run::build(world, trace, restarts_at_once, origin.proposals().collect())?,
     };

@@ -67,5 +67,5 @@ pub use counterexample::Counterexample;
 pub use error::ModelError;
 pub use event::{Envelope, NodeEvent};
 pub use goal::{Goal, GoalError};
-pub use start::{Origin, Question};
+pub use start::{Origin, Question, runs_in_rounds};
 pub use state::State;

@@ -229,7 +229,7 @@ pub(crate) fn prepare(
 
     let mut reductions = question.reductions;
     reductions.timer_order &= scenario.network.model != Model::Asynchronous;
-    let lockstep = scenario.network.model == Model::Synchronous;
+    let lockstep = runs_in_rounds(scenario);
     // A synchronous node's round is its number of timeouts, so all timeouts must be counted.
     let bounds = if lockstep { question.bounds.clone().counted() } else { question.bounds.clone() };
     let mut cache = TransitionCache::new(handlers, checked, bounds, reductions, world.is_none());
@@ -238,6 +238,15 @@ pub(crate) fn prepare(
         cache.channels = Channels::Bag;
     }
     Ok(cache)
+}
+
+/// Returns whether the nodes go through synchronous rounds in lockstep. A protocol that is not built on rounds has
+/// other runs in a synchronous network too, so its search ignores time, as in any other network. A user's program does
+/// not declare its timing, and follows its network.
+pub fn runs_in_rounds(scenario: &Scenario) -> bool {
+    let protocol = scenario.protocol;
+    let has_rounds = protocol.timing == TimingModel::Synchronous || protocol.source().is_some();
+    has_rounds && scenario.network.model == Model::Synchronous
 }
 
 /// The commands that clients requested before a search, and may request during it.

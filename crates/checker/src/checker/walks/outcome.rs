@@ -5,7 +5,7 @@ use super::plan::WalkConfig;
 use crate::checker::answer_report::{CounterexampleReport, counterexample_text, describe_byzantine_nodes, violation};
 use consensus_protocols::erased::program::NO_FAILURE;
 use consensus_protocols::protocol::Problem;
-use consensus_simulation::english::pluralize;
+use consensus_simulation::english::{pluralize, printable};
 use consensus_simulation::scenario::{Scenario, json};
 use serde::Serialize;
 
@@ -155,7 +155,7 @@ impl Outcome {
         let steps = finding.steps();
         add_line("shortened", format!("from {} to {}", finding.length, pluralize(steps.len() as u64, "step")));
         if let Some(why) = &finding.why {
-            add_line("why", why.clone());
+            add_line("why", printable(why));
         }
         text + &counterexample_text(&finding.counterexample, &steps)
     }
@@ -170,7 +170,7 @@ impl Outcome {
             nodes: self.nodes(),
             verdict: self.verdict(),
             exhausted: false,
-            inconclusive: finding.is_none(),
+            inconclusive: false,
             violated: finding.map(|finding| finding.counterexample.property),
             why: finding.and_then(|finding| finding.why.as_deref()),
             walks: SeriesReport {

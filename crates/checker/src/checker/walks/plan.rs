@@ -11,7 +11,7 @@ use consensus_protocols::protocol::liars::ByzantineConfig;
 use consensus_protocols::protocol::{LivenessCondition, MAX_NODES, Problem, SettingsError, Setup};
 use consensus_simulation::properties::Name;
 use consensus_simulation::properties::local_rules::Rule;
-use consensus_simulation::scenario::{Model, Scenario, StateMachine};
+use consensus_simulation::scenario::{Scenario, StateMachine};
 use consensus_simulation::simulation::{Options, Values, World};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -152,7 +152,7 @@ pub(super) struct WalkConfig {
 
 impl WalkConfig {
     pub fn new(scenario: &Scenario, plan: Plan) -> Result<WalkConfig, PlanError> {
-        if scenario.network.model == Model::Synchronous {
+        if start::runs_in_rounds(scenario) {
             return Err(PlanError::SynchronousModel);
         }
         let sizes = valid_sizes(scenario, &plan)?;

@@ -11,8 +11,9 @@ use consensus_engine::protocol::MAX_NODES;
 use consensus_engine::scenario::Scenario;
 use std::ops::RangeInclusive;
 
-/// The advice that is printed when an exhaustive search stops at one of its bounds.
-pub const HINT: &str = "random walks reach longer runs: use --walks 4000 instead of the bounds";
+/// The advice that is printed when an exhaustive search is inconclusive.
+pub const HINT: &str =
+    "random walks reach longer runs, and send their own commands: use --walks 4000 instead of the bounds";
 
 /// The clap IDs of the options and option groups that conflict with `--walks`.
 const EXHAUSTIVE_SEARCH_OPTIONS: [&str; 15] = [
@@ -68,7 +69,7 @@ fn parse_cluster_sizes(text: &str) -> Result<RangeInclusive<u8>> {
     }
 }
 
-/// Takes up to `count` walks, and prints the outcome. Without a counterexample, the outcome is inconclusive.
+/// Takes up to `count` walks, and prints the outcome.
 pub fn run(arguments: &super::Arguments, scenario: &Scenario, count: u64) -> Result<Exit> {
     super::validate_properties(&arguments.property, scenario)?;
     let mut walks = Walks::new(scenario, build_plan(arguments, scenario, count)?)?;
