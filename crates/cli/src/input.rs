@@ -8,9 +8,10 @@
 use crate::error::PrefixError;
 use crate::output::notice;
 use anyhow::{Result, bail};
+use consensus_engine::internal::english::pluralize;
 use consensus_engine::scenario::{Recording, bounds, library, link};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::EndReason;
+use consensus_engine::simulation::{EndReason, World};
 use consensus_presentation::collection::Place;
 use consensus_presentation::homework;
 use consensus_presentation::position::{address, runs};
@@ -55,6 +56,18 @@ pub fn replay(recording: Recording) -> Result<Session> {
     match session.world().ended() {
         Some(EndReason::Refused(message)) => bail!("{message}"),
         _ => Ok(session),
+    }
+}
+
+/// Prints a notice if a link's moment has stopped `world` before the last step of its script.
+pub fn warn_of_remaining_steps(world: &World) {
+    let remaining = world.scenario().script.len().saturating_sub(world.next_step());
+    if world.ended().is_none() && remaining > 0 {
+        notice(format_args!(
+            "the link stops at event {}, with {} remaining; `consensus scenario LINK` prints the whole run as a file",
+            world.events(),
+            pluralize(remaining as u64, "scripted step")
+        ));
     }
 }
 

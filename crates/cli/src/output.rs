@@ -2,7 +2,7 @@
 
 use crate::error::PrefixError;
 use anyhow::Result;
-use consensus_presentation::marks::terminal::printable;
+use consensus_engine::internal::english::printable;
 use serde::Serialize;
 use std::fmt::Display;
 use std::io::{self, BufWriter, ErrorKind, Write};
@@ -22,17 +22,39 @@ pub fn print_raw(text: &str) -> Result<()> {
     write(|output| output.write_all(text.as_bytes()))
 }
 
-/// Prints a line on standard output.
-pub fn print(line: impl Display) -> Result<()> {
-    write(|output| writeln!(output, "{line}"))
+/// Prints `text` and a newline on standard output, with control characters escaped.
+pub fn print(text: impl Display) -> Result<()> {
+    print_lines(text.to_string().split('\n'))
+}
+
+/// Prints each item as one line of standard output, with control characters escaped.
+pub fn print_lines(mut lines: impl Iterator<Item = impl AsRef<str>>) -> Result<()> {
+    write(|output| lines.try_for_each(|line| writeln!(output, "{}", printable(line.as_ref()))))
 }
 
 /// Prints `value` as indented JSON, without holding the text in memory.
 pub fn print_json(value: &impl Serialize) -> Result<()> {
     write(|output| {
-        serde_json::to_writer_pretty(&mut *output, value)?;
+        serde_json::to_writer_pretty(Escaping(output), value)?;
         writeln!(output)
     })
+}
+
+/// Escapes the control characters beyond ASCII, which JSON allows in a string. Each write must be whole characters.
+struct Escaping<'a>(&'a mut dyn Write);
+
+impl Write for Escaping<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        if bytes.is_ascii() {
+            return self.0.write(bytes);
+        }
+        self.0.write_all(printable(&String::from_utf8_lossy(bytes)).as_bytes())?;
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.0.flush()
+    }
 }
 
 /// Prints one line on standard error. A failed write is ignored, because it could not be reported anywhere.

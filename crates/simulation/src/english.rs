@@ -36,6 +36,22 @@ pub fn pluralize(count: u64, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
+/// Returns `text` as one line that cannot control a terminal. Line breaks and tabs become spaces. Other control
+/// characters and bidirectional overrides become escapes such as `\u001b`, which mean the same inside a JSON string.
+pub fn printable(text: &str) -> String {
+    let mut line = String::with_capacity(text.len());
+    for character in text.chars() {
+        match character {
+            '\n' | '\r' | '\t' => line.push(' '),
+            '\0'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {
+                line += &format!("\\u{:04x}", u32::from(character));
+            }
+            _ => line.push(character),
+        }
+    }
+    line
+}
+
 /// Converts the first character to upper case. The text must not begin with a node name or a value, because those are
 /// case-sensitive.
 pub fn capitalized(text: &str) -> String {

@@ -5,7 +5,8 @@
 use super::options::Options;
 use super::workbench::{self, field, json_to_js};
 use super::{grade, js_error, table};
-use consensus_presentation::marks::{programs, report, terminal};
+use consensus_engine::internal::english;
+use consensus_presentation::marks::{programs, report};
 use consensus_workbench::submission::{self, Submission};
 use js_sys::{Array, Function};
 use serde_json::json;
@@ -14,7 +15,7 @@ use wasm_bindgen::prelude::*;
 /// Replaces the characters that would control a terminal or change its text direction.
 #[wasm_bindgen(skip_typescript)]
 pub fn printable(text: &str) -> String {
-    terminal::printable(text)
+    english::printable(text)
 }
 
 /// Returns what `consensus grade --solution` prints. The options are those of `grade`.

@@ -22,12 +22,10 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let session = arguments.source.session()?;
     let last_event = session.world().events().saturating_sub(1);
     let causal_past = session.past(event).with_context(|| format!("--event: the run has events 0 to {last_event}"))?;
-    output::write(|output| {
-        causal_past.into_iter().try_for_each(|number| {
-            let time_us = session.head().trace().events[number as usize].at;
-            let line = session.line(number).unwrap_or_default();
-            writeln!(output, "{number:>7} {:>8}.{:03} ms  {line}", time_us / 1000, time_us % 1000)
-        })
-    })?;
+    output::print_lines(causal_past.into_iter().map(|number| {
+        let time_us = session.head().trace().events[number as usize].at;
+        let line = session.line(number).unwrap_or_default();
+        format!("{number:>7} {:>8}.{:03} ms  {line}", time_us / 1000, time_us % 1000)
+    }))?;
     Ok(Exit::Success)
 }

@@ -1,7 +1,7 @@
 //! `consensus history`: prints the client operations of a simulated run, as input for a linearizability checker.
 
 use crate::exit::Exit;
-use crate::input::Source;
+use crate::input::{self, Source};
 use crate::output::print;
 use anyhow::Result;
 use consensus_engine::report;
@@ -16,5 +16,6 @@ pub struct Arguments {
 pub fn run(arguments: Arguments) -> Result<Exit> {
     let session = arguments.source.session()?;
     print(report::history(session.world()).trim_end())?;
+    input::warn_of_remaining_steps(session.world());
     Ok(Exit::Success)
 }

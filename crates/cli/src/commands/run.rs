@@ -3,7 +3,7 @@
 
 use crate::error::PrefixError;
 use crate::exit::Exit;
-use crate::input::Source;
+use crate::input::{self, Source};
 use crate::numbers::number;
 use crate::output::{notice, print, print_json};
 use crate::progress::StatusLine;
@@ -50,11 +50,15 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         Some(text) => Some(Condition::try_from_json(text, world.scenario().nodes).prefix_error("--until")?),
         None => None,
     };
+    let stops_at_cursor = arguments.at.is_none() && until.is_none();
     let mut unmet_expectation = simulate(&mut world, arguments.at, until, max_events);
     match world.ended() {
         Some(EndReason::Refused(message)) => bail!("{message}"),
         Some(EndReason::Unmet(message)) => unmet_expectation = Some(message.clone()),
         _ => {}
+    }
+    if stops_at_cursor {
+        input::warn_of_remaining_steps(&world);
     }
     warn_of_unused_settings(&world);
     let report = StreamedReport::of(&world, arguments.max_list);
@@ -74,7 +78,13 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     if report.inconclusive() {
         notice("a property is inconclusive: its search has reached a bound");
     }
-    Ok(Exit::of_check(report.violated(), report.inconclusive()))
+    if world.is_cut_short() {
+        notice(format_args!(
+            "the run is inconclusive: it reached the limit of {} events before its end",
+            world.events()
+        ));
+    }
+    Ok(Exit::of_check(report.violated(), report.inconclusive() || world.is_cut_short()))
 }
 
 /// Prints the settings dialog's notices about loss and duplication that cannot take effect.

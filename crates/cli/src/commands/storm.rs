@@ -12,6 +12,7 @@ use consensus_engine::protocol::Problem;
 use consensus_engine::protocols::registry;
 use consensus_engine::report::INCONCLUSIVE;
 use consensus_engine::scenario::Scenario;
+use consensus_engine::session::Session;
 use consensus_engine::simulation::EndReason;
 use consensus_player::compare::try_with_same_faults;
 
@@ -27,8 +28,11 @@ pub struct Arguments {
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
-    let scenario = arguments.source.recording()?.scenario;
     let source = input::display_name(&arguments.source.source);
+    let recording = arguments.source.recording()?;
+    // The faults and commands that a link has recorded become steps of the script.
+    let has_changes = !recording.interventions.is_empty();
+    let scenario = if has_changes { Session::try_as_scenario(recording)? } else { recording.scenario };
     let protocols = match &arguments.protocols {
         Some(ids) => ids.split(',').map(|id| find_protocol(id, &scenario)).collect::<Result<Vec<_>>>()?,
         None => default_protocols(&scenario),
@@ -50,7 +54,8 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         let row = ProtocolResult::of(session.world());
         is_violated |= row.violated.is_some();
         // If a property check was inconclusive, the table must not report that nothing was violated.
-        let inconclusive = session.world().monitor().is_inconclusive().then_some(INCONCLUSIVE);
+        let world = session.world();
+        let inconclusive = (world.monitor().is_inconclusive() || world.is_cut_short()).then_some(INCONCLUSIVE);
         is_inconclusive |= inconclusive.is_some();
         rows.push(ProtocolResult { violated: row.violated.or(inconclusive), ..row });
     }

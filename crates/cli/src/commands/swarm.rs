@@ -65,7 +65,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let inconclusive_text = if inconclusive > 0 { format!("{inconclusive} inconclusive, ") } else { String::new() };
     let size = format!("{}, {}", pluralize(runs, "run"), pluralize(events, "event"));
     print(format!("{}, {variant}: {size}, {inconclusive_text}{failures} failed", protocol.id))?;
-    Ok(Exit::of_check(failures > 0, inconclusive > 0))
+    Ok(Exit::of_check(failures > 0, inconclusive > 0 || runs == 0))
 }
 
 fn find_protocol(id: Option<&str>) -> Result<&'static AnyProtocol> {

@@ -1,7 +1,7 @@
 //! `consensus trace`: simulates a run, and prints each event as one line of JSON.
 
 use crate::exit::Exit;
-use crate::input::Source;
+use crate::input::{self, Source};
 use crate::output;
 use anyhow::{Result, bail};
 use consensus_engine::internal::trace::JsonLines;
@@ -20,7 +20,8 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     // A shared link has a cursor, which is the number of events to replay. Without one, trace the whole run.
     let max_events = recording.cursor.and_then(|event| event.try_into().ok()).unwrap_or(u32::MAX);
     let mut lines = JsonLines::new(Session::initial_world(recording)?, max_events);
-    output::write(|output| lines.try_for_each(|line| writeln!(output, "{line}")))?;
+    output::print_lines(lines.by_ref())?;
+    input::warn_of_remaining_steps(lines.world());
     match lines.world().ended() {
         Some(EndReason::Refused(message)) => bail!("{message}"),
         _ => Ok(Exit::Success),

@@ -124,7 +124,7 @@ fn a_name_can_hold_a_number_sign() {
 fn student_input_cannot_control_the_terminal() {
     let (code, marks, notices) = grade_class("controls.csv", "# \u{202e}remark\nA\u{202e}da,LINK\n", &[]);
     assert_eq!(code, 0);
-    assert!(marks.contains("A da  yes") && notices.contains("#  remark"), "{marks:?} {notices:?}");
+    assert!(marks.contains(r"A\u202eda  yes") && notices.contains(r"# \u202eremark"), "{marks:?} {notices:?}");
 }
 
 #[test]

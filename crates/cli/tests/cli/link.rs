@@ -12,7 +12,7 @@ fn a_link_runs_as_its_recording_does() {
     session.perform(Verb::Crash { node: NodeId(2) });
     session.seek(1200);
     let link = link::encode(&session.recording()).unwrap();
-    assert_eq!(run_ok(&["run", &link]).trim_end(), library_report(&session));
+    assert_eq!(outcome(&["run", &link]).1.trim_end(), library_report(&session));
     session.run();
     let link = link::encode(&session.recording()).unwrap();
     assert_eq!(run_ok(&["run", &format!("https://example.org/play/{link}")]).trim_end(), library_report(&session));

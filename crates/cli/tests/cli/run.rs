@@ -192,3 +192,21 @@ fn a_report_gives_the_commit_latency_and_a_loss_without_effect_is_mentioned() {
     assert_eq!((&latency["commands"], &latency["median_ms"]), (&json!(9), &json!(20)));
     assert!(latency["max_ms"].as_u64() > Some(150), "the first command waits for an election");
 }
+
+#[test]
+fn a_link_that_stops_before_the_end_of_its_script_says_so() {
+    let link = run_ok(&["link", "paxos-own-value"]);
+    for command in ["run", "trace", "history"] {
+        let (code, _, errors) = outcome(&[command, link.trim()]);
+        assert!(code == 0 && errors.contains("scripted steps remaining"), "{command}: {code} {errors}");
+    }
+    assert!(!outcome(&["run", "paxos-own-value"]).2.contains("remaining"));
+}
+
+#[test]
+fn a_run_that_the_limit_on_events_cuts_short_is_inconclusive() {
+    let overrides = json!({ "nodes": 25, "stop": { "at_ms": 86_400_000 } });
+    let path = file("long.json", scenario("raft", partially_synchronous(), json!([]), overrides).to_json());
+    let (code, _, errors) = outcome(&["run", &path, "--brief"]);
+    assert!(code == 5 && errors.contains("the limit of 2000000 events"), "{code} {errors}");
+}

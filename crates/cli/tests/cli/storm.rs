@@ -42,3 +42,18 @@ fn one_byzantine_node_breaks_safety_in_every_protocol_except_pbft() {
     assert!(code == 2 && error.contains("whose nodes can be Byzantine"), "{error}");
     assert!(outcome(&["storm", "storm-raft", "--protocols", "raft,ben-or-log"]).1.contains("Randomised log"));
 }
+
+#[test]
+fn storm_repeats_the_faults_that_a_link_has_recorded() {
+    use consensus_engine::protocol::NodeId;
+    use consensus_engine::scenario::{Verb, link};
+    let clients = json!({ "clients": { "count": 1, "operations": 1000 }, "stop": { "at_ms": 3000 } });
+    let calm = scenario("raft", partially_synchronous(), json!([]), clients);
+    let mut session = Session::try_new(calm.clone()).unwrap();
+    session.advance(1_000_000);
+    assert!([0, 1].into_iter().all(|node| session.perform(Verb::Crash { node: NodeId(node) })));
+    let link = link::try_encode(&session.recording()).unwrap();
+    let scripted = file("scripted.json", run_ok(&["scenario", &link]));
+    assert_eq!(run_ok(&["storm", &link]), run_ok(&["storm", &scripted]));
+    assert_ne!(run_ok(&["storm", &link]), run_ok(&["storm", &file("calm.json", calm.to_json())]));
+}

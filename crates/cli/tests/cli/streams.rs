@@ -18,7 +18,7 @@ fn a_dash_is_standard_input() {
     let read = |path: &str| std::fs::read_to_string(path).unwrap();
     assert_eq!(piped(&["run", "-"], &read(&split_brain())).1, run_ok(&["run", &split_brain()]));
     let link = run_ok(&["link", &split_brain()]);
-    assert_eq!(piped(&["run", "-"], &link).1, run_ok(&["run", link.trim()]));
+    assert_eq!(piped(&["run", "-"], &link).1, outcome(&["run", link.trim()]).1);
     let history = run_ok(&["history", "raft-lease-ignores-drift"]);
     assert_eq!(piped(&["linearize", "-"], &history).0, Some(3));
     let path = challenge("unseat-a-leader");

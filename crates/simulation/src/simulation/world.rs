@@ -192,6 +192,11 @@ impl World {
         u64::from(self.events) >= self.scenario.stop.max_events()
     }
 
+    /// Returns whether the engine's limit on events has ended the run before the end that its scenario asks for.
+    pub fn is_cut_short(&self) -> bool {
+        self.ended == Some(EndReason::Events) && self.scenario.stop.events.is_none()
+    }
+
     /// Returns whether the user can still act. An action resumes an ended run, unless it reached the event limit or a
     /// handler failed.
     #[doc(hidden)]

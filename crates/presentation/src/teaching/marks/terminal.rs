@@ -4,15 +4,8 @@
 use super::roster::best_status_per_student;
 use super::words;
 use crate::teaching::homework::Assignment;
+use consensus_engine::internal::english::printable;
 use consensus_engine::learning::class::{Mark, Status, Table};
-
-/// Replaces control characters and bidirectional overrides with spaces.
-pub fn printable(text: &str) -> String {
-    let is_unsafe = |character: char| {
-        character.is_control() || matches!(character, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
-    };
-    text.replace(is_unsafe, " ")
-}
 
 /// Returns the width that a column needs for its heading and all its cells.
 pub(super) fn width<'a>(heading: &str, cells: impl Iterator<Item = &'a str>) -> usize {
