@@ -1,5 +1,7 @@
 // What lasts: the run after a reload, the browser's back button, links, files, the theme, and a page without a connection.
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import {
   addressed, assertQuiet, button, choose, drawn, headless, headline, leaders, moment, nodes, open, openFile, openTab, playUntil, press, reaches,
@@ -85,13 +87,25 @@ test("the browser's back button leads back from lists, scenarios and lessons", a
   await page.context().close();
 });
 
-test("a reload keeps what the visitor has done, even while the run goes on", async () => {
+test("a reload keeps what the visitor has done, even while the run goes on, and if it is too long for a link", async () => {
   const page = await open(stage);
+  const noise = (index) => createHash("shake256", { outputLength: 180 }).update(String(index)).digest("base64");
+  const script = Array.from({ length: 300 }, (_, index) => ({ at_ms: 900_000, do: "propose", node: 0, value: noise(index) }));
+  const scenario = { version: 1, protocol: "raft", nodes: 3, network: { model: "partially-synchronous" }, stop: { at_ms: 1_000_000 } };
+  await openFile(page, JSON.stringify({ ...scenario, opens_at_ms: 1000, script }));
   await button(page, "Crash the leader").click();
   await nodes(page, /crashed/).waitFor();
-  await page.waitForURL(/#v2\./);
+  await page.waitForURL(/#v2\.[\w-]{66000}/);
   await page.reload();
   await nodes(page, /crashed/).waitFor();
+
+  await button(page, "Share").click();
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save the run as a file").click()]);
+  const saved = await moment(page);
+  await press(page, "Escape");
+  await openFile(page, await readFile(await download.path(), "utf8"));
+  await reaches(page, saved.event);
+  assert.deepEqual(await moment(page), saved);
   assertQuiet(page);
   await page.context().close();
 });
@@ -118,6 +132,25 @@ test("a link opens the same moment, on the page and on the command line", async 
   assert.deepEqual(JSON.parse(report), JSON.parse(headless("run", address)));
   assertQuiet(other);
   await other.context().close();
+
+  // Safari rejects changes of the address that come too quickly.
+  await press(page, "Escape");
+  await page.evaluate(() => {
+    history.replaceState = () => {
+      window.rejected = true;
+      throw new DOMException("too many calls", "SecurityError");
+    };
+  });
+  await page.getByRole("switch", { name: "Take over" }).click();
+  // The timeline is longer than the run, so a click on its end must not leave the slider there.
+  const scrub = page.locator("#scrub");
+  const { width, height } = await scrub.boundingBox();
+  await scrub.click({ position: { x: width - 2, y: height / 2 }, clickCount: 2 });
+  await drawn(page);
+  assert.equal(Number(await scrub.inputValue()), Math.round(parseFloat(await clock(page)) * 1000));
+  await until(page, () => window.rejected);
+  await page.evaluate(() => delete history.replaceState);
+  await addressed(page);
   await page.context().close();
 });
 

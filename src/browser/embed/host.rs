@@ -193,7 +193,7 @@ impl Remote {
         Playback::of(&self.cx).change(|player| player.set_captions(captions));
     }
 
-    /// Serializes the visitor's progress for `returnTo`. Returns nothing if the run is too long for a link.
+    /// Serializes the visitor's progress for `returnTo`.
     pub fn place(&self) -> Option<String> {
         take_snapshot(&self.cx).ok()
     }

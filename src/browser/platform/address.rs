@@ -7,8 +7,11 @@ use super::{results, storage};
 use crate::route::{Context, Destination, Route};
 use consensus_presentation::homework::Student;
 use gloo::events::EventListener;
+use gloo::timers::callback::Timeout;
 use gloo::utils::{document, window};
+use std::cell::Cell;
 use wasm_bindgen::JsValue;
+use web_sys::Url;
 
 /// Whether writing a URL adds a history entry or replaces the current one.
 #[derive(Clone, Copy, PartialEq)]
@@ -16,6 +19,17 @@ pub enum HistoryEntry {
     New,
     Same,
 }
+
+/// A change to the browser's history.
+struct Update {
+    href: String,
+    /// The state of the history entry.
+    progress: Option<String>,
+    entry: HistoryEntry,
+}
+
+/// The time after which a rejected [`Update`] is tried again.
+const RETRY_MS: u32 = 1000;
 
 /// The path of the collection inside a course exported as one HTML file. Must match `www/scripts/loader/course.mjs`.
 pub const PACKED_COURSE: &str = "lessons/course.json";
@@ -25,6 +39,8 @@ const RELOAD_KEY: &str = "left-at";
 
 thread_local! {
     static CONTEXT: Context = read_context();
+    /// The newest update, if the browser has rejected it, and the timer that tries it again.
+    static REJECTED: Cell<Option<(Update, Timeout)>> = const { Cell::new(None) };
     static COURSE: Option<String> = parameter("lessons").or_else(|| packed_course()?.get_attribute("data-file"));
 }
 
@@ -69,7 +85,7 @@ pub fn has_step_parameter() -> bool {
     query_and_fragment().split(['?', '&', ';']).any(|part| part.starts_with("step=") || part.starts_with("part="))
 }
 
-/// Writes a route to the address bar. Errors are ignored: an iframe may forbid this, and the page works without it.
+/// Writes a route to the address bar.
 pub fn write(route: &Route, entry: HistoryEntry) {
     write_with_progress(route, entry, None);
 }
@@ -81,13 +97,27 @@ pub fn write_with_progress(route: &Route, entry: HistoryEntry, progress: Option<
     if embedded() && !matches!(route.destination, Destination::Set(_)) {
         return;
     }
+    let follows_rejected_entry = REJECTED.take().is_some_and(|(earlier, _)| earlier.entry == HistoryEntry::New);
+    let adds_entry = (entry == HistoryEntry::New || follows_rejected_entry) && !embedded();
+    let entry = if adds_entry { HistoryEntry::New } else { HistoryEntry::Same };
+    apply(Update { href: href(route), progress: progress.map(str::to_owned), entry });
+}
+
+/// Writes `update` to the history, and tries again later if the browser rejects it. Browsers limit how often a page
+/// may change its URL: beyond the limit, Safari and Firefox throw an exception, and Chrome ignores the call.
+fn apply(update: Update) {
     let Ok(history) = window().history() else { return };
-    let state = progress.map_or(JsValue::NULL, JsValue::from_str);
-    let _ = match entry {
-        HistoryEntry::New if !embedded() => history.push_state_with_url(&state, "", Some(&href(route))),
-        _ => history.replace_state_with_url(&state, "", Some(&href(route))),
+    let state = update.progress.as_deref().map_or(JsValue::NULL, JsValue::from_str);
+    let written = match update.entry {
+        HistoryEntry::New => history.push_state_with_url(&state, "", Some(&update.href)),
+        HistoryEntry::Same => history.replace_state_with_url(&state, "", Some(&update.href)),
     };
-    results::announce_address();
+    let shown = window().location().href().unwrap_or_default();
+    if written.is_ok() && Url::new_with_base(&update.href, &shown).is_ok_and(|url| url.href() == shown) {
+        return results::announce_address();
+    }
+    let retry = Timeout::new(RETRY_MS, || REJECTED.take().into_iter().for_each(|(update, _)| apply(update)));
+    REJECTED.set(Some((update, retry)));
 }
 
 /// Returns the progress that is [stored](write_with_progress) with the current entry of the history.
@@ -103,7 +133,11 @@ pub fn save_on_leaving(save: impl FnOnce()) {
     let carries_over = !embedded() && read() != Route::default();
     save();
     if carries_over {
-        storage::write_in_tab(RELOAD_KEY, &serde_json::json!([stale, query_and_fragment(), progress()]).to_string());
+        let (href, progress) = match REJECTED.take() {
+            Some((update, _)) => (update.href, update.progress),
+            None => (window().location().href().unwrap_or_default(), progress()),
+        };
+        storage::write_in_tab(RELOAD_KEY, &serde_json::json!([stale, href, progress]).to_string());
     }
 }
 
@@ -114,15 +148,11 @@ pub fn restore_after_reload() -> Option<()> {
         return None;
     }
     let kept = storage::read_in_tab(RELOAD_KEY)?;
-    let (stale, current, progress): (String, String, Option<String>) = serde_json::from_str(&kept).ok()?;
+    let (stale, href, progress): (String, String, Option<String>) = serde_json::from_str(&kept).ok()?;
     if stale != query_and_fragment() {
         return None;
     }
-    window()
-        .history()
-        .ok()?
-        .replace_state_with_url(&progress.into(), "", Some(&format!("./{}{current}", file_name())))
-        .ok()
+    window().history().ok()?.replace_state_with_url(&progress.into(), "", Some(&href)).ok()
 }
 
 /// Opens a route in a new tab, as the full page rather than the embedded view.
@@ -132,7 +162,11 @@ pub fn open_tab(route: &Route) {
 
 /// Calls `on_navigate` when the user goes back or forward, or enters a URL with another fragment.
 pub fn listen(on_navigate: impl Fn(Route) + 'static) -> EventListener {
-    EventListener::new(&window(), "popstate", move |_| on_navigate(read()))
+    EventListener::new(&window(), "popstate", move |_| {
+        // A rejected update describes the screen that the user has left.
+        REJECTED.take();
+        on_navigate(read());
+    })
 }
 
 /// Returns the value of a persistent query parameter.

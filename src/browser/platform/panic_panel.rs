@@ -86,5 +86,5 @@ fn element(tag: &str, class: &str, text: &str, attributes: &[(&str, &str)]) -> O
 /// Returns the link to the run at the last event that the page showed.
 fn run_link() -> Option<String> {
     let recording = RECORDING.with(|stored| stored.try_borrow().ok()?.clone())?;
-    link::try_encode(&Recording { cursor: Some(CURSOR.get().into()), ..recording }).ok()
+    link::encode_long(&Recording { cursor: Some(CURSOR.get().into()), ..recording }).ok()
 }

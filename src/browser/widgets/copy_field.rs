@@ -1,8 +1,9 @@
 //! Read-only fields with a link or a snippet, and a button that copies it.
 
 use crate::browser::navigation::sections::words as page_words;
-use crate::browser::platform::address;
+use crate::browser::platform::{address, download};
 use crate::route::Route;
+use consensus_engine::scenario::bounds;
 use consensus_presentation::learning::words as learning_words;
 use consensus_views::labels::dialog as words;
 use gloo::utils::window;
@@ -68,14 +69,29 @@ pub fn file_embedding(label: &'static str, json: &str) -> Html {
 
 /// Renders the address of a route in a field, with a button that copies it.
 pub fn link_field(label: &'static str, route: &Route) -> Html {
-    html! { <CopyField {label} text={address::shareable_url(route)} /> }
+    file_offer(route).unwrap_or_else(|| html! { <CopyField {label} text={address::shareable_url(route)} /> })
 }
 
 /// Does the same as [`link_field`] for a link that a student hands in.
 pub fn answer_field(label: &'static str, route: &Route) -> Html {
-    html! {
-        <CopyField {label} text={address::shareable_url(route)} local_file_note={learning_words::HAND_IN_FROM_DISK} />
+    let local_file_note = learning_words::HAND_IN_FROM_DISK;
+    file_offer(route)
+        .unwrap_or_else(|| html! { <CopyField {label} text={address::shareable_url(route)} {local_file_note} /> })
+}
+
+/// Renders a button that saves the address of `route` as a file, if its run is too long to share as a link.
+fn file_offer(route: &Route) -> Option<Html> {
+    if route.run.as_ref()?.len() <= bounds::LINK_BYTES {
+        return None;
     }
+    let url = address::shareable_url(route);
+    let onclick = move |_| download::save("run.txt", &url);
+    Some(html! {
+        <div class="copy">
+            <p class="soft">{ page_words::TOO_LONG_TO_SHARE }</p>
+            <button type="button" class="button" {onclick}>{ page_words::SAVE_RUN }</button>
+        </div>
+    })
 }
 
 #[derive(Clone, PartialEq, Properties)]

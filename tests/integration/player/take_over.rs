@@ -24,6 +24,13 @@ fn is_outside_model(world: &World) -> bool {
         || world.interventions().iter().any(|intervention| loses_disk(&intervention.action))
 }
 
+fn assert_link_shows_same_moment(player: &Player, context: &str) {
+    let (recording, _) = link::try_decode(&player.try_link().unwrap()).expect(context);
+    let mut reader = player.snapshot();
+    reader.try_open(recording).unwrap();
+    assert_eq!((trace_of(&reader), reader.shown()), (trace_of(player), player.shown()), "{context}");
+}
+
 #[test]
 fn random_clicks_violate_nothing_and_can_be_shared_and_undone() {
     let mut hand_backs = 0;
@@ -49,6 +56,12 @@ fn random_clicks_violate_nothing_and_can_be_shared_and_undone() {
         let (recording, _) = link::try_decode(&player.try_link().unwrap()).expect(&context);
         let shared = Session::try_open(recording).unwrap();
         assert_eq!((shared.world().events(), shared.world().trace().hash()), trace_of(&player), "{context}");
+        let mut moved = player.snapshot();
+        assert_link_shows_same_moment(&moved, &context);
+        for _ in 0..3 {
+            moved.seek_time(random.below(player.shown() * 5 / 4 + 1));
+            assert_link_shows_same_moment(&moved, &context);
+        }
         for before in before_clicks.into_iter().rev() {
             player.undo();
             assert_eq!(trace_of(&player), before, "{context}");

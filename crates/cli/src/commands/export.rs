@@ -144,9 +144,9 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let request = figure_request(&arguments);
     let recording = arguments.source.recording()?;
     let left_at_us = recording.left_at_us;
-    let mut session = crate::input::replay(recording)?;
+    let session = crate::input::replay(recording)?;
     // A link can be made between two events. Use its time only if that is before the next event.
-    let shown_us = left_at_us.filter(|time| session.next_at().is_none_or(|next| *time < next)).unwrap_or(0);
+    let shown_us = left_at_us.unwrap_or(0);
     let options = figure_options(&arguments)?;
     let path = arguments.output.as_deref();
     if arguments.each_beat {

@@ -34,8 +34,7 @@ impl Player {
         while u64::from(self.session.world().events()) < target_event && self.session.step() {
             self.watch.poll(&self.session);
         }
-        self.shown = self.session.world().now() as f64;
-        self.show_at(left_at.unwrap_or(0));
+        self.shown = left_at.unwrap_or(0).max(self.session.world().now()) as f64;
         Ok(())
     }
 

@@ -299,7 +299,7 @@ impl Player {
         let session = Session::try_open(recording)?;
         self.replace(session);
         if let Some(left_at) = left_at {
-            self.show_at(left_at);
+            self.shown = left_at.max(self.session.world().now()) as f64;
         }
         self.pause();
         Ok(())
@@ -350,7 +350,7 @@ impl Player {
     pub fn run_to(&mut self, at: u64) {
         self.end_narration().advance(at);
         self.watch.poll(&self.session);
-        self.shown = at as f64;
+        self.shown = at.max(self.session.world().now()) as f64;
     }
 
     /// Starts the introduction, which plays the first command's round slowly and with captions.
@@ -479,17 +479,19 @@ impl Player {
         self.options.perspective
     }
 
-    /// Returns a shareable link to this run at this moment.
+    /// Returns the link to this run at this moment. It can be [too long to share](bounds::LINK_BYTES).
     pub fn try_link(&self) -> Result<String, RecordingError> {
         let recording = self.session.recording();
         let shown = self.shown();
-        let is_between_events = recording.cursor.is_some() && shown > self.session.world().now();
-        link::try_encode(&Recording { left_at_us: is_between_events.then_some(shown), ..recording })
+        // Without a time, a link opens at its last event, or at the scenario's opening time if that is later.
+        let latest = shown.max(recording.scenario.opens_at_us.unwrap_or(0));
+        let needs_time = recording.cursor.is_some() && latest > self.session.world().now();
+        link::encode_long(&Recording { left_at_us: needs_time.then_some(shown), ..recording })
     }
 
     /// Encodes this run at the current event as the starting point for the model checker.
     pub fn source(&self) -> String {
         let cursor = Some(self.session.world().events().into());
-        link::encode_for_worker(&Recording { cursor, ..self.session.recording() }).unwrap_or_default()
+        link::encode_long(&Recording { cursor, ..self.session.recording() }).unwrap_or_default()
     }
 }

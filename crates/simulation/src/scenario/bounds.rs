@@ -2,10 +2,10 @@
 
 /// The maximum size of a scenario file.
 pub const FILE_BYTES: usize = 1 << 20;
-/// The maximum length of a link, counted from its `#`.
+/// The maximum length of a link that is made for sharing, counted from its `#`.
 pub const LINK_BYTES: usize = 64 << 10;
-/// The maximum length of an encoded recording that the web page and its worker exchange.
-pub const CARRIED_BYTES: usize = 4 * FILE_BYTES;
+/// The maximum length of a link that is read. One that is too long to share stays in the page's address, or in a file.
+pub const LONG_LINK_BYTES: usize = 4 * FILE_BYTES;
 /// The maximum size of a link's decompressed JSON: enough for a scenario file and [`STEPS`] interventions.
 pub const RECORDING_BYTES: usize = 8 * FILE_BYTES;
 /// The maximum number of steps in a script, and of interventions in a recording.

@@ -57,18 +57,17 @@ impl Display for Notice {
     }
 }
 
-/// Encodes a recording as a link. Fails if the recording is invalid or the link is too long.
+/// Encodes a recording as a link. Fails if the recording is invalid or the link is too long to share.
 pub fn try_encode(recording: &Recording) -> Result<String, RecordingError> {
-    let link = encode_for_worker(recording)?;
+    let link = encode_long(recording)?;
     if link.len() > bounds::LINK_BYTES {
         return Err(RecordingError::LinkTooLong { len: link.len(), max_len: bounds::LINK_BYTES });
     }
     Ok(link)
 }
 
-/// Encodes a recording without the length limit, for transfer between the web page and its worker. Decode the result
-/// with [`decode_from_worker`].
-pub fn encode_for_worker(recording: &Recording) -> Result<String, RecordingError> {
+/// Encodes a recording as a link, even if that is too long to share.
+pub fn encode_long(recording: &Recording) -> Result<String, RecordingError> {
     let json = write::recording(recording);
     let round_tripped = parse::recording(&json, Lookup::Named(&|_| Ok(recording.scenario.protocol)))?;
     if round_tripped != *recording {
@@ -87,21 +86,11 @@ pub fn pack(json: &Value) -> String {
 /// Returns the JSON in a link that [`find`] has found, or `None` if the link is damaged or has an older encoding.
 pub fn unpack(link: &Found) -> Option<Value> {
     let text = link.run.strip_prefix(PREFIX)?;
-    if link.run.len() > bounds::LINK_BYTES {
+    if link.run.len() > bounds::LONG_LINK_BYTES {
         return None;
     }
     let compressed = decode_payload(text).ok()?;
     inflate(&compressed).ok()
-}
-
-/// Decodes a link, or the first intact link in a URL or other text.
-pub fn try_decode(link: &str) -> Result<(Recording, Option<Notice>), RecordingError> {
-    decode_with_limit(link, bounds::LINK_BYTES)
-}
-
-/// Decodes a link like [`try_decode`], but with the higher length limit that [`encode_for_worker`] needs.
-pub fn decode_from_worker(link: &str) -> Result<(Recording, Option<Notice>), RecordingError> {
-    decode_with_limit(link, bounds::CARRIED_BYTES)
 }
 
 /// Returns the first intact link in a text, or else the first damaged one.
@@ -128,11 +117,11 @@ impl Recording {
     }
 }
 
-/// Returns the JSON in a link of at most `max_len` characters, counted from its `#`.
-pub(super) fn decode_json(link: &str, max_len: usize) -> Result<Value, RecordingError> {
+/// Returns the JSON in a link.
+pub(super) fn decode_json(link: &str) -> Result<Value, RecordingError> {
     let link = best(link).map(|found| found.run).unwrap_or_default();
-    if link.len() > max_len {
-        return Err(RecordingError::LinkTooLong { len: link.len(), max_len });
+    if link.len() > bounds::LONG_LINK_BYTES {
+        return Err(RecordingError::LinkTooLong { len: link.len(), max_len: bounds::LONG_LINK_BYTES });
     }
     if let Some(payload) = link.strip_prefix(PREFIX) {
         return inflate(&decode_payload(payload)?);
@@ -148,9 +137,9 @@ pub(super) fn decode_json(link: &str, max_len: usize) -> Result<Value, Recording
     Err(RecordingError::NotALink { prefix: PREFIX })
 }
 
-/// Reads a link of at most `max_len` characters, counted from its `#`.
-fn decode_with_limit(link: &str, max_len: usize) -> Result<(Recording, Option<Notice>), RecordingError> {
-    let json = decode_json(link, max_len)?;
+/// Decodes a link, or the first intact link in a URL or other text.
+pub fn try_decode(link: &str) -> Result<(Recording, Option<Notice>), RecordingError> {
+    let json = decode_json(link)?;
     let add_engine_hint = |error| match json["engine"].as_u64() {
         Some(other) if other != u64::from(ENGINE) => {
             RecordingError::OtherEngine { cause: Box::new(error), made_by: other, current: ENGINE }
@@ -189,17 +178,7 @@ pub fn encode(recording: &Recording) -> Result<String, String> {
     try_encode(recording).map_err(|error| error.to_string())
 }
 
-/// Like [`encode_for_worker`], but returns the error as text.
-pub fn carry(recording: &Recording) -> Result<String, String> {
-    encode_for_worker(recording).map_err(|error| error.to_string())
-}
-
 /// Like [`try_decode`], but returns the error as text.
 pub fn decode(link: &str) -> Result<(Recording, Option<Notice>), String> {
     try_decode(link).map_err(|error| error.to_string())
-}
-
-/// Like [`decode_from_worker`], but returns the error as text.
-pub fn carried(link: &str) -> Result<(Recording, Option<Notice>), String> {
-    decode_from_worker(link).map_err(|error| error.to_string())
 }

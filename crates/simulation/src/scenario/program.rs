@@ -31,7 +31,7 @@ pub fn peek(text: &str) -> Option<Source> {
 #[doc(hidden)]
 pub fn recording(text: &str) -> Result<Value, RecordingError> {
     if link::in_file(text) {
-        return link::decode_json(text, bounds::CARRIED_BYTES);
+        return link::decode_json(text);
     }
     crate::input::try_check_size(text.len() as u64, bounds::FILE_BYTES)?;
     Ok(json!({ "engine": super::ENGINE, "scenario": json::try_parse(text.as_bytes())? }))

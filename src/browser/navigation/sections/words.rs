@@ -36,6 +36,9 @@ pub const SHARE_PAGE: (&str, &str) = ("Share this page", "The link opens the sam
 pub const SHARE_STEP: (&str, &str) = ("Share this step", "The link opens this step of the lesson.");
 pub const FROM_THE_BEGINNING: &str = "For your students: the challenge from its beginning.";
 pub const RUN_ALONE: &str = "This run at this moment, without the lesson:";
+pub const TOO_LONG_TO_SHARE: &str =
+    "This run is too long to send as a link. Send it as a file, which opens under Explore → Scenarios.";
+pub const SAVE_RUN: &str = "Save the run as a file";
 pub const FRAME: &str = "For course notes and slides, as a plain HTML frame:";
 pub const FRAME_FROM_DISK: &str =
     "For course notes and slides. Put this playground’s file next to your page, and paste this HTML:";

@@ -77,7 +77,7 @@ pub fn for_job(job: &Job) -> Result<Box<dyn Search>, JobError> {
 /// event) is examined at its start, as `consensus check` does.
 fn parse_recording(source: &str) -> Result<Recording, JobError> {
     if link::in_file(source) {
-        let (recording, _) = link::decode_from_worker(source)?;
+        let (recording, _) = link::try_decode(source)?;
         return Ok(Recording { cursor: recording.cursor.or(Some(0)), ..recording });
     }
     Ok(Recording { cursor: Some(0), ..Recording::new(Scenario::try_from_json(source)?) })

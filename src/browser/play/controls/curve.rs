@@ -10,12 +10,13 @@ use crate::browser::play::playback::use_playback;
 use axis::{Annotations, Axis};
 use consensus_engine::protocol::Problem;
 use consensus_player::network_panel::Baseline;
+use consensus_player::player::Player;
 use consensus_player::timeline::curve::ProgressChart;
 use consensus_player::timeline::outages::Outage;
 use consensus_player::timeline::words;
 use consensus_views::geometry::px;
 use std::rc::Rc;
-use web_sys::Element;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 /// A shorter pause in the commits gets no label.
@@ -98,6 +99,9 @@ pub fn Curve(CurveProps { story, events, outages, baseline, is_detailed, is_coun
         move |event: InputEvent| {
             if let Ok(time_ms) = dom::value(&event).parse::<u64>() {
                 playback.change(|player| player.seek_time(time_ms * 1000));
+                // The axis extends beyond the last event. If the run did not move there, nothing is rendered again.
+                let shown_ms = playback.query(Player::shown) / 1000;
+                event.target_unchecked_into::<HtmlInputElement>().set_value(&shown_ms.to_string());
             }
         }
     };

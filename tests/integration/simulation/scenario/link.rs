@@ -261,7 +261,7 @@ fn random_proposals(count: usize) -> Vec<Step> {
 }
 
 #[test]
-fn a_link_past_64_kib_is_neither_made_nor_read() {
+fn a_link_past_64_kib_is_not_made_for_sharing() {
     let mut long = recording();
     long.scenario.script = random_proposals(210);
     let link = link::encode(&long).unwrap();
@@ -270,23 +270,17 @@ fn a_link_past_64_kib_is_neither_made_nor_read() {
     long.scenario.script = random_proposals(250);
     let message = link::encode(&long).unwrap_err();
     assert!(message.starts_with("the link has ") && message.ends_with("; at most 65536 are allowed"), "{message}");
-    let text = format!("#v2.{}", "A".repeat(65_533));
-    assert_rejected(&text, "the link has 65537 characters; at most 65536 are allowed");
 }
 
-/// The page passes recordings to its worker with `carry` and `carried`, which use the link format with a higher limit.
 #[test]
-fn a_carried_recording_may_be_longer_than_a_link() {
+fn a_link_that_is_too_long_to_share_still_opens() {
     let mut long = recording();
     long.scenario.script = random_proposals(250);
-    let carried = link::carry(&long).unwrap();
-    assert!(carried.len() > bounds::LINK_BYTES);
-    assert_eq!(link::carried(&carried), Ok((long, None)));
-    let address = format!(" https://example.org/playground/?view=embed{}", link::encode(&recording()).unwrap());
-    assert_eq!(link::carried(&address), Ok((recording(), None)));
-    let endless = format!("#v2.{}", "A".repeat(bounds::CARRIED_BYTES));
-    let message = link::carried(&endless).unwrap_err();
-    assert!(message.ends_with("; at most 4194304 are allowed"), "{message}");
+    let link = link::encode_long(&long).unwrap();
+    assert!(link.len() > bounds::LINK_BYTES);
+    assert_eq!(Recording::try_from_file(link.as_bytes()), Ok((long, None)));
+    let endless = format!("#v2.{}", "A".repeat(bounds::LONG_LINK_BYTES));
+    assert_rejected(&endless, "the link has 4194308 characters; at most 4194304 are allowed");
 }
 
 /// DEFLATE can expand its input a thousandfold, so the decompressed size needs its own limit.

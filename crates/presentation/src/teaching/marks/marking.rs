@@ -158,5 +158,5 @@ fn normalized_run(link: &str) -> Option<String> {
     }
     recording.scenario.title.clear();
     recording.scenario.watch.clear();
-    link::encode_for_worker(&Recording { cursor: None, left_at_us: None, ..recording }).ok()
+    link::encode_long(&Recording { cursor: None, left_at_us: None, ..recording }).ok()
 }

@@ -126,7 +126,7 @@ pub fn try_set_run(draft: &mut Draft, run: &Recording, takeover: Option<u32>) ->
     let proposed = proposals(&next);
     let lost_violation = unreproduced_violation(&next, run, &proposed);
     ChallengeNotes::edit(&mut next.notes, |notes| {
-        notes.run = link::encode_for_worker(run).ok();
+        notes.run = link::encode_long(run).ok();
         notes.takeover = Some(takeover_event);
         notes.not_repeated = lost_violation.map(|name| name.text().to_owned());
     });
@@ -178,7 +178,7 @@ fn with_first_valid_goal(draft: &Draft, proposed: &[Proposal]) -> Option<Draft> 
 /// stored, replays the solution.
 pub fn try_run_of(draft: &Draft) -> Result<(Recording, u32), ChallengeError> {
     if let ChallengeNotes { run: Some(run), takeover: Some(takeover), .. } = ChallengeNotes::read(&draft.notes) {
-        let (recording, ..) = link::decode_from_worker(&run)?;
+        let (recording, ..) = link::try_decode(&run)?;
         return Ok((recording, takeover));
     }
     let challenge = Challenge::try_from_json(&without_goal(draft).to_string())?;
