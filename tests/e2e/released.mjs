@@ -1,5 +1,6 @@
 // Goes through a deck or a lesson, and notes at which moment of the run each text of its author is shown.
 import { headline, moment, node, press, says } from "./lib.mjs";
+import { call, frameOf } from "./notes.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -45,4 +46,18 @@ export async function stepsOfLesson(page, file) {
     steps.push({ opening, right, answered: await moment(page) });
   }
   return steps;
+}
+
+/**
+ * Returns the moment of each caption of an element, from the first to the last.
+ * @param {import("playwright-core").Locator} element
+ */
+export async function captionsOfElement(element) {
+  const frame = await frameOf(element);
+  const captions = [];
+  do {
+    const { event, hash } = await moment(frame);
+    captions.push({ event, hash, text: await frame.locator(".lead").first().innerText() });
+  } while (await call(element, "next"));
+  return captions;
 }

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { download, openFile, upload } from "./homework.mjs";
 import { anchor, assertQuiet, button, choose, headline, moment, open, reaches, says, setUp } from "./lib.mjs";
-import { stepsOfLesson, stopsOfDeck } from "./released.mjs";
+import { captionsOfElement, stepsOfLesson, stopsOfDeck } from "./released.mjs";
 import { editor } from "./workbench.mjs";
 
 const stored = (path) => readFileSync(new URL(`../released/${path}`, import.meta.url), "utf8");
@@ -180,4 +180,11 @@ test("a deck of bare links with a narration has each caption at the same moment"
   await page.route("**/bare.json*", (route) => route.fulfill({ json: { ...deck, scenarios: deck.scenarios.map(bare) } }));
   await page.goto(`${stage.host.url}?deck=bare.json`);
   assert.deepEqual(await stopsOfDeck(page, sample("deck")), MOMENTS.deck);
+});
+
+test("the captions of an element of 6ca13643 appear at the same moments", async (t) => {
+  const page = await open(stage, { url: `${stage.host.origin}/course.html` });
+  t.after(() => page.context().close());
+  await page.setContent(`<script src="${stage.host.url}embed.js"></script>${stored("6ca13643/captions.html")}`);
+  assert.deepEqual(await captionsOfElement(page.locator("consensus-playground")), JSON.parse(stored("6ca13643/captions.json")));
 });

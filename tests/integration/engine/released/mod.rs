@@ -9,6 +9,17 @@ mod api;
 mod program;
 mod stored;
 
+/// The Rust examples of the manual at 6ca13643.
+#[allow(dead_code, clippy::all, reason = "they stay as they were written")]
+#[path = "../../../released/6ca13643"]
+#[rustfmt::skip]
+mod manual {
+    pub mod front_pages;
+    pub mod library;
+    pub mod primary_backup;
+    pub mod skeleton;
+}
+
 use consensus_engine::protocol::NodeId;
 
 /// The expected numbers are those that the program printed at 94759b9.
@@ -21,4 +32,17 @@ fn a_protocol_of_94759b9_runs_and_is_checked() {
     assert_eq!(flawed.counterexample.map(|found| found.property), Some("Total order"));
     let correct = program::check("correct").unwrap();
     assert_eq!((correct.violated(), correct.progress.unique), (false, 8818));
+}
+
+#[test]
+fn the_examples_of_the_released_manual_run() {
+    manual::front_pages::engine().unwrap();
+    manual::front_pages::presentation().unwrap();
+    manual::library::main().unwrap();
+    manual::skeleton::main().unwrap();
+    assert!(!manual::primary_backup::run().unwrap().report().violated());
+    assert!(manual::primary_backup::swarm(1..11).unwrap().is_empty());
+    assert!(manual::primary_backup::check("send-before-persist").unwrap().violated());
+    let correct = manual::primary_backup::check("correct").unwrap();
+    assert!(!correct.violated() && !correct.inconclusive());
 }

@@ -49,7 +49,7 @@ fn assert_same_run(recording: Result<Recording, String>, line: &Value, name: &st
 #[test]
 fn stored_scenarios_give_the_same_runs() {
     let lines = stored("scenarios.jsonl");
-    assert!(lines.len() >= 368);
+    assert!(lines.len() >= 373);
     for line in &lines {
         assert_same_run(Scenario::from_json(line["file"].to_string()).map(Recording::new), line, text(&line["name"]));
     }
@@ -58,7 +58,7 @@ fn stored_scenarios_give_the_same_runs() {
 #[test]
 fn stored_links_give_the_same_runs() {
     let lines = stored("links.jsonl");
-    assert!(lines.len() >= 77);
+    assert!(lines.len() >= 109);
     for line in &lines {
         let link = text(&line["link"]);
         assert_same_run(link::decode(link).map(|(recording, _)| recording), line, link);
