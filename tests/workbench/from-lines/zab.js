@@ -105,7 +105,7 @@ function castVote(s, vote, ctx, afterFailure) {
 function enterRound(s, round, ctx, afterFailure) {
   s.round = round;
   s.votes = {};
-  s.repeats = s.selfRepeats = 0;
+  s.ticks = s.repeats = s.selfRepeats = 0;
   const lost = Math.floor(s.lostRepeats / REPEATS);
   castVote(s, { leader: ctx.me, lost, currentEpoch: s.currentEpoch, zxid: lastZxid(s.history) }, ctx, afterFailure);
 }

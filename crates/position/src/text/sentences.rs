@@ -111,7 +111,7 @@ fn subject(tokens: &[Token]) -> Option<Subject<'_>> {
     }
 }
 
-/// Returns the first verb after a subject. In `x is sent` and `x arrives`, the subject is a message, so these have none.
+/// Returns the first verb after a subject. `x is sent` and `x arrives` have none, because x is a message.
 fn leading_verb(tokens: &[Token]) -> Option<&Token> {
     let tokens = skip_while(tokens, |token| token.is_word(ADVERBS) || token.is_word("then first now"));
     let (first, after) = tokens.split_first()?;
