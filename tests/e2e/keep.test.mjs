@@ -144,11 +144,12 @@ test("a link opens the same moment, on the page and on the command line", async 
   await page.getByRole("switch", { name: "Take over" }).click();
   // The timeline is longer than the run, so a click on its end must not leave the slider there.
   const scrub = page.locator("#scrub");
-  const { width, height } = await scrub.boundingBox();
-  await scrub.click({ position: { x: width - 2, y: height / 2 }, clickCount: 2 });
-  await drawn(page);
+  for (let click = 0; click < 2; click += 1) {
+    await scrub.fill(await scrub.getAttribute("max"));
+    await drawn(page, 20);
+  }
   assert.equal(Number(await scrub.inputValue()), Math.round(parseFloat(await clock(page)) * 1000));
-  await until(page, () => window.rejected);
+  assert(await page.evaluate(() => window.rejected));
   await page.evaluate(() => delete history.replaceState);
   await addressed(page);
   await page.context().close();

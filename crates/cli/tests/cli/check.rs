@@ -266,3 +266,13 @@ fn a_value_cannot_control_the_terminal_or_forge_a_line() {
     let repeated: Value = run_ok(&["scenario", &path]).parse().unwrap();
     assert_eq!(repeated["script"][0]["value"], "r\u{1b}[31m\u{9b}\u{202e}X");
 }
+
+#[test]
+fn a_counterexample_has_a_run_although_a_client_does_not_retry() {
+    let script = json!([
+        { "do": "propose", "node": 0, "value": "red", "retry": false }, { "do": "propose", "node": 2, "value": "blue" }
+    ]);
+    let broken = scenario("paxos", manual_network(), script, json!({ "variant": "own-value" }));
+    let answer: Value = outcome(&["check", &file("once.json", broken.to_json()), "--json"]).1.parse().unwrap();
+    assert_eq!(outcome(&["run", answer["link"].as_str().expect("a link")]).0, 3);
+}

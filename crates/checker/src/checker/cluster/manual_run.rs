@@ -7,6 +7,7 @@
 
 pub use super::error::ReplayError;
 
+use super::start::Origin;
 use super::trace_step::{TraceAction, TraceStep};
 use consensus_protocols::erased::program::NO_FAILURE;
 use consensus_protocols::protocol::*;
@@ -65,8 +66,7 @@ pub(super) fn build_with_seed(
     let crashes_mid_step = trace.iter().any(|trace_step| trace_step.cut.is_some());
     let mut run = empty_manual_scenario(scenario, crashes_mid_step);
     run.seed = seed;
-    let proposals: Vec<&Verb> =
-        scenario.script.iter().map(|step| &step.verb).filter(|verb| matches!(verb, Verb::Propose { .. })).collect();
+    let proposals: Vec<&str> = Origin::Start(scenario).proposals().collect();
 
     for (index, trace_step) in trace.iter().enumerate() {
         let node = trace_step.node;
@@ -89,10 +89,10 @@ pub(super) fn build_with_seed(
                 run.script.push(timed(at_us, Verb::Heal));
             }
             TraceAction::Ask(command) => {
-                let Some(Verb::Propose { value, .. }) = proposals.get(usize::from(*command)) else {
+                let Some(value) = proposals.get(usize::from(*command)) else {
                     return Err(ReplayError::UnknownCommand { command: *command });
                 };
-                run.script.push(untimed(Verb::Propose { node, value: value.clone() }));
+                run.script.push(untimed(Verb::Propose { node, value: (*value).to_owned() }));
             }
             _ => run.script.extend(trace_step.verbs().into_iter().map(untimed)),
         }

@@ -61,8 +61,7 @@ fn proposal_steps(scenario: &Scenario, trace: &[TraceStep]) -> Result<Vec<Step>,
     }
     requested.sort_unstable();
 
-    let proposals: Vec<&Step> =
-        scenario.script.iter().filter(|step| matches!(step.verb, Verb::Propose { .. })).collect();
+    let proposals: Vec<&Step> = scenario.script.iter().filter(|step| step.verb.is_proposal()).collect();
     let mut steps = Vec::new();
     for command in requested {
         let proposal = proposals.get(usize::from(command)).ok_or(ReplayError::UnknownCommand { command })?;
