@@ -95,6 +95,12 @@ test("homework goes from the stage to a worksheet with points", async (t) => {
   await page.reload();
   for (const step of ["undo", "undo", "redo", "redo"]) await page.locator(`#${step}-draft`).click();
   await says(page.locator(".outcome"), /changed the challenge since you handed it out/);
+
+  // The hint was written for the earlier goal.
+  await button(page, "Hand out").click();
+  await refused(page, /have changed since you wrote “Hint”/);
+  await button(page, "The texts still fit").click();
+  await says(page.locator(".outcome"), /Your solution meets the goal/);
   await choose(page, "Teach");
   await openFile(page, readFileSync(path));
   await headline(page, /at least 15 s$/);
@@ -150,6 +156,7 @@ test("a copy of a shipped challenge gets another solution on the stage, and keep
   await page.locator("#replace-run").click();
   await headline(page, /^<i>Mine<\/i>$/);
   await eventually(async () => assert.match((await page.locator(".solution-steps li").allInnerTexts()).join("|"), /^[^|]*Crash n1$/));
+  await button(page, "The texts still fit").click();
   const file = JSON.parse(await download(page, "Save your copy"));
   assert.deepEqual([file.id.startsWith("unseat-a-leader-"), file.allow], [true, ["crash"]]);
   await handOut(page);

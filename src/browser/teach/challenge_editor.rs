@@ -336,6 +336,10 @@ fn Outcome(EditorProps { number, draft }: &EditorProps) -> Html {
             report_error(cx, try_challenge(cx, &draft));
         }
     });
+    let confirm_texts = move |_| {
+        edit_draft(key, None, challenge::confirm_texts);
+        dom::focus(dom::find("#hand-out"));
+    };
     html! {
         <section class="outcome" aria-label={words::OUTCOME}>
             <div role="status">
@@ -353,6 +357,11 @@ fn Outcome(EditorProps { number, draft }: &EditorProps) -> Html {
                 <button type="button" class="button" id="try-draft" disabled={error.is_some()} onclick={preview}>
                     { words::TRY }
                 </button>
+                if !challenge::unchecked_texts(draft).is_empty() {
+                    <button type="button" class="button second" id="confirm-texts" onclick={confirm_texts}>
+                        { words::CONFIRM_TEXTS }
+                    </button>
+                }
             </p>
         </section>
     }

@@ -334,3 +334,38 @@ fn marking_says_which_challenge_the_links_name() {
     assert!(other.doubt(None).unwrap().contains(&format!("“{}”, which this browser does not have", authored.title)));
     assert!(doubt(Some(authored.with_seed(authored.scenario.seed + 1))).unwrap().contains("another version"));
 }
+
+#[test]
+fn a_text_that_was_written_for_other_rules_is_not_saved_until_it_is_checked() {
+    let saved = |draft: &Draft| consensus_presentation::authoring::try_saved(draft).map_err(|error| error.to_string());
+    let mut written = no_leader();
+    challenge::set_goal(&mut written, &Goal::NoLeader(5000));
+    let mut generated = written.clone();
+    challenge::set_goal(&mut generated, &Goal::NoLeader(8000));
+    assert!(saved(&generated).unwrap().contains("at least 8 s"));
+    written.set("/mission", "Partition the nodes, so that nobody leads for five seconds.".into());
+    assert!(saved(&written).is_ok());
+
+    let changes: [fn(&mut Draft); 3] = [
+        |draft| challenge::set_goal(draft, &Goal::NoLeader(8000)),
+        |draft| challenge::allow(draft, &GROUPS[0], !GROUPS[0].is_allowed(&draft.file)),
+        |draft| challenge::limit_moves(draft, Some(2)),
+    ];
+    for change in changes {
+        let mut changed = written.clone();
+        change(&mut changed);
+        assert!(saved(&changed).unwrap_err().contains("have changed since you wrote “Task”."));
+        let mut confirmed = changed.clone();
+        challenge::confirm_texts(&mut confirmed);
+        assert!(saved(&confirmed).is_ok());
+        changed.set("/mission", "Keep the cluster without a leader.".into());
+        assert!(saved(&changed).is_ok());
+    }
+
+    written.set("/title", "Five seconds".into());
+    challenge::set_hint(&mut written, 0, "Wait for 5 s.".to_owned());
+    for (ms, unchecked) in [(8000, &["Title", "Task", "Hint"][..]), (7000, &["Title", "Task", "Hint"]), (5000, &[])] {
+        challenge::set_goal(&mut written, &Goal::NoLeader(ms));
+        assert_eq!(challenge::unchecked_texts(&written), unchecked, "{ms}");
+    }
+}

@@ -14,7 +14,7 @@ use crate::browser::play::actions::screens::visit_screen;
 use crate::browser::teach::state::{Authoring, TOOLBAR_KEY, TeachState};
 use crate::route::{Page, Route};
 use consensus_engine::scenario::json;
-use consensus_presentation::authoring::challenge::{self, Review};
+use consensus_presentation::authoring::challenge::{self, ChallengeError, Review};
 use consensus_presentation::authoring::{self, Draft, Kind};
 use consensus_presentation::outline::{Entry, Offer, Outline};
 use std::rc::Rc;
@@ -33,6 +33,13 @@ pub(super) fn ready_to_save(key: Key) -> Result<Draft, ActionError> {
     }
     let mut outline = Outline::read(&draft);
     outline.refresh(&drafts::all());
+    let linked_drafts = outline.entries().filter_map(|entry| drafts::read(entry.draft?));
+    for linked in linked_drafts.filter(|linked| linked.kind == Kind::Challenge) {
+        let labels = challenge::unchecked_texts(&linked);
+        if !labels.is_empty() {
+            return Err(ChallengeError::UncheckedTexts { title: linked.title().to_owned(), labels }.into());
+        }
+    }
     // Treat every file that the course refers to as available. A missing one is reported when the files are loaded.
     // An `Offer` describes an available file, and an entry whose JSON is a string refers to a file by name.
     let to_offer = |entry: &Entry| entry.item.as_str().map(|name| Offer::new(entry.part, name, name, ""));

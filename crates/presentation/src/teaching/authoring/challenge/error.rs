@@ -50,6 +50,9 @@ pub enum ChallengeError {
     /// The text field with this label is empty.
     #[error("{}", words::empty(.label))]
     EmptyText { label: &'static str },
+    /// The fields with these labels were written for another goal or other moves.
+    #[error("{}", words::unchecked(.title, .labels))]
+    UncheckedTexts { title: String, labels: Vec<&'static str> },
     /// The text field with this label is too long.
     #[error("{}", words::too_long(.label, *.chars, *.max_chars))]
     TextTooLong { label: &'static str, chars: usize, max_chars: usize },

@@ -15,6 +15,7 @@
 mod allowed;
 mod error;
 mod goal;
+mod kept_texts;
 mod proposals;
 mod random_play;
 mod review;
@@ -24,6 +25,7 @@ pub mod words;
 pub use allowed::{GROUPS, Group};
 pub use error::ChallengeError;
 pub use goal::Goal;
+pub use kept_texts::{confirm_texts, unchecked_texts};
 pub use proposals::{Proposal, proposals};
 pub(super) use review::check_texts;
 pub use review::{Review, text_error, text_fault, without_goal, without_texts};
@@ -120,6 +122,7 @@ pub fn try_from_shipped(text: &str, tag: u16) -> Result<Draft, DocumentError> {
 pub fn try_set_run(draft: &mut Draft, run: &Recording, takeover: Option<u32>) -> Result<(), ChallengeError> {
     let split = split::split_run(run, takeover)?;
     let mut next = draft.clone();
+    kept_texts::record(&mut next);
     let takeover_event = split.takeover;
     ChallengeFile::edit(&mut next.file, |file| store_run(file, split));
 
@@ -193,6 +196,7 @@ pub fn goal_in_words(draft: &Draft) -> Option<String> {
 
 /// Sets the maximum number of moves. `None` removes the limit.
 pub fn limit_moves(draft: &mut Draft, max: Option<u16>) {
+    kept_texts::record(draft);
     ChallengeFile::edit(&mut draft.file, |file| {
         Limits::edit(&mut file.limits, |limits| limits.interventions = max.map(|max| max.clamp(1, MAX_MOVE_LIMIT)));
         if file.limits == json!({}) {
@@ -234,6 +238,7 @@ pub fn marks_differ(one: &Draft, other: &Draft) -> bool {
 
 /// Replaces the goal of a draft, and updates the generated texts to match.
 pub fn set_goal(draft: &mut Draft, goal: &Goal) {
+    kept_texts::record(draft);
     draft.file = refresh_default_texts(draft, with_goal(draft, goal).file);
 }
 
@@ -256,6 +261,7 @@ pub fn with_quorum_check(draft: &Draft, proposed: &[Proposal]) -> Option<Draft> 
 
 /// Allows or forbids a group of moves.
 pub fn allow(draft: &mut Draft, group: &Group, on: bool) {
+    kept_texts::record(draft);
     let mut file = draft.file.clone();
     ChallengeFile::edit(&mut file, |file| {
         let allowed = file.allow.get_or_insert_default();

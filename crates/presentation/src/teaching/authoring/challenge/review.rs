@@ -2,7 +2,7 @@
 //! solution must win, doing nothing must lose, and random moves should rarely win.
 
 use super::super::Draft;
-use super::{ChallengeError, RULE_CHOICES, random_play, words};
+use super::{ChallengeError, RULE_CHOICES, random_play, unchecked_texts, words};
 use crate::teaching::authoring::files::{ChallengeFile, Fields};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::{Challenge, grade, solution};
@@ -125,7 +125,7 @@ pub fn without_goal(draft: &Draft) -> Value {
     file
 }
 
-/// Checks that no text field is empty or too long.
+/// Checks that no text field is empty, too long, or written for other rules.
 pub(crate) fn check_texts(draft: &Draft) -> Result<(), ChallengeError> {
     let ChallengeFile { title, mission, after, hints, .. } = ChallengeFile::read(&draft.file);
     let texts = words::TEXTS.into_iter().zip([title, mission, after]).chain(repeat(words::HINT).zip(hints));
@@ -138,10 +138,14 @@ pub(crate) fn check_texts(draft: &Draft) -> Result<(), ChallengeError> {
             return Err(ChallengeError::TextTooLong { label: field.label, chars, max_chars: field.most });
         }
     }
+    let labels = unchecked_texts(draft);
+    if !labels.is_empty() {
+        return Err(ChallengeError::UncheckedTexts { title: draft.title().to_owned(), labels });
+    }
     Ok(())
 }
 
-/// Returns an error message for the first text field that is empty or too long.
+/// Returns an error message for the first text field that cannot be handed out.
 pub fn text_error(draft: &Draft) -> Option<String> {
     check_texts(draft).err().map(|error| error.to_string())
 }

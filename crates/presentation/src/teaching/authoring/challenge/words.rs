@@ -38,6 +38,7 @@ pub const PERSONAL: &str = "Give each student a run of their own";
 
 // Trying the challenge and handing it out.
 pub const OUTCOME: &str = "Is it ready?";
+pub const CONFIRM_TEXTS: &str = "The texts still fit";
 pub const TRY: &str = "Try it as a student";
 pub const HAND_OUT: &str = "Hand it out:";
 pub const AS_PAGE: &str = "As one HTML file";
@@ -97,6 +98,16 @@ pub fn empty(label: &str) -> String {
 
 pub fn too_long(label: &str, used: usize, max: usize) -> String {
     format!("The field “{}” has {used} characters, and at most {max} fit.", short_label(label))
+}
+
+/// Asks the lecturer to check the fields with these `labels` in the challenge with this `title`.
+pub fn unchecked(title: &str, labels: &[&str]) -> String {
+    let fields: Vec<String> = labels.iter().map(|label| format!("“{}”", short_label(label))).collect();
+    format!(
+        "The goal or the moves of “{title}” have changed since you wrote {}. Edit what no longer fits, or choose \
+         “{CONFIRM_TEXTS}” in its editor.",
+        english::joined(&fields)
+    )
 }
 
 pub fn unsolved(reason: &str) -> String {
@@ -244,6 +255,12 @@ fn statement_and_task(goal: &Goal, scenario: &Scenario) -> (String, String) {
 pub fn goal(goal: &Goal, scenario: &Scenario) -> String {
     let (statement, _task) = statement_and_task(goal, scenario);
     statement
+}
+
+/// Phrases a goal as a task, with its deadline.
+pub(super) fn task(goal: &Goal, scenario: &Scenario) -> String {
+    let (_statement, task) = statement_and_task(goal, scenario);
+    task
 }
 
 /// Generates a default for each of the [`TEXTS`], truncated to its maximum length.

@@ -159,6 +159,18 @@ pub(super) struct ChallengeNotes {
     /// A property that the lecturer's run violates and the solution does not.
     #[serde(rename = "not repeated")]
     pub not_repeated: Option<String>,
+    /// The lecturer's own texts that have been kept across a change of the rules.
+    #[serde(rename = "kept texts", skip_serializing_if = "Vec::is_empty")]
+    pub kept_texts: Vec<KeptText>,
+}
+
+/// A text of a challenge, and the rules at the time when it was written.
+#[derive(Serialize, Deserialize)]
+pub(super) struct KeptText {
+    /// The key of the text's field in the file.
+    pub field: String,
+    pub text: String,
+    pub written_for: Value,
 }
 
 /// A practice set.
