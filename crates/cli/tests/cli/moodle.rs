@@ -444,3 +444,144 @@ fn a_deadline_assumes_no_time_of_day_and_no_time_zone() {
     let error = run_err(&["grade", &homework(), "--submissions", &table, "--deadline", "2027-03-10 23:59 UTC-12"]);
     assert!(error.contains("time zone “UTC-12”"), "{error}");
 }
+
+const ENGLISH_HEADING: &str = "Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,\
+    Last modified (submission),Online text,Last modified (grade)";
+const SPANISH_HEADING: &str = "Identificador,Nombre completo,Estado,Calificación,Calificación máxima,\
+    La calificación puede ser cambiada,Última modificación (entrega),Texto en línea,Última modificación (calificación)";
+const UNKNOWN_HEADING: &str = "Aa,Bb,Cc,Dd,Ee,Ff,Gg,Hh,Ii";
+const FRIDAY: &str = "15 January 2027 9:05 AM";
+
+/// Fills in a worksheet for "Unseat a leader", and returns its cells. In `rows`, `RIGHT` and `WRONG` stand for links.
+fn filled_cells(heading: &str, rows: &[String], options: &[&str]) -> Vec<Vec<String>> {
+    let task = challenge("unseat-a-leader");
+    let right = run_ok(&["grade", &task, "--solution"]);
+    let untouched = Challenge::try_from_json(&std::fs::read_to_string(&task).unwrap()).unwrap().try_open().unwrap();
+    let wrong = consensus_engine::scenario::link::try_encode(&untouched.recording()).unwrap();
+    let line = |(n, row): (u32, &String)| {
+        let row = row.replace("RIGHT", right.trim()).replace("WRONG", &wrong);
+        format!("Participant {n},{},{row}\n", ["Ada", "Bob", "Cy", "Di", "Ed", "Flo"][n as usize])
+    };
+    let table = format!("{heading}\n{}", (0..).zip(rows).map(line).collect::<String>());
+    let (filled, _) = grade(&task, &table, &[&["--worksheet"], options].concat());
+    filled.lines().skip(1).map(|line| line.split(',').map(str::to_owned).collect()).collect()
+}
+
+/// Returns the points for rows with these statuses and answers.
+fn points_by_status(heading: &str, rows: &[(&str, &str)]) -> Vec<String> {
+    let row = |(status, answer): &(&str, &str)| {
+        format!("{status},,10.00,Yes,{},{answer},-", if answer.is_empty() { "-" } else { FRIDAY })
+    };
+    filled_cells(heading, &Vec::from_iter(rows.iter().map(row)), &[]).into_iter().map(|row| row[3].clone()).collect()
+}
+
+#[test]
+fn a_student_with_an_extension_gets_full_points_or_waits() {
+    for (heading, submitted, absent, extension) in [
+        (
+            ENGLISH_HEADING,
+            "Submitted for grading",
+            "No submission",
+            "Extension granted until: 29 January 2027 11:59 PM",
+        ),
+        (SPANISH_HEADING, "Enviado para calificar", "Sin entrega", "Plazo ampliado hasta: 29 de enero de 2027"),
+        (UNKNOWN_HEADING, "提出済み", "未提出", "次の日時まで延長が許可されました: 2027年 01月 29日 23:59"),
+    ] {
+        let [extended, extended_absent] = [submitted, absent].map(|state| format!("{state} - {extension}"));
+        let rows =
+            [(&*extended, "RIGHT"), (&extended, "WRONG"), (&extended_absent, ""), (submitted, "WRONG"), (absent, "")];
+        assert_eq!(points_by_status(heading, &rows), ["10.00", "", "", "0.00", "0.00"], "{extension}");
+    }
+}
+
+#[test]
+fn a_later_due_date_counts_as_an_extension() {
+    for heading in [ENGLISH_HEADING.replace(",Status,", ",Status,Due date,"), UNKNOWN_HEADING.replace("Cc", "Cc,Xx")] {
+        for usual in ["20 January 2027 9:00 AM", ""] {
+            let rows = [
+                format!("Submitted for grading,{usual},,10.00,Yes,{FRIDAY},RIGHT,-"),
+                format!("No submission,{usual},,10.00,Yes,-,,-"),
+                "No submission,29 January 2027 9:00 AM,,10.00,Yes,-,,-".to_owned(),
+            ];
+            let points: Vec<String> =
+                filled_cells(&heading, &rows, &[]).into_iter().map(|row| row[4].clone()).collect();
+            assert_eq!(points, ["10.00", "0.00", ""], "{heading}: {usual}");
+        }
+    }
+}
+
+#[test]
+fn an_unknown_status_waits_unless_it_is_the_usual_one() {
+    let spanish = [("Enviado para calificar", "RIGHT"), ("Reabierto", "RIGHT"), ("Reabierto", "WRONG")];
+    assert_eq!(points_by_status(SPANISH_HEADING, &spanish), ["10.00", "", ""]);
+    let outnumbered = [("Submitted for grading", "RIGHT"), ("On hold", "RIGHT"), ("On hold", "RIGHT")];
+    assert_eq!(points_by_status(ENGLISH_HEADING, &outnumbered), ["10.00", "", ""]);
+    for heading in [SPANISH_HEADING, UNKNOWN_HEADING] {
+        let [sent, again, absent] = ["Wedi cyflwyno", "Wedi ailagor", "Dim byd"];
+        let ordinary = [(sent, "RIGHT"), (sent, "WRONG"), (absent, "")];
+        assert_eq!(points_by_status(heading, &ordinary), ["10.00", "0.00", "0.00"], "{heading}");
+        let rare = [(sent, "RIGHT"), (sent, "RIGHT"), (again, "RIGHT"), (absent, "")];
+        assert_eq!(points_by_status(heading, &rare), ["10.00", "10.00", "", "0.00"], "{heading}");
+        assert_eq!(points_by_status(heading, &[(sent, "RIGHT"), (again, "RIGHT")]), ["", ""], "{heading}");
+        let empty = [(sent, "RIGHT"), (absent, ""), (absent, ""), (again, "")];
+        assert_eq!(points_by_status(heading, &empty), ["10.00", "0.00", "0.00", ""], "{heading}");
+    }
+}
+
+#[test]
+fn an_hour_without_am_or_pm_decides_nothing_until_the_table_shows_its_clock() {
+    let points = |other_time: &str, options: &[&str]| {
+        let rows = [
+            "Submitted for grading - Graded,4.00,10.00,Yes,15 January 2027 9:05,RIGHT,15 January 2027 2:30".to_owned(),
+            "Submitted for grading - Graded,4.00,10.00,Yes,16 January 2027 1:05,RIGHT,15 January 2027 2:30".to_owned(),
+            "Submitted for grading,,10.00,Yes,15 January 2027 11:30,RIGHT,-".to_owned(),
+            format!("Submitted for grading,,10.00,Yes,14 January 2027 {other_time},RIGHT,-"),
+        ];
+        Vec::from_iter(filled_cells(ENGLISH_HEADING, &rows, options).into_iter().map(|row| row[3].clone()))
+    };
+    let deadline = ["--deadline", "2027-01-15 12:00"];
+    for other_time in ["8:00", "12:00", "8:00 PM"] {
+        assert_eq!(points(other_time, &[]), ["4.00", "10.00", "10.00", "10.00"], "{other_time}");
+        assert_eq!(points(other_time, &deadline), ["4.00", "4.00", "", "10.00"], "{other_time}");
+    }
+    for other_time in ["13:00", "0:10"] {
+        assert_eq!(points(other_time, &deadline), ["10.00", "4.00", "10.00", "10.00"], "{other_time}");
+    }
+}
+
+#[test]
+fn a_locked_grade_stays_if_its_column_has_been_moved() {
+    let heading =
+        "Id,Naam,Wijzigbaar,Status,Cijfer,Maximaal cijfer,Gewijzigd (inzending),Tekst,Gewijzigd (beoordeling)";
+    let rows = ["Ja", "Nee"].map(|changeable| format!("{changeable},Ingestuurd,,10.00,{FRIDAY},RIGHT,-"));
+    let points: Vec<String> = filled_cells(heading, &rows, &[]).into_iter().map(|row| row[4].clone()).collect();
+    assert_eq!(points, ["10.00", ""]);
+}
+
+#[test]
+fn a_students_text_stays_text_and_the_cells_that_moodle_imports_stay_unchanged() {
+    let heading = format!("{ENGLISH_HEADING},Feedback comments");
+    for (answer, expected) in [
+        ("=1+1", "\"'=1+1\""),
+        ("\"+1 \"\"a\"\"\"", "\"'+1 \"\"a\"\"\""),
+        ("-1+1", "\"'-1+1\""),
+        ("@SUM(A1)", "\"'@SUM(A1)\""),
+        ("\t=1+1", "\"'\t'=1+1\""),
+        (" =1+1", "\"' =1+1\""),
+        ("see;=1+1", "\"see;'=1+1\""),
+        ("1+1=2", "1+1=2"),
+    ] {
+        let row =
+            |answer: &str, feedback: &str| format!("Submitted for grading,,10.00,Yes,{FRIDAY},{answer},-,{feedback}");
+        let cells = filled_cells(&heading, &[row("RIGHT", ""), row(answer, "- too short"), row(answer, answer)], &[]);
+        assert_eq!(
+            [&cells[1][0], &cells[1][7], &cells[1][8], &cells[1][9]],
+            ["Participant 1", expected, "-", "- too short"]
+        );
+        assert_eq!(cells[2][9], expected, "inline comments copy the answer");
+    }
+    let table = format!("Name,=Heading,Link\n@Ada,\"a\n+1\",{}\n", link("ada"));
+    let (csv, _) = grade(&homework(), &table, &["--csv"]);
+    assert!(csv.contains("\"'=Heading\"") && csv.contains("\"'@Ada\""), "{csv}");
+    assert!(grade(&homework(), &table, &[]).0.contains("\n'@Ada"));
+}

@@ -18,7 +18,7 @@ fn worksheet(rows: &[(&str, &str)]) -> String {
     let row = |(id, (grade, link)): (u32, &(&str, &str))| {
         let text = format!("\"<p class=\"\"a,b\"\">Mine:</p>\r\n<p>{link}</p>\"");
         let (status, text) = if link.is_empty() { ("No submission", "") } else { ("Submitted", text.as_str()) };
-        format!("Participant 7{id},=Zoë {id},{id},{status},{grade},10.00,{text},-\r\n")
+        format!("Participant 7{id},Zoë {id},{id},{status},{grade},10.00,{text},-\r\n")
     };
     HEADING.to_owned() + &(1001..).zip(rows).map(row).collect::<String>()
 }

@@ -39,7 +39,7 @@ mod wrapped_links;
 pub use super::stamp::CLAIM;
 pub use column::Role;
 pub use error::TableError;
-pub use export::{MARK_COLUMNS, csv, to_csv};
+pub use export::{MARK_COLUMNS, csv, escape_formulas, to_csv};
 pub use flag::Flag;
 pub use id_column::Fits;
 pub use marks::{Mark, Score, Status, likely_challenges, mark, mark_link, mark_row, named_challenge};

@@ -13,6 +13,12 @@ const SCORE_COLUMN: &str = "Right answers";
 /// Excel reads CSV as UTF-8 only after this mark.
 const BYTE_ORDER_MARK: &str = "\u{feff}";
 
+/// The characters with which a spreadsheet's formula can begin.
+const FORMULA_STARTS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
+
+/// The characters at which a spreadsheet may begin a new cell.
+const SEPARATORS: [char; 5] = [',', ';', '\t', '\r', '\n'];
+
 /// Returns the submissions table as CSV, with the answer columns removed and each row's mark appended.
 pub fn to_csv(table: &Table, marks: &[Mark]) -> String {
     let has_scores = marks.iter().any(|mark| mark.score.is_some());
@@ -43,8 +49,9 @@ pub fn csv(table: Option<&Table>, headings: &[&str], rows: &mut dyn Iterator<Ite
     let columns = table.map(|table| table.columns.as_slice()).unwrap_or_default();
     let students = table.map(|table| table.rows.as_slice()).unwrap_or_default();
     let mut write_row = |original: &[String], added: &mut dyn Iterator<Item = &str>| {
-        let original = (0..columns.len()).map(|column| escape_formula(original.get(column).map_or("", String::as_str)));
-        writer.write_record(original.chain(added.map(escape_formula))).expect("rows of one length go to memory");
+        let original =
+            (0..columns.len()).map(|column| escape_formulas(original.get(column).map_or("", String::as_str)));
+        writer.write_record(original.chain(added.map(escape_formulas))).expect("rows of one length go to memory");
     };
     write_row(columns, &mut headings.iter().copied());
     for (index, added) in rows.enumerate() {
@@ -53,8 +60,27 @@ pub fn csv(table: Option<&Table>, headings: &[&str], rows: &mut dyn Iterator<Ite
     String::from_utf8(writer.into_inner().expect("memory takes all")).expect("the cells are UTF-8")
 }
 
-/// Puts an apostrophe before a cell that a spreadsheet would run as a formula. Moodle writes a lone `-` for "none".
-fn escape_formula(cell: &str) -> String {
-    let is_formula = cell != "-" && cell.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
-    if is_formula { format!("'{cell}") } else { cell.to_owned() }
+/// Puts an apostrophe wherever a spreadsheet could begin a formula in `cell`: at its start, and after each separator,
+/// because a spreadsheet in another locale splits the cell there. Moodle writes a lone `-` for "none", which stays.
+pub fn escape_formulas(cell: &str) -> String {
+    if cell.trim() == "-" {
+        return cell.to_owned();
+    }
+    let is_invisible = |character: char| {
+        character.is_whitespace() || character.is_control() || matches!(character, '\u{200b}'..='\u{200f}' | '\u{feff}')
+    };
+    let mut escaped = String::with_capacity(cell.len());
+    for (index, piece) in cell.split_inclusive(SEPARATORS).enumerate() {
+        let is_formula = if index == 0 {
+            let visible = cell.trim_start_matches(|character| character == '"' || is_invisible(character));
+            cell.starts_with(['\t', '\r']) || visible.starts_with(FORMULA_STARTS)
+        } else {
+            piece.trim_start_matches('"').starts_with(FORMULA_STARTS)
+        };
+        if is_formula {
+            escaped.push('\'');
+        }
+        escaped += piece;
+    }
+    escaped
 }

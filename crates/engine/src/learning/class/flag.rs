@@ -16,11 +16,24 @@ pub enum Flag {
     OtherId,
     /// Another student has handed in a link for the same unmatched ID.
     SharedId,
+    /// The student lacks full marks, but has been given more time or another attempt.
+    Extension,
+    /// The table has a status for the submission that is not understood.
+    UnknownStatus,
 }
 
 impl Flag {
     /// All flags.
-    pub const ALL: &[Flag] = &[Flag::NoLink, Flag::Draft, Flag::Late, Flag::Changed, Flag::OtherId, Flag::SharedId];
+    pub const ALL: &[Flag] = &[
+        Flag::NoLink,
+        Flag::Draft,
+        Flag::Late,
+        Flag::Changed,
+        Flag::OtherId,
+        Flag::SharedId,
+        Flag::Extension,
+        Flag::UnknownStatus,
+    ];
 
     /// The flags that a lecturer can waive for a whole class, because they cast no doubt on the answer itself.
     pub const ACCEPTABLE: &[Flag] = &[Flag::Late, Flag::Draft, Flag::OtherId];
@@ -34,6 +47,8 @@ impl Flag {
             Flag::Changed => "changed",
             Flag::OtherId => "other-id",
             Flag::SharedId => "shared-id",
+            Flag::Extension => "extension",
+            Flag::UnknownStatus => "unknown-status",
         }
     }
 }

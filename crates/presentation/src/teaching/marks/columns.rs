@@ -73,6 +73,9 @@ fn starts_with_participant_column(table: &Table) -> bool {
 
 /// Selects the answer column if only one candidate has links for `assignment`, and then finds the ID column.
 pub fn settle(table: &mut Table, assignment: &Assignment) {
+    if let Some(column) = online_text_column(table) {
+        table.choose(Role::Answer, &[column]);
+    }
     let answers_assignment = |column: &usize| {
         let mut trial = table.clone();
         trial.choose(Role::Answer, &[*column]);
@@ -90,6 +93,16 @@ pub fn settle(table: &mut Table, assignment: &Assignment) {
     if table.ambiguous_columns(Role::Answer).is_empty() {
         find_ids(table, assignment);
     }
+}
+
+/// Returns the column between the two times of a grading worksheet, if the headings have left the answer column open.
+fn online_text_column(table: &Table) -> Option<usize> {
+    if !table.taken(Role::Answer).is_empty() {
+        return None;
+    }
+    let times = Layout::of_table(table).filter(|layout| layout.is_complete)?.times?;
+    let column = times.submitted + 1;
+    (times.graded == column + 1 && table.ambiguous_columns(Role::Answer).contains(&column)).then_some(column)
 }
 
 /// Returns the first role whose column is still ambiguous, with a message for the lecturer.

@@ -18,6 +18,15 @@ impl Record {
     pub fn cell<'a>(&self, text: &'a str, column: usize) -> &'a str {
         text[self.cells[column].clone()].trim_matches(['"', ' '])
     }
+
+    /// Returns the exact content of a cell, with its quoting undone.
+    pub fn content(&self, text: &str, column: usize) -> String {
+        let raw = &text[self.cells[column].clone()];
+        match raw.strip_prefix('"') {
+            Some(rest) => rest.strip_suffix('"').unwrap_or(rest).replace("\"\"", "\""),
+            None => raw.to_owned(),
+        }
+    }
 }
 
 /// Returns the non-empty records of a CSV text.

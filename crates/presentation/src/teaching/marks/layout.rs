@@ -120,6 +120,7 @@ impl Layout {
 
         // If its words for "yes" and "no" are unknown, assume that "Grade can be changed" directly precedes the time.
         let changeable = (after_maximum..first_time).rfind(|index| columns[*index].has_yes_or_no());
+        let changeable = changeable.or_else(|| find_heading(columns, &["grade can be changed"]));
         let times =
             times_by_heading(columns, grade).unwrap_or(TimeColumns { submitted: first_time, graded: second_time });
         let changeable = Some(changeable.unwrap_or(first_time - 1));
@@ -189,7 +190,11 @@ fn find_changeable(columns: &[Column], grade: usize, maximum: Option<usize>) -> 
     if is_english {
         return None;
     }
-    candidates.into_iter().find(|index| columns[*index].has_labels() && columns[*index].values.len() <= 2)
+    // The column may have been moved, and its heading need not mention the grade.
+    let moved = columns.iter().position(Column::has_yes_or_no);
+    moved.or_else(|| {
+        candidates.into_iter().find(|index| columns[*index].has_labels() && columns[*index].values.len() <= 2)
+    })
 }
 
 fn find_heading(columns: &[Column], headings: &[&str]) -> Option<usize> {

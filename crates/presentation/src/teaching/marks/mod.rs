@@ -43,6 +43,7 @@ pub mod programs;
 pub mod report;
 mod resubmission;
 mod roster;
+mod status;
 mod submissions;
 pub mod terminal;
 mod time;

@@ -4,7 +4,7 @@
 //! timestamps or a known phrase in the status. An unknown suffix of the status is not enough, because Moodle also
 //! appends text for locks, extensions and workflow states.
 
-use super::time;
+use super::time::Notation;
 use std::cmp::Ordering;
 
 /// The status suffixes with which Moodle reports a resubmission in English.
@@ -24,20 +24,20 @@ pub(super) enum Resubmission {
 impl Resubmission {
     /// Compares the modification `times` of the submission and the grade, in that order.
     ///
-    /// Falls back to the status if the times are unreadable or equal. Moodle compares seconds, but exports only
+    /// Falls back to the status if the times are unreadable, ambiguous or equal. Moodle compares seconds, but exports only
     /// minutes.
-    pub fn of(times: Option<[&str; 2]>, status_says_resubmitted: bool) -> Resubmission {
-        match times.and_then(|[submitted, graded]| time::compare(submitted, graded)) {
+    pub fn of(times: Option<[&str; 2]>, notation: Notation, status: &str) -> Resubmission {
+        match times.and_then(|[submitted, graded]| notation.compare(submitted, graded)) {
             Some(Ordering::Greater) => Resubmission::Confirmed,
             Some(Ordering::Less) => Resubmission::RuledOut,
-            _ if status_says_resubmitted => Resubmission::Confirmed,
+            _ if is_stated_in(status) => Resubmission::Confirmed,
             _ => Resubmission::Unknown,
         }
     }
 }
 
 /// Returns whether `status` contains a known phrase for a resubmission.
-pub(super) fn is_stated_in(status: &str) -> bool {
+fn is_stated_in(status: &str) -> bool {
     let status = status.to_lowercase();
     RESUBMITTED.iter().any(|phrase| status.contains(phrase))
 }

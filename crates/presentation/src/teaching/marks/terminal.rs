@@ -5,16 +5,18 @@ use super::roster::best_status_per_student;
 use super::words;
 use crate::teaching::homework::Assignment;
 use consensus_engine::internal::english::printable;
-use consensus_engine::learning::class::{Mark, Status, Table};
+use consensus_engine::learning::class::{Mark, Status, Table, escape_formulas};
 
 /// Returns the width that a column needs for its heading and all its cells.
 pub(super) fn width<'a>(heading: &str, cells: impl Iterator<Item = &'a str>) -> usize {
-    cells.map(|cell| cell.chars().count()).fold(heading.len(), usize::max)
+    cells.map(|cell| escape_formulas(cell).chars().count()).fold(heading.len(), usize::max)
 }
 
 /// Returns a line of a table whose first two columns have these `widths`.
 pub(super) fn line(widths: [usize; 2], name: &str, status: &str, rest: &str) -> String {
     let [name_width, status_width] = widths;
+    // The table may be pasted into a spreadsheet, where each line begins a cell.
+    let name = escape_formulas(name);
     printable(format!("{name:name_width$}  {status:status_width$}  {rest}").trim_end()) + "\n"
 }
 

@@ -1,7 +1,11 @@
 //! Parses the timestamps of homework submissions, in the many formats and languages that learning platforms, forms and
-//! spreadsheets use. An ambiguous date yields both of its interpretations. Time zones are not converted.
+//! spreadsheets use. An ambiguous date or hour keeps all of its interpretations. Time zones are not converted.
 
 use std::cmp::Ordering;
+
+const MINUTES_PER_HOUR: u32 = 60;
+const NOON: u32 = 12 * MINUTES_PER_HOUR;
+const LAST_MINUTE_OF_DAY: u32 = 2 * NOON - 1;
 
 /// The names and abbreviations of each month, in the forms used in dates. Only whole words match, because a prefix can
 /// mislead: the Finnish "marraskuuta" is November. "Listopada" appears twice: it is October in Croatian and November in
@@ -36,7 +40,7 @@ const MONTHS: [&str; 12] = [
 // The words next to a time of day, in lower case and without punctuation.
 const AM: &[&str] = &["am", "vorm", "öö", "πμ", "ص", "上午", "凌晨", "午前", "오전"];
 const PM: &[&str] = &["pm", "nachm", "du", "ös", "μμ", "م", "下午", "晚上", "午後", "오후"];
-const O_CLOCK: &[&str] = &["", "h", "hrs", "uhr", "uur", "etan"];
+const O_CLOCK: &[&str] = &["h", "hrs", "uhr", "uur", "etan"];
 const AT: &[&str] = &["t", "at", "um", "à", "às", "las", "alle", "ore", "om", "kl", "klo", "в"];
 
 /// The words that can end a date without a time of day. Any other word might be a time, such as "noon".
@@ -65,13 +69,66 @@ impl Time {
     }
 }
 
+/// The earliest and the latest minute that a timestamp can mean.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Span {
+    pub earliest: Time,
+    pub latest: Time,
+}
+
 /// The two interpretations of a date such as 3/4/2026: day first, then month first. An invalid interpretation is
 /// `None`. Both are equal if the format is unambiguous.
-pub type Readings = [Option<Time>; 2];
+pub type Readings = [Option<Span>; 2];
 
-/// Parses a timestamp. A date without a time of day gets `default_minute`, counted from midnight.
-pub fn read(text: &str, default_minute: u32) -> Readings {
-    Tokens::of(text).read(Some(default_minute)).unwrap_or_default()
+/// What the timestamps of one table show about the way in which all of them are written.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Notation {
+    /// Whether some hour is 0 or above 12, without "am" or "pm".
+    has_24_hours: bool,
+    /// Whether some date is valid only with the day first, as 13/4/2026 is.
+    has_day_first: bool,
+    /// Whether some date is valid only with the month first.
+    has_month_first: bool,
+}
+
+impl Notation {
+    /// The notation of a time that the lecturer types.
+    pub const TYPED: Notation = Notation { has_24_hours: true, has_day_first: false, has_month_first: false };
+
+    /// Infers the notation from the timestamps of a table.
+    pub fn of<'a>(texts: impl Iterator<Item = &'a str>) -> Notation {
+        let mut notation = Notation::default();
+        for tokens in texts.map(Tokens::of) {
+            notation.has_24_hours |= tokens.shows_24_hours();
+            let readings = tokens.read(true).unwrap_or_default();
+            notation.has_day_first |= matches!(readings, [Some(_), None]);
+            notation.has_month_first |= matches!(readings, [None, Some(_)]);
+        }
+        notation
+    }
+
+    /// Parses a timestamp. A date without a time can mean any minute of that day.
+    pub fn read(self, text: &str) -> Readings {
+        let [day_first, month_first] = Tokens::of(text).read(self.has_24_hours).unwrap_or_default();
+        match (self.has_day_first, self.has_month_first) {
+            (true, false) => [day_first, None],
+            (false, true) => [None, month_first],
+            _ => [day_first, month_first],
+        }
+    }
+
+    /// Compares two timestamps. Returns `None` if the result is uncertain because of an unknown word, a missing time of
+    /// day, a missing "am" or "pm", different time zones, or the order of day and month.
+    pub fn compare(self, left: &str, right: &str) -> Option<Ordering> {
+        if zone(left) != zone(right) {
+            return None;
+        }
+        let pairs = self.read(left).into_iter().zip(self.read(right)).filter_map(|(left, right)| left.zip(right));
+        let mut orders =
+            pairs.flat_map(|(left, right)| [left.earliest.cmp(&right.latest), left.latest.cmp(&right.earliest)]);
+        let first = orders.next()?;
+        orders.all(|order| order == first).then_some(first)
+    }
 }
 
 /// Returns the time zone as written in `text`, or an empty string if there is none.
@@ -85,19 +142,7 @@ pub fn looks_like_time(text: &str) -> bool {
     let has_year = tokens.date.iter().any(|number| number.digits.chars().count() == 4);
     let has_shape = has_year && (2..=3).contains(&tokens.date.len()) && !tokens.clock.is_empty();
     // A text with `#` may be a submitted link, whose digits could resemble a date.
-    !text.contains('#') && (has_shape || read(text, 0) != [None; 2])
-}
-
-/// Compares two timestamps from the same file. Returns `None` if the result is uncertain because of an unknown word, a
-/// missing time of day, different time zones, or the order of day and month.
-pub fn compare(left: &str, right: &str) -> Option<Ordering> {
-    if zone(left) != zone(right) {
-        return None;
-    }
-    let pairs = Tokens::of(left).read(None)?.into_iter().zip(Tokens::of(right).read(None)?);
-    let mut orders = pairs.filter_map(|(left, right)| Some(left?.cmp(&right?)));
-    let first = orders.next()?;
-    orders.all(|order| order == first).then_some(first)
+    !text.contains('#') && (has_shape || Notation::TYPED.read(text) != [None; 2])
 }
 
 /// A run of digits, and the text up to the next one.
@@ -144,17 +189,20 @@ impl<'a> Tokens<'a> {
         Tokens { prefix, date: numbers, clock }
     }
 
-    /// Interprets the tokens. A date without a time of day is accepted only if there is a `default_minute`.
-    fn read(&self, default_minute: Option<u32>) -> Option<Readings> {
-        let minute = if !self.clock.is_empty() {
-            self.minute_of_day()?
+    /// Interprets the tokens. `has_24_hours` says whether an hour without "am" or "pm" is known to be of a 24-hour clock.
+    fn read(&self, has_24_hours: bool) -> Option<Readings> {
+        let [earliest, latest] = if !self.clock.is_empty() {
+            self.minutes_of_day(has_24_hours)?
         } else if DATE_ENDINGS.contains(&lowercase_words(self.date.last()?.after).concat().as_str()) {
-            default_minute?
+            [0, LAST_MINUTE_OF_DAY]
         } else {
             return None;
         };
 
-        let time = |year: &Number, month: u32, day: &Number| Time::new(year.digits, month, day.value()?, minute);
+        let time = |year: &Number, month: u32, day: &Number| {
+            let at = |minute| Time::new(year.digits, month, day.value()?, minute);
+            Some(Span { earliest: at(earliest)?, latest: at(latest)? })
+        };
         match &self.date[..] {
             // With only two numbers, the month must be a word.
             [first, second] => {
@@ -178,23 +226,45 @@ impl<'a> Tokens<'a> {
         }
     }
 
-    fn minute_of_day(&self) -> Option<u32> {
-        let hour = self.clock.first()?.value()?;
+    /// Returns the earliest and the latest minute, counted from midnight, that the time of day can mean.
+    fn minutes_of_day(&self, has_24_hours: bool) -> Option<[u32; 2]> {
+        let hour = self.clock.first()?.value().filter(|hour| *hour < 24)?;
         let minute = self.clock.get(1).filter(|minute| minute.digits.len() == 2)?.value()?;
-        let before = lowercase_words(self.date.last()?.after).pop().unwrap_or_default();
-        let after = self.suffix().marker;
-        let has_marker = |markers: &[&str]| {
-            markers.contains(&after.as_str()) || markers.iter().any(|marker| matches_marker(&before, marker))
-        };
-        let hour = match (hour, has_marker(AM), has_marker(PM)) {
-            (0..=12, true, false) => hour % 12,
-            (0..=12, false, true) => hour % 12 + 12,
-            // Assume a 24-hour clock only if no adjacent word could mean "pm" in an unknown language.
-            (0..=12, false, false) if O_CLOCK.contains(&after.as_str()) && !self.has_unknown_word_before_hour() => hour,
-            (13..=23, false, _) => hour,
-            _ => return None,
-        };
-        (minute < 60).then_some(hour * 60 + minute)
+        if minute >= MINUTES_PER_HOUR {
+            return None;
+        }
+        let as_written = hour * MINUTES_PER_HOUR + minute;
+        let morning = as_written % NOON;
+        let marker = self.suffix().marker;
+        let says_o_clock = O_CLOCK.contains(&marker.as_str());
+        match (hour, self.has_marker(AM), self.has_marker(PM)) {
+            (0..=12, true, false) => Some([morning; 2]),
+            (0..=12, false, true) => Some([morning + NOON; 2]),
+            (13.., false, _) => Some([as_written; 2]),
+            (_, true, _) => None,
+            // An adjacent word could mean "pm" in an unknown language.
+            _ if !(marker.is_empty() || says_o_clock) || self.has_unknown_word_before_hour() => None,
+            _ if has_24_hours || hour == 0 || says_o_clock || self.is_iso_8601() => Some([as_written; 2]),
+            _ => Some([morning, morning + NOON]),
+        }
+    }
+
+    /// Returns whether one of `markers` is next to the time of day.
+    fn has_marker(&self, markers: &[&str]) -> bool {
+        let before = self.date.last().and_then(|number| lowercase_words(number.after).pop()).unwrap_or_default();
+        markers.contains(&self.suffix().marker.as_str()) || markers.iter().any(|marker| matches_marker(&before, marker))
+    }
+
+    /// Returns whether the timestamp has an hour that a 12-hour clock lacks.
+    fn shows_24_hours(&self) -> bool {
+        let hour = self.clock.first().and_then(Number::value);
+        matches!(hour, Some(0 | 13..=23)) && self.date.len() >= 2 && !self.has_marker(AM) && !self.has_marker(PM)
+    }
+
+    /// Returns whether the timestamp is written like "2026-10-13 09:05", a format that always has 24 hours.
+    fn is_iso_8601(&self) -> bool {
+        let has_iso_date = matches!(&self.date[..], [year, _, _] if year.digits.len() == 4 && year.after == "-");
+        has_iso_date && self.clock.first().is_some_and(|hour| hour.digits.len() == 2)
     }
 
     fn has_unknown_word_before_hour(&self) -> bool {
@@ -266,6 +336,11 @@ fn named_months(before: &str, between: &str) -> Option<[u32; 2]> {
 mod tests {
     use super::*;
 
+    /// Returns the earliest minute of each reading, on a 24-hour clock.
+    fn read(text: &str) -> [Option<Time>; 2] {
+        Notation::TYPED.read(text).map(|span| Some(span?.earliest))
+    }
+
     #[test]
     fn the_usual_notations_mean_the_same_minute() {
         for text in [
@@ -289,9 +364,9 @@ mod tests {
             "asteartea, 2026(e)ko urriaren 13(e)an, 21:05(e)tan",
             "2026年10月13日下午9:05",
         ] {
-            assert_eq!(read(text, 0), [Some(Time([2026, 10, 13, 21 * 60 + 5])); 2], "{text}");
+            assert_eq!(read(text), [Some(Time([2026, 10, 13, 21 * 60 + 5])); 2], "{text}");
         }
-        assert_eq!(read("2026-10-13 12:05 AM", 0)[0], Some(Time([2026, 10, 13, 5])));
+        assert_eq!(read("2026-10-13 12:05 AM")[0], Some(Time([2026, 10, 13, 5])));
     }
 
     #[test]
@@ -302,20 +377,24 @@ mod tests {
             ("15.12.2026 9:05 Uhr", "15.12.2026 9:05 Uhr", Some(Ordering::Equal)),
             ("5/4/2026 9:05", "4/4/2026 9:05", Some(Ordering::Greater)),
             ("3/4/2026 9:05", "4/3/2026 9:05", None),
-            ("16.12.2026", "15.12.2026 9:05", None),
+            ("15.12.2026", "15.12.2026 9:05", None),
+            ("15.12.2026 9:05", "15.12.2026 2:30", None),
+            ("15.12.2026 12:05", "15.12.2026 11:30", None),
+            ("15.12.2026 9:05", "15.12.2026 14:30", Some(Ordering::Less)),
+            ("2026-12-15 09:05", "2026-12-15 02:30", Some(Ordering::Greater)),
             ("15/12/2026, 9:05 πμ", "15/12/2026, 2:05 μμ", Some(Ordering::Less)),
             ("15/12/2026, 9:05 SA", "15/12/2026, 2:05 CH", None),
             ("marți, 5 ianuarie 2027, 9:05", "luni, 1 februarie 2027, 9:05", Some(Ordering::Less)),
             ("2026-12-15T10:05+02:00", "2026-12-15T09:05Z", None),
         ] {
-            assert_eq!(compare(one, other), order, "{one}");
+            assert_eq!(Notation::of([one, other].into_iter()).compare(one, other), order, "{one}");
         }
     }
 
     #[test]
     fn a_month_is_a_whole_word_and_can_have_two_meanings() {
-        assert_eq!(read("5. marraskuuta 2026", 0), [Some(Time([2026, 11, 5, 0])); 2]);
-        assert_eq!(read("5 listopada 2026", 0), [10, 11].map(|month| Some(Time([2026, month, 5, 0]))));
+        assert_eq!(read("5. marraskuuta 2026"), [Some(Time([2026, 11, 5, 0])); 2]);
+        assert_eq!(read("5 listopada 2026"), [10, 11].map(|month| Some(Time([2026, month, 5, 0]))));
     }
 
     #[test]
@@ -333,16 +412,16 @@ mod tests {
             "2027-01-15 21:05 AM",
             "2027-01-15 25:00 PM",
         ] {
-            assert_eq!(read(text, 0), [None; 2], "{text}");
+            assert_eq!(read(text), [None; 2], "{text}");
         }
     }
 
     #[test]
     fn slashes_can_have_two_meanings_and_other_texts_have_none() {
-        assert_eq!(read("3/4/2026", 7), [Some(Time([2026, 4, 3, 7])), Some(Time([2026, 3, 4, 7]))]);
-        assert_eq!(read("10/13/2026 0:07", 0), [None, Some(Time([2026, 10, 13, 7]))]);
+        assert_eq!(read("3/4/2026"), [Some(Time([2026, 4, 3, 0])), Some(Time([2026, 3, 4, 0]))]);
+        assert_eq!(read("10/13/2026 0:07"), [None, Some(Time([2026, 10, 13, 7]))]);
         for text in ["", "-", "3 secs", "9:15", "1001001", "100.00", "2026-13-01", "2026-10-13 25:00"] {
-            assert_eq!(read(text, 0), [None; 2], "{text}");
+            assert_eq!(read(text), [None; 2], "{text}");
         }
     }
 }

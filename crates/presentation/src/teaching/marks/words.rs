@@ -45,6 +45,7 @@ pub const NO_GRADES: &str = "no column “Grade” for points was recognised; do
 pub(super) const SCALE: &str = "the assignment is graded on a scale, so its worksheet takes no points; set its grade type to “Point” in Moodle, or enter the marks by hand";
 pub const NOT_UTF_8: &str = "the file is not UTF-8; take the worksheet as the learning platform has written it";
 pub const NO_LINK_BELONGS: &str = "none of the links belongs to this homework, so no points are filled in; mark with the version that you handed out, with the same setting for personal instances";
+pub const NOT_IN_STUDENTS_COPY: &str = "A students’ copy does not mark homework. Hand in your link to get a mark.";
 pub const NOT_STORED: &str = "This browser does not let the page store your progress";
 pub const NOTHING_TO_MARK: &str = "the file has no challenge and no practice set";
 pub const NO_RUN: &str = "The link holds the answers to a practice set, and no run.";
@@ -113,6 +114,14 @@ pub fn summary(marks: &[Mark]) -> String {
 
 pub(super) fn not_submitted(status: &str) -> String {
     format!("the answer was not submitted: its status is “{status}”")
+}
+
+pub(super) fn unknown_status(status: &str) -> String {
+    format!("the status “{status}” is not understood, so check on your platform whether the student has submitted")
+}
+
+pub(super) fn may_still_submit(evidence: &str) -> String {
+    format!("the student may still hand in an answer: the table says “{evidence}”")
 }
 
 pub(super) fn late_by_status(status: &str) -> String {
@@ -284,7 +293,7 @@ pub(super) fn non_numeric_grade(line: usize) -> String {
 }
 
 pub(super) fn undecided_grades(names: &str) -> String {
-    format!("the grade stays empty where you have to decide: {names}")
+    format!("the grade stays empty, or as it was, where you have to decide: {names}")
 }
 
 pub(super) fn nothing_handed_in(names: &str) -> String {
@@ -323,6 +332,8 @@ pub(super) fn flagged(flag: Flag, names: &str) -> String {
         Flag::Late => "a late answer, which --accept late counts",
         Flag::Changed => "a link for another version of the task",
         Flag::OtherId => "an ID that the table lacks, which --accept other-id counts",
+        Flag::Extension => "an extension or another attempt, so an answer may still come",
+        Flag::UnknownStatus => "a status that is not understood",
         _ => "the same ID as another student",
     };
     format!("{names}: {cause}")
@@ -434,7 +445,7 @@ pub mod internal {
         if let Some(achieved) = mark.score {
             text += &format!(", {}", score(achieved));
         }
-        for flag in [Flag::Draft, Flag::Late] {
+        for flag in [Flag::Draft, Flag::Late, Flag::Extension] {
             if has(flag) {
                 text += &format!(", {}", flag.name());
             }

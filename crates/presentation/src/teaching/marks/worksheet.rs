@@ -3,12 +3,13 @@
 //! of points in the file.
 //!
 //! Moodle identifies columns by their headings, skips grades that are empty or above the maximum, and treats any
-//! changed feedback cell as new feedback. This module therefore replaces only the grade cells and preserves every other
-//! byte. A quiz export is patched in the same way, for import into the gradebook.
+//! changed feedback cell as new feedback. This module therefore replaces only the grade cells and the cells that a
+//! spreadsheet would run as formulas, and preserves every other byte. A quiz export is patched in the same way, for import into the gradebook.
 //!
 //! A locked grade never changes. An empty cell gets the earned points. An existing grade is replaced only by a better
 //! resubmission, or when regrading. A doubtful answer, such as a late one, makes its row *open*: the lecturer decides.
 
+mod formulas;
 mod notices;
 mod read;
 
@@ -32,6 +33,16 @@ pub struct Worksheet {
     /// The first maximum grade that could not be parsed as a number.
     unparsed_maximum: Option<String>,
     is_quiz: bool,
+    /// The escaped form of each cell that a spreadsheet would run as a formula.
+    escaped_cells: Vec<Patch>,
+}
+
+/// The new text for one cell of the file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Patch {
+    /// The byte range of the cell.
+    span: Range<usize>,
+    text: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -271,16 +282,22 @@ impl Worksheet {
 
     fn patch_grades(&self, marks: &[Mark], points: Points, policy: &Policy) -> Filled {
         let outcomes = self.outcomes(marks, points, policy);
-        let mut text = String::new();
-        let mut copied_up_to = 0;
+        let mut patches: BTreeMap<usize, Patch> =
+            self.escaped_cells.iter().map(|patch| (patch.span.start, patch.clone())).collect();
         for (cell, &Outcome { saved, .. }) in self.grades.iter().zip(&outcomes) {
             // The gradebook rejects a file with text such as "Not yet graded" in place of a grade.
             let may_contain_text = self.is_quiz && cell.existing_grade.is_none();
             if saved != cell.existing_grade || may_contain_text {
-                text += &self.text[copied_up_to..cell.span.start];
-                text += &cell.format_grade(saved);
-                copied_up_to = cell.span.end;
+                patches.insert(cell.span.start, Patch { span: cell.span.clone(), text: cell.format_grade(saved) });
             }
+        }
+
+        let mut text = String::new();
+        let mut copied_up_to = 0;
+        for patch in patches.values() {
+            text += &self.text[copied_up_to..patch.span.start];
+            text += &patch.text;
+            copied_up_to = patch.span.end;
         }
         Filled { text: text + &self.text[copied_up_to..], notices: self.notices(marks, &outcomes, policy) }
     }

@@ -1,7 +1,7 @@
 //! Locates and validates the grade cells in a CSV file from the learning platform Moodle: either a grading worksheet,
 //! or the export of a quiz.
 
-use super::{GradeCell, Worksheet, WorksheetError};
+use super::{GradeCell, Worksheet, WorksheetError, formulas};
 use crate::teaching::marks::csv_spans::{self, Record};
 use crate::teaching::marks::layout::{Layout, Maximum};
 use crate::teaching::marks::lock::Lock;
@@ -32,7 +32,8 @@ impl Worksheet {
 
         let mut grades = Vec::new();
         let mut unparsed_maximum = None;
-        for (row, submission) in table.rows.iter().zip(Submissions::of(table).rows) {
+        let submissions = Submissions::of(table);
+        for (row, submission) in table.rows.iter().zip(&submissions.rows) {
             let record = record_at_line(&records, row.line).filter(|record| record.cells.len() == heading.cells.len());
             let record = record.ok_or(WorksheetError::RaggedRow(row.line))?;
 
@@ -64,11 +65,12 @@ impl Worksheet {
                 maximum: Points::parse(maximum),
                 uses_decimal_comma: has_decimal_comma(maximum),
                 has_submission: submission.exists,
-                resubmission: Resubmission::of(times, submission.states_resubmission),
+                resubmission: Resubmission::of(times, submissions.notation, &submission.status.text),
                 is_locked: lock == Lock::Locked,
             });
         }
-        Ok(Worksheet { text: text.to_owned(), grades, unparsed_maximum, is_quiz })
+        let escaped_cells = formulas::escape(text, &records, heading, &layout, table.taken(Role::Answer));
+        Ok(Worksheet { text: text.to_owned(), grades, unparsed_maximum, is_quiz, escaped_cells })
     }
 }
 
