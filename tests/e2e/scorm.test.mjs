@@ -122,11 +122,13 @@ test("a lesson opens where it was left, and is completed at its end", async () =
   assert.deepEqual([last.core.lesson_status, last.core.score.raw], ["completed", ""]);
 });
 
-test("a practice set reports its score", async () => {
+test("a practice set reports its score, and its page does not solve it", async () => {
   install(scormPackage({ document: JSON.stringify(SET), page: PAGE }));
   const { frame, leave } = await visit();
   await answerSet(frame, headless("grade", saved(SET), "--solution", "--student", "s1"), { wrong: 2 });
   await headline(frame, /^Hand in/);
+  const solveByScript = async (_, set) => (await globalThis.playgroundFiles.load("consensus-playground.js")).solution(set, { student: "s1" });
+  await assert.rejects(frame.locator("html").evaluate(solveByScript, SET), /students’ copy does not mark/);
   const { core } = await leave();
   assert.deepEqual([core.lesson_status, core.score.raw], ["failed", "33.33"]);
 });

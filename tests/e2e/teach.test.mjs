@@ -181,14 +181,31 @@ test("a course with one task opens on it, without menus", async (t) => {
   assertQuiet(page);
 });
 
-test("the HTML file of one practice set opens on it, and asks for the ID that its editor names", async (t) => {
+test("the HTML file of one practice set opens on it, asks for the ID that its editor names, and marks nothing", async (t) => {
   const lecturer = await open(t, { address: "?page=teach" });
   await openFile(lecturer, { version: 1, title: "Homework 5", practice: [SET] });
   await lecturer.getByLabel(/^Ask students for this ID/).fill("student number");
   await handOut(lecturer);
-  const page = await open(t, { url: pathToFileURL(write("set.html", await saveAs(lecturer, "One HTML file"))).href, offline: true });
+  await lecturer.getByText(/^A determined student can compute the answers/).waitFor();
+  const url = pathToFileURL(write("set.html", await saveAs(lecturer, "One HTML file"))).href;
+  const page = await open(t, { url, offline: true });
   await page.getByLabel("Your student number").waitFor();
   await hasMenus(page, []);
+
+  const link = headless("grade", write("set.json", JSON.stringify(SET)), "--solution", "--student", "ada").trim();
+  const noMarking = /A students’ copy does not mark homework/;
+  await page.goto(`${url}?page=marking`);
+  await says(page.getByRole("alert"), noMarking);
+  await page.goto(`${url}?page=teach`);
+  await headline(page, /^Teach with/);
+  assert.equal(await anchor(page, "Marking").count(), 0);
+  await openFile(page, `ada ${link}\n`);
+  await refused(page, noMarking);
+  const call = async (/** @type {[string, ...unknown[]]} */ [name, ...values]) =>
+    (await Reflect.get(globalThis, "playgroundFiles").load("consensus-playground.js"))[name](...values);
+  await assert.rejects(page.evaluate(call, ["grade", SET, link]), noMarking);
+  await assert.rejects(page.evaluate(call, ["gradeClass", SET, `ada ${link}\n`]), noMarking);
+  await assert.rejects(page.evaluate(call, ["solution", SET, { student: "ada" }]), noMarking);
   assertQuiet(page);
 });
 

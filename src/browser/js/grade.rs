@@ -5,9 +5,10 @@
 
 use super::options::Options;
 use super::{collection, js_error, read_text, read_text_or_json, table, to_js};
+use crate::browser::platform::address;
 use consensus_engine::learning::class;
 use consensus_presentation::homework::{Assignment, ClassList, Handout, Source, Student};
-use consensus_presentation::marks::{Submissions, columns, report, terminal};
+use consensus_presentation::marks::{Submissions, columns, report, terminal, words};
 use js_sys::Reflect;
 use serde_json::json;
 use std::cell::Cell;
@@ -83,7 +84,7 @@ export interface Mark extends Grade {
   status: "met" | "not-met" | "missing" | "unreadable" | "inconclusive" | "other-id";
   notes: string[];
   /** The reasons why the status alone does not settle the points. The notes explain them. */
-  flags: ("no-link" | "draft" | "late" | "changed" | "other-id" | "shared-id")[];
+  flags: ("no-link" | "draft" | "late" | "changed" | "other-id" | "shared-id" | "extension" | "unknown-status")[];
   /** Whether the lecturer has to decide on the points. */
   undecided: boolean;
   line: number;
@@ -147,6 +148,7 @@ pub fn grade_class(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] table: &JsValue,
     #[wasm_bindgen(unchecked_optional_param_type = "GradeClassOptions")] options: Option<JsValue>,
 ) -> Result<JsValue, JsError> {
+    reject_in_students_copy()?;
     let options = Options::new("gradeClass", options, GRADE_CLASS_OPTIONS)?;
     let source = read_source(file, &options)?;
     let bytes = table::bytes(table, "gradeClass expects the text of a table")?;
@@ -216,11 +218,20 @@ pub fn named_files(
     Ok(Source::named_files(&read_text_or_json(file, FILE_TYPE_ERROR)?))
 }
 
+/// Fails in a file that was handed out, where scripts could otherwise mark or solve its homework.
+fn reject_in_students_copy() -> Result<(), JsError> {
+    if address::is_students_copy() {
+        return Err(JsError::new(words::NOT_IN_STUDENTS_COPY));
+    }
+    Ok(())
+}
+
 /// Reads a homework file, and returns the assignment and the student selected by the options of `grade`.
 pub(super) fn read_assignment(
     file: &JsValue,
     options: Option<JsValue>,
 ) -> Result<(Assignment, Option<Student>), JsError> {
+    reject_in_students_copy()?;
     let options = Options::new("grade", options, &["student", "challenge", "files"])?;
     let source = read_source(file, &options)?;
     let challenge_id = options.string("challenge")?;

@@ -161,7 +161,7 @@ export interface Scenario {
   }>;
   /** The title. */
   title?: Field<string>;
-  /** `correct`, or the id of a broken variant: a version of the protocol with a deliberate bug. */
+  /** `correct`, or the id of a broken variant: a version of the protocol with a deliberate bug. A students' copy has an alias instead, which begins with `hidden-`. */
   variant?: Field<"accept-leaves-promise" | "accept-without-persist" | "ack-ld-before-fsync" | "acknowledge-before-fsync" | "adopt-late" | "answers-old-primary" | "any-nonce" | "any-value" | "as-published" | "broadcast-unsynced" | "change-before-commit" | "commit-ld-echoes" | "commit-older-term" | "commit-to-log-length" | "correct" | "count-messages" | "count-old-answers" | "count-per-value" | "decide-on-one" | "entries-before-term" | "epoch-before-history" | "executes-twice" | "fall-silent" | "first-quiet-round" | "gap-not-filled" | "gap-skipped" | "global-coin" | "half-may-fail" | "history-by-zxid" | "hole-in-diff" | "id-first" | "ignore-certificates" | "keep-tail" | "lease-ignores-drift" | "longest-log" | "majority-of-received" | "majority-quorum" | "no-acknowledgements" | "no-backoff" | "no-commit-round" | "no-fifo" | "no-gap-check" | "no-pre-vote" | "no-relay" | "no-tie-break" | "no-vote" | "one-exchange" | "one-round-less" | "order-of-arrival" | "own-only" | "own-value" | "promise-omits-chosen" | "promise-twice" | "promise-without-persist" | "propose-to-synced" | "quorum-of-2f" | "restart-numbers" | "sender-entry-only" | "sequenced-twice" | "tick-on-delivery" | "truncate-on-get-state" | "truncate-unconditionally" | "volatile-promise" | "volatile-round" | "volatile-term-and-vote" | "vote-ignores-log" | "wait-for-all" | "wiped-votes">;
   /** The version of the format. */
   version?: Field<1>;

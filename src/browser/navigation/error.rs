@@ -45,6 +45,8 @@ pub enum ActionError {
     DeckNotStored,
     #[error("{}", authoring::words::NO_DRAFT)]
     DraftNotStored,
+    #[error("{}", marks::words::NOT_IN_STUDENTS_COPY)]
+    MarkingInStudentsCopy,
     #[error("{}", marks::words::NOT_STORED)]
     ProgressNotStored,
     /// A text in a draft is invalid. The message comes from `texts::lesson_mistake` or `texts::deck_mistake`.

@@ -51,6 +51,13 @@ pub fn packed_course() -> Option<web_sys::Element> {
     document().query_selector(selector).ok()?
 }
 
+/// Returns whether this program runs in a file that was handed out to students. A worker and Node have no such file.
+pub fn is_students_copy() -> bool {
+    let Some(document) = web_sys::window().and_then(|window| window.document()) else { return false };
+    // An export puts its own files into the head. The playground's files are in the body.
+    matches!(document.query_selector("head > script[data-file]"), Ok(Some(_)))
+}
+
 fn query_and_fragment() -> String {
     let location = window().location();
     location.search().unwrap_or_default() + &location.hash().unwrap_or_default()

@@ -250,6 +250,9 @@ fn stage_pane(run: &Run, learn: &LearnState, state: &ScreenState, fits_window: b
 /// embed has no space for the rule, so there it `is_folded`.
 fn broken_rule(run: &Run, is_folded: bool) -> Html {
     let scenario = &run.scenario;
+    if scenario.hides_variant() {
+        return html! { <p class="left-out" id="variant"><b>{ BROKEN_VARIANT }</b></p> };
+    }
     let Some(variant) = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant) else {
         return html! {};
     };

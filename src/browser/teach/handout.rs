@@ -177,6 +177,9 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
                     </p>
                 }
             </div>
+            if !source.assignments.is_empty() {
+                <p id="computable">{ words::CAN_BE_COMPUTED }</p>
+            }
             if !is_single_item(material) {
                 <p class="remark">{ outline::words::internal::TITLE_KEEPS_PROGRESS }</p>
             }

@@ -77,6 +77,14 @@ fn copy_form(cx: &AppContext, built_in_course: Option<&Course>) -> Html {
 
 /// Renders the page on which the lecturer opens a table of students' answers for marking.
 pub fn marking(cx: &AppContext) -> Html {
+    if address::is_students_copy() {
+        return html! {
+            <section class="lessons">
+                <h1>{ words::NOT_OPENED }</h1>
+                <p class="lead" role="alert">{ marks::words::NOT_IN_STUDENTS_COPY }</p>
+            </section>
+        };
+    }
     html! {
         <section class="lessons">
             <h1>{ words::MARKING }</h1>

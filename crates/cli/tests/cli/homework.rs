@@ -3,6 +3,7 @@
 
 use super::*;
 use consensus_engine::learning::Challenge;
+use consensus_engine::learning::internal::Stamp;
 use consensus_engine::scenario::link;
 use consensus_presentation::homework::{Instances, Sheet, Student, id_key, instance, student_of};
 use std::rc::Rc;
@@ -68,7 +69,63 @@ fn no_handout_of_a_shipped_challenge_reveals_its_solution() {
         let student_copy = Challenge::from_json(&student_copy.to_string()).unwrap();
         let run = student_copy.open().unwrap().recording();
         assert!(consensus_engine::learning::grade::belongs(&full, &run), "{id}");
+        assert_eq!(Stamp::of(&student_copy).version, Stamp::of(&full).version, "{id}");
         assert!(student_copy.solved().is_err() && student_copy.help.withhold_solution, "{id}");
+    }
+}
+
+#[test]
+fn neither_a_handout_nor_its_links_name_the_broken_variant() {
+    let (collection, notices) = handout(&repository("www/lessons/collection.json"));
+    assert!(!notices.contains("names its broken variant"), "{notices}");
+    let groups = collection["challenges"].as_array().unwrap();
+    let mut checked = 0;
+    for json in groups.iter().flat_map(|group| group["challenges"].as_array().unwrap()) {
+        let path = challenge(json["id"].as_str().unwrap());
+        let full = Challenge::try_from_json(&json_of(&path).to_string()).unwrap();
+        let variants = full.scenario.protocol.variants;
+        let Some(variant) = variants.iter().find(|variant| variant.id == full.scenario.variant) else { continue };
+        let student_copy = Challenge::try_from_json(&json.to_string()).unwrap();
+        let mut answer = full.try_solved().unwrap();
+        let answer_with_name = answer.clone();
+        answer.scenario = student_copy.scenario.clone();
+        let link = link::try_encode(&answer).unwrap();
+
+        let payload = link::unpack(&link::best(&link).unwrap()).unwrap();
+        let printed = ["run", "trace"].map(|command| outcome(&[command, &link]).1);
+        for text in [json.to_string(), payload.to_string()].into_iter().chain(printed) {
+            assert!(text.contains("hidden-"), "{path}: {text:.300}");
+            assert!([variant.id, variant.title, variant.rule].iter().all(|name| !text.contains(name)), "{path}");
+        }
+        // Links from handouts with and without the name are marked by either copy.
+        for task in [&full, &student_copy] {
+            for answer in [&link::try_decode(&link).unwrap().0, &answer_with_name] {
+                assert!(consensus_engine::learning::grade(task, answer).met, "{path}");
+            }
+        }
+        checked += 1;
+    }
+    assert!(checked >= 19, "{checked}");
+
+    // Files that have been handed out depend on this alias.
+    let mut own = json_of(&challenge("paxos-second-value"));
+    own["id"] = json!("paxos-own-value");
+    let (json, notices) = handout(&file("named-variant.json", own.to_string()));
+    assert_eq!(json["scenario"]["variant"], "hidden-29d16c22");
+    assert!(notices.contains("names its broken variant"), "{notices}");
+}
+
+#[test]
+fn the_students_copy_of_a_practice_set_has_no_solution_but_is_marked() {
+    let set: Value = SET.parse().unwrap();
+    for own in [set.clone(), json!({"version": 1, "title": "Week", "practice": [set]})] {
+        let own = file("own-set.json", own.to_string());
+        let (student_copy, notices) = handout(&own);
+        assert!(notices.contains("A determined student can compute the answers"), "{notices}");
+        let student_copy = file("set-for-students.json", student_copy.to_string());
+        assert!(run_err(&["grade", &student_copy, "--solution", "--student", "ada"]).contains("students’ copy"));
+        let table = format!("ID,Link\nada,{}\n", solution(&own, "ada"));
+        assert_eq!(statuses(&marks(&student_copy, "set-class.csv", table)), ["met"]);
     }
 }
 

@@ -174,7 +174,8 @@ pub fn try_grade_claim(challenge: &Challenge, threads: usize) -> Result<Grade, C
     claim.try_examine(&challenge.scenario, threads).map(Grade::from)
 }
 
-/// Names a field in which the two scenarios differ. Ignores descriptive text, the opening time, and a later stop time.
+/// Names a field in which the two scenarios differ. Ignores descriptive text, the opening time, a later stop time, and
+/// whether the variant is hidden.
 ///
 /// These fields do not affect the events, so they are overwritten with the wanted values before comparing.
 fn differing_field(wanted: &Scenario, submitted: &Scenario) -> Option<String> {
@@ -184,6 +185,9 @@ fn differing_field(wanted: &Scenario, submitted: &Scenario) -> Option<String> {
         opens_at_us: wanted.opens_at_us,
         ..submitted.clone()
     };
+    if submitted.variant_id() == wanted.variant_id() {
+        submitted.variant = wanted.variant;
+    }
     if submitted.stop.at_us > wanted.stop.at_us && wanted.stop.at_us.is_some() {
         submitted.stop.at_us = wanted.stop.at_us;
     }

@@ -40,7 +40,7 @@ pub const KINDS: &[&str] = &[
 /// The maximum number of questions in a set.
 pub const MOST_QUESTIONS: usize = 50;
 
-const FIELDS: &[&str] = &["$schema", "version", "id", "title", "questions", "pass", "student_id"];
+const FIELDS: &[&str] = &["$schema", "version", "id", "title", "questions", "pass", "student_id", "handout"];
 
 /// Practice questions as homework. The set names their kinds, and each student gets different questions.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,6 +56,8 @@ pub struct PracticeSet {
     pub pass: usize,
     /// The ID that students are asked for, such as "student number".
     pub student_id: Option<String>,
+    /// Whether the set was read from a students' copy.
+    pub handout: bool,
 }
 
 impl PracticeSet {
@@ -78,10 +80,12 @@ impl PracticeSet {
         let title = read_text(&object, "title", MAX_TITLE_CHARS)?;
         let pass = object.try_integer("pass", "a number of right answers", 1, count as u64)?;
         let pass = pass.map_or(count, |pass| pass as usize);
-        Ok(PracticeSet { id, title, questions, pass, student_id: read_student_id(&object)? })
+        let handout = object.try_optional("handout", "true or false", Value::as_bool)?.unwrap_or(false);
+        Ok(PracticeSet { id, title, questions, pass, student_id: read_student_id(&object)?, handout })
     }
 
-    /// Serialises the set in the format that [`PracticeSet::try_read`] accepts.
+    /// Serialises the set in the format that [`PracticeSet::try_read`] accepts. Omits `handout`, which earlier
+    /// releases reject in a link.
     pub fn to_value(&self) -> Value {
         let mut json =
             json!({"version": 1, "id": self.id, "title": self.title, "questions": self.questions, "pass": self.pass});

@@ -38,10 +38,11 @@ impl Stamp {
     /// Returns the stamp of a challenge.
     pub fn of(challenge: &Challenge) -> Stamp {
         let instances = challenge.personal.as_ref().map(|personal| personal.instances);
-        // Descriptive text and per-student seeds must not affect the version.
+        // Descriptive text, per-student seeds and hiding the variant must not affect the version.
         let normalized = |scenario: &Scenario| {
             let seed = if instances.is_some() { 0 } else { scenario.seed };
-            Scenario { title: String::new(), watch: String::new(), seed, ..scenario.clone() }.to_value()
+            let variant = scenario.variant_id();
+            Scenario { title: String::new(), watch: String::new(), seed, variant, ..scenario.clone() }.to_value()
         };
         let Limits { interventions, crashes, late_us } = challenge.limits;
         let kept_assumptions: Vec<_> = Assumption::names()

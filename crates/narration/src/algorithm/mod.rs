@@ -165,6 +165,7 @@ impl Algorithm {
         let code = scenario.protocol.pseudocode()?;
         let mut explanation = event.and_then(|event| session.explain(event));
         let mut setup = scenario.setup();
+        let access = if scenario.hides_variant() { Access::Concealed } else { access };
         // Both a struck-out line and the reasons for a step would reveal the missing rule.
         if access == Access::Concealed {
             setup.variant = CORRECT;

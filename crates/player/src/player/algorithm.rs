@@ -27,6 +27,7 @@ impl Player {
     /// Returns how much of the pseudocode the current challenge lets the visitor see and change.
     fn access(&self) -> Access {
         match &self.task.challenge {
+            None if self.session.scenario().hides_variant() => Access::Concealed,
             None => Access::Full,
             Some(challenge) if !is_broken_variant(&challenge.scenario) => Access::Fixed,
             Some(_) => Access::Concealed,

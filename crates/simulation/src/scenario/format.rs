@@ -22,7 +22,8 @@ pub struct Scenario {
     pub watch: String,
     /// The protocol that every node runs.
     pub protocol: &'static AnyProtocol,
-    /// `correct`, or the id of a deliberately broken variant of the protocol.
+    /// `correct`, or the id of a deliberately broken variant of the protocol, or [an alias](Scenario::hide_variant) of
+    /// that id.
     pub variant: &'static str,
     /// The number of nodes, 1 to 25.
     pub nodes: u8,

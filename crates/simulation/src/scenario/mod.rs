@@ -22,6 +22,7 @@ mod field_error;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod fields;
 pub mod format;
+mod hidden_variant;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod json;
 mod json_mistakes;

@@ -26,7 +26,7 @@ impl Scenario {
     pub fn setup(&self) -> Setup<'_> {
         Setup {
             nodes: usize::from(self.nodes),
-            variant: self.variant,
+            variant: self.variant_id(),
             given: &self.settings,
             declared: self.protocol.settings,
             delta: (self.network.model == Model::Synchronous).then_some(self.network.delta_us),

@@ -7,6 +7,7 @@ pub use super::script::moment;
 use super::error::ScenarioError;
 use super::fields::{Object, keyword_for, probability};
 use super::format::{Clients, Disk, Links, Model, Network, Scenario, Scheduler, StateMachine, Step, Stop, bounds};
+use super::hidden_variant;
 use super::json::{self, Path, unsigned};
 use super::loader::Lookup;
 use super::names::Names;
@@ -188,6 +189,12 @@ fn read_protocol(scenario: &Object<'_>, lookup: Lookup<'_>) -> Result<&'static A
 
 /// Reads which variant of the protocol to run: the correct one, or a deliberately broken one.
 fn read_variant(scenario: &Object<'_>, protocol: &'static AnyProtocol) -> Result<&'static str, ScenarioError> {
+    if let Some(name) = scenario.get("variant").and_then(Value::as_str).filter(|name| hidden_variant::is_alias(name)) {
+        let mut aliases = protocol.variants.iter().filter_map(|variant| hidden_variant::alias(variant.id));
+        if let Some(alias) = aliases.find(|alias| *alias == name) {
+            return Ok(alias);
+        }
+    }
     let mut variants = vec![("correct", "correct")];
     variants.extend(protocol.variants.iter().map(|variant| (variant.id, variant.id)));
     Ok(scenario.try_word("variant", &variants)?.unwrap_or("correct"))

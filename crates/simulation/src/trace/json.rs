@@ -75,6 +75,9 @@ impl Writer<'_> {
         let has_peer = is_about_link(event.kind) && event.peer != event.node;
         let has_cause = event.cause < traced.number;
         let timer_name = if traced.timer.is_some() { self.timers.get(usize::from(event.aux)) } else { None };
+        // The rules of a broken variant describe how it departs from the protocol.
+        let hides_variant = self.world.scenario().hides_variant();
+        let shown_rules = traced.rules.iter().filter(|applied| !hides_variant || applied.rule.variant.is_none());
 
         without_empty(json!({
             "event": traced.number,
@@ -86,7 +89,7 @@ impl Writer<'_> {
             "message": traced.message.as_ref().map(|message| self.message(message)),
             "timer": timer_name,
             "request": traced.request.map(|command| self.command(command)),
-            "rules": Json::from_iter(traced.rules.iter().map(|rule| self.rule(rule))),
+            "rules": Json::from_iter(shown_rules.map(|rule| self.rule(rule))),
             "facts": Json::from_iter(facts),
             "writes": (writes > 0).then_some(writes),
             "durable": traced.durable,

@@ -12,13 +12,19 @@ use consensus_engine::simulation::World;
 /// The id of the variant that keeps all rules.
 pub const CORRECT: &str = "correct";
 
+/// The text in place of the rule that a hidden variant omits.
+const HIDDEN_RULE: &str = "Not shown, because this run is homework.";
+
 /// Returns whether a scenario runs a variant that leaves out a rule.
 pub fn is_broken_variant(scenario: &Scenario) -> bool {
     scenario.variant != CORRECT
 }
 
-/// Returns a description of the rule that the scenario's variant omits.
+/// Returns a description of the rule that the scenario's variant omits, or a placeholder if the variant is hidden.
 pub fn missing_rule(scenario: &Scenario) -> Option<&'static str> {
+    if scenario.hides_variant() {
+        return Some(HIDDEN_RULE);
+    }
     scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant).map(|variant| variant.rule)
 }
 

@@ -3,6 +3,7 @@
 use super::Section::{self, Build, Explore, Learn, Play, Teach};
 use super::{Feature, words};
 use crate::browser::library::courses;
+use crate::browser::platform::address;
 use crate::route::{Destination, Dialog, Filter, Layout, Page, Pane, Route};
 use consensus_figures::message_log;
 use consensus_narration::details::Details;
@@ -318,7 +319,7 @@ fn build_features() -> Vec<Feature> {
 }
 
 fn teach_features() -> Vec<Feature> {
-    vec![
+    let mut features = vec![
         Feature::tab(
             Teach,
             "Plans",
@@ -375,5 +376,9 @@ fn teach_features() -> Vec<Feature> {
             "Put a live run into course notes or slides with two lines of HTML.",
             "embed iframe element",
         ),
-    ]
+    ];
+    if address::is_students_copy() {
+        features.retain(|feature| feature.route != Page::Marking.into());
+    }
+    features
 }

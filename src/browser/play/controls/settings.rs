@@ -216,7 +216,7 @@ impl Form<'_> {
         html! {
             <fieldset>
                 <legend>{ words::PROTOCOL }</legend>
-                if !info.variants.is_empty() {
+                if !info.variants.is_empty() && !self.draft.hides_variant() {
                     { self.select(words::VARIANT, &names, chosen, move |next, index| next.variant = ids[index]) }
                 }
                 { self.preset() }

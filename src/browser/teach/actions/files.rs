@@ -23,6 +23,7 @@ use crate::browser::navigation::error::ActionError;
 use crate::browser::navigation::router::navigate;
 use crate::browser::navigation::sections;
 use crate::browser::navigation::state::{Screen, ScreenState};
+use crate::browser::platform::address;
 use crate::browser::platform::context::AppContext;
 use crate::browser::play::actions::screens::{open_run_file, visit_screen, visit_with};
 use crate::browser::teach::single_file;
@@ -166,6 +167,9 @@ fn open_in_editor(cx: &AppContext, text: &str) -> Result<(), ActionError> {
 
 /// Marks a table of students' submissions, and shows the marks.
 async fn open_submissions(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionError> {
+    if address::is_students_copy() {
+        return Err(ActionError::MarkingInStudentsCopy);
+    }
     let table = Table::try_read(bytes)?;
     // If the course fails to load, challenges opened from files are enough for marking.
     let course = courses::with_site_edits(load_course(cx).await.unwrap_or_default()).await;

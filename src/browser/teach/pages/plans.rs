@@ -68,7 +68,7 @@ fn plan_list(index: &Value) -> Html {
             <p class="lead">{ words::TEACH_NOTE }</p>
             <ul class="ways plans">{ for index.as_array().into_iter().flatten().map(plan_card) }</ul>
             <p class="foot soft">{ words::UNDER_SHARE }</p>
-            if !address::on_disk() {
+            if !address::on_disk() && !address::is_students_copy() {
                 <Download />
             }
         </section>

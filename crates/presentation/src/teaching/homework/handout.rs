@@ -8,7 +8,9 @@
 
 use super::source::challenges;
 use super::{Assignment, HandoutError, Instances, Source, Student, words};
+use crate::teaching::collection::Part;
 use consensus_engine::learning::challenge::{SOLUTION_FIELDS, Solution};
+use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::learning::{Challenge, grade};
 use consensus_engine::scenario::{Scenario, json};
 use serde_json::{Map, Value};
@@ -22,6 +24,8 @@ pub struct Handout {
     entries: Vec<ChallengeEntry>,
     /// The students on the class list. Empty if there is no list.
     class: Vec<Student>,
+    /// Whether the file has a challenge or a practice set.
+    has_assignments: bool,
 }
 
 /// One challenge of the handout, and the state of the search for its seeds.
@@ -60,7 +64,12 @@ impl Handout {
                 last_assigned: BTreeMap::new(),
             });
         }
-        Ok(Handout { json: source.json.clone(), entries, class: Vec::new() })
+        Ok(Handout {
+            json: source.json.clone(),
+            entries,
+            class: Vec::new(),
+            has_assignments: !source.assignments.is_empty(),
+        })
     }
 
     /// Sets the students who should each get a different seed. Keeps the instances that have already been found.
@@ -108,18 +117,34 @@ impl Handout {
                 *fields = entry.handout_fields(fields, keep_hints, &self.class);
             }
         }
+        label_practice_sets(&mut file);
         file.as_object().map(json::file).unwrap_or_default()
     }
 
     /// Returns the notices that the lecturer should read before distributing the handout.
     pub fn notices(&self) -> Vec<String> {
-        let mut notices: Vec<String> =
-            self.entries.iter().flat_map(|entry| entry.notices(!self.class.is_empty())).collect();
+        let mut notices = self.challenge_notices();
+        if self.has_assignments {
+            notices.push(words::CAN_BE_COMPUTED.to_owned());
+        }
         let has_lessons = self.json.get("steps").is_some() || self.json.get("groups").is_some();
         if has_lessons {
             notices.push(words::LESSONS_STAY.to_owned());
         }
         notices
+    }
+
+    /// Returns the notices about individual challenges.
+    pub(crate) fn challenge_notices(&self) -> Vec<String> {
+        self.entries.iter().flat_map(|entry| entry.notices(!self.class.is_empty())).collect()
+    }
+}
+
+/// Labels each practice set in `file` as a students' copy, for which no solution is printed.
+pub(crate) fn label_practice_sets(file: &mut Value) {
+    let sets = if PracticeSet::resembles(file) { vec![file] } else { Part::Practice.items_mut(file) };
+    for set in sets.into_iter().filter_map(Value::as_object_mut) {
+        set.insert("handout".to_owned(), true.into());
     }
 }
 
@@ -162,9 +187,10 @@ impl ChallengeEntry {
                 fields.insert(name.clone(), value.clone());
             }
         }
-        // The scenario's name, title and description could reveal the solution, so inline it without them.
+        // The scenario's name, title, description and variant could reveal the solution, so inline it without them.
         let authored = &self.challenge.scenario;
-        let scenario = Scenario { title: String::new(), watch: String::new(), ..authored.clone() };
+        let mut scenario = Scenario { title: String::new(), watch: String::new(), ..authored.clone() };
+        scenario.hide_variant();
         fields.insert("scenario".to_owned(), scenario.to_value());
         fields.insert("handout".to_owned(), true.into());
         if !self.seeds.is_empty() {
@@ -209,6 +235,16 @@ impl ChallengeEntry {
         self.class_seeds.push(seed.unwrap_or(self.instance_seed(index)));
     }
 
+    /// Returns whether the author's own texts contain the name or the rule of the broken variant.
+    fn names_variant(&self) -> bool {
+        let Challenge { id, title, mission, scenario, .. } = &*self.challenge;
+        let texts = format!("{id}\n{title}\n{mission}").to_lowercase();
+        let variants = scenario.protocol.variants.iter().filter(|variant| variant.id == scenario.variant_id());
+        variants
+            .flat_map(|variant| [variant.id, variant.title, variant.rule])
+            .any(|name| texts.contains(&name.to_lowercase()))
+    }
+
     fn notices(&self, has_class: bool) -> Vec<String> {
         let impossible = matches!(self.challenge.solution, Solution::Impossible { .. });
         let summary = match &self.instances {
@@ -223,6 +259,9 @@ impl ChallengeEntry {
         if has_class && self.seed_count() > 0 {
             let distinct_seeds = BTreeSet::from_iter(&self.class_seeds).len();
             notices.push(words::class_instances(distinct_seeds, self.class_seeds.len()));
+        }
+        if self.names_variant() {
+            notices.push(words::NAMES_VARIANT.to_owned());
         }
         if impossible {
             notices.push(words::CLAIMS.to_owned());

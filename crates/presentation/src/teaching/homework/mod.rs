@@ -16,6 +16,7 @@ pub mod words;
 pub use class_list::ClassList;
 pub use error::{HandoutError, SourceError, StudentIdError};
 pub use handout::Handout;
+pub(crate) use handout::label_practice_sets;
 pub use instances::{Instances, instance, student_of};
 pub use sheet::Sheet;
 pub use source::{Assignment, Load, Source};

@@ -54,10 +54,13 @@ pub const EMBED_FOLDER: &str = "Put the playground’s site beside that page, in
 pub const NO_STUDENTS: &str = "the file has no student IDs; put one on each line, or name their column";
 pub const PROGRESS: &str = "the file is saved progress, which only the page reads";
 pub const LESSONS_STAY: &str = "Lessons are not marked, so they keep their answers and the solutions of their tasks.";
+pub const CAN_BE_COMPUTED: &str =
+    "A determined student can compute the answers with a full playground, so give these marks a modest weight.";
 
 // Notices that are appended to the title of a challenge.
 pub const ALREADY_A_HANDOUT: &str = "is a students’ copy already, and stays as it is.";
 pub const NOT_PERSONAL: &str = "is the same for all students, and a link does not show who made it. To change that, give each student a run of their own in its editor, or add \"personal\": true to its file.";
+pub const NAMES_VARIANT: &str = "names its broken variant in its id, title or task, which students can read.";
 pub const CLAIMS: &str =
     "is impossible, which only your own file knows. Mark the links: a SCORM package cannot pass a claim.";
 

@@ -13,7 +13,7 @@ use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::claim::Claim;
 use consensus_engine::learning::class::{CLAIM, Mark, Role, Row, Table};
 use consensus_engine::learning::grade::{Grade, grade, try_grade_claim};
-use consensus_engine::learning::{Challenge, ClaimError};
+use consensus_engine::learning::{Challenge, ClaimError, SolutionError};
 use consensus_engine::scenario::{Recording, link};
 use serde_json::{Value, json};
 
@@ -56,6 +56,9 @@ pub fn solution(assignment: &Assignment, student: Option<Student>) -> Result<Str
         student.ok_or(InputError::Refused("each student has another solution; name one with --student ID".to_owned()));
     let challenge = match assignment {
         Assignment::Challenge(challenge) => challenge,
+        Assignment::Practice(set) if set.handout => {
+            return Err(InputError::Refused(SolutionError::Handout.to_string()));
+        }
         Assignment::Practice(set) => return Ok(Sheet::new(set.clone(), Some(student?)).solved().link()),
     };
     if matches!(challenge.solution, Solution::Impossible { .. }) {

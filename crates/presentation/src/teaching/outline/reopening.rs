@@ -60,11 +60,15 @@ fn single_item_course(part: Part, item: Value) -> Result<Value, CourseError> {
 /// Entries are linked again to the `drafts` that they came from, and a handout regains its solution if a draft has it.
 /// If the course itself is among the drafts, the result has the file that [`find_existing_draft`] returns.
 pub fn try_reopen(text: &str, drafts: Drafts<'_>) -> Result<Draft, CourseError> {
-    let file = match json::try_parse(text.as_bytes()) {
+    let mut file = match json::try_parse(text.as_bytes()) {
         // A course with only scenarios looks like a slide deck. Treat it as a course here.
         Ok(file) if Part::of(&file) == Some(Part::Deck) => validate_course(text, file)?,
         _ => try_course_of(text)?,
     };
+    // The students' copy of a practice set differs from the lecturer's only in this label.
+    for set in Part::Practice.items_mut(&mut file).into_iter().filter_map(Value::as_object_mut) {
+        set.shift_remove("handout");
+    }
     let known_entries = entries_in(drafts);
     let mut draft = Draft::new(Kind::Course, file);
     let mut outline = Outline::read(&draft);

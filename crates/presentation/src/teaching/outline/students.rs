@@ -69,12 +69,13 @@ impl StudentsCopy {
     /// Returns the copy as JSON, with or without `hints`. Fails if the result is not a valid course.
     /// Before the first [`StudentsCopy::advance`], all students get the same run.
     pub fn try_text(&self, hints: bool) -> Result<String, DocumentError> {
+        let mut file = self.file.clone();
+        homework::label_practice_sets(&mut file);
         match (Part::of(&self.file), self.handouts.first()) {
             (Some(Part::Challenge), Some(handout)) => return Ok(handout.text(hints)),
-            (Some(Part::Lesson | Part::Practice), _) => return Ok(self.file.to_string()),
+            (Some(Part::Lesson | Part::Practice), _) => return Ok(file.to_string()),
             _ => {}
         }
-        let mut file = self.file.clone();
         let challenges = Part::Challenge.items_mut(&mut file).into_iter().filter(|item| item.is_object());
         for (item, handout) in challenges.zip(&self.handouts) {
             *item = json::try_parse(handout.text(hints).as_bytes())?;
@@ -86,7 +87,7 @@ impl StudentsCopy {
 
     /// Returns the warnings that the lecturer should read before handing out the copy.
     pub fn notices(&self) -> Vec<String> {
-        let mut notices: Vec<String> = self.handouts.iter().flat_map(Handout::notices).collect();
+        let mut notices: Vec<String> = self.handouts.iter().flat_map(Handout::challenge_notices).collect();
         if !embedded_items(&self.file, Part::Lesson).is_empty() {
             notices.push(homework::words::LESSONS_STAY.to_owned());
         }

@@ -211,7 +211,7 @@ impl World {
     /// Returns whether the run uses a protocol variant that deliberately breaks a liveness property.
     fn variant_breaks_liveness(&self) -> bool {
         let protocol = self.scenario.protocol;
-        let variant = protocol.variants.iter().find(|variant| variant.id == self.scenario.variant);
+        let variant = protocol.variants.iter().find(|variant| variant.id == self.scenario.variant_id());
         variant.and_then(|variant| Name::of(variant.breaks)).is_some_and(|name| name.liveness(protocol.problem))
     }
 

@@ -170,8 +170,9 @@ fn reason_for_estimate(
         nodes.len()
     };
     // This deliberately broken variant adopts a value only when it has enough proposals to decide it.
-    let never_adopts =
-        VARIANTS.iter().any(|variant| variant.id == world.scenario().variant && variant.broken == Broken::AdoptLate);
+    let never_adopts = VARIANTS
+        .iter()
+        .any(|variant| variant.id == world.scenario().variant_id() && variant.broken == Broken::AdoptLate);
     if proposer_count(0) + proposer_count(1) > 0 && !never_adopts { Reason::Majority } else { Reason::Coin }
 }
 

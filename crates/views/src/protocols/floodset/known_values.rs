@@ -120,8 +120,9 @@ impl Knowledge {
 /// Replays the recorded states into one history per node.
 fn node_histories(perspective: &Perspective<'_>, cluster: &Cluster, past: &Past) -> Vec<Flooding> {
     let world = perspective.world();
-    let relays =
-        !VARIANTS.iter().any(|variant| variant.id == world.scenario().variant && variant.broken == Broken::OwnOnly);
+    let relays = !VARIANTS
+        .iter()
+        .any(|variant| variant.id == world.scenario().variant_id() && variant.broken == Broken::OwnOnly);
     let mut histories = vec![Flooding { relays, ..Flooding::default() }; cluster.nodes.len()];
     for state in past.known(perspective) {
         histories[state.node.index()].record(state, &world.trace().events[state.event as usize]);
