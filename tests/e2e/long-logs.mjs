@@ -35,14 +35,14 @@ async function onThePage(file) {
   await page.locator(".log-events").waitFor();
   const started = performance.now();
   await page.locator(".message-log input[type=file]").setInputFiles(file);
-  await page.waitForFunction(() => document.querySelector("h1").textContent.includes("breaks no rule"));
+  await page.waitForFunction(() => document.querySelector("h1").textContent.includes("No broken rule was found."));
   console.log(`100,000 messages (${megabytes(statSync(file).size)}) open on the page in ${seconds(started)}; the target is 2 s`);
   await stage.tearDown();
 }
 
 async function natively(file) {
   const started = performance.now();
-  const child = spawn(fileURLToPath(new URL("../../target/release/headless", import.meta.url)), ["audit", "--require-complete", file]);
+  const child = spawn(fileURLToPath(new URL("../../target/release/headless", import.meta.url)), ["audit", file]);
   let peak = 0;
   const look = () => (peak = Math.max(peak, 1024 * (/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, "utf8"))?.[1] ?? 0)));
   const watch = process.platform === "linux" && setInterval(look, 20);

@@ -46,8 +46,8 @@ impl Reason {
     fn remedy(self) -> Option<&'static str> {
         Some(match self {
             Reason::Damaged => {
-                "Print each event as one line of JSON, in one call. Killing a process can also cut a line off: \
-                 remove that line if it is the last one, and otherwise repeat the run."
+                "Print each event as one line of JSON, in one call. Killing a process can also cut a line off; if so, \
+                 repeat the run."
             }
             Reason::UnknownKind => {
                 "Use the kinds send, receive, start, restart, crash, commit and members, or say what yours mean."
@@ -83,32 +83,58 @@ pub(super) struct Location {
 struct Group {
     lines: usize,
     first: Location,
-    last: Location,
     example: String,
 }
 
-/// The number and the range of the lines that may hold events, but were not understood.
+/// The number and the first of the lines that may hold events, but were not understood.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct UnreadLines {
     pub lines: usize,
     pub first: Location,
-    pub last: Location,
 }
 
 /// Counts the lines of all files, and groups the unused ones by reason.
 #[derive(Debug, Default)]
 pub(super) struct Accounting {
-    pub total: usize,
+    total: usize,
     unused: BTreeMap<Reason, Group>,
+    /// See [`Accounting::last_gap`].
+    last_gap: Option<Location>,
+    /// The damaged line that follows the latest event of the current file, and so may be its cut-off ending.
+    damaged_ending: Option<Location>,
 }
 
 impl Accounting {
     /// Counts `lines` lines that begin at `location` as unused.
     pub fn skip(&mut self, reason: Reason, location: Location, lines: usize, text: &str) {
-        let new_group = || Group { lines: 0, first: location, last: location, example: excerpt(text) };
+        let new_group = || Group { lines: 0, first: location, example: excerpt(text) };
         let group = self.unused.entry(reason).or_insert_with(new_group);
         group.lines += lines;
-        group.last = Location { line: location.line + lines.saturating_sub(1) as u32, ..location };
+
+        if reason.is_unread() {
+            self.continue_file();
+            let last = Location { line: location.line + lines.saturating_sub(1) as u32, ..location };
+            if reason == Reason::Damaged {
+                self.damaged_ending = Some(last);
+            } else {
+                self.last_gap = self.last_gap.max(Some(last));
+            }
+        }
+    }
+
+    /// Records that the current file has another event, so that an earlier damaged line is not its ending.
+    pub fn continue_file(&mut self) {
+        self.last_gap = self.last_gap.max(self.damaged_ending.take());
+    }
+
+    pub fn end_file(&mut self, lines: usize) {
+        self.total += lines;
+        self.damaged_ending = None;
+    }
+
+    /// Returns the last unread line, apart from a damaged last event of a file, as a killed process leaves it.
+    pub fn last_gap(&self) -> Option<Location> {
+        self.last_gap
     }
 
     fn used(&self) -> usize {
@@ -123,7 +149,6 @@ impl Accounting {
         let groups = self.unused.iter().filter(|(reason, _)| reason.is_unread()).map(|(_, group)| group);
         Some(UnreadLines {
             first: groups.clone().map(|group| group.first).min()?,
-            last: groups.clone().map(|group| group.last).max()?,
             lines: groups.map(|group| group.lines).sum(),
         })
     }

@@ -22,17 +22,20 @@ pub(super) fn guess_lost_event(text: &str) -> Option<Gap> {
     if !text.contains(['"', '\'']) && !text.contains("kind") && !text.contains("Kind") {
         return None;
     }
+    let has_node_in_json = text.contains("\"node\":") || text.contains("\"nid\":");
     // Also recognise JSON that is escaped in a string, and the way in which Python prints a dict.
     let text = text.to_ascii_lowercase().replace(['\\', ' '], "").replace('\'', "\"");
     let has = |keys: &[&str]| keys.iter().any(|key| text.contains(key));
     let mut kinds = text.split("kind").skip(1).filter_map(|rest| rest.strip_prefix([':', '=']));
     let has_unquoted_kind =
         kinds.any(|rest| KIND_MEANINGS.iter().any(|kind| rest.trim_start_matches('"').starts_with(kind)));
+    let has_quoted_kind = KIND_MEANINGS.iter().any(|kind| text.contains(&format!(":\"{kind}")));
+    let has_node = has_node_in_json || (has(&["\"node\":", "\"nid\":"]) && has_quoted_kind);
     if has(&["\"fields\":", "\"from\":", "\"to\":", "\"body\":", "\"src\":", "\"dest\":"]) {
         Some(Gap::Message)
     } else if has(&["\"kind\":\"commit\""]) {
         Some(Gap::Commit)
-    } else if has_unquoted_kind || has(&["\"kind\"", "\"event\"", "\"node\":", "\"nid\":"]) {
+    } else if has_unquoted_kind || has_node || has(&["\"kind\":", "\"event\":"]) {
         Some(Gap::Any)
     } else {
         None
@@ -41,7 +44,13 @@ pub(super) fn guess_lost_event(text: &str) -> Option<Gap> {
 
 /// Returns whether `text`, which is not JSON, is the beginning or the end of an object.
 pub(super) fn is_fragment(text: &str) -> bool {
-    let is_beginning = text.split_once("{\"").is_some_and(|(_, rest)| rest.contains("\":") || !rest.contains(','));
+    let is_unclosed = text.matches('{').count() > text.matches('}').count();
+    let ends_in_first_key =
+        |opening| is_unclosed && text.split_once(opening).is_some_and(|(_, rest)| !rest.contains(','));
+    let has_member = text.split_once("{\"").is_some_and(|(_, rest)| rest.contains("\":"));
+    // At most a timestamp precedes the brace. After a name, it begins a block of code or a printed structure.
+    let is_lone_brace = text.trim_end().ends_with('{') && !text.contains(char::is_alphabetic) && !text.starts_with(',');
+    let is_beginning = has_member || is_lone_brace || ends_in_first_key("{\"") || ends_in_first_key("{'");
     is_beginning || (is_second_half(text) && text.contains("\":"))
 }
 

@@ -89,6 +89,30 @@ pub struct Audit {
     pub checked: Vec<&'static str>,
     /// Explains which rules were not fully checked, and what the log would need for a full check.
     pub unchecked: Vec<String>,
+    /// Whether every event was read and checked, without a suspicion. A rule without any events needs no check.
+    pub is_complete: bool,
+}
+
+impl Audit {
+    pub fn verdict(&self) -> Verdict {
+        if self.finding.is_some() {
+            Verdict::Violated
+        } else if self.is_complete {
+            Verdict::Passed
+        } else {
+            Verdict::Inconclusive
+        }
+    }
+}
+
+/// The overall result of an [`Audit`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Verdict {
+    Passed,
+    /// The log proves that a rule is broken.
+    Violated,
+    Inconclusive,
 }
 
 /// The first event that breaks a rule.

@@ -33,6 +33,10 @@ pub(super) struct Message {
     /// Whether it lacks all fields that are specific to requests. It may then be a reply under the name of its request.
     pub lacks_request_fields: bool,
     pub has_unknown_fields: bool,
+    /// Whether it was logged without a field of the paper, and has a field that may be that one under an unknown name.
+    may_misname_field: bool,
+    /// Whether its term or that of an entry is missing, and may be in a field that was not understood.
+    has_unread_term: bool,
     /// Whether it is a reply whose answer may be in a field that was not understood.
     pub has_unread_answer: bool,
     /// Whether it has a field for entries whose value was not understood.
@@ -102,6 +106,7 @@ impl Message {
         }
 
         let has_term = fields.number(Field::Term).is_some();
+        let has_unmapped_name = fields.unknown().any(|name| !names.is_ignored(name));
         let log_term = if class == Class::Append { Field::PrevLogTerm } else { Field::LastLogTerm };
         let entries = fields.get(Field::Entries);
         let mut message = Message {
@@ -112,6 +117,8 @@ impl Message {
             success,
             lacks_request_fields: !is_etcd && !has_request_field(&fields),
             has_unknown_fields: fields.has_unread(),
+            may_misname_field: false,
+            has_unread_term: !has_term && (has_unmapped_name || fields.get(Field::Term).is_some()),
             has_unread_answer: lacks_answer && fields.has_unread(),
             has_unread_entries: false,
             has_invalid_fields: !has_term && fields.unknown().any(|name| PAYLOAD_KEYS.contains(&name)),
@@ -131,8 +138,10 @@ impl Message {
         {
             let unknown_in_entries = message.read_entries(entries, names, synonyms);
             message.has_unread_entries = message.entries.is_none();
+            message.has_unread_term |= unknown_in_entries.iter().any(|name| !names.is_ignored(name));
             add_unknown_names(unknown, unknown_in_entries.iter().map(String::as_str), Some(type_name));
         }
+        message.may_misname_field = has_unmapped_name && class.is_request() && message.lacks_fields();
         message.report_unknown_names(type_name, class_by_name, &fields, unknown);
         message
     }
@@ -214,6 +223,11 @@ impl Message {
             Class::VoteReply | Class::AppendReply => self.success.is_none(),
             _ => false,
         }
+    }
+
+    /// Returns whether a term, or a field of a request, may be in a field that was not understood.
+    pub fn has_unread_field(&self) -> bool {
+        self.class.is_raft() && (self.has_unread_term || (self.may_misname_field && self.lacks_fields()))
     }
 
     /// Returns whether its type indicates Raft, although its term was not read.

@@ -190,7 +190,7 @@ impl Reader {
 
     fn end_file(&mut self) -> Result<(), ReadErrorKind> {
         self.finish_object()?;
-        self.log.accounting.total += self.file.line as usize;
+        self.log.accounting.end_file(self.file.line as usize);
         if self.file.events == 0 {
             let name = self.log.files.last().map_or("", String::as_str);
             self.log.notices.push(format!("No event was read from {name}."));

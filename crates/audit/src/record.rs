@@ -245,7 +245,8 @@ fn message_record<'a>(
     };
 
     let call = call_id(call, inner.unwrap_or(message));
-    let id = find_member(message, &["copyof", "id"]);
+    // Maelstrom's network adds the `id`, so the sender does not log it.
+    let id = if is_maelstrom_message(message) { None } else { find_member(message, &["copyof", "id"]) };
     let message = RawMessage { peer, type_name: type_name?, id, call, fields };
     Some(Record { kind, detail: Detail::None, node, message: Some(message), index: None })
 }

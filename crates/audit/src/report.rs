@@ -63,6 +63,7 @@ impl Report {
             })
         };
         json!({
+            "verdict": self.audit.verdict(),
             "is_raft": self.audit.is_raft,
             "events": log.len(),
             "lines": log.accounting.to_json(&log.files),

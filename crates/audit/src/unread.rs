@@ -11,6 +11,11 @@ use super::message::Message;
 use super::names::{KIND_MEANINGS, has_raft_keyword};
 use std::collections::BTreeSet;
 
+/// Words that show that a kind of event is about a node's timers or role, which no rule needs.
+const IRRELEVANT_WORDS: &str = "timeout timer tick election leader candidate follower role debug info";
+/// The stems of words for the events that the rules need.
+const RELEVANT_STEMS: &str = "start boot init recover crash kill stop down commit appl member conf send sent rec";
+
 /// An event that the audit cannot interpret.
 #[derive(Clone, Copy)]
 pub(super) struct UnreadEvent<'a> {
@@ -51,6 +56,9 @@ fn guess_gap<'a>(object: &'a [Member<'a>], kind: Option<&str>) -> Option<Gap> {
         return Some(Gap::Any);
     }
 
+    if kind.is_some_and(is_irrelevant_kind) {
+        return None;
+    }
     if has_any(&["kind"]) && kind.is_some() {
         return Some(Gap::Local);
     }
@@ -58,8 +66,20 @@ fn guess_gap<'a>(object: &'a [Member<'a>], kind: Option<&str>) -> Option<Gap> {
         return None;
     }
     let mut texts = object.iter().filter_map(|(_, value)| value.text());
-    let is_event = has_any(&["kind", "event", "index"]) || texts.any(|text| KIND_MEANINGS.contains(&&*normalize(text)));
+    // A logging library's record has a sentence, which says what its index means.
+    let sentence = find_member(object, &["msg", "message"]).and_then(Json::text);
+    let has_unexplained_index = has_any(&["index"]) && !sentence.is_some_and(|sentence| sentence.contains(' '));
+    let is_event = has_any(&["kind", "event"])
+        || has_unexplained_index
+        || texts.any(|text| KIND_MEANINGS.contains(&&*normalize(text)));
     is_event.then_some(Gap::Local)
+}
+
+/// Returns whether a kind such as `election timeout` plainly describes no event that the rules need.
+fn is_irrelevant_kind(kind: &str) -> bool {
+    let kind = kind.to_ascii_lowercase();
+    let mentions = |words: &str| words.split(' ').any(|word| kind.contains(word));
+    mentions(IRRELEVANT_WORDS) && !mentions(RELEVANT_STEMS)
 }
 
 /// Returns whether `object` has an address and the content of a message, or the type of one of Raft's messages.

@@ -215,6 +215,8 @@ export interface AuditFinding {
 
 /** The report on a message log. See docs/histories.md. */
 export interface AuditReport {
+  /** `"passed"` only if every event was read and checked, without a finding or a suspicion. */
+  verdict: "passed" | "violated" | "inconclusive";
   is_raft: boolean;
   events: number;
   nodes: string[];

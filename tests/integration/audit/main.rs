@@ -13,6 +13,7 @@ mod renaming;
 mod rules;
 mod runs;
 mod unread;
+mod verdict;
 
 use consensus_audit::{Audit, Log, Reader, Report};
 use serde_json::{Value, json};

@@ -78,6 +78,9 @@ fn an_append_against_a_mismatch() {
         .send(2, 0, append_reply(1, true))
         .assert_violates("Appends match the log", sentence);
 
+    let with_gap = Script::with_leader(3).pass(0, 2, append(1, (1, 2), &[1], 0)).send(2, 0, append_reply(1, true));
+    with_gap.assert_violates("Appends match the log", sentence);
+
     let replaced = replicated().elect(2, 2, (0, 0), &[]).call(2, 0, request_vote(3, (2, 1)), vote_reply(3, true));
     let sentence = "Node 1 accepts a message whose previous entry is index 1 of term 2, although its own entry at that index is \
                     of term 1.";

@@ -11,7 +11,7 @@ use test_support::effort::TestEffort;
 /// A run is audited up to this event.
 const MAX_EVENTS: u32 = 4000;
 
-fn trace(scenario: Scenario) -> Vec<String> {
+pub fn trace(scenario: Scenario) -> Vec<String> {
     let world = Session::start(Recording::from_file(scenario.to_json().as_bytes()).unwrap().0).unwrap();
     JsonLines::new(world, MAX_EVENTS).map(|line| line + "\n").collect()
 }

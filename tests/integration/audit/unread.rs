@@ -82,7 +82,7 @@ fn any_range_of_lines_can_be_unread_in_any_layout() {
 
 #[test]
 fn an_unknown_local_event_does_not_hide_a_missing_majority() {
-    let script = Script::with_leader(3).local("timeout", 2).pass(0, 1, append(1, (0, 0), &[1], 0));
+    let script = Script::with_leader(3).local("wake", 2).pass(0, 1, append(1, (0, 0), &[1], 0));
     let script = script.pass(1, 0, append_reply(1, false)).commit(0, 1);
     assert_eq!(violated_rule(&[&script.text()]), Some("Commits have a majority"));
 }
@@ -148,11 +148,4 @@ fn a_cut_off_last_line_does_not_hide_a_finding() {
     for length in 0..last.len() {
         assert_eq!(violated_rule(&[&format!("{text}{}", &last[..length])]), Some("One vote per term"));
     }
-}
-
-#[test]
-fn a_log_of_votes_alone_says_that_it_may_hide_the_winners() {
-    let script = (2..5).fold(Script::with_leader(3), |script, term| script.elect(0, term, (0, 0), &[1, 2]));
-    let stall = read(&[&script.text()]).unwrap().report().stall;
-    assert!(stall[1].sentence.contains("cannot show a winner"), "{stall:?}");
 }

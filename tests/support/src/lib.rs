@@ -8,6 +8,8 @@ pub mod paxos_tla;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod cases;
 #[cfg(not(target_arch = "wasm32"))]
+pub mod damage;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod effort;
 #[cfg(not(target_arch = "wasm32"))]
 mod ensure;

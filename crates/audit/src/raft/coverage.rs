@@ -8,8 +8,9 @@ use super::act::Rule::{self, EntriesComeFromLeaders as FROM_LEADERS, Local, OneC
 use crate::accounting::UnreadLines;
 use crate::class::Class;
 use crate::message::Message;
-use crate::{Kind, Log, Suspicion, pluralize};
+use crate::{Kind, Log, NONE, Suspicion, pluralize};
 use consensus_simulation::properties::local_rules::raft::RaftRule;
+use std::collections::BTreeSet;
 
 const TERMS: Rule = Local(RaftRule::TermsNeverGoBack);
 const ONE_VOTE: Rule = Local(RaftRule::OneVotePerTerm);
@@ -70,6 +71,14 @@ struct Obstacle {
 }
 
 impl Coverage {
+    /// Returns whether the audit has read and checked all that the log shows to have happened.
+    pub fn is_complete(&self, log: &Log) -> bool {
+        log.accounting.unread().is_none()
+            && unlogged_node(log).is_none()
+            && !omits_answers(log)
+            && self.obstacles(log).iter().all(|obstacle| obstacle.first_event.is_none())
+    }
+
     /// Returns the names of the fully checked rules, and an explanation of each check that was skipped.
     pub fn summarize(&self, log: &Log, suspicions: &[Suspicion]) -> (Vec<&'static str>, Vec<String>) {
         let mut checked = RULES.to_vec();
@@ -100,7 +109,13 @@ impl Coverage {
         }
 
         let possible = checked.clone();
-        for Obstacle { first_event, rules, explanation } in self.obstacles(log) {
+        // Such a reply is checked, as an answer to the longest request. Many correct logs have one.
+        let ambiguity = Obstacle {
+            first_event: self.ambiguous_reply,
+            rules: &[MAJORITY, OWN_TERM],
+            explanation: "A reply may answer any of several requests; log its call, or add a matchIndex to it.",
+        };
+        for Obstacle { first_event, rules, explanation } in self.obstacles(log).into_iter().chain([ambiguity]) {
             if let Some(event) = first_event
                 && let Some(names) = list_rules(rules, &possible)
             {
@@ -125,8 +140,8 @@ impl Coverage {
         (checked.into_iter().map(Rule::name).collect(), skipped)
     }
 
-    /// Lists all possible obstacles, in the order in which they are reported.
-    fn obstacles(&self, log: &Log) -> [Obstacle; 13] {
+    /// Lists the obstacles that make a check incomplete, in the order in which they are reported.
+    fn obstacles(&self, log: &Log) -> [Obstacle; 14] {
         // An unread line may be the one that seems to be missing.
         let if_all_read = |event: Option<usize>| if log.accounting.unread().is_none() { event } else { None };
 
@@ -164,6 +179,11 @@ impl Coverage {
                               prevLogIndex as a list such as [{\"term\":1,\"command\":7}].",
             },
             Obstacle {
+                first_event: find_message(log, Message::has_unread_field),
+                rules: RULES,
+                explanation: "A message lacks a field, which may be among the unknown names; say what they mean.",
+            },
+            Obstacle {
                 first_event: self.overflow,
                 rules: NEED_REQUESTS,
                 explanation: "Too many requests have no reply; log each reply, with its call.",
@@ -184,9 +204,10 @@ impl Coverage {
                 explanation: "A reply has no request; log each request before it is handled.",
             },
             Obstacle {
-                first_event: self.ambiguous_reply,
-                rules: &[MAJORITY, OWN_TERM],
-                explanation: "A reply may answer any of several requests; log its call, or add a matchIndex to it.",
+                first_event: if_all_read(first_event_without_cause(log)),
+                rules: RULES,
+                explanation: "A receipt has no send, or a reply has no request; log each message at both of its nodes, \
+                              with the same fields.",
             },
             Obstacle {
                 first_event: if_all_read(self.silent_voter),
@@ -220,12 +241,41 @@ fn first_incomplete_request(log: &Log) -> Option<usize> {
     })
 }
 
+/// Returns the first receipt whose send is missing, or the first reply to a node from which no request is received.
+fn first_event_without_cause(log: &Log) -> Option<usize> {
+    let events = || {
+        let events = (0..log.len()).filter_map(|event| Some((event, &log.lines[event], log.message(event)?)));
+        events.filter(|(.., message)| message.class.is_raft() && message.from != message.to)
+    };
+    let requests = events().filter(|(_, line, message)| line.kind == Kind::Receive && message.class.is_request());
+    let links: BTreeSet<_> =
+        requests.map(|(.., request)| (request.from, request.to, request.class.is_election())).collect();
+    let (event, ..) = events().find(|(_, line, message)| {
+        if line.kind == Kind::Receive {
+            return line.partner == NONE;
+        }
+        !message.class.is_request() && !links.contains(&(message.to, message.from, message.class.is_election()))
+    })?;
+    Some(event)
+}
+
+/// Returns whether the log has replies of some class, but none is sent with an answer.
+fn omits_answers(log: &Log) -> bool {
+    [Class::VoteReply, Class::AppendReply].into_iter().any(|class| {
+        has_event(log, Kind::Send, class, |_| true)
+            && !has_event(log, Kind::Send, class, |reply| reply.success.is_some())
+    })
+}
+
+/// Returns whether some event of this `kind` has a message of this `class` that passes `test`.
+fn has_event(log: &Log, kind: Kind, class: Class, test: fn(&Message) -> bool) -> bool {
+    let fits = |message: &Message| message.class == class && test(message);
+    (0..log.len()).any(|event| log.lines[event].kind == kind && log.message(event).is_some_and(fits))
+}
+
 /// Returns the kinds of line that the log lacks, each with the rules that need it.
 fn missing_parts(log: &Log) -> Vec<(&'static [Rule], &'static str)> {
-    let has = |kind, class, test: fn(&Message) -> bool| {
-        let fits = |message: &Message| message.class == class && test(message);
-        (0..log.len()).any(|event| log.lines[event].kind == kind && log.message(event).is_some_and(fits))
-    };
+    let has = |kind, class, test| has_event(log, kind, class, test);
     let sent_or_received = |class, test| has(Kind::Send, class, test) || has(Kind::Receive, class, test);
     let any: fn(&Message) -> bool = |_| true;
     let has_answer: fn(&Message) -> bool = |reply| reply.success.is_some();

@@ -118,7 +118,6 @@ impl<'a> Auditor<'a> {
         // Up to this term, the reply may answer a request that is unlogged or evicted.
         let max_unknown_term = node.max_unlogged_term.max(node.max_evicted_term);
         let may_lack_requests = !matches.by_id && may_answer_unknown_request(reply, max_unknown_term);
-        self.allow_for_reply(reply, &matches);
 
         let is_from_current_life = self.is_reply_from_current_life(&matches.requests);
         // The second pass, which reports only suspicions, assumes that the reply answers a logged request.
@@ -126,6 +125,11 @@ impl<'a> Auditor<'a> {
             && matches.requests.iter().all(|request| request.message.term > max_unknown_term);
         let are_requests_known = !may_lack_requests || is_likely;
         let is_checkable = is_from_current_life && !matches.has_pre_vote && are_requests_known;
+        // Check this before the request's own entries count as stored, because they would cover a gap before them.
+        let accepts_entries = is_checkable && reply.class == Class::AppendReply && reply.success == Some(true);
+        let log_match = if accepts_entries { self.check_log_match(reply, &matches.requests) } else { Ok(()) };
+        self.allow_for_reply(reply, &matches);
+
         let is_ambiguous = !is_checkable || reply.success != Some(true);
         let accepted = self.nodes[self.me].pending.record_reply(reply, &matches, is_ambiguous, !are_requests_known);
         if reply.success != Some(false) && self.attribution.origin != Origin::Stopped {
@@ -134,7 +138,7 @@ impl<'a> Auditor<'a> {
 
         if is_checkable {
             self.attribution.origin = Origin::Current;
-            self.check_reply(reply, &matches, &accepted)?;
+            self.check_reply(reply, &matches, &accepted, log_match)?;
             return self.recheck_early_commit();
         }
         if matches.has_pre_vote {
@@ -191,8 +195,15 @@ impl<'a> Auditor<'a> {
         }
     }
 
-    /// Checks a reply to one of `matches`. `accepted` has the requests that are now known to have a successful reply.
-    fn check_reply(&mut self, reply: &Message, matches: &Matches<'a>, accepted: &[Request<'a>]) -> CheckResult {
+    /// Checks a reply to one of `matches`. `accepted` has the requests that are now known to have a successful reply,
+    /// and `log_match` the result of [`Self::check_log_match`].
+    fn check_reply(
+        &mut self,
+        reply: &Message,
+        matches: &Matches<'a>,
+        accepted: &[Request<'a>],
+        log_match: CheckResult,
+    ) -> CheckResult {
         let requests = &matches.requests[..];
         let is_success = reply.success == Some(true);
         // A node that accepts a request acts in the term of that request.
@@ -227,7 +238,10 @@ impl<'a> Auditor<'a> {
             (Class::VoteReply, Some(true), _) if term == highest => {
                 self.check_granted_vote(term, reply.to.into(), requests)
             }
-            (Class::AppendReply, Some(true), _) => self.check_acceptance(reply, requests, accepted),
+            (Class::AppendReply, Some(true), _) => {
+                log_match?;
+                self.check_acceptance(reply, requests, accepted)
+            }
             (Class::AppendReply, Some(false), [request]) => self.check_rejection(reply, request),
             _ => Ok(()),
         }
@@ -245,17 +259,20 @@ impl<'a> Auditor<'a> {
         self.check(RaftAct::Supports { candidate, theirs, own: own_last }, &[received, stored, requests[0].event])
     }
 
-    /// Checks the acceptance of one of `requests`, and records the entries that the node has stored by now.
-    fn check_acceptance(&mut self, reply: &Message, requests: &[Request<'_>], accepted: &[Request<'_>]) -> CheckResult {
-        // The acceptance is wrong only if it is wrong for every request.
-        let mut mismatch = Ok(());
+    /// Checks that the node can have the previous entry of at least one of `requests`.
+    fn check_log_match(&mut self, reply: &Message, requests: &[Request<'_>]) -> CheckResult {
+        let mut result = Ok(());
         for request in requests {
-            mismatch = self.check_previous(reply, request);
-            if mismatch.is_ok() {
+            result = self.check_previous(reply, request);
+            if result.is_ok() {
                 break;
             }
         }
-        mismatch?;
+        result
+    }
+
+    /// Checks the acceptance of one of `requests`, and records the entries that the node has stored by now.
+    fn check_acceptance(&mut self, reply: &Message, requests: &[Request<'_>], accepted: &[Request<'_>]) -> CheckResult {
         let term = requests[0].message.term;
         if requests.iter().any(|request| request.message.term != term) {
             return Ok(());

@@ -152,8 +152,9 @@ pub(super) fn report(log: &Log) -> Report {
     if finding.is_some() {
         checked.clear();
     }
+    let is_complete = finding.is_none() && report.suspicions.is_empty() && coverage.is_complete(log);
     report.suspicions.truncate(MAX_SUSPICIONS);
-    Report { audit: Audit { is_raft: true, finding, checked, unchecked }, ..report }
+    Report { audit: Audit { is_raft: true, finding, checked, unchecked, is_complete }, ..report }
 }
 
 /// Checks the segments of `run` up to the first finding, and adds all of them to `earlier_runs`. The result has the

@@ -67,7 +67,11 @@ pub(super) fn facts(run: &Segment<'_>, attributions: &Attributions) -> Vec<Fact>
     let log = run.log;
     let (last, by_node) = last_commits(run, attributions);
     let since = last.map_or(run.events.start, |commit| commit.event);
-    let mut repeated = elections(run, attributions, since);
+    if hides_leaders(run) {
+        return Vec::new();
+    }
+    let committed = last.map_or(0, |commit| commit.index);
+    let mut repeated = elections(run, attributions, since, committed);
     // One follower can be stuck while the others commit.
     let has_commit_lines = run.lines().any(|(_, line)| line.kind == Kind::Commit);
     let since_by_node: Vec<usize> = if has_commit_lines {
@@ -76,7 +80,7 @@ pub(super) fn facts(run: &Segment<'_>, attributions: &Attributions) -> Vec<Fact>
         vec![since; by_node.len()]
     };
     repeated.extend(rejections(run, attributions, &since_by_node));
-    repeated.extend(uncommitted(run, attributions, since, last.map_or(0, |commit| commit.index)));
+    repeated.extend(uncommitted(run, attributions, since, committed));
 
     let first_cited = repeated.iter().filter_map(|fact| fact.event).fold(since, usize::min);
     if repeated.is_empty() || !is_fully_read(run, attributions, first_cited) || !shows_commits(run, attributions, last)
@@ -92,13 +96,29 @@ pub(super) fn facts(run: &Segment<'_>, attributions: &Attributions) -> Vec<Fact>
     [Fact { sentence, event: last.map(|commit| commit.event) }].into_iter().chain(repeated).collect()
 }
 
+/// Returns whether a candidate is granted a majority although the log has no leader's message. Such a log may leave out
+/// AppendEntries, and so all progress.
+fn hides_leaders(run: &Segment<'_>) -> bool {
+    if run.log.messages.iter().any(|message| message.class.is_from_leader()) {
+        return false;
+    }
+    let mut nodes = BTreeSet::new();
+    let mut voters: BTreeMap<(u16, i64), BTreeSet<u16>> = BTreeMap::new();
+    for (.., message) in run.messages().filter(|(.., message)| message.class.is_election()) {
+        nodes.extend([message.from, message.to]);
+        if message.class == Class::VoteReply && message.success == Some(true) {
+            voters.entry((message.to, message.term)).or_default().extend([message.from, message.to]);
+        }
+    }
+    voters.values().any(|voters| 2 * voters.len() > nodes.len())
+}
+
 /// Returns whether the audit has understood the events and the answers of all nodes from the event `since` on.
 fn is_fully_read(run: &Segment<'_>, attributions: &Attributions, since: usize) -> bool {
     let log = run.log;
     let is_ordered = log.files.len() == 1 && run.is_chronological && since > run.events.start;
     // Unreadable lines are harmless only if they all certainly precede `since`.
-    let has_all_lines =
-        log.accounting.unread().is_none_or(|unread| is_ordered && unread.last.line < log.lines[since].number);
+    let has_all_lines = log.accounting.last_gap().is_none_or(|gap| is_ordered && gap.line < log.lines[since].number);
     let has_all_answers = messages_since(run, attributions, since).all(|(.., message)| !message.has_unread_answer);
     has_all_lines && has_all_answers && unlogged_node(log).is_none()
 }
@@ -130,7 +150,7 @@ struct Election {
 }
 
 /// Describes the repeated elections from the event `since` on: first those without a winner, then those with one.
-fn elections(run: &Segment<'_>, attributions: &Attributions, since: usize) -> Vec<Fact> {
+fn elections(run: &Segment<'_>, attributions: &Attributions, since: usize, committed: i64) -> Vec<Fact> {
     let mut terms: BTreeMap<i64, Election> = BTreeMap::new();
     let mut granted = 0;
     let mut rejected = 0;
@@ -150,17 +170,22 @@ fn elections(run: &Segment<'_>, attributions: &Attributions, since: usize) -> Ve
         }
     }
 
+    // New leaders are no sign of a stall if there is nothing to commit.
+    let has_failed = run.log.runs[run.log.lines[run.events.start].run as usize].has_passed == Some(false);
+    let has_uncommitted_entry = messages_since(run, attributions, since)
+        .any(|(.., message)| message.last_entry().is_some_and(|last| last.index > committed && last.term > 0));
+
     let mut facts = Vec::new();
     for has_winner in [false, true] {
         let selected: Vec<_> = terms.iter().filter(|(_, election)| election.has_winner == has_winner).collect();
-        if selected.len() < MIN_ELECTIONS {
+        if selected.len() < MIN_ELECTIONS || (has_winner && !has_failed && !has_uncommitted_entry) {
             continue;
         }
         let (first, first_election) = selected[0];
         let (last, _) = selected[selected.len() - 1];
         let [first, last] = [first, last].map(|term| term - run.log.conventions.term_shift);
         let elections = format!("After that, {} elections in the terms {first} to {last}", selected.len());
-        let mut sentence = if has_winner {
+        let sentence = if has_winner {
             format!("{elections} have a winner.")
         } else {
             format!(
@@ -168,9 +193,6 @@ fn elections(run: &Segment<'_>, attributions: &Attributions, since: usize) -> Ve
                 pluralize(granted, "vote", "votes")
             )
         };
-        if granted > 0 && !run.log.messages.iter().any(|message| message.class.is_from_leader()) {
-            sentence += " If the log leaves out AppendEntries, it cannot show a winner or its commits.";
-        }
         facts.push(Fact { sentence, event: Some(first_election.first_request) });
     }
     facts

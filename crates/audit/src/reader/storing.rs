@@ -50,6 +50,7 @@ impl Reader {
             self.add_message(raw, &mut line)?;
         }
         self.log.lines.push(line);
+        self.log.accounting.continue_file();
         self.file.events += 1;
         self.runs.resolve_lone_start(&mut self.log.lines);
         Ok(())

@@ -9,7 +9,7 @@ use crate::output::{notice, print};
 use crate::progress::StatusLine;
 use anyhow::{Context, Result, bail};
 use consensus_engine::internal::audit::{
-    Audit, Finding, Log, MAX_BYTES, Names, Reader, Report, Suspicion, UnknownName,
+    Finding, Log, MAX_BYTES, Names, Reader, Report, Suspicion, UnknownName, Verdict,
 };
 use consensus_engine::internal::english::pluralize;
 
@@ -40,10 +40,10 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
             "inconclusive: no message that was read has a term and a type such as RequestVote or AppendEntries, so no rule was checked",
         );
     }
-    Ok(match report.audit {
-        Audit { finding: Some(_), .. } => Exit::Violated,
-        Audit { is_raft: true, unchecked, .. } if unchecked.is_empty() => Exit::Success,
-        _ => Exit::Inconclusive,
+    Ok(match report.audit.verdict() {
+        Verdict::Passed => Exit::Success,
+        Verdict::Violated => Exit::Violated,
+        Verdict::Inconclusive => Exit::Inconclusive,
     })
 }
 
@@ -83,10 +83,12 @@ fn format_report(log: &Log, report: &Report) -> String {
             lines.push(format_finding(log, finding));
             lines.push(format!("The scenario {} shows why the rule matters.", finding.scenario));
         }
-        None if !suspicions.is_empty() => lines.push(format!("No proof of a broken rule in {log_size}.")),
+        None if !suspicions.is_empty() => lines.push(format!("Inconclusive: no proof of a broken rule in {log_size}.")),
         None if audit.is_raft => {
-            let caveat = if audit.unchecked.is_empty() { "" } else { ", but the check is incomplete" };
-            lines.push(format!("No broken rule in {log_size}{caveat}."));
+            lines.push(match audit.verdict() {
+                Verdict::Passed => format!("No broken rule in {log_size}."),
+                _ => format!("Inconclusive: no broken rule in {log_size}, but the check is incomplete."),
+            });
             if !audit.checked.is_empty() {
                 lines.push(format!("Checked: {}.", audit.checked.join("; ")));
             }

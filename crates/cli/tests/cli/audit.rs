@@ -34,12 +34,15 @@ fn the_json_report_has_the_line_the_evidence_and_the_scenario() {
 fn a_log_that_allows_too_few_checks_is_inconclusive() {
     let codes = |name: &str, log: &str| {
         let log = file(name, log);
-        (outcome(&["audit", &log]).0, outcome(&["audit", "--require-complete", &log]).0)
+        let (code, report, _) = outcome(&["audit", "--json", &log]);
+        (code, serde_json::from_str::<Value>(&report).unwrap()["verdict"].take())
     };
     let trace = run_ok(&["trace", "raft-replication"]);
-    assert_eq!(codes("whole.log", &trace), (0, 0));
-    assert_eq!(codes("partial.log", &trace.replace("lastLogTerm", "other")), (5, 5));
-    assert_eq!(codes("ping.log", r#"{"kind":"send","from":"a","to":"b","type":"Ping"}"#), (5, 5));
+    assert_eq!(codes("whole.log", &trace), (0, json!("passed")));
+    let votes = String::from_iter(trace.split_inclusive('\n').take_while(|line| !line.contains("AppendEntries")));
+    assert_eq!(codes("votes.log", &votes), (0, json!("passed")));
+    assert_eq!(codes("partial.log", &trace.replace("lastLogTerm", "other")), (5, json!("inconclusive")));
+    assert_eq!(codes("ping.log", r#"{"kind":"send","from":"a","to":"b","type":"Ping"}"#), (5, json!("inconclusive")));
 }
 
 #[test]
@@ -50,7 +53,7 @@ fn a_suspicion_names_its_guess_and_does_not_exit_with_3() {
     let log = file("no-starts.log", String::from_iter(without_starts.split_inclusive('\n').take(27)));
     let (code, report, _) = outcome(&["audit", &log]);
     assert!(code == 5 && report.contains("line 27: the rule “One vote per term” may be broken."), "{report}");
-    assert!(report.starts_with("No proof") && report.contains("This assumes") && report.contains("To settle it"));
+    assert!(report.starts_with("Inconclusive") && report.contains("This assumes") && report.contains("To settle it"));
     let report: Value = serde_json::from_str(&outcome(&["audit", "--json", &log]).1).unwrap();
     assert_eq!((&report["finding"], &report["suspicions"][0]["at"]["line"]), (&Value::Null, &json!(27)));
     assert_eq!(outcome(&["audit", "--require-complete", &log]).0, 5);
@@ -58,15 +61,18 @@ fn a_suspicion_names_its_guess_and_does_not_exit_with_3() {
 
 #[test]
 fn a_log_whose_commits_stop_gets_a_stall_report() {
-    let damaged = repository("tests/integration/audit/logs/damaged-late-reply.jsonl");
-    let report = outcome(&["audit", &damaged]).1;
-    assert!(!report.contains("The commits stop.") && report.contains("Could not read 1 line"), "{report}");
-    let text = std::fs::read_to_string(damaged).unwrap();
-    let log = file("stalled.log", String::from_iter(text.split_inclusive('\n').filter(|line| !line.contains("debug"))));
+    let ask = |term: u8| {
+        let fields = json!({"term": term, "lastLogIndex": 0, "lastLogTerm": 0});
+        format!("{}\n", json!({"kind": "send", "from": 0, "to": 1, "type": "RequestVote", "fields": fields}))
+    };
+    let text = format!("{}\n{}", json!({"kind": "start", "node": 0}), [1, 2, 3].map(ask).concat());
+    let (code, report, _) = outcome(&["audit", &file("cut-off.log", format!("{text}{}", &ask(4)[..20]))]);
+    assert!(code == 5 && report.contains("The commits stop.") && report.contains("Could not read 1 line"), "{report}");
+    let log = file("stalled.log", text);
     let (code, report, _) = outcome(&["audit", &log]);
-    assert!(code == 5 && report.contains("The commits stop.") && report.contains("have no winner"), "{report}");
+    assert!(code == 0 && report.contains("The commits stop.") && report.contains("have no winner"), "{report}");
     let report: Value = serde_json::from_str(&outcome(&["audit", "--json", &log]).1).unwrap();
-    assert_eq!(report["stall"][1]["at"]["line"], 5);
+    assert_eq!(report["stall"][1]["at"]["line"], 2);
 }
 
 #[test]

@@ -2,11 +2,15 @@
 //! *finding* is a proven violation of a rule, and a *suspicion* is one that the log suggests but does not prove.
 
 use super::{Opened, Scope};
-use consensus_engine::internal::audit::{Fact, Report, Suspicion, UnknownName};
+use consensus_engine::internal::audit::{Fact, Report, Suspicion, UnknownName, Verdict};
 use consensus_views::english::{count, joined, thousands};
 
 pub const ABOUT: &str = "Open the message log of your own program, and find the first broken rule of Raft.";
 pub const OPEN: &str = "Open your log files";
+pub const PASTE: &str = "Or paste a log";
+/// Stands for the file name of a pasted log.
+pub const PASTED: &str = "pasted text";
+pub const NOT_CHECKED: &str = "This log has not been checked.";
 pub const PRIVATE: &str = "Nothing is uploaded.";
 pub const HOW: &str = "What to log";
 pub const WHY: &str = "See why this rule matters";
@@ -27,6 +31,7 @@ pub const UNKNOWN_NAMES: &str = "Names that the audit does not know";
 pub const NO_MEANING: &str = "unknown";
 pub const CHECK_AGAIN: &str = "Check again";
 const STALL_CAVEAT: &str = "A partition can have the same effect as a bug, so these facts blame no node.";
+const INCOMPLETE: &str = "No broken rule was found, but some events could not be read or checked.";
 const SINGLE_RUN_CAVEAT: &str = "Progress is not checked, and a bug may appear in only a few runs.";
 
 /// Returns the label of a scope.
@@ -55,14 +60,19 @@ pub fn origin(opened: &Opened, is_example: bool) -> String {
 pub fn verdict(report: &Report) -> (String, String) {
     let (title, explanation) = match (&report.audit.finding, report.suspicions.first()) {
         (Some(finding), _) => return (format!("Broken rule: {}", finding.rule), finding.sentence.clone()),
-        (_, Some(first)) => return (format!("Suspicion: {}", first.finding.rule), describe_suspicion(first)),
+        (_, Some(first)) => {
+            return (
+                format!("Suspicion: {}", first.finding.rule),
+                format!("Inconclusive. {}", describe_suspicion(first)),
+            );
+        }
         _ if !report.audit.is_raft => (
             "Who told whom",
-            "No rule of Raft is checked, because no message that was read has a term and a type such as RequestVote or AppendEntries.",
+            "Inconclusive: no rule of Raft is checked, because no message that was read has a term and a type such as RequestVote or AppendEntries.",
         ),
+        _ if report.audit.verdict() == Verdict::Inconclusive => ("Inconclusive: the check is incomplete.", INCOMPLETE),
         _ if !report.stall.is_empty() => ("No broken rule was found, but the commits stop.", STALL_CAVEAT),
-        _ if report.audit.unchecked.is_empty() => ("This run breaks no rule.", SINGLE_RUN_CAVEAT),
-        _ => ("No broken rule was found, but the check is incomplete.", SINGLE_RUN_CAVEAT),
+        _ => ("No broken rule was found.", SINGLE_RUN_CAVEAT),
     };
     (title.to_owned(), explanation.to_owned())
 }
@@ -83,7 +93,9 @@ pub fn notes(opened: &Opened) -> Vec<String> {
         Some(event) => format!("{sentence} See {}.", place(opened, *event)),
         None => sentence.clone(),
     });
-    further.chain(facts).chain(audit.unchecked.iter().cloned()).collect()
+    // The title mentions the stall only if the check is complete.
+    let heading = (!stall.is_empty() && !audit.is_complete).then(|| format!("The commits stop. {STALL_CAVEAT}"));
+    further.chain(heading).chain(facts).chain(audit.unchecked.iter().cloned()).collect()
 }
 
 /// Returns the label for the event that the verdict is about.

@@ -8,7 +8,7 @@ mod tester;
 mod unreadable;
 
 use super::read;
-use consensus_audit::Report;
+use consensus_audit::{Report, Verdict};
 use consensus_simulation::simulation::Random;
 use node::Mistake::*;
 use test_support::effort::TestEffort;
@@ -71,6 +71,15 @@ fn assert_no_findings(seeds: std::ops::Range<u64>) {
     }
     println!("{suspected} of {runs} logs have starts and a suspicion.");
     assert!(suspected * 20 < runs);
+}
+
+#[test]
+fn an_intact_log_of_a_correct_raft_passes() {
+    for seed in TestEffort::new(12, 60).seeds() {
+        let style = Style { logs_starts: true, ..Style::random(&mut Random::stream(seed, 0)) };
+        let audit = report(&tester::run(style, 1, Random::stream(seed, 1)).join("\n")).audit;
+        assert_eq!(audit.verdict(), Verdict::Passed, "seed {seed}: {:?}", audit.unchecked);
+    }
 }
 
 #[test]
