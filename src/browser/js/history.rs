@@ -14,14 +14,14 @@ const TYPES: &str = r#"
 export interface LinearizeOptions {
   /** The first value of every register. By default the registers start empty, as with `null`. */
   initial?: number | string | boolean | null;
-  /** Where the order of the entries comes from. By default from the file, unless their times rule that out. */
+  /** Where the order of the entries comes from. By default, both orders are judged if they contradict each other. */
   order?: "file" | "time";
 }
 "#;
 
 /// Checks whether a history is linearizable. Takes the text or the bytes of a history file, which may be compressed
-/// with gzip, and returns the object that `consensus linearize` prints. `linearizable` is null if the search is
-/// inconclusive after some seconds.
+/// with gzip, and returns the object that `consensus linearize` prints. `linearizable` is null if the check is
+/// inconclusive, and `witness.unsettled` then says why.
 #[wasm_bindgen(js_name = linearize, unchecked_return_type = "Linearizability")]
 pub fn linearize_with(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] history: &JsValue,

@@ -20,5 +20,8 @@ fn a_duplicate_field_has_its_path_and_line() {
 #[test]
 fn an_invalid_history_entry_has_its_line_and_process() {
     let error = linearizable::try_parse("0 :invoke :read nil\n3 :ok :read 1").unwrap_err();
-    assert_eq!(error, HistoryError::Entry { line: 2, cause: EntryError::NotInvoked { process: 3 } });
+    assert_eq!(
+        error,
+        HistoryError::Entry { line: 2, cause: EntryError::NotInvoked { process: linearizable::Process::Number(3) } }
+    );
 }

@@ -7,7 +7,9 @@ use crate::numbers::number;
 use crate::output::{notice, print, write};
 use crate::progress::StatusLine;
 use anyhow::Result;
-use consensus_engine::properties::linearizable::{self, DEFAULT_STEPS, History, Judge, MAX_BYTES, Options, Order};
+use consensus_engine::properties::linearizable::{
+    self, DEFAULT_STEPS, History, Judge, MAX_BYTES, Options, Order, Witness,
+};
 use indicatif::HumanCount;
 use serde_json::json;
 
@@ -23,8 +25,8 @@ pub struct Arguments {
     /// The initial value of every register, such as 0 or '""'. By default, registers start empty
     #[arg(long, value_name = "VALUE", allow_negative_numbers = true)]
     initial: Option<String>,
-    /// Order the entries as they appear in the file, or by timestamp. The default is file order, unless the timestamps
-    /// contradict it
+    /// Order the entries as they appear in the file, or by timestamp. By default, both orders are judged if
+    /// they contradict each other
     #[arg(long, value_name = "file|time", value_parser = Order::from_word)]
     order: Option<Order>,
     /// Give up after this many steps of the search
@@ -54,11 +56,10 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     if let Some(message) = checker.history().order_notice() {
         notice(format_args!("{name}: {message}"));
     }
-    let Some(linearizable) = checker.linearizable() else {
-        notice(format_args!("{name}: inconclusive: the search was not settled within its steps"));
-        return Ok(Exit::Inconclusive);
-    };
-    Ok(Exit::verdict(!linearizable))
+    if let Witness::Unsettled { unsettled } = &witness {
+        notice(format_args!("{name}: {unsettled}"));
+    }
+    Ok(checker.linearizable().map_or(Exit::Inconclusive, |linearizable| Exit::verdict(!linearizable)))
 }
 
 fn parse_history(bytes: Vec<u8>, arguments: &Arguments) -> Result<History> {

@@ -21,10 +21,7 @@ fn linearize_judges_a_history() {
     let verdict: Value = serde_json::from_slice(&output.stdout).unwrap();
     assert_eq!((&verdict["linearizable"], &verdict["operations"]), (&json!(false), &json!(2)));
     assert_eq!(verdict["witness"]["prefix"], 4);
-    assert_eq!(
-        run_ok(&["linearize", &file("empty.jsonl", b"")]).trim(),
-        r#"{"linearizable":true,"operations":0,"witness":[]}"#
-    );
+    assert!(run_err(&["linearize", &file("empty.jsonl", b"")]).ends_with("there are no operations to check"));
 }
 
 #[test]
@@ -40,7 +37,7 @@ fn linearize_reads_the_files_of_other_tools() {
 }
 
 #[test]
-fn an_inconclusive_search_has_its_own_code_on_request() {
+fn an_inconclusive_search_has_its_own_code() {
     let path = repository("tests/integration/simulation/testdata/histories/keys.edn");
     for (flag, code) in [(&[][..], 5), (&["--require-complete"], 5), (&["--allow-inconclusive"], 0)] {
         let (exit, output, errors) = outcome(&[&["linearize", &path, "--max-steps", "1"], flag].concat());
@@ -79,6 +76,16 @@ fn a_notice_says_which_order_of_the_entries_counts() {
             "{notice}"
         );
     }
+}
+
+#[test]
+fn a_verdict_that_depends_on_the_order_is_inconclusive() {
+    let history = r#"{"process": 0, "type": "invoke", "f": "write", "value": 1, "time": 0}
+        {"process": 1, "type": "invoke", "f": "read", "time": 500}
+        {"process": 0, "type": "ok", "f": "write", "value": 1, "time": 10}
+        {"process": 1, "type": "ok", "f": "read", "value": null, "time": 510}"#;
+    let (exit, output, errors) = outcome(&["linearize", &file("late-invoke.jsonl", history)]);
+    assert!(exit == 5 && output.starts_with(r#"{"linearizable":null"#) && errors.contains("--order time"), "{errors}");
 }
 
 #[test]

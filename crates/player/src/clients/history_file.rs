@@ -39,9 +39,6 @@ pub enum HistoryFileError {
     /// The text is longer than `max_bytes`.
     #[error("{}", words::too_large(*.max_bytes))]
     TooLarge { max_bytes: usize },
-    /// The file has only white space.
-    #[error("{}", words::EMPTY)]
-    Empty,
     /// The parser rejects the text.
     #[error("{}", words::unreadable(&.0.to_string()))]
     Unreadable(HistoryError),
@@ -74,9 +71,6 @@ pub fn try_read(text: &str) -> Result<Judge<History>, HistoryFileError> {
     if text.len() > LARGEST {
         return Err(HistoryFileError::TooLarge { max_bytes: LARGEST });
     }
-    if text.trim().is_empty() {
-        return Err(HistoryFileError::Empty);
-    }
     let history = linearizable::try_parse_with(text, &options).map_err(HistoryFileError::Unreadable)?;
     Ok(Judge::new(history, linearizable::DEFAULT_STEPS))
 }
@@ -108,6 +102,10 @@ impl JudgedHistory {
     /// Builds the view from the search's `witness`, the evidence for its verdict.
     fn from_witness(judge: &Judge<History>, witness: Witness) -> JudgedHistory {
         let history = judge.history();
+        let doubt = match &witness {
+            Witness::Unsettled { unsettled } => Some(upper(unsettled)),
+            Witness::Linearization(_) | Witness::Conflict(_) => None,
+        };
         let conflict = explain_conflict(judge, witness);
         let shown_ids = ids_to_show(history, conflict.as_ref());
         let mut operations: Vec<Operation> =
@@ -139,7 +137,7 @@ impl JudgedHistory {
             nodes: 0,
             answers,
         };
-        JudgedHistory { clients, why: conflict.map(|explained| explained.conflict.why) }
+        JudgedHistory { clients, why: conflict.map(|explained| explained.conflict.why).or(doubt) }
     }
 }
 
@@ -172,7 +170,7 @@ fn ids_to_show(history: &History, conflict: Option<&ExplainedConflict>) -> Vec<u
     ids
 }
 
-/// Returns the distinct process numbers of the operations, in numeric order.
+/// Returns the distinct processes of the operations, with numbers in numeric order.
 fn process_names(operations: &[Operation]) -> Vec<String> {
     let mut names: Vec<String> = operations.iter().map(|operation| operation.client.clone()).collect();
     // A number with fewer digits is smaller.
@@ -285,7 +283,7 @@ mod tests {
             "{text}"
         );
         let (_, text) = judged(&(conflict.to_owned() + &OPEN_READ.repeat(12)));
-        assert!(text.starts_with("A history of 13 operations from your file. One of them is shown."), "{text}");
+        assert!(text.starts_with("Your history has 13 operations. One of them is shown."), "{text}");
     }
 
     const OPEN_READ: &str = "{:process 1 :type :invoke :f :read}\n{:process 1 :type :info}\n";
@@ -311,16 +309,34 @@ mod tests {
     fn a_search_that_gives_up_is_inconclusive() {
         let mut judge = Judge::new(linearizable::parse("1 :invoke :write 1\n1 :ok :write 1").unwrap(), 1);
         assert!(!judge.run(u64::MAX));
-        assert!(words::verdict_on_file(&JudgedHistory::of(&judge)).0.starts_with("Inconclusive"));
+        assert!(words::verdict_on_file(&JudgedHistory::of(&judge)).1.starts_with("Inconclusive: not settled"));
+    }
+
+    #[test]
+    fn a_verdict_that_depends_on_the_order_is_inconclusive() {
+        let (_, text) = judged(
+            "{:process :a :type :invoke :f :write :value 1 :time 0}\n{:process :b :type :invoke :f :read :time 500}\n\
+             {:process :a :type :ok :time 10}\n{:process :b :type :ok :value nil :time 510}",
+        );
+        assert!(
+            text.contains("may or may not be linearizable. Inconclusive: the history is linearizable in"),
+            "{text}"
+        );
+    }
+
+    #[test]
+    fn a_named_client_keeps_its_spelling() {
+        let (_, text) = judged("0 :invoke :write 1\n0 :ok :write 1\nyou :invoke :read nil\nyou :ok :read nil");
+        assert!(text.contains("Process \"you\" read nothing after process 0 had written 1."), "{text}");
     }
 
     #[test]
     fn a_damaged_file_is_rejected_with_a_short_message() {
         let error_for = |text| JudgedHistory::of_file(text).unwrap_err();
-        assert_eq!(error_for(" \n"), "The file is empty.");
+        assert_eq!(error_for(" \n"), "This text cannot be read as a history: there are no operations to check.");
         assert_eq!(
             error_for("\n0 :ok :read 1"),
-            "This file cannot be read as a history: line 2: process 0 completes without an invoke."
+            "This text cannot be read as a history: line 2: process 0 completes without an invoke."
         );
     }
 }

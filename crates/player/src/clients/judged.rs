@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 pub struct JudgedHistory {
     /// The operations that are shown, and the verdict.
     pub clients: Clients,
-    /// Why the history is not linearizable, citing line and process numbers from the file.
+    /// Why the history is not linearizable or the check is inconclusive, citing lines and processes from the file.
     /// [`JudgedHistory::with_notes`] appends the assumptions that the verdict depends on.
     pub why: Option<String>,
 }

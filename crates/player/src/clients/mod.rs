@@ -76,7 +76,7 @@ pub enum Answers {
     Possible,
     /// The history is not linearizable. Holds a pair of conflicting operations, if one was found.
     Impossible(Option<Conflict>),
-    /// The search for a linearization reached its step limit.
+    /// The check is inconclusive. In a run, the search for a linearization has reached its step limit.
     TooHard,
     /// Linearizability does not apply, because the protocol does not replicate a log.
     NoData,

@@ -2,7 +2,7 @@
 //! each other.
 
 use super::history_file::{self, ExplainedConflict};
-use consensus_engine::properties::linearizable::{self, Judge};
+use consensus_engine::properties::linearizable::{self, Judge, Process};
 use consensus_engine::properties::{Name, Status};
 use consensus_engine::report;
 use consensus_engine::session::Session;
@@ -56,10 +56,11 @@ fn find_conflict(world: &World) -> Option<ConflictIndexes> {
     // The file may omit pending operations, so its ids differ from the run's indexes. A pending operation is always
     // its client's last, so both sides can be matched by client and sequence number.
     let records = (0..).map_while(|id| judge.history().record(id));
-    let file_keys = with_sequence_numbers(records.map(|record| record.process));
+    let file_keys = with_sequence_numbers(records.map(|record| record.process.clone()));
     let history = world.clients().history().iter().enumerate();
     let requests: Vec<_> = history.filter(|(_, operation)| operation.command.value.membership().is_none()).collect();
-    let run_keys = with_sequence_numbers(requests.iter().map(|(_, operation)| operation.command.client.0.into()));
+    let run_keys =
+        with_sequence_numbers(requests.iter().map(|(_, operation)| Process::Number(operation.command.client.0.into())));
 
     let history_index = |id: u32| {
         let file_key = file_keys.get(id as usize)?;
@@ -73,10 +74,10 @@ fn find_conflict(world: &World) -> Option<ConflictIndexes> {
 }
 
 /// Pairs each client id with the number of times that it has occurred so far.
-fn with_sequence_numbers(clients: impl Iterator<Item = u64>) -> Vec<(u64, usize)> {
-    let mut counts: IndexMap<u64, usize> = IndexMap::new();
-    let number = |client: u64| {
-        let count = counts.entry(client).or_default();
+fn with_sequence_numbers(clients: impl Iterator<Item = Process>) -> Vec<(Process, usize)> {
+    let mut counts: IndexMap<Process, usize> = IndexMap::new();
+    let number = |client: Process| {
+        let count = counts.entry(client.clone()).or_default();
         *count += 1;
         (client, *count)
     };

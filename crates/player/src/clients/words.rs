@@ -48,14 +48,14 @@ pub const EXAMPLE_NOTE: &str = "As in the example below, each operation has a li
     open as they are: as EDN, JSON, columns or logs, also compressed with gzip.";
 
 // The options and status messages for checking a file.
-pub const NO_VERDICT: &str = "This file could not be checked.";
+pub const NO_VERDICT: &str = "This history has not been checked.";
+pub const PASTE: &str = "Or paste a history";
 pub const INITIAL: &str = "First value of each register";
 pub const STARTS_EMPTY: &str = "empty";
 pub const ENTRY_ORDER: &str = "Order of the entries";
 /// The ways to order a file's entries, as pairs of the parser's option value and its label.
 pub const ENTRY_ORDERS: [(&str, &str); 3] = [("", "automatic"), ("file", "as in the file"), ("time", "by their times")];
 pub const JUDGE_AGAIN: &str = "Check again";
-pub const EMPTY: &str = "The file is empty.";
 pub const READING: &str = "Reading the history …";
 pub const EXPLAINING: &str = "The history is not linearizable. Searching for the operations in conflict …";
 pub const CANCEL: &str = "Cancel";
@@ -77,7 +77,7 @@ pub fn too_large(max_bytes: usize) -> String {
 
 /// Returns the error for a file that the parser rejects.
 pub fn unreadable(cause: &str) -> String {
-    format!("This file cannot be read as a history: {cause}.")
+    format!("This text cannot be read as a history: {cause}.")
 }
 
 /// Reports the progress of the search for a linearization.
@@ -89,7 +89,7 @@ pub fn searching(progress: Progress) -> String {
     )
 }
 
-/// Says whether the operations come from the run, the example or the user's file.
+/// Says whether the operations come from the run, the example or the user's own history.
 pub fn origin(clients: &Clients, is_example: bool) -> String {
     let total = match clients.all {
         few @ 0..=10 => count(few, "operation", "operations"),
@@ -104,7 +104,7 @@ pub fn origin(clients: &Clients, is_example: bool) -> String {
     match (clients.now, is_example) {
         (Some(_), _) => "This is what the clients see. Pauses are shortened.".to_owned(),
         (None, true) => format!("An example: a history of {total}."),
-        (None, false) => format!("A history of {total} from your file.{shown_note}"),
+        (None, false) => format!("Your history has {total}.{shown_note}"),
     }
 }
 
@@ -147,8 +147,10 @@ const NOT_LINEARIZABLE: &str = "This history is not linearizable.";
 pub fn verdict_on_file(JudgedHistory { clients, why }: &JudgedHistory) -> (String, String) {
     let (title, explanation) = verdict(clients);
     match why {
-        _ if clients.all == 0 => ("The file contains no client operations.".to_owned(), String::new()),
         None => (title, explanation),
+        Some(why) if clients.answers == Answers::TooHard => {
+            ("This history may or may not be linearizable.".to_owned(), format!("{why}."))
+        }
         Some(notes) if !matches!(clients.answers, Answers::Impossible(_)) => (title, format!("{explanation} {notes}.")),
         Some(why) if clients.answers == Answers::Impossible(None) => (title, format!("{}.", upper(why))),
         Some(why) => (title, format!("{NOT_LINEARIZABLE} {}.", upper(why))),
@@ -182,9 +184,9 @@ fn is_visitor(name: &str) -> bool {
     name.starts_with(VISITOR)
 }
 
-/// Returns whether a client comes from a file. Those clients are numbered, while a run's clients have letters.
+/// Returns whether a client comes from a file. Those have a number or a quoted name, while a run's have letters.
 fn is_process(name: &str) -> bool {
-    name.starts_with(|character: char| character.is_ascii_digit())
+    name.starts_with(|character: char| character.is_ascii_digit() || character == '"')
 }
 
 /// Returns the label drawn between two conflicting operations, which says why they conflict.

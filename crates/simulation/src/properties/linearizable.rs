@@ -22,6 +22,7 @@ mod memo;
 pub(super) mod online;
 mod options;
 mod order;
+mod process;
 mod read;
 mod record;
 mod register;
@@ -37,6 +38,7 @@ pub use error::{EdnError, EntryError, HistoryError, Location};
 pub use history::{Entry, Function, History, Kind, MAX_BYTES, MAX_LINE_BYTES, MAX_LINES, MAX_OPERATIONS, Notation};
 pub use judge::{Judge, Progress};
 pub use options::{Options, Order};
+pub use process::Process;
 pub use read::{entries, parse, parse_with, try_entries, try_parse, try_parse_with};
 pub use record::{Effect, Record};
 
@@ -48,7 +50,8 @@ pub const DEFAULT_STEPS: u64 = 200_000_000;
 /// Whether a history is linearizable, and why.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Verdict {
-    /// `None` if the search reached its step limit. The problem is NP-complete (Gibbons and Korach 1997).
+    /// `None` if the check is inconclusive: no operation has succeeded, the verdict depends on the order of the entries,
+    /// or the search reached its step limit. The problem is NP-complete (Gibbons and Korach 1997).
     pub linearizable: Option<bool>,
     /// The number of operations in the history, failed and open ones included.
     pub operations: u32,
@@ -64,9 +67,9 @@ pub enum Witness {
     Linearization(Vec<u32>),
     /// The reason why no linearization exists.
     Conflict(Conflict),
-    /// The search reached its step limit without a verdict.
+    /// The check is inconclusive.
     Unsettled {
-        /// A message that names the register on which the search gave up.
+        /// A message that says why.
         unsettled: String,
     },
 }

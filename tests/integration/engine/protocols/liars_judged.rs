@@ -118,7 +118,8 @@ fn check_linearizability_both_ways(file: &Value) -> (bool, usize) {
     let session = super::runs::run(file);
     let history = report::history(session.world());
     let holds = property(&session, "Linearizability").status == Status::Holds;
-    assert_eq!(linearizable::check(&linearizable::parse(&history).unwrap()).linearizable, Some(holds), "{file}");
+    let expected = history.contains(r#""type":"ok""#).then_some(holds);
+    assert_eq!(linearizable::check(&linearizable::parse(&history).unwrap()).linearizable, expected, "{file}");
     (holds, history.matches(r#""type":"info""#).count())
 }
 

@@ -129,6 +129,11 @@ fn check_history(world: &World) -> linearizable::Verdict {
     linearizable::check(&linearizable::parse(&report::history(world)).expect("a history"))
 }
 
+/// Returns whether some client has a result. Before that, the history's verdict is inconclusive.
+fn has_result(world: &World) -> bool {
+    report::history(world).contains(r#""type":"ok""#)
+}
+
 fn assert_replicates(machine: &str) {
     for info in comparison::protocols() {
         let (mut retries, mut compared, mut slow_operations) = (0, 0, 0);
@@ -197,7 +202,8 @@ fn a_history_cut_short_is_linearizable_too() {
                 session.play(at, u32::MAX);
                 open += session.world().clients().outstanding();
                 let verdict = check_history(session.world());
-                assert_eq!(verdict.linearizable, Some(true), "{} {machine} {at}: {:?}", info.id, verdict.witness);
+                let expected = has_result(session.world()).then_some(true);
+                assert_eq!(verdict.linearizable, expected, "{} {machine} {at}: {:?}", info.id, verdict.witness);
             }
             assert!(open > 0, "{} {machine}", info.id);
         }
@@ -218,7 +224,12 @@ fn broken_variants_are_caught() {
             session.properties().into_iter().find(|property| property.name == "Linearizability").expect(stem);
         let violated = matches!(property.status, Status::Violated { .. });
         let verdict = check_history(session.world());
-        assert_eq!(verdict.linearizable, Some(!violated), "{stem}: {:?}", verdict.witness);
+        assert_eq!(
+            verdict.linearizable,
+            has_result(session.world()).then_some(!violated),
+            "{stem}: {:?}",
+            verdict.witness
+        );
         if let Witness::Conflict(conflict) = verdict.witness {
             // Two answers, and the write that they have seen.
             assert!((2..=3).contains(&conflict.operations.len()), "{stem}: {conflict:?}");

@@ -968,7 +968,7 @@ fn f913<Z: PrimaryHistory>(a: &Z, b: u64) { let _ = <Z as PrimaryHistory>::prima
 fn f914<Z: BallotHistory>(a: &Z) { let _: usize = <Z as BallotHistory>::nodes(a); }
 fn f915<Z: BallotHistory>(a: &Z, b: u64, c: NodeId, d: u64) { let _: Option<(u64, Command)> = <Z as BallotHistory>::accepted_below(a, b, c, d); }
 fn f916<Z: BallotHistory>(a: &Z, b: u64, c: u64) { let _ = <Z as BallotHistory>::proposed_above(a, b, c); }
-fn f917(x: engine::properties::linearizable::Entry) { let _: u64 = x.process; let _: Kind = x.kind; let _: Option<Function> = x.f; let _: Option<String> = x.key; let _: Option<serde_json::Value> = x.value; }
+fn f917(x: engine::properties::linearizable::Entry) { let _: Kind = x.kind; let _: Option<Function> = x.f; let _: Option<String> = x.key; let _: Option<serde_json::Value> = x.value; }
 fn f918(x: engine::properties::linearizable::Entry) { let _: Option<bool> = x.result; }
 fn f921(a: &mut History, b: engine::properties::linearizable::Entry) { let _: Result<(), String> = History::push(a, b); }
 fn f923() { let _: &usize = &engine::properties::linearizable::MAX_LINE_BYTES; }

@@ -1,5 +1,6 @@
 //! The errors for a client history that cannot be read.
 
+use super::process::Process;
 use std::fmt;
 use thiserror::Error;
 
@@ -14,6 +15,8 @@ pub enum HistoryError {
     TooLarge { max_bytes: usize },
     #[error("line {}: a history has at most {max_lines} lines", .max_lines + 1)]
     TooManyLines { max_lines: usize },
+    #[error("there are no operations to check")]
+    NoOperations,
     /// A register cannot hold the initial value in the options.
     #[error("the first value of the registers: {0}")]
     InitialValue(EntryError),
@@ -53,6 +56,15 @@ pub enum EntryError {
     UnknownNotation { found: String },
     #[error("expected an entry in braces, found {found}")]
     NotAnEntry { found: String },
+    #[error(
+        "{found} looks like an operation, but cannot be read; write it like the others, as in \"0 :ok :read 1\", or \
+         remove the line"
+    )]
+    DamagedEntry { found: String },
+    #[error("the line has more than one entry; write each on its own line")]
+    SeveralEntries,
+    #[error("the entry has no {field}, but the unknown field {found} may be one; rename it to {field}, or remove it")]
+    MisnamedField { field: &'static str, found: String },
     #[error("expected a map")]
     NotAMap,
     #[error("expected a row [process type f value]; with a key, the value is [key value] or [key [old new]]")]
@@ -80,9 +92,9 @@ pub enum EntryError {
     #[error("a number is an integer of 64 bits")]
     UnsupportedNumber,
     #[error("process {process} invokes while its operation of {invoked} is open")]
-    AlreadyInvoked { process: u64, invoked: Location },
+    AlreadyInvoked { process: Process, invoked: Location },
     #[error("process {process} completes without an invoke")]
-    NotInvoked { process: u64 },
+    NotInvoked { process: Process },
     #[error("an invoke names its f")]
     MissingFunction,
     #[error("a read is invoked without a value")]

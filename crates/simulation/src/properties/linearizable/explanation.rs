@@ -1,6 +1,7 @@
 //! Builds the messages that explain a linearizability verdict, with lines, processes and values as the history file has
 //! them.
 
+use super::error::HistoryError;
 use super::history::{Action, Datum, End, History, Notation, Operation, ValueId};
 use super::register::{RegisterHistory, without_result};
 use super::sources::{Source, observed};
@@ -17,6 +18,29 @@ const MAX_SHOWN_CHARS: usize = 40;
 pub(super) fn unsettled(history: &History, key: usize, steps: u64) -> String {
     let register = history.keys[key].as_ref().map_or("the register".to_owned(), |key| format!("register {key:?}"));
     format!("inconclusive: not settled within {steps} steps; {register} has too many concurrent operations")
+}
+
+pub(super) const NOTHING_SUCCEEDED: &str = "inconclusive: no operation completed with ok, so there is nothing to check";
+
+const CHOOSE_ORDER: &str = "choose the order of the entries (--order file or --order time)";
+
+/// Returns the message for a history whose verdict in the order of the file is not confirmed by its timestamps.
+pub(super) fn order_matters(by_file: bool, by_time: Option<bool>) -> String {
+    let verdict = if by_file { "linearizable" } else { "not linearizable" };
+    let other = match by_time {
+        Some(true) => "it is linearizable",
+        Some(false) => "it is not",
+        None => "the search gave up",
+    };
+    format!(
+        "inconclusive: the history is {verdict} in the order of the file, but in the order of its times {other}; \
+         {CHOOSE_ORDER}"
+    )
+}
+
+/// Returns the message for a history whose timestamps cast doubt on the order of the file, but give no other order.
+pub(super) fn unusable_times(cause: &HistoryError) -> String {
+    format!("inconclusive: {cause}; correct the times, or take the entries in the order of the file (--order file)")
 }
 
 /// Explains why the operation `last` cannot be linearized. `core` lists the conflicting operations, and `sources` the
@@ -202,7 +226,7 @@ impl Describer<'_> {
             }
             Action::Cas { old, swapped: false, .. } => format!("found a value other than {}", self.value(old)),
         };
-        format!("process {process} {predicate}")
+        format!("process {} {predicate}", self.history.processes[process as usize])
     }
 
     /// Describes an outcome with its location: "process 2 read 1 (line 6)".

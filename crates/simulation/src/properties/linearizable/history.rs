@@ -4,7 +4,9 @@
 //! [`History`] validates the entries, pairs them into operations, and interns their keys and values.
 
 use super::error::{EntryError, HistoryError, Location};
-use indexmap::IndexMap;
+use super::order::OrderDoubt;
+use super::process::Process;
+use indexmap::{IndexMap, IndexSet};
 use serde::{Deserialize, Deserializer};
 use serde_json::Value as Json;
 use std::sync::Arc;
@@ -67,7 +69,7 @@ pub enum Function {
 #[serde(deny_unknown_fields)]
 pub struct Entry {
     /// The client. A process has at most one open operation.
-    pub process: u64,
+    pub process: Process,
     /// Whether the entry invokes or completes the operation.
     #[serde(rename = "type")]
     pub kind: Kind,
@@ -140,7 +142,8 @@ impl End {
 /// An invocation paired with its outcome. An open or failed read has the placeholder action `Read(NULL)`.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Operation {
-    pub process: u64,
+    /// An index into [`History::processes`].
+    pub process: u32,
     pub key: u32,
     pub function: Function,
     pub action: Action,
@@ -154,6 +157,7 @@ pub(super) struct Operation {
 #[derive(Clone, Debug, Default)]
 pub struct History {
     pub(super) operations: Vec<Operation>,
+    pub(super) processes: IndexSet<Process>,
     pub(super) keys: Vec<Option<String>>,
     pub(super) values: Arc<Vec<Datum>>,
     pub(super) notation: Notation,
@@ -164,6 +168,8 @@ pub struct History {
     /// The conventions that the parser applied to interpret the file.
     pub(super) conventions: Vec<&'static str>,
     pub(super) order_notice: Option<String>,
+    /// Set if the timestamps contradict the order of the file, and either may be the real-time order.
+    pub(super) order_doubt: Option<OrderDoubt>,
     /// A note that lists the unknown fields in the file.
     pub(super) ignored_fields: Option<String>,
     /// The line of each entry, in the order of the file.
@@ -173,7 +179,7 @@ pub struct History {
     value_ids: IndexMap<Datum, ValueId>,
     key_ids: IndexMap<Option<String>, u32>,
     /// For each process, the id of the operation that it has invoked but not completed.
-    open: IndexMap<u64, u32>,
+    open: IndexMap<Process, u32>,
 }
 
 impl History {
@@ -210,7 +216,7 @@ impl History {
         self.file_indices = order.to_vec();
     }
 
-    /// Returns a notice if the file is not sorted by timestamp. The notice says which of the two orders is used.
+    /// Returns a notice if the file is not sorted by timestamp. The notice says which order is used.
     pub fn order_notice(&self) -> Option<&str> {
         self.order_notice.as_deref()
     }
@@ -218,7 +224,10 @@ impl History {
     /// Adds the next line. An error is one sentence that names the line, and leaves the history unchanged.
     pub fn try_push(&mut self, entry: Entry) -> Result<(), HistoryError> {
         let line = self.lines.last().map_or(1, |last| last + 1);
-        self.push_at(line, entry).map_err(|error| error.at_line(line as usize))
+        self.push_at(line, entry).map_err(|error| error.at_line(line as usize))?;
+        // The new entry has no timestamp, so only the order of the entries can count.
+        self.order_doubt = None;
+        Ok(())
     }
 
     pub(super) fn push_at(&mut self, line: u32, entry: Entry) -> Result<(), EntryError> {
@@ -274,7 +283,8 @@ impl History {
         let function = entry.f.ok_or(EntryError::MissingFunction)?;
         let action = self.invoked_action(function, entry.value)?;
         let key = self.intern_key(entry.key);
-        self.open.insert(process, self.operations.len() as u32);
+        self.open.insert(process.clone(), self.operations.len() as u32);
+        let process = self.processes.insert_full(process).0 as u32;
         self.operations.push(Operation { process, key, function, action, invoked: position, end: End::Open });
         Ok(())
     }
@@ -305,8 +315,9 @@ impl History {
     }
 
     fn complete(&mut self, entry: Entry, position: u32) -> Result<(), EntryError> {
-        let process = entry.process;
-        let index = *self.open.get(&process).ok_or(EntryError::NotInvoked { process })?;
+        let Some(&index) = self.open.get(&entry.process) else {
+            return Err(EntryError::NotInvoked { process: entry.process });
+        };
         let operation = self.operations[index as usize];
         if entry.f.is_some_and(|f| f != operation.function) {
             return Err(EntryError::FunctionMismatch { invoked: self.location(operation.invoked) });
@@ -328,7 +339,7 @@ impl History {
         };
         let action = self.completed_action(operation, entry)?;
         self.operations[index as usize] = Operation { action, end, ..operation };
-        self.open.swap_remove(&process);
+        self.open.swap_remove(&self.processes[operation.process as usize]);
         Ok(())
     }
 

@@ -6,11 +6,13 @@
 //! A *position* is the number of an invocation or completion in real-time order. A *conflict* is a set of operations
 //! that no order explains, and its *prefix* is the history up to the point at which it stops being linearizable.
 
-use super::history::History;
+use super::history::{End, History};
+use super::order::OrderDoubt;
 use super::register::{Completion, END_OF_HISTORY, ExplanationBudget, INITIAL_WRITE, RegisterHistory};
 use super::search::{RegisterSearch, SearchResult};
 use super::{Conflict, Verdict, Witness, conventions, explanation, sources};
 use std::borrow::Borrow;
+use std::sync::Arc;
 
 /// One search for an explanation may take this many times the steps that the verdict took.
 const ATTEMPT_FACTOR: u64 = 4;
@@ -56,12 +58,15 @@ pub struct Judge<H> {
     orders: Vec<Vec<u32>>,
     refuted: Option<Refuted>,
     progress: Progress,
+    /// The search in the order of the timestamps, if they contradict the file. It has its own step limit.
+    by_time: Option<Box<Judge<Arc<History>>>>,
+    has_successful_operation: bool,
 }
 
 impl<H: Borrow<History>> Judge<H> {
     /// Prepares a search of at most `steps` steps. A stale read is found at once.
     pub fn new(history: H, steps: u64) -> Self {
-        let History { operations, keys, .. } = history.borrow();
+        let History { operations, keys, order_doubt, .. } = history.borrow();
         let mut operation_ids = vec![Vec::new(); keys.len()];
         for (id, operation) in (0..).zip(operations) {
             operation_ids[operation.key as usize].push(id);
@@ -71,8 +76,22 @@ impl<H: Borrow<History>> Judge<H> {
         let mut waiting: Vec<usize> = (0..keys.len()).collect();
         waiting.sort_by_key(|key| std::cmp::Reverse((operation_ids[*key].len(), *key)));
         let progress = Progress { operations: operations.len() as u32, most_steps: steps, ..Progress::default() };
-        let mut judge =
-            Judge { history, operation_ids, waiting, search: None, orders: Vec::new(), refuted: None, progress };
+        let by_time = match order_doubt {
+            Some(OrderDoubt::Sorted(sorted)) => Some(Box::new(Judge::new(sorted.clone(), steps))),
+            Some(OrderDoubt::Unusable(_)) | None => None,
+        };
+        let has_successful_operation = operations.iter().any(|operation| matches!(operation.end, End::Ok(_)));
+        let mut judge = Judge {
+            history,
+            operation_ids,
+            waiting,
+            search: None,
+            orders: Vec::new(),
+            refuted: None,
+            progress,
+            by_time,
+            has_successful_operation,
+        };
         judge.refuted = judge.earliest_stale_read();
         judge
     }
@@ -93,6 +112,14 @@ impl<H: Borrow<History>> Judge<H> {
 
     /// Searches for about `steps` more steps. Returns whether there is more to do before the verdict is known.
     pub fn run(&mut self, steps: u64) -> bool {
+        if self.search_registers(steps) {
+            return true;
+        }
+        self.search_verdict().is_some() && self.by_time.as_mut().is_some_and(|by_time| by_time.run(steps))
+    }
+
+    /// Continues the search in the history's own order. Returns whether there is more to do.
+    fn search_registers(&mut self, steps: u64) -> bool {
         let mut steps_left = steps.max(1).min(self.progress.most_steps - self.progress.steps);
         while steps_left > 0 && self.refuted.is_none() {
             let Some(&key) = self.waiting.last() else { break };
@@ -112,11 +139,16 @@ impl<H: Borrow<History>> Judge<H> {
             }
             self.progress.steps += before - steps_left;
         }
-        self.linearizable().is_none() && self.progress.steps < self.progress.most_steps
+        self.search_verdict().is_none() && self.progress.steps < self.progress.most_steps
     }
 
     /// Returns how far the search has come.
     pub fn progress(&self) -> Progress {
+        if let Some(by_time) = &self.by_time
+            && self.search_verdict().is_some()
+        {
+            return by_time.progress();
+        }
         let mut progress = self.progress;
         if let Some(search) = &self.search
             && let Some(&key) = self.waiting.last()
@@ -129,17 +161,40 @@ impl<H: Borrow<History>> Judge<H> {
 
     /// Returns whether the history is linearizable, or `None` if that is not known.
     pub fn linearizable(&self) -> Option<bool> {
+        self.outcome().ok()
+    }
+
+    /// Returns the verdict, or the message that says why there is none.
+    fn outcome(&self) -> Result<bool, String> {
+        if !self.has_successful_operation {
+            return Err(explanation::NOTHING_SUCCEEDED.to_owned());
+        }
+        if let Some(OrderDoubt::Unusable(cause)) = &self.history().order_doubt {
+            return Err(explanation::unusable_times(cause));
+        }
+        if self.refuted.is_none()
+            && let Some(&key) = self.waiting.last()
+        {
+            return Err(explanation::unsettled(self.history(), key, self.progress.steps));
+        }
+        let verdict = self.refuted.is_none();
+        match self.by_time.as_ref().map(|by_time| by_time.search_verdict()) {
+            Some(by_time) if by_time != Some(verdict) => Err(explanation::order_matters(verdict, by_time)),
+            _ => Ok(verdict),
+        }
+    }
+
+    /// Returns the result of the search in the history's own order.
+    fn search_verdict(&self) -> Option<bool> {
         if self.refuted.is_some() { Some(false) } else { self.waiting.is_empty().then_some(true) }
     }
 
     /// Returns the verdict with its witness. For a conflict, this takes further searches.
     pub fn explain(&self) -> Verdict {
-        let witness = match (self.refuted, self.waiting.last()) {
-            (Some(refuted), _) => Witness::Conflict(self.conflict(refuted)),
-            (None, None) => Witness::Linearization(self.merged_orders()),
-            (None, Some(&key)) => {
-                Witness::Unsettled { unsettled: explanation::unsettled(self.history(), key, self.progress.steps) }
-            }
+        let witness = match (self.outcome(), self.refuted) {
+            (Err(unsettled), _) => Witness::Unsettled { unsettled },
+            (Ok(_), Some(refuted)) => Witness::Conflict(self.conflict(refuted)),
+            (Ok(_), None) => Witness::Linearization(self.merged_orders()),
         };
         Verdict { linearizable: self.linearizable(), operations: self.progress.operations, witness }
     }

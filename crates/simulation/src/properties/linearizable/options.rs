@@ -11,7 +11,8 @@ use serde_json::Value as Json;
 pub struct Options {
     /// The initial value of every register. With null, the registers start empty.
     pub initial: Json,
-    /// The source of the real-time order. `None` selects the file order, unless the timestamps rule it out.
+    /// The source of the real-time order. With `None`, both orders are judged if they contradict each other, unless
+    /// the file is grouped by client or by operation.
     pub order: Option<Order>,
 }
 

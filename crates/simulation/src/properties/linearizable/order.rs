@@ -2,13 +2,26 @@
 //!
 //! Jepsen takes an entry's timestamp just before writing the entry, so its timestamps are slightly out of order and the
 //! file order is the true one. Other tools group their output by client or by operation, so only the timestamps give
-//! the real-time order.
+//! the real-time order. Unless the file is clearly grouped, a verdict must hold in both orders.
 
 use super::error::HistoryError;
 use super::history::{History, Operation};
 use super::options::Order;
 use super::time::Time;
 use indexmap::IndexMap;
+use std::sync::Arc;
+
+/// A file without concurrency counts as grouped if this many invocations are out of order. One may just be a late line.
+const MIN_EARLY_INVOCATIONS: usize = 2;
+
+/// What the timestamps say about a history whose file order they contradict.
+#[derive(Clone, Debug)]
+pub(super) enum OrderDoubt {
+    /// The same history in the order of its timestamps.
+    Sorted(Arc<History>),
+    /// The reason why the timestamps give no order.
+    Unusable(HistoryError),
+}
 
 /// The timestamps of a history's entries (invocations and completions), in file order.
 #[derive(Default)]
@@ -20,19 +33,22 @@ pub(super) struct Timestamps {
     pub whole_operations: bool,
     /// The field that holds the timestamps, if its name is not a standard one.
     pub field: Option<TimeField>,
+    /// Whether some entry has a time that is neither a number nor a date.
+    pub has_unreadable: bool,
 }
 
 /// The process that an entry belongs to, and whether the entry starts or ends an operation.
 #[derive(Clone, Copy)]
 pub(super) struct EntryOrigin {
-    pub process: u64,
+    /// An index into [`History::processes`].
+    pub process: u32,
     pub is_invocation: bool,
 }
 
 /// A non-standard field that appears to hold timestamps.
 pub(super) struct TimeField {
     pub name: String,
-    /// Whether the name is unambiguous. If not, the timestamps are used only if the user asks for them.
+    /// Whether the name is unambiguous. If not, the timestamps alone never decide the order.
     pub is_certain: bool,
 }
 
@@ -43,48 +59,68 @@ pub(super) fn arrange(
     timestamps: &Timestamps,
     requested: Option<Order>,
 ) -> Result<(), HistoryError> {
+    let is_out_of_order = timestamps.out_of_order().next().is_some();
     if let Err(error) = timestamps.validate(history) {
         if requested == Some(Order::Time) {
             return Err(error);
         }
         // An ambiguous field with unusable values probably holds durations, which deserve no notice.
-        if !timestamps.is_ambiguous() {
-            add_order_notice(history, timestamps, Order::File);
+        if timestamps.is_ambiguous() {
+            return Ok(());
+        }
+        let is_partly_unreadable = timestamps.has_unreadable && timestamps.times.iter().any(Option::is_some);
+        if requested.is_none() && (is_out_of_order || is_partly_unreadable) {
+            history.order_doubt = Some(OrderDoubt::Unusable(error));
+        } else {
+            add_order_notice(history, timestamps, Some(Order::File));
         }
         return Ok(());
     }
 
-    let chosen = requested.unwrap_or_else(|| timestamps.default_order(&history.operations));
+    let chosen = requested.or_else(|| timestamps.evident_order(&history.operations));
     add_order_notice(history, timestamps, chosen);
-    if chosen == Order::Time {
-        let order = timestamps.sorted();
-        if !timestamps.whole_operations && timestamps.splits_a_tie(&order) {
-            let tie = "where two processes each complete one operation and invoke the next at the same time, both \
-                       completions are assumed to come first";
-            history.conventions.push(tie);
+    match chosen {
+        Some(Order::File) => {}
+        Some(Order::Time) => sort_by_time(history, timestamps),
+        None => {
+            let mut sorted = history.clone();
+            sort_by_time(&mut sorted, timestamps);
+            history.order_doubt = Some(OrderDoubt::Sorted(Arc::new(sorted)));
         }
-        history.reorder(&order);
     }
     Ok(())
 }
 
-/// Tells the user which order was `chosen`, if the file is not sorted by timestamp.
-fn add_order_notice(history: &mut History, timestamps: &Timestamps, chosen: Order) {
+fn sort_by_time(history: &mut History, timestamps: &Timestamps) {
+    let order = timestamps.sorted();
+    if !timestamps.whole_operations && timestamps.splits_a_tie(&order) {
+        let tie = "where two processes each complete one operation and invoke the next at the same time, both \
+                   completions are assumed to come first";
+        history.conventions.push(tie);
+    }
+    history.reorder(&order);
+}
+
+/// Tells the user which order was `chosen`, if the file is not sorted by timestamp. `None` stands for both orders.
+fn add_order_notice(history: &mut History, timestamps: &Timestamps, chosen: Option<Order>) {
     // Records of whole operations are expected to overlap, so sorting them is no surprise.
-    if timestamps.whole_operations && chosen == Order::Time {
+    if timestamps.whole_operations && chosen == Some(Order::Time) {
         return;
     }
-    let Some(entry) = timestamps.first_out_of_order() else { return };
+    let Some(entry) = timestamps.out_of_order().next() else { return };
 
     let first = history.location(entry as u32 + 1);
-    let order = if chosen == Order::Time { "their times" } else { "the file" };
+    let order = match chosen {
+        Some(Order::Time) => "the order of their times",
+        Some(Order::File) => "the order of the file",
+        None => "both orders",
+    };
     let times = match &timestamps.field {
         Some(field) => format!("{:?}, which looks like a time", field.name),
         None => "their times".to_owned(),
     };
-    history.order_notice = Some(format!(
-        "the entries are not in the order of {times}, first in {first}; they are judged in the order of {order}"
-    ));
+    history.order_notice =
+        Some(format!("the entries are not in the order of {times}, first in {first}; they are judged in {order}"));
 }
 
 impl Timestamps {
@@ -105,24 +141,32 @@ impl Timestamps {
         self.field.as_ref().is_some_and(|field| !field.is_certain)
     }
 
-    /// Chooses the order if the user has not asked for one.
-    fn default_order(&self, operations: &[Operation]) -> Order {
-        if self.is_ambiguous() {
-            return Order::File;
-        }
+    /// Returns the real-time order, or `None` if it may be either the file order or that of the timestamps.
+    fn evident_order(&self, operations: &[Operation]) -> Option<Order> {
         if self.whole_operations {
-            return Order::Time;
+            return Some(Order::Time);
         }
-        let file_order_is_wrong = self.first_out_of_order().is_some() && self.contradict_file_order(operations);
-        if file_order_is_wrong { Order::Time } else { Order::File }
+        if self.out_of_order().next().is_none() {
+            return Some(Order::File);
+        }
+        (!self.is_ambiguous() && self.is_grouped(operations)).then_some(Order::Time)
     }
 
-    /// Returns the first entry whose time is earlier than one before it.
-    fn first_out_of_order(&self) -> Option<usize> {
+    /// Returns whether the file is grouped by client or by operation: it shows no concurrency at all, although several
+    /// operations began before an earlier entry.
+    fn is_grouped(&self, operations: &[Operation]) -> bool {
+        let is_sequential =
+            operations.iter().all(|operation| operation.end.position().is_none_or(|end| end == operation.invoked + 1));
+        let early_invocations = self.out_of_order().filter(|entry| self.entries[*entry].is_invocation);
+        is_sequential && early_invocations.count() >= MIN_EARLY_INVOCATIONS
+    }
+
+    /// Returns the entries whose time is earlier than one before them.
+    fn out_of_order(&self) -> impl Iterator<Item = usize> {
         let mut latest = None;
-        self.times.iter().position(|time| {
+        self.times.iter().enumerate().filter_map(move |(entry, time)| {
             latest = latest.max(*time);
-            time.is_some() && *time < latest
+            (time.is_some() && *time < latest).then_some(entry)
         })
     }
 
@@ -138,32 +182,6 @@ impl Timestamps {
             }
         }
         None
-    }
-
-    /// Returns whether the file order cannot be the real-time order: either the file shows no concurrency at all, or it
-    /// puts an operation A entirely before B although, by the timestamps, B completed before A was invoked.
-    fn contradict_file_order(&self, operations: &[Operation]) -> bool {
-        let time = |position: u32| self.times[position as usize - 1];
-        let mut ended: Vec<(u32, u32)> =
-            operations.iter().filter_map(|operation| Some((operation.end.position()?, operation.invoked))).collect();
-        let is_sequential = ended.iter().all(|(end, invoked)| *end == invoked + 1);
-        if is_sequential {
-            return true;
-        }
-
-        // Take each operation as B, and track the latest invocation time of any A that the file puts before it.
-        ended.sort();
-        let mut ended = ended.into_iter().peekable();
-        let mut latest_invocation = None;
-        for operation in operations {
-            while let Some((_, invoked)) = ended.next_if(|(end, _)| *end < operation.invoked) {
-                latest_invocation = latest_invocation.max(time(invoked));
-            }
-            if operation.end.position().is_some_and(|end| time(end) < latest_invocation) {
-                return true;
-            }
-        }
-        false
     }
 
     /// Returns the entries' indices sorted by timestamp. Where possible, operations of different processes that meet at
@@ -183,7 +201,7 @@ impl Timestamps {
         const LAST: u32 = u32::MAX;
         let mut ranks = vec![0; self.times.len()];
         // For each process, its previous entry and the lowest rank that this entry may have.
-        let mut previous_entries: IndexMap<u64, (usize, u32)> = IndexMap::new();
+        let mut previous_entries: IndexMap<u32, (usize, u32)> = IndexMap::new();
 
         for (index, entry) in self.entries.iter().enumerate() {
             let mut min_rank = if entry.is_invocation { 0 } else { 1 };

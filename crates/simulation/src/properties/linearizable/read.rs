@@ -9,17 +9,21 @@ mod decoder;
 mod edn;
 mod forms;
 mod json;
+mod misnamed;
 mod other_fields;
 mod porcupine;
 mod records;
+mod skipped;
 
 use super::error::{EntryError, HistoryError};
 use super::history::{Entry, Function, History, Kind, MAX_BYTES, MAX_LINE_BYTES, MAX_LINES, Notation};
 use super::options::Options;
 use super::order::{self, EntryOrigin, Timestamps};
+use super::process::Process;
 use super::time::Time;
 use crate::input::InputError;
 use decoder::{EntryDecoder, FileFeatures};
+use indexmap::IndexMap;
 use other_fields::OtherFields;
 use serde::Deserialize;
 use serde_json::Value as Json;
@@ -47,7 +51,8 @@ impl Notation {
     }
 }
 
-/// Reads a history file in any [`Notation`]. The error is one sentence that names the line.
+/// Reads a history file in any [`Notation`]. The error is one sentence that names the line. A file without operations
+/// is an error too.
 pub fn try_parse(text: &str) -> Result<History, HistoryError> {
     try_parse_with(text, &Options::default())
 }
@@ -57,12 +62,21 @@ pub fn try_parse_with(text: &str, options: &Options) -> Result<History, HistoryE
     let mut history = History::with_notation(Notation::of(text));
     history.set_initial(options.initial.clone()).map_err(HistoryError::InitialValue)?;
     let mut timestamps = Timestamps::default();
+    let mut last_times = IndexMap::new();
     let features = read(text, &mut |ParsedEntry { line, entry, time, from_whole_operation }| {
         history.whole_operations |= from_whole_operation;
+        let process = history.processes.insert_full(entry.process.clone()).0 as u32;
+        // The time of an unknown outcome does not matter, and some tools leave it out.
+        let previous_time = last_times.insert(process, time).flatten();
+        let time = if entry.kind == Kind::Info { time.or(previous_time) } else { time };
         timestamps.times.push(time);
-        timestamps.entries.push(EntryOrigin { process: entry.process, is_invocation: entry.kind == Kind::Invoke });
+        timestamps.entries.push(EntryOrigin { process, is_invocation: entry.kind == Kind::Invoke });
         history.push_at(line, entry)
     })?;
+    if history.is_empty() {
+        return Err(HistoryError::NoOperations);
+    }
+    timestamps.has_unreadable = features.unreadable_time;
     timestamps.whole_operations = history.whole_operations;
     history.ignored_fields = features.other_fields.note();
     timestamps.field = features.other_fields.time;
@@ -75,8 +89,8 @@ pub fn try_parse_with(text: &str, options: &Options) -> Result<History, HistoryE
     if features.marker {
         history.conventions.push("an info entry without a process is skipped");
     }
-    if features.unreadable_time {
-        history.conventions.push("not every time can be read, so the order of the file counts");
+    if features.unreadable_time && timestamps.times.iter().all(Option::is_none) {
+        history.conventions.push("the times cannot be read, so the order of the file counts");
     }
     order::arrange(&mut history, &timestamps, options.order)?;
     Ok(history)
@@ -163,17 +177,37 @@ impl Fields {
 
     /// Returns whether the value is irrelevant, as it is for failures, unknown outcomes and Jepsen's fault injector.
     fn ignores_value(&self) -> bool {
-        matches!(keyword(&self.kind).as_deref(), Some("fail" | "info")) || self.is_nemesis()
+        matches!(self.parsed_kind(), Some(Kind::Fail | Kind::Info)) || self.is_nemesis()
     }
 
     /// Returns whether the entry is a remark that belongs to no operation.
     fn is_marker(&self) -> bool {
-        keyword(&self.kind).as_deref() == Some("info") && self.process.is_null() && self.f.is_null()
+        self.parsed_kind() == Some(Kind::Info) && self.process.is_null() && self.f.is_null()
     }
 
-    /// Returns whether the entry comes from Jepsen's fault injector, the *nemesis*.
+    /// Returns whether the entry comes from Jepsen's fault injector, the *nemesis*, and not from a client of that name.
     fn is_nemesis(&self) -> bool {
-        keyword(&self.process).as_deref() == Some("nemesis")
+        let uses_register = self.parsed_function().is_some() && self.parsed_kind() != Some(Kind::Info);
+        let completes_operation = self.f.is_null() && matches!(self.parsed_kind(), Some(Kind::Ok | Kind::Fail));
+        keyword(&self.process).as_deref() == Some("nemesis") && !uses_register && !completes_operation
+    }
+
+    fn parsed_process(&self) -> Option<Process> {
+        match &self.process {
+            Json::String(text) => Process::from_text(text),
+            Json::Number(number) => {
+                Process::from_text(&number.to_string()).filter(|process| matches!(process, Process::Number(_)))
+            }
+            _ => None,
+        }
+    }
+
+    fn parsed_kind(&self) -> Option<Kind> {
+        parse_kind(&keyword(&self.kind)?)
+    }
+
+    fn parsed_function(&self) -> Option<Function> {
+        parse_function(&keyword(&self.f)?)
     }
 }
 
@@ -182,7 +216,11 @@ fn row_kind(text: &str) -> Option<&str> {
     let mut words = text.strip_prefix(['[', '('])?.split([' ', '\t', '\n', '\r', ',']).filter(|word| !word.is_empty());
     let process = words.next()?.trim_matches([':', '"']);
     let second = words.next()?;
-    let is_process = process == "nemesis" || process.parse::<u64>().is_ok();
+    // A name could be any word, so it needs a function too.
+    let has_function =
+        words.next().is_some_and(|third| parse_function(third.trim_matches([':', '"', ']', ')'])).is_some());
+    let is_name = has_function && !process.contains(['[', '(', '{']) && !second.ends_with([']', ')']);
+    let is_process = is_name || process == "nemesis" || process.parse::<u64>().is_ok();
     (is_process && parse_kind(second.trim_matches([':', '"', ']', ')'])).is_some()).then_some(second)
 }
 
@@ -215,12 +253,12 @@ fn skip_separators(mut text: &str) -> &str {
         if !text.starts_with(';') {
             return text;
         }
-        text = text.find('\n').map_or("", |end| &text[end..]);
+        text = text.find(['\n', '\r']).map_or("", |end| &text[end..]);
     }
 }
 
 /// Returns the beginning of the first line of `text`, in quotes.
-fn quoted(text: &str) -> String {
+pub(super) fn quoted(text: &str) -> String {
     let line = text.lines().next().unwrap_or("");
     let start: String = line.chars().take(MAX_QUOTED_CHARS).collect();
     format!("{start:?}{}", if start.len() < line.len() { "…" } else { "" })

@@ -1,13 +1,14 @@
 //! A public, read-only view of the operations in a client history, for code that displays them.
 
 use super::history::{Action, Datum, End, History, Kind, ValueId};
+use super::process::Process;
 use serde_json::Value as Json;
 
 /// An operation with its outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record<'a> {
-    /// The number of the client that invoked the operation.
-    pub process: u64,
+    /// The client that invoked the operation.
+    pub process: &'a Process,
     /// The key of the register, if it has one.
     pub key: Option<&'a str>,
     /// What the operation does to the register.
@@ -67,7 +68,7 @@ impl History {
                 Effect::Cas { old: self.json(old), new: self.json(new), mismatch: !swapped }
             }
         };
-        let process = operation.process;
+        let process = &self.processes[operation.process as usize];
         let key = self.keys[operation.key as usize].as_deref();
         Some(Record { process, key, effect, outcome, invoked: operation.invoked, completed: operation.end.position() })
     }

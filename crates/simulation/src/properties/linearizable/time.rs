@@ -12,11 +12,14 @@ pub(super) struct Time {
 }
 
 impl Time {
-    /// Parses a number, or a date and time such as `2026-10-05T09:14:02.5+02:00`. The default time zone is UTC.
+    /// Parses a number, a date and time such as `2026-10-05T09:14:02.5+02:00`, or a time of day such as `09:14:02.5`.
+    /// The default time zone is UTC.
     pub fn parse(json: &Json) -> Option<Time> {
         match json {
             Json::Number(number) => Time::from_number(number),
-            Json::String(text) => Time::parse_date(text).or_else(|| Time::from_number(&text.parse::<Number>().ok()?)),
+            Json::String(text) => Time::parse_date(text)
+                .or_else(|| Time::parse_date(&format!("2000-01-01T{text}")))
+                .or_else(|| Time::from_number(&text.parse::<Number>().ok()?)),
             _ => None,
         }
     }
@@ -35,7 +38,7 @@ impl Time {
 
     fn parse_date(text: &str) -> Option<Time> {
         let (whole, rest) = text.split_at_checked("2026-10-05T09:14:02".len())?;
-        let parts = whole.split(['-', 'T', ' ', ':']).map(|part| part.parse::<u16>().ok().map(i64::from));
+        let parts = whole.split(['-', '/', 'T', ' ', ':']).map(|part| part.parse::<u16>().ok().map(i64::from));
         let [year, month, day, hour, minute, second] = parts.collect::<Option<Vec<_>>>()?[..] else { return None };
 
         // An optional fraction of a second and an optional time zone follow.

@@ -165,7 +165,7 @@ fn a_file_that_would_be_misread_is_rejected_with_its_line() {
         ("{:process 0 :type :invoke :f :read}\nhello", "line 2: expected an entry in braces, found \"hello\""),
         ("{:process 0 :type :invoke :f :txn :value [[:r 1 nil]]}", "line 1: the entry is a transaction"),
         ("{:process 0 :type :invoke :f :grow}", "line 1: f: expected an operation on a register"),
-        ("{:process :alice :type :invoke :f :read}", "line 1: process: expected a number from 0, or nemesis"),
+        ("{:process [1] :type :invoke :f :read}", "line 1: process: expected a number from 0, or a name"),
         (
             "{:process 0 :type :invoke :f :write :value #{1}}",
             "line 1: a value is null, true, false, an integer or a string",

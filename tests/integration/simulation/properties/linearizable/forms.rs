@@ -73,7 +73,7 @@ fn a_cas_can_have_its_key_beside_its_values() {
 
 #[test]
 fn a_field_that_is_ignored_can_hold_anything() {
-    assert!(is_linearizable(&sample("odd-error-field.edn")));
+    assert_eq!(parse(&sample("odd-error-field.edn")).unwrap().unknown(), 1);
     for odd in [
         "##Inf :other ##NaN",
         "12345678901234567890123N",
@@ -92,7 +92,7 @@ fn a_field_that_is_ignored_can_hold_anything() {
         };
         assert!(is_linearizable(&text("nil")) && !is_linearizable(&text("1")), "{odd}");
     }
-    assert!(is_linearizable("{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :info :value [##Inf]}"));
+    parse("{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :info :value [##Inf]}").unwrap();
     assert_rejected("{:process 0 :type :invoke :f :write\n:value ##Inf}", "line 2: not valid EDN");
     let json =
         r#"{"process": 0, "type": "invoke", "f": "write", "value": "NaN", "error": {"wait": -Infinity, "n": NaN}}"#;
@@ -188,17 +188,13 @@ fn a_stale_read_is_found_by_times_in_any_zone() {
     };
     let write = ["2028-03-01T01:00:10+02:00", "2028-03-01 01:00:20.5 +0200"];
     for field in ["time", "ts"] {
-        assert!(
-            !is_linearizable(&history(field, ["2028-02-29T18:00:30-05:00", "2028-02-29T23:00:40Z"], write)),
-            "{field}"
-        );
-        assert!(
-            is_linearizable(&history(field, ["2028-02-29T18:00:15-05:00", "2028-02-29T23:00:40Z"], write)),
-            "{field}"
-        );
+        for (invoked, expected) in [("2028-02-29T18:00:30-05:00", false), ("2028-02-29T18:00:15-05:00", true)] {
+            let text = history(field, [invoked, "2028-02-29T23:00:40Z"], write);
+            assert_eq!(verdict_and_notes(&text, &ordered(Order::Time)).0.linearizable, Some(expected), "{field}");
+        }
     }
-    let (_, notes) = verdict_and_notes(&history("time", ["noon", "later"], write), &Options::default());
-    assert!(notes.contains("not every time can be read"), "{notes}");
+    let (_, notes) = verdict_and_notes(&history("time", ["noon", "later"], ["dusk", "night"]), &Options::default());
+    assert!(notes.contains("the times cannot be read"), "{notes}");
 }
 
 /// Returns a history that lists one client's write and then another's read of null, at the given `times`. `begin` and
@@ -219,11 +215,8 @@ fn a_time_is_read_under_any_name_that_leaves_no_doubt() {
         let edn =
             text.replace("\":", " ").replace("{\"", "{:").replace(",\"", " :").replace("null", "nil").replace('@', "");
         for text in [text, edn] {
-            let (_, notes) = verdict_and_notes(&text, &Options::default());
-            assert!(
-                is_linearizable(&text) && notes.contains("their times") && !notes.contains("ignored"),
-                "{text}: {notes}"
-            );
+            let (verdict, notes) = verdict_and_notes(&text, &ordered(Order::Time));
+            assert!(verdict.linearizable == Some(true) && !notes.contains("ignored"), "{text}: {notes}");
         }
     }
 }
@@ -232,8 +225,8 @@ fn a_time_is_read_under_any_name_that_leaves_no_doubt() {
 fn a_notice_names_another_field_that_looks_like_a_time_and_runs_backwards() {
     for names in [["commit_ts"; 2], ["loggedAt"; 2], ["start_us", "end_us"]] {
         let text = by_client(names, [30, 40, 10, 20]);
-        let (_, notes) = verdict_and_notes(&text, &Options::default());
-        assert!(!is_linearizable(&text) && notes.contains("looks like a time, first in line 3"), "{notes}");
+        let (verdict, notes) = verdict_and_notes(&text, &Options::default());
+        assert!(verdict.linearizable.is_none() && notes.contains("looks like a time, first in line 3"), "{notes}");
     }
     for (name, times) in [("latency_ms", [0, 40, 30, 20]), ("logged_at", [10, 20, 30, 40]), ("serial", [1, 2, 1, 2])] {
         let (_, notes) = verdict_and_notes(&by_client([name; 2], times), &Options::default());
@@ -260,7 +253,7 @@ fn timed(entries: &[(u32, &str, &str, &str, u32)]) -> String {
 }
 
 #[test]
-fn file_order_is_kept_if_times_are_only_slightly_out_of_order() {
+fn neither_order_is_preferred_if_times_are_only_slightly_out_of_order() {
     let text = timed(&[
         (2, "invoke", "read", "nil", 0),
         (0, "invoke", "write", "1", 10),
@@ -270,10 +263,8 @@ fn file_order_is_kept_if_times_are_only_slightly_out_of_order() {
         (2, "ok", "read", "nil", 40),
     ]);
     let (verdict, notes) = verdict_and_notes(&text, &Options::default());
-    assert!(
-        verdict.linearizable == Some(false) && notes.contains("in the order of the file. a read of nil"),
-        "{notes}"
-    );
+    assert!(verdict.linearizable.is_none() && notes.ends_with("judged in both orders"), "{notes}");
+    assert_eq!(verdict_and_notes(&text, &ordered(Order::File)).0.linearizable, Some(false));
     assert_eq!(verdict_and_notes(&text, &ordered(Order::Time)).0.linearizable, Some(true));
     let untimed = parse_with(&text.replace(" :time 19", ""), &ordered(Order::Time)).map(drop).unwrap_err().to_string();
     assert_eq!(untimed, "line 4: the entry has no time that can be read, so the times give no order");
@@ -353,7 +344,7 @@ fn a_verdict_names_its_conventions() {
     for (text, note) in [
         ("0 invoke get nil\n0 ok get \"\"", "a get that returns \"\""),
         ("0 invoke write 1\n0 info write 1\n1 invoke read nil\n1 ok read 1", "an operation whose outcome is unknown"),
-        ("0 invoke cas [nil 1]\n0 fail cas [nil 1]", "a cas that fails"),
+        ("0 invoke cas [nil 1]\n0 fail cas [nil 1]\n0 invoke read nil\n0 ok read nil", "a cas that fails"),
         ("0 invoke write 1\n0 fail write 1\n1 invoke read nil\n1 ok read 1", "an operation that fails"),
     ] {
         assert!(verdict_and_notes(text, &Options::default()).1.starts_with(note), "{text}");

@@ -100,6 +100,7 @@ fn damage(count: u32) {
         }
         match parse(&text) {
             Ok(history) => judged += u32::from(check_within(&history, 100_000).linearizable.is_some()),
+            Err(message) if message.contains("no operations") => {}
             Err(message) => {
                 let line =
                     message.strip_prefix("line ").and_then(|rest| rest.split_once(": ")?.0.parse::<usize>().ok());

@@ -1,6 +1,7 @@
 //! Tests the offline linearizability checker on linearizable, non-linearizable and malformed histories.
 
 mod arbitrary;
+mod doubts;
 mod files;
 mod forms;
 mod fuzz;
@@ -50,11 +51,6 @@ fn conflicts(text: &str, prefix: u32, operations: &[u32]) -> Conflict {
     let Witness::Conflict(conflict) = verdict.witness else { panic!("{:?}", verdict.witness) };
     assert_eq!((conflict.prefix, &conflict.operations[..]), (prefix, operations), "{}", conflict.why);
     conflict
-}
-
-#[test]
-fn an_empty_history_is_linearizable() {
-    linearizes("", &[]);
 }
 
 #[test]
@@ -431,11 +427,11 @@ fn an_invalid_history_is_rejected_with_the_line_and_the_reason() {
     let cases = [
         ("{", "line 1: the file ends within this entry"),
         ("[{]", "line 1: not valid JSON: key must be a string"),
-        ("{}", "line 1: process is missing; expected a number from 0, or nemesis"),
+        ("{}", "line 1: process is missing; expected a number from 0, or a name"),
         (r#"{"process":0,"type":"invoke"}"#, "line 1: an invoke names its f"),
         (
             r#"{"process":-1,"type":"invoke","f":"read"}"#,
-            "line 1: process: expected a number from 0, or nemesis, found -1",
+            "line 1: process: expected a number from 0, or a name, found -1",
         ),
         (
             r#"{"process":0,"type":"begin","f":"read"}"#,
@@ -526,7 +522,8 @@ proptest! {
     #[test]
     fn small_histories_are_judged_as_by_trying_every_order(jsonl in arbitrary::small()) {
         let verdict = check(&parse(&jsonl).unwrap());
-        prop_assert_eq!(verdict.linearizable, Some(reference::is_linearizable(&jsonl)));
+        let expected = jsonl.contains("\"ok\"").then(|| reference::is_linearizable(&jsonl));
+        prop_assert_eq!(verdict.linearizable, expected);
         reference::audit(&jsonl, &verdict);
     }
 
@@ -540,6 +537,7 @@ proptest! {
         if cut { damaged.truncate(at) } else { damaged.insert(at, byte) }
         match parse(&damaged.into_iter().collect::<String>()) {
             Ok(history) => { check_within(&history, 1_000_000); }
+            Err(message) if at == 0 => prop_assert!(!message.contains('\n'), "{message}"),
             Err(message) => prop_assert!(message.starts_with("line ") && !message.contains('\n'), "{message}"),
         }
     }

@@ -3,11 +3,11 @@
 
 use super::super::error::EntryError;
 use super::super::history::{Entry, Function, Kind};
+use super::super::process::Process;
 use super::super::time::Time;
 use super::other_fields::OtherFields;
 use super::{
-    EntryCallback, Fields, MAX_QUOTED_CHARS, ParsedEntry, data_types, keyword, parse_function, parse_kind, porcupine,
-    quoted,
+    EntryCallback, Fields, MAX_QUOTED_CHARS, ParsedEntry, data_types, keyword, parse_function, porcupine, quoted,
 };
 use indexmap::IndexMap;
 use serde_json::Value as Json;
@@ -38,7 +38,7 @@ struct OpenOperation {
 #[derive(Default)]
 pub(super) struct EntryDecoder {
     /// The open operation of each process.
-    open: IndexMap<u64, OpenOperation>,
+    open: IndexMap<Process, OpenOperation>,
     pub features: FileFeatures,
 }
 
@@ -77,14 +77,18 @@ impl EntryDecoder {
             self.features.marker = true;
             return Ok(None);
         }
-        let Some(process) = parse_process(&fields).transpose() else { return Ok(None) };
+        let process = fields.parsed_process();
+        let is_open = process.as_ref().is_some_and(|process| self.open.contains_key(process));
+        if !is_open && is_fault(&fields, process.as_ref()) {
+            return Ok(None);
+        }
         // Skip the data type check for completions, whose value can be an error of any shape.
-        let is_open = process.as_ref().is_ok_and(|process| self.open.contains_key(process));
         if !is_open && let Some(error) = data_types::unsupported_error(&fields) {
             return Err(error);
         }
 
-        let mut entry = parse_entry(process?, fields)?;
+        let process = process.ok_or_else(|| field_error("process", "a number from 0, or a name", &fields.process))?;
+        let mut entry = parse_entry(process, fields)?;
         let operation = match (entry.kind, entry.f) {
             (Kind::Invoke, Some(function)) => Some(self.begin_operation(&entry, function)?),
             // An entry without a function or an invocation is passed on, and `History` reports the error.
@@ -110,7 +114,7 @@ impl EntryDecoder {
     fn begin_operation(&mut self, entry: &Entry, function: Function) -> Result<OpenOperation, EntryError> {
         let value_has_key = entry.key.is_none() && has_key(function, entry.value.as_ref());
         let operation = OpenOperation { function, value_has_key };
-        self.open.insert(entry.process, operation);
+        self.open.insert(entry.process.clone(), operation);
 
         let has_three_parts = matches!(&entry.value, Some(Json::Array(parts)) if parts.len() == 3);
         self.features.flat_cas |= value_has_key && has_three_parts;
@@ -123,9 +127,8 @@ impl EntryDecoder {
 }
 
 /// Validates each field on its own.
-fn parse_entry(process: u64, fields: Fields) -> Result<Entry, EntryError> {
-    let kind = keyword(&fields.kind).and_then(|word| parse_kind(&word));
-    let kind = kind.ok_or_else(|| field_error("type", "invoke, ok, fail or info", &fields.kind))?;
+fn parse_entry(process: Process, fields: Fields) -> Result<Entry, EntryError> {
+    let kind = fields.parsed_kind().ok_or_else(|| field_error("type", "invoke, ok, fail or info", &fields.kind))?;
     let f = match &fields.f {
         Json::Null => None,
         name => {
@@ -164,20 +167,11 @@ fn has_key(f: Function, value: Option<&Json>) -> bool {
     }
 }
 
-/// Returns the number of the client, or `None` for a process that injects faults.
-fn parse_process(fields: &Fields) -> Result<Option<u64>, EntryError> {
-    // Accept `3`, `"3"` and `3.0`.
-    let number = keyword(&fields.process).unwrap_or_else(|| fields.process.to_string());
-    if let Ok(number) = number.strip_suffix(".0").unwrap_or(&number).parse() {
-        return Ok(Some(number));
-    }
-    // Skip only what is clearly a fault injector. Skipping all named clients would make any history linearizable.
-    let is_info = keyword(&fields.kind).as_deref() == Some("info");
-    let uses_register = keyword(&fields.f).is_none_or(|word| parse_function(&word).is_some());
-    if fields.is_nemesis() || (is_info && !uses_register) {
-        return Ok(None);
-    }
-    Err(field_error("process", "a number from 0, or nemesis", &fields.process))
+/// Returns whether the entry clearly comes from a process that injects faults.
+fn is_fault(fields: &Fields, process: Option<&Process>) -> bool {
+    let is_numbered = matches!(process, Some(Process::Number(_)));
+    let has_other_function = fields.f.is_string() && fields.parsed_function().is_none();
+    fields.is_nemesis() || (!is_numbered && has_other_function && fields.parsed_kind() == Some(Kind::Info))
 }
 
 fn parse_key(key: &Json) -> Result<Option<String>, EntryError> {

@@ -33,7 +33,7 @@ pub(super) fn split_collection(text: &str) -> Option<(Vec<&str>, usize)> {
 }
 
 /// Returns the text after the form with which `text` begins.
-fn skip_form(mut text: &str) -> Option<&str> {
+pub(super) fn skip_form(mut text: &str) -> Option<&str> {
     loop {
         match text.as_bytes() {
             // An object that Clojure cannot print as data: `#<…>`.

@@ -1,7 +1,8 @@
 //! Collects the unknown fields of a history file, and detects timestamps in fields with non-standard names.
 //!
-//! An ignored field might hold a key or a timestamp, so the verdict lists these fields in a note.
+//! The verdict lists the ignored fields in a note.
 
+use super::misnamed::MisnamedFields;
 use super::{Fields, edn, forms};
 use crate::properties::linearizable::history::Notation;
 use crate::properties::linearizable::order::TimeField;
@@ -30,17 +31,21 @@ pub(super) struct OtherFields {
     names: IndexSet<String>,
     /// The first unknown field that supplied a timestamp.
     pub time: Option<TimeField>,
+    pub misnamed: MisnamedFields,
 }
 
 impl OtherFields {
     /// Records the unknown fields of an entry. If the entry has no standard timestamp, takes one from those fields.
-    pub fn add(&mut self, entry: &str, notation: Notation, fields: &mut Fields) {
+    pub fn add(&mut self, line: usize, entry: &str, notation: Notation, fields: &mut Fields) {
         self.entries += 1;
-        if self.entries > SAMPLED_ENTRIES && self.time.is_none() {
+        let missing = self.misnamed.track(fields);
+        let is_unusual = missing.is_some_and(|missing| self.misnamed.is_unusual(missing));
+        if self.entries > SAMPLED_ENTRIES && self.time.is_none() && !is_unusual {
             return;
         }
         let mut others = named_values(entry, notation);
         others.retain(|(name, _)| !contains_word(KNOWN_FIELDS, name));
+        self.misnamed.add(line, fields, missing, &others);
         if self.entries <= SAMPLED_ENTRIES {
             self.names.extend(others.iter().map(|(name, _)| name.clone()));
         }

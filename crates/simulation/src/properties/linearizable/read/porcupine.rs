@@ -67,9 +67,9 @@ pub(super) fn split(fields: &Fields) -> Option<[Fields; 2]> {
     };
 
     let key = key?;
-    let process = fields.client.as_u64().unwrap_or(0);
+    let process = if fields.client.is_null() { Json::from(0) } else { fields.client.clone() };
     let entry = |kind: &str, value: Option<&str>, time: &Json| Fields {
-        process: process.into(),
+        process: process.clone(),
         kind: kind.into(),
         f: f.into(),
         key: key.into(),

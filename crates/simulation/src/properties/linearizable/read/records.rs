@@ -31,7 +31,7 @@ pub(super) fn read(
             let (mut fields, length) = parse_record(rest, notation, line)?;
             let record = &rest[..length];
             if !fields.is_nemesis() && !fields.is_marker() {
-                other_fields.add(record, notation, &mut fields);
+                other_fields.add(line, record, notation, &mut fields);
             }
             emit(record, fields, line, on_fields)?;
             cursor.advance(length);
@@ -49,15 +49,15 @@ pub(super) fn read(
 
     match open_array {
         Some(array) => Err(EntryError::UnclosedArray { bracket: array.closing_bracket }.at_line(array.line)),
-        None => Ok(other_fields),
+        None => other_fields.misnamed.check().map(|()| other_fields),
     }
 }
 
 /// Returns whether `text` begins with a map, a tagged map or a row. Unlike an enclosing array, a row begins with a
-/// number, a keyword or a string.
+/// number, a name, a keyword or a string.
 fn begins_with_record(text: &str) -> bool {
     match text.strip_prefix(['[', '(']).map(skip_separators) {
-        Some(inside) => inside.starts_with(|first: char| matches!(first, '0'..='9' | ':' | '"')),
+        Some(inside) => inside.starts_with(|first: char| first.is_alphanumeric() || matches!(first, ':' | '"')),
         None => text.starts_with(['{', '#']),
     }
 }
