@@ -32,9 +32,26 @@ test("a history of another tool is judged, and its conflict names lines and proc
   await openHistory(page, "keys.edn");
   await says(page.locator(".lead"), /^The history is linearizable/);
   await openHistory(page, "notes.txt", "hello");
-  await refused(page, /^This file cannot be read as a history: line 1/);
-  await headline(page, /^This file could not be checked/);
+  await refused(page, /^This text cannot be read as a history: line 1/);
+  await headline(page, /^This history has not been checked/);
   assert.equal(await page.locator(".operations").isVisible(), false);
+
+  // A paste outside the text box is checked at once, and typing withdraws the verdict.
+  await button(page, "What a file looks like").click();
+  await says(page.locator(".run").first(), /^An example/);
+  const named = "0 :invoke :write 1\n0 :ok :write 1\nc1 :invoke :read nil\nc1 :ok :read nil";
+  await page.evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", text);
+    document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+  }, named);
+  await headline(page, /^Process "c1" read nothing after process 0 had written 1\./);
+  const box = page.getByLabel("Or paste a history");
+  assert.equal(await box.inputValue(), named);
+  await box.fill(named.replace(":ok :read nil", ":ok :read 1"));
+  await headline(page, /^This history has not been checked/);
+  await button(page, "Check this text").click();
+  await says(page.locator(".lead"), /^The history is linearizable/);
   assertQuiet(page);
 });
 
@@ -88,7 +105,7 @@ test("a long search shows its progress and is cancelled by its button or by an u
   await page.locator("#judging").waitFor({ state: "detached" });
   assert.equal(await page.locator(".headline.without-verdict").count(), 1);
   await openHistory(page, "maps.edn");
-  await says(page.locator(".run").first(), /^A history of four operations/);
+  await says(page.locator(".run").first(), /^Your history has four operations/);
   assertQuiet(page);
 });
 

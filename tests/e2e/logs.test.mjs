@@ -68,15 +68,18 @@ test("a suspicion names its guess, and a log whose commits stop gets the facts",
   await headline(page, /^Broken rule/);
   // Without starts, a killed node may have printed the second vote, which reaches no node.
   const untilTheVote = example.split("\n").slice(0, 27).join("\n");
-  await openLogs(page, { "a.log": untilTheVote.replaceAll('start"', 'other"').replaceAll("crash", "other") });
+  await page.getByLabel("Or paste a log").fill(untilTheVote.replaceAll('start"', 'other"').replaceAll("crash", "other"));
+  await headline(page, /^This log has not been checked/);
+  await button(page, "Check this text").click();
   await headline(page, /^Suspicion: One vote per term/);
-  await says(page.locator(".message-log .lead"), /This assumes.*To settle it/);
+  await says(page.locator(".message-log .lead"), /^Inconclusive.*This assumes.*To settle it/);
   await says(rows(page).last(), /may break the rule/);
 
   const ask = (term) => JSON.stringify({ kind: "send", from: 0, to: 1, type: "RequestVote", fields: { term, lastLogIndex: 0, lastLogTerm: 0 } });
   await openLogs(page, { "a.log": ['{"kind":"start","node":0}', ...[1, 2, 3, 4].map(ask)].join("\n") });
   await headline(page, /the commits stop/);
   await says(page.locator(".message-log"), /4 elections in the terms 1 to 4 have no winner/);
+  assert.equal(await page.getByLabel("Or paste a log").inputValue(), "");
   assertQuiet(page);
   await page.context().close();
 });

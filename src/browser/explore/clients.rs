@@ -1,5 +1,5 @@
 //! The Clients screen: a timeline of each client's operations, and whether that history is linearizable. The history
-//! comes from the current run, from a file that the user opens, or from a built-in example.
+//! comes from the current run, from a file that the user opens or pastes, or from a built-in example.
 
 mod timeline;
 
@@ -14,6 +14,7 @@ use crate::browser::play::actions::screens::visit_screen;
 use crate::browser::play::run::use_run;
 use crate::browser::widgets::file::{Files, OpenFiles};
 use crate::browser::widgets::notice::notice_line;
+use crate::browser::widgets::paste_box::PasteBox;
 use crate::route::{Layout, Page, Pane, Route};
 use consensus_engine::properties::linearizable::Options;
 use consensus_player::clients::history_file::{self, JudgedHistory};
@@ -72,8 +73,26 @@ pub fn Clients(ClientsProps { now, opened, file, notice }: &ClientsProps) -> Htm
     let options = use_mut_ref(Options::default);
     let pending_check = use_state(|| None::<Rc<str>>);
     let is_stale = use_state_eq(|| false);
-    let file_check =
-        FileCheck { cx: cx.clone(), text, options, pending_check: pending_check.setter(), is_stale: is_stale.setter() };
+    let pasted = use_state(String::new);
+    let file_check = FileCheck {
+        cx: cx.clone(),
+        text,
+        pasted: pasted.setter(),
+        options,
+        pending_check: pending_check.setter(),
+        is_stale: is_stale.setter(),
+    };
+    // The header's link can bring back the example too.
+    use_effect_with(is_example, {
+        let file_check = file_check.clone();
+        move |is_example| {
+            if *is_example {
+                file_check.discard();
+            }
+        }
+    });
+    let edit = file_check.handler(|check, ()| check.outdate());
+    let check = file_check.handler(FileCheck::check);
     let show_example = file_check.handler(|check, _: MouseEvent| check.show_example());
     let open = file_check.handler(FileCheck::open);
     let change = file_check.handler(FileCheck::set_options);
@@ -103,6 +122,9 @@ pub fn Clients(ClientsProps { now, opened, file, notice }: &ClientsProps) -> Htm
                         { notice_line(&cx, notice) }
                     }
                 </div>
+                if opened.is_some() {
+                    <PasteBox label={words::PASTE} text={pasted} {edit} {check} />
+                }
                 if file_check.text.borrow().is_some() {
                     <HistoryOptions {change} />
                 }
@@ -144,8 +166,10 @@ pub fn Clients(ClientsProps { now, opened, file, notice }: &ClientsProps) -> Htm
 #[derive(Clone)]
 struct FileCheck {
     cx: AppContext,
-    /// The text of the most recently opened file.
+    /// The text of the most recently opened or pasted file.
     text: Rc<RefCell<Option<Rc<str>>>>,
+    /// The contents of the text box.
+    pasted: UseStateSetter<String>,
     options: Rc<RefCell<Options>>,
     /// The checker's input (the file with its options) while a check is running.
     pending_check: UseStateSetter<Option<Rc<str>>>,
@@ -159,28 +183,42 @@ impl FileCheck {
         Callback::from(move |event| handle(&check, event))
     }
 
-    /// Discards the file and its options, and shows the built-in example.
     fn show_example(&self) {
-        self.is_stale.set(false);
-        self.text.take();
-        self.options.take();
-        self.pending_check.set(None);
+        self.discard();
         navigate(&self.cx, Page::Histories);
     }
 
-    fn open(&self, files: Files) {
+    /// Discards the file and its options.
+    fn discard(&self) {
+        self.is_stale.set(false);
+        self.text.take();
+        self.pasted.set(String::new());
+        self.options.take();
+        self.pending_check.set(None);
+    }
+
+    /// Hides the verdict, and cancels any check, because the history is being replaced.
+    fn outdate(&self) {
         self.is_stale.set(true);
         self.text.take();
         self.pending_check.set(None);
+    }
+
+    fn check(&self, text: String) {
+        self.is_stale.set(true);
+        self.text.replace(Some(text.into()));
+        self.start();
+    }
+
+    fn open(&self, files: Files) {
+        self.outdate();
+        self.pasted.set(String::new());
         let decoded = files.and_then(|mut files| {
             let (_name, bytes) = files.remove(0);
             Ok(history_file::try_text(bytes)?)
         });
         match decoded {
-            Ok(text) => {
-                self.text.replace(Some(text.into()));
-                self.start();
-            }
+            Ok(text) => self.check(text),
             Err(error) => show_error(&self.cx, error),
         }
     }

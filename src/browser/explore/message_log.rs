@@ -7,6 +7,7 @@ mod events;
 use crate::browser::platform::dom;
 use crate::browser::widgets::file::{Files, OpenFiles, ReadError};
 use crate::browser::widgets::link::{self, Link};
+use crate::browser::widgets::paste_box::PasteBox;
 use crate::route::Destination;
 use consensus_figures::message_log::{self, Naming, OpenError, Opened, words};
 use events::{Events, SharedLog};
@@ -29,47 +30,76 @@ enum LogError {
     Open(#[from] OpenError),
 }
 
+/// What the screen shows.
+enum Shown {
+    Log(Rc<Opened>),
+    Reading,
+    /// The text box has changed since the last check.
+    Edited,
+    Error(LogError),
+}
+
+impl Shown {
+    /// Shows the user's log, and keeps it in the cache.
+    fn cached(result: Result<Opened, LogError>) -> Shown {
+        let result = result.map(Rc::new);
+        CACHED_LOG.set(result.as_ref().ok().cloned());
+        result.map_or_else(Shown::Error, Shown::Log)
+    }
+}
+
 /// Renders the audit of the user's log, or of an example until the user opens one.
 #[component]
 pub fn MessageLog() -> Html {
-    // `None` while the files are being read.
-    let opened = use_state(|| match CACHED_LOG.with_borrow(Clone::clone) {
-        Some(log) => Some(Ok(log)),
-        None => Some(Opened::example().map(Rc::new).map_err(LogError::Open)),
+    let shown = use_state(|| match CACHED_LOG.with_borrow(Clone::clone) {
+        Some(log) => Shown::Log(log),
+        None => Opened::example().map_or_else(|error| Shown::Error(error.into()), |log| Shown::Log(Rc::new(log))),
     });
-    let open = {
-        let opened = opened.setter();
+    let read = {
+        let shown = shown.setter();
         Callback::from(move |files: Files| {
-            let opened = opened.clone();
+            let shown = shown.clone();
             CACHED_LOG.take();
-            opened.set(None);
+            shown.set(Shown::Reading);
             yew::platform::spawn_local(async move {
                 dom::yield_to_event_loop().await;
-                let result = files.map_err(LogError::Read).and_then(|files| Ok(Rc::new(Opened::read(files)?)));
-                CACHED_LOG.set(result.as_ref().ok().cloned());
-                opened.set(Some(result));
+                shown.set(Shown::cached(files.map_err(LogError::Read).and_then(|files| Ok(Opened::read(files)?))));
             });
         })
     };
+    let pasted = use_state(String::new);
+    let open = read.reform({
+        let pasted = pasted.setter();
+        move |files: Files| {
+            pasted.set(String::new());
+            files
+        }
+    });
+    let check = read.reform(|text: String| Ok(vec![(words::PASTED.to_owned(), text.into_bytes())]));
+    let edit = {
+        let shown = shown.setter();
+        Callback::from(move |()| shown.set(Shown::Edited))
+    };
 
-    let log = opened.as_ref().and_then(|result| result.as_ref().ok().cloned());
-    // Unlike `open`, this skips the loading state, so that the form stays mounted and keeps the focus.
+    let log = if let Shown::Log(log) = &*shown { Some(log.clone()) } else { None };
+    // Unlike `read`, this skips the loading state, so that the form stays mounted and keeps the focus.
     let rename = {
-        let (opened, log) = (opened.setter(), log.clone());
+        let (shown, log) = (shown.setter(), log.clone());
         Callback::from(move |names: Vec<Naming>| {
-            let result = log.as_ref().map(|log| log.renamed(names).map(Rc::new).map_err(LogError::Open));
-            CACHED_LOG.set(result.as_ref().and_then(|result| result.as_ref().ok().cloned()));
-            opened.set(result);
+            if let Some(log) = &log {
+                shown.set(Shown::cached(log.renamed(names).map_err(LogError::Open)));
+            }
         })
     };
 
     let names = log.as_ref().map(|log| log.names.clone()).filter(|names| !names.is_empty());
     let is_example = CACHED_LOG.with_borrow(Option::is_none);
     let origin = log.as_ref().map(|log| words::origin(log, is_example)).unwrap_or_default();
-    let (title, lead) = match &*opened {
-        Some(Ok(log)) => words::verdict(&log.report),
-        Some(Err(error)) => (words::NOT_OPENED.to_owned(), error.to_string()),
-        None => (words::READING.to_owned(), String::new()),
+    let (title, lead) = match &*shown {
+        Shown::Log(log) => words::verdict(&log.report),
+        Shown::Reading => (words::READING.to_owned(), String::new()),
+        Shown::Edited => (words::NOT_CHECKED.to_owned(), String::new()),
+        Shown::Error(error) => (words::NOT_OPENED.to_owned(), error.to_string()),
     };
     // The proven violation of a Raft rule, or else the first suspected one.
     let finding = log.as_ref().and_then(|log| log.focus());
@@ -96,6 +126,7 @@ pub fn MessageLog() -> Html {
                 { link::manual("logging.html", "logging your Raft", "link", words::HOW.into()) }
                 <span class="soft">{ words::PRIVATE }</span>
             </p>
+            <PasteBox label={words::PASTE} text={pasted} {edit} {check} />
             if let Some(names) = names {
                 <NamesForm {names} {rename} />
             }

@@ -8,4 +8,5 @@ pub mod filter;
 pub mod glossary;
 pub mod link;
 pub mod notice;
+pub mod paste_box;
 pub mod symbols;
