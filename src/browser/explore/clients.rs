@@ -91,7 +91,11 @@ pub fn Clients(ClientsProps { now, opened, file, notice }: &ClientsProps) -> Htm
             }
         }
     });
-    let edit = file_check.handler(|check, ()| check.outdate());
+    let edit = file_check.handler(|check, ()| {
+        check.outdate();
+        // The form for the options disappears, and comes back empty.
+        check.options.take();
+    });
     let check = file_check.handler(FileCheck::check);
     let show_example = file_check.handler(|check, _: MouseEvent| check.show_example());
     let open = file_check.handler(FileCheck::open);
