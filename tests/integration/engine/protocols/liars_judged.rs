@@ -118,8 +118,8 @@ fn check_linearizability_both_ways(file: &Value) -> (bool, usize) {
     let session = super::runs::run(file);
     let history = report::history(session.world());
     let holds = property(&session, "Linearizability").status == Status::Holds;
-    let expected = history.contains(r#""type":"ok""#).then_some(holds);
-    assert_eq!(linearizable::check(&linearizable::parse(&history).unwrap()).linearizable, expected, "{file}");
+    let verdict = linearizable::try_parse(&history).ok().and_then(|history| linearizable::check(&history).linearizable);
+    assert_eq!(verdict, history.contains(r#""type":"ok""#).then_some(holds), "{file}");
     (holds, history.matches(r#""type":"info""#).count())
 }
 

@@ -126,7 +126,10 @@ fn exactly_once_violation(world: &World) -> Option<String> {
 }
 
 fn check_history(world: &World) -> linearizable::Verdict {
-    linearizable::check(&linearizable::parse(&report::history(world)).expect("a history"))
+    match linearizable::try_parse(&report::history(world)) {
+        Err(linearizable::HistoryError::NoOperations) => linearizable::check(&linearizable::History::default()),
+        history => linearizable::check(&history.expect("a history")),
+    }
 }
 
 /// Returns whether some client has a result. Before that, the history's verdict is inconclusive.
