@@ -40,12 +40,12 @@ pub fn print_json(value: &impl Serialize) -> Result<()> {
     })
 }
 
-/// Escapes the control characters beyond ASCII, which JSON allows in a string. Each write must be whole characters.
+/// Escapes the control characters that JSON allows in a string. Each write must be whole characters.
 struct Escaping<'a>(&'a mut dyn Write);
 
 impl Write for Escaping<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        if bytes.is_ascii() {
+        if bytes.iter().all(|byte| *byte <= b'~') {
             return self.0.write(bytes);
         }
         self.0.write_all(printable(&String::from_utf8_lossy(bytes)).as_bytes())?;

@@ -239,7 +239,7 @@ fn a_value_cannot_control_the_terminal_or_forge_a_line() {
             "network": { "model": "asynchronous" }, "stop": { "at_ms": 1000 },
             "script": [
                 { "do": "propose", "node": 0, "value": "r\u{1b}[31m\u{9b}\u{202e}X" },
-                { "at_ms": 500, "do": "propose", "node": 2, "value": "b\nforged" }
+                { "at_ms": 500, "do": "propose", "node": 2, "value": "b\nforged\u{7f}" }
             ]
         })
         .to_string(),
@@ -260,7 +260,10 @@ fn a_value_cannot_control_the_terminal_or_forge_a_line() {
         let (code, output, errors) = outcome(&[command, &[&path]].concat());
         assert_ne!(code, 2, "{command:?}: {errors}");
         let printed = output + &errors;
-        assert!(!printed.contains(['\u{1b}', '\u{9b}']) && !printed.contains("\nforged"), "{command:?}: {printed}");
+        assert!(
+            !printed.contains(['\u{1b}', '\u{7f}', '\u{9b}']) && !printed.contains("\nforged"),
+            "{command:?}: {printed}"
+        );
     }
     assert!(outcome(&["check", &path]).1.contains(r"a client sends r\u001b[31m\u009b\u202eX to n0"));
     let repeated: Value = run_ok(&["scenario", &path]).parse().unwrap();
