@@ -23,6 +23,7 @@ pub(super) mod online;
 mod options;
 mod order;
 mod process;
+mod quote;
 mod read;
 mod record;
 mod register;

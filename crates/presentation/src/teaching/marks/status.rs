@@ -209,7 +209,7 @@ fn column_by_shape(table: &Table, layout: &Layout) -> Option<usize> {
 /// Returns the part of a status that reports a late submission. In other languages than English, this is the note with
 /// a duration.
 fn lateness(status: &str) -> Option<&str> {
-    let is_duration = |note: &&str| has_number_with_unit(note) && !has_date(note);
+    let is_duration = |note: &&str| has_number_with_unit(note) && !has_date(note) && !contains_keyword(note, "early");
     parts(status).find(|part| says_late(part)).or_else(|| parts(status).skip(1).find(is_duration))
 }
 
@@ -238,6 +238,6 @@ mod tests {
     fn only_a_duration_after_the_dash_means_late() {
         assert_eq!(lateness("Gönderildi - 2 gün geç"), Some("2 gün geç"));
         assert_eq!(lateness("已提交 - 迟交2天"), Some("迟交2天"));
-        assert_eq!(["Lab - 1", "Lab - 1B", "Lab - Group 2"].map(lateness), [None; 3]);
+        assert_eq!(["Lab - 1", "Lab - 1B", "Lab - Group 2", "Submitted - 2 hours early"].map(lateness), [None; 4]);
     }
 }

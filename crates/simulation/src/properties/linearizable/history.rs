@@ -4,7 +4,6 @@
 //! [`History`] validates the entries, pairs them into operations, and interns their keys and values.
 
 use super::error::{EntryError, HistoryError, Location};
-use super::order::OrderDoubt;
 use super::process::Process;
 use indexmap::{IndexMap, IndexSet};
 use serde::{Deserialize, Deserializer};
@@ -180,6 +179,15 @@ pub struct History {
     key_ids: IndexMap<Option<String>, u32>,
     /// For each process, the id of the operation that it has invoked but not completed.
     open: IndexMap<Process, u32>,
+}
+
+/// What the timestamps say about a history whose file order they contradict.
+#[derive(Clone, Debug)]
+pub(super) enum OrderDoubt {
+    /// The same history in the order of its timestamps.
+    Sorted(Arc<History>),
+    /// The reason why the timestamps give no order.
+    Unusable(HistoryError),
 }
 
 impl History {

@@ -6,8 +6,7 @@
 //! A *position* is the number of an invocation or completion in real-time order. A *conflict* is a set of operations
 //! that no order explains, and its *prefix* is the history up to the point at which it stops being linearizable.
 
-use super::history::{End, History};
-use super::order::OrderDoubt;
+use super::history::{End, History, OrderDoubt};
 use super::register::{Completion, END_OF_HISTORY, ExplanationBudget, INITIAL_WRITE, RegisterHistory};
 use super::search::{RegisterSearch, SearchResult};
 use super::{Conflict, Verdict, Witness, conventions, explanation, sources};

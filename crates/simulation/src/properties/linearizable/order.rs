@@ -5,7 +5,7 @@
 //! the real-time order. Unless the file is clearly grouped, a verdict must hold in both orders.
 
 use super::error::HistoryError;
-use super::history::{History, Operation};
+use super::history::{History, Operation, OrderDoubt};
 use super::options::Order;
 use super::time::Time;
 use indexmap::IndexMap;
@@ -13,15 +13,6 @@ use std::sync::Arc;
 
 /// A file without concurrency counts as grouped if this many invocations are out of order. One may just be a late line.
 const MIN_EARLY_INVOCATIONS: usize = 2;
-
-/// What the timestamps say about a history whose file order they contradict.
-#[derive(Clone, Debug)]
-pub(super) enum OrderDoubt {
-    /// The same history in the order of its timestamps.
-    Sorted(Arc<History>),
-    /// The reason why the timestamps give no order.
-    Unusable(HistoryError),
-}
 
 /// The timestamps of a history's entries (invocations and completions), in file order.
 #[derive(Default)]

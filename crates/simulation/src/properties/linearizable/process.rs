@@ -1,5 +1,6 @@
 //! Identifies the clients of a history.
 
+use super::quote::quoted;
 use serde::Deserialize;
 use std::fmt;
 
@@ -27,7 +28,7 @@ impl fmt::Display for Process {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Process::Number(number) => number.fmt(f),
-            Process::Name(name) => f.write_str(&super::read::quoted(name)),
+            Process::Name(name) => f.write_str(&quoted(name)),
         }
     }
 }

@@ -20,6 +20,7 @@ use super::history::{Entry, Function, History, Kind, MAX_BYTES, MAX_LINE_BYTES, 
 use super::options::Options;
 use super::order::{self, EntryOrigin, Timestamps};
 use super::process::Process;
+use super::quote::{MAX_QUOTED_CHARS, quoted};
 use super::time::Time;
 use crate::input::InputError;
 use decoder::{EntryDecoder, FileFeatures};
@@ -29,8 +30,6 @@ use serde::Deserialize;
 use serde_json::Value as Json;
 
 const BYTE_ORDER_MARK: char = '\u{feff}';
-/// The maximum number of characters of the input that a message quotes.
-const MAX_QUOTED_CHARS: usize = 30;
 
 impl Notation {
     /// Returns the notation in which the first entry of `text` is written.
@@ -255,13 +254,6 @@ fn skip_separators(mut text: &str) -> &str {
         }
         text = text.find(['\n', '\r']).map_or("", |end| &text[end..]);
     }
-}
-
-/// Returns the beginning of the first line of `text`, in quotes.
-pub(super) fn quoted(text: &str) -> String {
-    let line = text.lines().next().unwrap_or("");
-    let start: String = line.chars().take(MAX_QUOTED_CHARS).collect();
-    format!("{start:?}{}", if start.len() < line.len() { "…" } else { "" })
 }
 
 /// Returns a string or a keyword in lower case, without its colon.

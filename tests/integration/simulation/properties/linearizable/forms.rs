@@ -351,3 +351,18 @@ fn a_verdict_names_its_conventions() {
     }
     assert_eq!(verdict_and_notes(&sample("vector-rows.edn"), &Options::default()).1, "");
 }
+
+#[test]
+fn a_structured_loggers_other_messages_are_skipped() {
+    let entry =
+        |process, kind, f, value| json!({"msg": "op", "process": process, "type": kind, "f": f, "value": value});
+    let log = |message: &str, read: u8| {
+        let write = [entry(0, "invoke", "write", 1), entry(0, "ok", "write", 1)];
+        let other = [json!({"level": "info", "msg": message})];
+        let read = [entry(1, "invoke", "read", 0), entry(1, "ok", "read", read)];
+        [&other[..], &write, &other, &read].concat().iter().map(|line| format!("{line}\n")).collect::<String>()
+    };
+    assert!(is_linearizable(&log("connected to cluster", 1)));
+    assert!(!is_linearizable(&log("connected to cluster", 2)));
+    assert_rejected(&log("2 :ok :read 7", 1), "line 1: ");
+}

@@ -6,6 +6,7 @@
 use super::super::error::{EntryError, HistoryError};
 use super::super::history::{MAX_LINE_BYTES, Notation};
 use super::other_fields::OtherFields;
+use super::skipped::is_other_output;
 use super::{Fields, FieldsCallback, Malformed, edn, json, keyword, porcupine, quoted, skip_separators};
 
 /// An enclosing array whose end has not been reached yet.
@@ -30,11 +31,14 @@ pub(super) fn read(
         if begins_with_record(rest) {
             let (mut fields, length) = parse_record(rest, notation, line)?;
             let record = &rest[..length];
+            cursor.advance(length);
+            if is_other_output(record, &fields) {
+                continue;
+            }
             if !fields.is_nemesis() && !fields.is_marker() {
                 other_fields.add(line, record, notation, &mut fields);
             }
             emit(record, fields, line, on_fields)?;
-            cursor.advance(length);
             continue;
         }
 

@@ -109,6 +109,17 @@ impl<'a> SkippedLines<'a> {
     }
 }
 
+/// Returns whether a record is a structured logger's message without any field or word of an operation.
+pub(super) fn is_other_output(record: &str, fields: &Fields) -> bool {
+    let Fields { process, kind, f, client, .. } = fields;
+    if ![process, kind, f, client].iter().all(|field| field.is_null()) || fields.value.is_some() {
+        return false;
+    }
+    let text = record.to_lowercase();
+    let describes_operation = |word| matches!(word, "invoke" | "ok" | "fail") || parse_function(word).is_some();
+    words(&text).any(|word| matches!(word, "msg" | "message")) && !words(&text).any(describes_operation)
+}
+
 fn words(text: &str) -> impl Iterator<Item = &str> + Clone {
     text.split(|character: char| !character.is_alphanumeric()).filter(|word| !word.is_empty())
 }
