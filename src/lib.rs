@@ -14,7 +14,6 @@
 
 #[cfg(target_arch = "wasm32")]
 mod browser;
-mod released;
 /// Parses and formats the URL of each screen. It needs no browser, so it is tested natively.
 #[cfg(any(test, target_arch = "wasm32"))]
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
@@ -22,4 +21,3 @@ mod route;
 
 #[cfg(target_arch = "wasm32")]
 pub use browser::{App, AppProps, checker, files, js, start};
-pub use released::*;

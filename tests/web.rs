@@ -1,5 +1,6 @@
 //! Tests in a real browser: `wasm-pack test --headless --chrome`. The engine has the same traces and the search the same
 //! counts as natively, and the components of the page react to a person.
+#![cfg(target_arch = "wasm32")]
 
 use consensus_engine::checker::two_phase::TwoPhase;
 use consensus_engine::checker::{Bounds, Order, Progress, Search, StopReason};

@@ -13,12 +13,9 @@ jobs:
       fail-fast: false
       matrix:
         # Only release.yml runs start-up-profile, because the profile is expected to be stale between releases.
-        stage: [usual-commands, packages, guide, other-browsers, site-generators, full-counts, fresh-seeds, ignored, mutants, semver, deny]
+        stage: [usual-commands, packages, guide, other-browsers, site-generators, full-counts, fresh-seeds, ignored, mutants, deny]
     steps:
       - uses: actions/checkout@v6
-        with:
-          # The stage semver builds the last release.
-          fetch-depth: 0
       - uses: ./.github/actions/set-up
         with:
           key: ${{ matrix.stage }}

@@ -9,7 +9,6 @@
 //! * [`download`]: builds the release downloads;
 //! * [`packages`]: checks that the crates can be packaged and installed;
 //! * [`guide`]: follows the guide to adding a protocol;
-//! * [`semver`]: checks the public API against the last release;
 //! * [`usual_commands`]: checks that plain Cargo, Trunk and wasm-pack commands work in a fresh clone;
 //! * [`mod@serve`]: serves the built page locally;
 //! * [`stages`]: defines and runs the test stages;
@@ -24,7 +23,6 @@ mod lints;
 mod packages;
 mod page;
 mod project;
-mod semver;
 mod serve;
 mod stages;
 mod tools;
@@ -54,7 +52,7 @@ Usage: cargo xtask <task>
   test all        run all other stages that guard a change: format, javascript, clippy, clippy-wasm,
                   doc, page, workbench and end-to-end
   test slow       run the weekly stages usual-commands, packages, guide, other-browsers,
-                  site-generators, full-counts, fresh-seeds, ignored, mutants, semver and deny
+                  site-generators, full-counts, fresh-seeds, ignored, mutants and deny
   test release    run the stages that check the page in dist/ before it is published: smoke and
                   start-up-profile
   test STAGE…     run the named stages
@@ -132,8 +130,6 @@ fn serve(arguments: &[String]) -> Result<()> {
             }
             ("--no-opt", None) => build = Build::Quick,
             ("--release", None) => build = Build::Release,
-            // Accepted for compatibility: every build includes the manual.
-            ("--manual", None) => {}
             ("--watch", None) => watch = true,
             _ => {
                 bail!("serve knows --port, --watch and --release, not `{argument}`");

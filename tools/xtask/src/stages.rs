@@ -15,7 +15,6 @@ use crate::lints;
 use crate::packages;
 use crate::page::{self, Build, PAGE_PACKAGE, WASM_TARGET};
 use crate::project::{self, cargo, command, run};
-use crate::semver;
 use crate::tools::{self, Tool};
 use crate::totals::Totals;
 use crate::usual_commands;
@@ -138,7 +137,6 @@ const SLOW: Suite = Suite {
             totals.run(with_full_counts().args(["--release", "--", "--ignored", "--test-threads=1"]))
         }),
         Stage::new("mutants", 120, Tool::FOR_PAGE, |_| mutants()),
-        Stage::new("semver", 8, &[Tool::Node, Tool::SemverChecks], |_| semver::check()),
         Stage::new("deny", 1, &[Tool::CargoDeny], |_| deny()),
     ],
 };

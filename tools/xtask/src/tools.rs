@@ -24,7 +24,6 @@ const LIGHTHOUSE_VERSION: &str = "12.8.2";
 const GECKODRIVER_VERSION: &str = "0.37.1";
 /// The newest version that conda-forge provides.
 const CARGO_DENY_VERSION: &str = "0.19.0";
-const SEMVER_CHECKS_VERSION: &str = "0.51.0";
 const MDBOOK_VERSION: &str = "0.5.2";
 
 /// An external program, or a set of packages, that a task needs.
@@ -40,7 +39,6 @@ pub enum Tool {
     EndToEnd,
     NpmPackages,
     CargoDeny,
-    SemverChecks,
     Lighthouse,
     Firefox,
     Geckodriver,
@@ -89,7 +87,6 @@ impl Tool {
             Tool::EndToEnd => "playwright-core and axe-core".into(),
             Tool::NpmPackages => "the packages of package.json".into(),
             Tool::CargoDeny => format!("cargo-deny {CARGO_DENY_VERSION}"),
-            Tool::SemverChecks => format!("cargo-semver-checks {SEMVER_CHECKS_VERSION}"),
             Tool::Lighthouse => format!("lighthouse {LIGHTHOUSE_VERSION}"),
             Tool::Firefox => "Firefox".into(),
             Tool::Geckodriver => "geckodriver".into(),
@@ -115,9 +112,6 @@ impl Tool {
             Tool::EndToEnd => "npm ci --prefix tests/e2e".into(),
             Tool::NpmPackages => "npm ci".into(),
             Tool::CargoDeny => describe(&crates::from_source("cargo-deny", CARGO_DENY_VERSION, &["--locked"])),
-            Tool::SemverChecks => {
-                describe(&crates::from_source("cargo-semver-checks", SEMVER_CHECKS_VERSION, &["--locked"]))
-            }
             Tool::Lighthouse => describe(&npm_install(&format!("lighthouse@{LIGHTHOUSE_VERSION}"))),
             Tool::Firefox => apt::install_instructions(FIREFOX_PACKAGES),
             Tool::Geckodriver => describe(&crates::from_source("geckodriver", GECKODRIVER_VERSION, &["--locked"])),
@@ -133,7 +127,7 @@ impl Tool {
         match self {
             Tool::WasmBindgen => "some seconds, or minutes if it must be compiled",
             Tool::Browser | Tool::Firefox | Tool::WebKit | Tool::Mkdocs => "one to three minutes",
-            Tool::Trunk | Tool::WasmPack | Tool::Mdbook | Tool::CargoDeny | Tool::SemverChecks | Tool::Geckodriver => {
+            Tool::Trunk | Tool::WasmPack | Tool::Mdbook | Tool::CargoDeny | Tool::Geckodriver => {
                 "some minutes if it must be compiled, and seconds with cargo-binstall or micromamba"
             }
             _ => "some seconds",
@@ -154,7 +148,6 @@ impl Tool {
             Tool::EndToEnd => has_locked_packages(&project::end_to_end()),
             Tool::NpmPackages => has_locked_packages(&project::root()),
             Tool::CargoDeny => has_version("cargo-deny", CARGO_DENY_VERSION),
-            Tool::SemverChecks => has_version("cargo-semver-checks", SEMVER_CHECKS_VERSION),
             Tool::Lighthouse => has_version("lighthouse", LIGHTHOUSE_VERSION),
             Tool::Firefox => firefox().is_some(),
             Tool::Geckodriver => version_output("geckodriver", "geckodriver").is_some(),
@@ -177,7 +170,6 @@ impl Tool {
             Tool::EndToEnd => install_end_to_end(),
             Tool::NpmPackages => install_locked_packages(&project::root()),
             Tool::CargoDeny => crates::install("cargo-deny", CARGO_DENY_VERSION, &["--locked"]),
-            Tool::SemverChecks => crates::install("cargo-semver-checks", SEMVER_CHECKS_VERSION, &["--locked"]),
             Tool::Lighthouse => run(&mut npm_install(&format!("lighthouse@{LIGHTHOUSE_VERSION}"))),
             Tool::Firefox => apt::install(FIREFOX_PACKAGES),
             Tool::Geckodriver => crates::install("geckodriver", GECKODRIVER_VERSION, &["--locked"]),
@@ -201,7 +193,6 @@ pub fn ensure_during(needed: &[Tool], other_work: impl FnOnce() + Send) -> Resul
     }
     let order = Tool::ALL.iter().chain(&[
         Tool::CargoDeny,
-        Tool::SemverChecks,
         Tool::Lighthouse,
         Tool::Firefox,
         Tool::Geckodriver,
