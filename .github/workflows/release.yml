@@ -56,8 +56,7 @@ jobs:
           - { name: macos-x86_64, runner: macos-15-intel }
           - { name: windows-x86_64, runner: windows-2025 }
     env:
-      # Scripts download the archive by this name. It has the program under both of its names, consensus and headless.
-      NAME: headless-${{ matrix.name }}
+      NAME: consensus-cli-${{ matrix.name }}
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/set-up
@@ -73,7 +72,7 @@ jobs:
         run: |
           mkdir "$NAME" download
           cp installed/bin/* "$NAME"
-          node tools/bundler/licences/headless.mjs "$NAME" png
+          node tools/bundler/licences/cli.mjs "$NAME" png
           if [ "$RUNNER_OS" = Windows ]; then 7z a "download/$NAME.zip" "$NAME"; else tar -czf "download/$NAME.tar.gz" "$NAME"; fi
       - uses: actions/upload-artifact@v7
         with:
@@ -95,7 +94,7 @@ jobs:
           GH_TOKEN: ${{ github.token }}
           NOTES: >-
             To try the playground, open `consensus-playground.html` in a browser.
-            The command line, `consensus`, is in the `headless-` archive for your system.
+            The command line, `consensus`, is in the `consensus-cli-` archive for your system.
         run: |
           sha256sum -- * > "$RUNNER_TEMP/SHA256SUMS"
           gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --notes "$NOTES" --generate-notes \

@@ -44,7 +44,7 @@ test("a run that is planned between frames is that of the command line, also aft
   await lib.addressed(page);
   const { event, hash } = await moment(page);
   const title = await lib.headline(page, /./);
-  assert.equal(JSON.parse(lib.headless("run", page.url(), "--brief")).trace_hash, hash);
+  assert.equal(JSON.parse(lib.runCli("run", page.url(), "--brief")).trace_hash, hash);
   await page.reload();
   await lib.reaches(page, event);
   await page.getByRole("heading", { name: title }).waitFor();

@@ -66,7 +66,7 @@ async function searchRates(page) {
   const native = () => {
     const options = [`--max-states=${states}`, "--timeouts=2", "--crashes=1", "--threads=1", "--json"];
     const start = performance.now();
-    const { stdout } = spawnSync("target/release/headless", ["check", "crates/engine/benches/search.json", ...options], {
+    const { stdout } = spawnSync("target/release/consensus", ["check", "crates/engine/benches/search.json", ...options], {
       cwd: fileURLToPath(ROOT),
       encoding: "utf8",
     });

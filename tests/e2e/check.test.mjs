@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import {
-  assertQuiet, button, choose, eventually, goTo, headless, headline, moment, open, openScenario, press, says, serve, setUp,
+  assertQuiet, button, choose, eventually, goTo, runCli, headline, moment, open, openScenario, press, says, serve, setUp,
   speed, until,
 } from "./lib.mjs";
 
@@ -145,7 +145,7 @@ test("an adversary keeps Paxos undecided for more than 1,500 deliveries, and a s
   await button(page, "Share").click();
   const link = new URL(await page.getByLabel("Link").inputValue()).hash;
   assert(link.length < 1000, `the link has ${link.length} characters`);
-  assert.equal(JSON.parse(headless("run", link)).trace_hash, hash);
+  assert.equal(JSON.parse(runCli("run", link)).trace_hash, hash);
   const inScript = async (link) => (await import(new URL("playground.js", location.href).href)).Run.open(link).hash;
   assert.equal(await page.evaluate(inScript, link), hash);
   assertQuiet(page);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { assertQuiet, eventually, headless, open, setUp } from "./lib.mjs";
+import { assertQuiet, eventually, runCli, open, setUp } from "./lib.mjs";
 
 const FRAME = `<!doctype html><html lang="en"><title>a course</title><link rel="icon" href="data:,">
 <iframe title="playground" sandbox="allow-scripts" width="800" height="580"
@@ -12,7 +12,7 @@ const scenario = (name) => readFileSync(new URL(`../../www/scenarios/${name}.jso
 const RIGHT = scenario("paxos-one-value");
 // The link to the whole run: a search from another one begins at its event.
 const FILE = fileURLToPath(new URL("../../www/scenarios/paxos-one-value.json", import.meta.url));
-const LINK = headless("link", FILE, "--at-ms", "86400000").trim();
+const LINK = runCli("link", FILE, "--at-ms", "86400000").trim();
 const WRONG = scenario("bugs/paxos-any-value");
 const QUESTION = { timeouts: 1, states: 30_000 };
 

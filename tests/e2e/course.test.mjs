@@ -11,7 +11,7 @@ import * as lib from "./lib.mjs";
 import { DIST } from "./server.mjs";
 import { editor } from "./workbench.mjs";
 
-const { anchor, assertAccessible, assertQuiet, button, choose, eventually, headless, headline, refused, says, until } = lib;
+const { anchor, assertAccessible, assertQuiet, button, choose, eventually, runCli, headline, refused, says, until } = lib;
 const TITLE = `Week 5 </title></script><b>"&amp;$&/..`;
 const LESSON = { ...shipped("lessons/rounds.json"), id: "my-quorum", title: "My quorum" };
 const EXERCISE = { ...shipped("exercises/broadcast.json"), id: "lab", title: "My lab" };
@@ -143,7 +143,7 @@ test("a lecturer makes a course in the single file, a student hands in from it, 
   const html = readFileSync(await saved.path());
   const [handout] = courseIn(html).challenges[0].challenges;
   assert.deepEqual([handout.handout, handout.seeds.length, handout.solution, handout.hints], [true, 6, undefined, undefined]);
-  assert.match(headless("lesson", own), /a collection without mistakes/);
+  assert.match(runCli("lesson", own), /a collection without mistakes/);
 
   const student = await fromDisk(t, write("week5.html", html));
   await atFrontPage(student, TITLE);
@@ -164,7 +164,7 @@ test("a lecturer makes a course in the single file, a student hands in from it, 
   await choose(student, "Lessons");
   await student.getByText("0 of 2 lessons done, 1 of 1 challenge solved, 0 of 2 exercises passed").waitFor();
 
-  assert.equal(JSON.parse(headless("grade", own, "--submissions", write("class.csv", table), "--json"))[0].status, "met");
+  assert.equal(JSON.parse(runCli("grade", own, "--submissions", write("class.csv", table), "--json"))[0].status, "met");
   await choose(lecturer, "Marking");
   await openFile(lecturer, table);
   await says(lecturer.locator("tbody .solved").first(), /^yes/);

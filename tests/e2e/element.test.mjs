@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertQuiet, button, drawn, eventually, headless, moment, open, says, scenarioFile, serve, setUp } from "./lib.mjs";
+import { assertQuiet, button, drawn, eventually, runCli, moment, open, says, scenarioFile, serve, setUp } from "./lib.mjs";
 import { call, elements, frameOf, overflow, scheme } from "./notes.mjs";
 
 const pages = {};
@@ -130,7 +130,7 @@ test("the manual's scenario opens inside an element, and a scenario file opens a
 });
 
 test("a notebook's helper may write a name, a link or the text of a file as JSON", async () => {
-  const values = ["paxos-duel", headless("link", "paxos-duel"), scenarioFile("paxos-duel"), "?lesson=paxos", "duel"];
+  const values = ["paxos-duel", runCli("link", "paxos-duel"), scenarioFile("paxos-duel"), "?lesson=paxos", "duel"];
   const written = (value) => element("", `<script type="application/json">${JSON.stringify(value)}</script>`);
   const page = await show(script() + values.map(written).join(""));
   const [name, link, text, lesson, unknown] = await elements(page).all();
@@ -149,7 +149,7 @@ test("Share says which HTML survives Moodle's editor", async () => {
 });
 
 test("a plain frame obeys its parent, and no other window", async () => {
-  const link = headless("link", "www/scenarios/paxos-duel.json").trim();
+  const link = runCli("link", "www/scenarios/paxos-duel.json").trim();
   const page = await show(`<script>reports = []; onmessage = ({ data }) => reports.push(data)</script>
     <iframe src="${stage.host.url}?view=embed${link}"></iframe><iframe srcdoc="a sibling"></iframe>`);
   const report = async (wanted) => {

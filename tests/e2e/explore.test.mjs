@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
-  actions, actOn, assertAccessible, assertQuiet, button, choose, clickInPicture, details, drawn, eventually, fingers, goesOn, goTo, headless,
+  actions, actOn, assertAccessible, assertQuiet, button, choose, clickInPicture, details, drawn, eventually, fingers, goesOn, goTo, runCli,
   headline, inspect, leaders, lists, moment, node, nodes, open, openScenario, playUntil, press, reaches, record, refused, says, setUp, speed, until,
 } from "./lib.mjs";
 
@@ -122,7 +122,7 @@ test("the events are found by a word or by a command, and have the same numbers 
   await button(page, "Share").click();
   const link = new URL(await page.getByLabel("Link").inputValue()).hash;
   await press(page, "Escape");
-  const explained = headless("explain", link, "--event", String(event - 1)).trim().split("\n").at(-1);
+  const explained = runCli("explain", link, "--event", String(event - 1)).trim().split("\n").at(-1);
   // The list shows a message as "n1 → n3 Vote".
   for (const word of words.split(/[ →]+/)) assert(explained.includes(word), `${explained} is ${words}`);
   await choose(page, "Events");
@@ -282,8 +282,13 @@ test("the clients see their own operations only, and a history of another system
     return page.locator("input[type=file]").setInputFiles(file);
   };
   await openHistory("hello");
+<<<<<<< HEAD
   await refused(page, /^This text cannot be read as a history: line 1/);
   await openHistory(headless("history", "www/scenarios/bugs/raft-lease-ignores-drift.json"));
+=======
+  await refused(page, /^This file cannot be read as a history: line 1/);
+  await openHistory(runCli("history", "www/scenarios/bugs/raft-lease-ignores-drift.json"));
+>>>>>>> c71c1564 (cli: remove the second name of the program)
   await headline(page, /^Process 65537 read nothing after process 65536 had written new/);
   await button(page, "What a file looks like").click();
   await headline(page, /^Process 2 read 1 after process 1 had read 2/);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { extractText } from "unpdf";
-import { assertAccessible, assertQuiet, button, eventually, headless, headline, open, press, refused, scenarioFile, setUp } from "./lib.mjs";
+import { assertAccessible, assertQuiet, button, eventually, runCli, headline, open, press, refused, scenarioFile, setUp } from "./lib.mjs";
 
 const CHAPTER = [
   "raft-split-brain", "raft-figure-8", "paxos-own-value", "paxos-duel", "floodset-rounds",
@@ -15,7 +15,7 @@ let stage;
 before(async () => (stage = await setUp({ pages })));
 after(() => stage?.tearDown());
 
-const link = (name, ...options) => headless("link", name, ...options).trim();
+const link = (name, ...options) => runCli("link", name, ...options).trim();
 
 /** Clicks a button and returns the bytes of the file that it saves. */
 async function saved(page, name) {
@@ -37,22 +37,22 @@ test("the dialog saves what the command line prints, and a PNG", async () => {
   await button(page, "Make a figure").click();
   const storyboard = String(await saved(page, "Save SVG"));
   assert.match(storyboard, /\(a\) n4 leads/);
-  assert.equal(storyboard, headless("export", address, "--figure=best"));
+  assert.equal(storyboard, runCli("export", address, "--figure=best"));
   await page.getByLabel("Show").selectOption({ label: "The rows at one moment" });
   const svg = String(await saved(page, "Save SVG"));
-  assert.equal(svg, headless("export", address));
+  assert.equal(svg, runCli("export", address));
   const png = await saved(page, "Save PNG");
   assert.equal(png.toString("latin1", 1, 4), "PNG");
   assert.equal(png.readUInt32BE(16), 3 * Number(svg.match(/width="(\d+)"/)[1]));
   await page.getByLabel("Show").selectOption({ label: "A space–time diagram" });
   await page.getByLabel("Episode").selectOption({ index: 2 });
-  assert.equal(String(await saved(page, "Save SVG")), headless("export", address, "--episode=2"));
+  assert.equal(String(await saved(page, "Save SVG")), runCli("export", address, "--episode=2"));
   await page.getByLabel("From", { exact: true }).fill("5000");
   await page.keyboard.press("Tab");
   await refused(page, /must begin before its end/);
   await page.getByLabel("From", { exact: true }).fill("4400");
   await page.keyboard.press("Tab");
-  assert.equal(String(await saved(page, "Save Mermaid")), headless("export", address, "--from-ms=4400", "--format=mermaid", "--heartbeats=false"));
+  assert.equal(String(await saved(page, "Save Mermaid")), runCli("export", address, "--from-ms=4400", "--format=mermaid", "--heartbeats=false"));
   await page.getByLabel("From", { exact: true }).fill("3200");
   await page.getByLabel("To", { exact: true }).fill("3360");
   // The dialog is drawn again when a field is left, and that would empty the next one.
@@ -97,7 +97,7 @@ test("a chapter prints the run of each frame without being scrolled", async () =
   const parts = (await printed(page, "chapter")).split(new RegExp(CHAPTER.join("|"))).slice(1);
   assert.equal(parts.length, CHAPTER.length);
   for (const [place, name] of CHAPTER.entries()) {
-    const caption = headless("export", link(name), "--figure=best", "--title=").match(/<title>(.*)<\/title>/)[1];
+    const caption = runCli("export", link(name), "--figure=best", "--title=").match(/<title>(.*)<\/title>/)[1];
     assert(parts[place].includes(caption), `${caption}: ${parts[place]}`);
   }
   assert(parts[4].includes(JSON.parse(scenarioFile(CHAPTER[4])).title), parts[4]);
@@ -133,7 +133,7 @@ test("in the figures of a run, no text covers another one or leaves the paper", 
     }
   }, CHAPTER.map(scenarioFile));
   assert.deepEqual(faults, []);
-  assert.equal(bare, headless("export", CHAPTER[0], "--bare", "--width-mm=120", "--messages=RequestVote"));
+  assert.equal(bare, runCli("export", CHAPTER[0], "--bare", "--width-mm=120", "--messages=RequestVote"));
   assert.match(advice[0], /may still reveal the outcome/);
   assert.equal(refusal, 'export has no option "form"');
   assertQuiet(page);

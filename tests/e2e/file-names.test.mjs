@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { zipFolder } from "../../www/scripts/download/folder.js";
-import { button, headless, open, press, setUp } from "./lib.mjs";
+import { button, runCli, open, press, setUp } from "./lib.mjs";
 
 test("a figure is named after its run, its kind and its moments", async (t) => {
   const stage = await setUp();
   t.after(stage.tearDown);
-  const page = await open(stage, { address: headless("link", "raft-split-brain", "--at-ms", "4500").trim() });
+  const page = await open(stage, { address: runCli("link", "raft-split-brain", "--at-ms", "4500").trim() });
   const saved = async (label) => (await Promise.all([page.waitForEvent("download"), button(page, label).click()]))[0].suggestedFilename();
   await button(page, "Share").click();
   await button(page, "Make a figure").click();

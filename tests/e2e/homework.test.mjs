@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { answerSet, CHALLENGE, chooseForm, download, prepare, saveAs, SET, solve, upload } from "./homework.mjs";
-import { assertAccessible, assertQuiet, button, choose, eventually, headless, headline, node, open, openTab, says, setUp, speed } from "./lib.mjs";
+import { assertAccessible, assertQuiet, button, choose, eventually, runCli, headline, node, open, openTab, says, setUp, speed } from "./lib.mjs";
 
 let stage;
 const folder = mkdtempSync(join(tmpdir(), "playground-homework-"));
@@ -28,7 +28,7 @@ async function begin(page, id, asked = "e-mail address") {
 /** Marks a table on the page, on the command line and in JavaScript. Returns the marks, on which all must agree. */
 async function markEverywhere(page, file, table) {
   const words = ["grade", saved("file.json", file), "--submissions", saved("class.csv", table)];
-  const [marks, csv] = [JSON.parse(headless(...words, "--json")), headless(...words, "--csv")];
+  const [marks, csv] = [JSON.parse(runCli(...words, "--json")), runCli(...words, "--csv")];
   await upload(page, table);
   assert.equal((await download(page, "Save as a table (CSV)")).toString(), csv);
   const grade = async ([file, table]) => (await import(new URL("playground.js", document.baseURI).href)).gradeClass(file, table);
@@ -43,7 +43,7 @@ test("a student solves an instance of the handout, and its link counts for this 
   await says(lecturer.locator(".remark"), /has 6 instances, and your solution meets each of them/);
   await assertAccessible(lecturer);
   const handout = (await saveAs(lecturer, "JSON file")).toString();
-  assert.equal(handout, headless("handout", saved("file.json", file)));
+  assert.equal(handout, runCli("handout", saved("file.json", file)));
 
   const page = await open(stage, { reducedMotion: "reduce" });
   await choose(page, "Lessons");
@@ -69,7 +69,7 @@ test("a student solves an instance of the handout, and its link counts for this 
   assert.equal(marks[2].reasons[0].sentence, "The challenge is possible.");
   const grade = async ([file, link]) =>
     (await import(new URL("playground.js", document.baseURI).href)).grade(file, link, { student: "zoe7" });
-  const printed = headless("grade", join(folder, "file.json"), link, "--student", "zoe7");
+  const printed = runCli("grade", join(folder, "file.json"), link, "--student", "zoe7");
   assert.deepEqual(await page.evaluate(grade, [file, link]), JSON.parse(printed));
   for (const own of [page, lecturer]) {
     assertQuiet(own);
@@ -85,7 +85,7 @@ test("a practice set keeps its answers over a reload and the back button, and is
   await begin(page, "s1");
   await page.locator(".answers").waitFor();
   await assertAccessible(page);
-  await answerSet(page, headless("grade", saved("set.json", file), "--solution", "--student", "s1"), { wrong: 1 });
+  await answerSet(page, runCli("grade", saved("set.json", file), "--solution", "--student", "s1"), { wrong: 1 });
   const link = await page.locator(".copy input").inputValue();
   await page.reload();
   await page.locator("#next-question").click();
@@ -142,7 +142,7 @@ test("a practice set keeps each choice, despite quick clicks, a second tab and s
 
 test("a hosted handout asks for the ID at its address, and a reload keeps the instance", async () => {
   const collection = { version: 1, title: "Week", challenges: [{ title: "Homework", challenges: [CHALLENGE] }] };
-  const handout = headless("handout", saved("week.json", JSON.stringify(collection)));
+  const handout = runCli("handout", saved("week.json", JSON.stringify(collection)));
   const page = await open(stage, { url: "about:blank", reducedMotion: "reduce" });
   await page.route("**/week.json*", (route) => route.fulfill({ body: handout }));
   await page.goto(`${stage.host.url}?lessons=week.json&challenge=${CHALLENGE.id}`);
@@ -189,13 +189,13 @@ test("when the goal of a hosted challenge changes, the student and the lecturer 
   await upload(lecturer, `Ada,${link}\n`);
   await says(lecturer.locator("#marks-doubt"), new RegExp(`^The links answer “${CHALLENGE.title}”, which this browser does not have`));
   await lecturer.context().close();
-  const [mark] = JSON.parse(headless("grade", saved("file.json", JSON.stringify(changed)), "--submissions", saved("class.csv", `Ada,${link}\n`), "--json"));
+  const [mark] = JSON.parse(runCli("grade", saved("file.json", JSON.stringify(changed)), "--submissions", saved("class.csv", `Ada,${link}\n`), "--json"));
   assert.deepEqual([mark.status, mark.flags], ["not-met", ["changed"]]);
 });
 
 test("the lecturer is asked where two columns could hold the ID, and can choose each column", async () => {
   const file = JSON.stringify(CHALLENGE);
-  const link = headless("grade", saved("file.json", file), "--solution", "--student", "4711").trim();
+  const link = runCli("grade", saved("file.json", file), "--solution", "--student", "4711").trim();
   const table = `Name,Student ID A,Student ID B,Link,Draft\nAda,4711,4712,${link},\nBob,4712,4711,${link},\n`;
   const page = await prepare(stage, file);
   await upload(page, table);
@@ -210,7 +210,7 @@ test("the lecturer is asked where two columns could hold the ID, and can choose 
   await says(page.locator(".marks"), /4712\s*4711\s+yes/);
   await assertAccessible(page);
   const flags = ["--id-column", "3", "--name-column", "2", "--csv"];
-  const csv = headless("grade", join(folder, "file.json"), "--submissions", saved("class.csv", table), ...flags);
+  const csv = runCli("grade", join(folder, "file.json"), "--submissions", saved("class.csv", table), ...flags);
   assert.equal((await download(page, "Save as a table (CSV)")).toString(), csv);
   await list("Answer").selectOption("Draft");
   await says(page.locator(".marks"), /The link in “Link” is not marked/);
@@ -246,7 +246,7 @@ test("a class list gives the handout of the command line, and its embedding open
   await page.getByLabel("Keep the hints").check();
   const words = [saved("file.json", file), "--class", join(folder, "list.csv"), "--id-column", "3", "--hints"];
   const handout = (await saveAs(page, "JSON file")).toString();
-  assert.equal(handout, headless("handout", ...words));
+  assert.equal(handout, runCli("handout", ...words));
   assert.match(handout, /"class_seeds"/);
   await chooseForm(page, "Embedded");
   await assertAccessible(page);
@@ -262,7 +262,7 @@ test("a class list gives the handout of the command line, and its embedding open
 
 test("a worksheet is saved with points, as the command line prints it", async () => {
   const file = JSON.stringify(CHALLENGE);
-  const link = headless("grade", saved("file.json", file), "--solution", "--student", "4711").trim();
+  const link = runCli("grade", saved("file.json", file), "--solution", "--student", "4711").trim();
   const table = (own, copy) => `\uFEFFID number,Grade,Maximum Grade,Online text,Changed\r\n4711,${own},10.00,${link},-\r\n4712,${copy},10.00,${link},-\r\n`;
   const page = await prepare(stage, file);
   await upload(page, table("", ""));
@@ -275,7 +275,7 @@ test("a worksheet is saved with points, as the command line prints it", async ()
   await assertAccessible(page);
   await page.getByLabel("Full points").clear();
   await page.keyboard.type("4,5");
-  const printed = headless("grade", join(folder, "file.json"), "--submissions", saved("class.csv", table("", "")), "--worksheet", "--points", "4.5");
+  const printed = runCli("grade", join(folder, "file.json"), "--submissions", saved("class.csv", table("", "")), "--worksheet", "--points", "4.5");
   assert.equal((await download(page, "Save with points")).toString(), printed);
   assertQuiet(page);
   await page.context().close();
@@ -283,7 +283,7 @@ test("a worksheet is saved with points, as the command line prints it", async ()
 
 test("the lecturer gives or denies the points of open rows, in any tab", async () => {
   const file = JSON.stringify(CHALLENGE);
-  const link = headless("grade", saved("file.json", file), "--solution", "--student", "9999").trim();
+  const link = runCli("grade", saved("file.json", file), "--solution", "--student", "9999").trim();
   const table = (...grades) =>
     `Identifier,Full name,ID number,Grade,Maximum Grade,Online text\n${["Ada", "Bob", "Cat", "Eve"]
       .map((name, row) => `Participant ${70 + row},${name},${1001 + row},${grades[row] ?? ""},10.00,${name === "Eve" ? "" : link}\n`)
@@ -310,7 +310,7 @@ test("drafts, late answers and existing grades are settled on the page as on the
   const file = JSON.stringify(CHALLENGE);
   const rows = [["Submitted for grading", ""], ["Draft (not submitted)", ""], ["Submitted for grading - Graded", "3.00"], ["Submitted for grading", ""]];
   const row = ([status, grade], n) => {
-    const link = headless("grade", saved("file.json", file), "--solution", "--student", `s${n}@example.org`).trim();
+    const link = runCli("grade", saved("file.json", file), "--solution", "--student", `s${n}@example.org`).trim();
     return `s${n}@example.org,${status} -  - ,${grade},10.00,"Monday, ${n + 1} March 2027, 1:30 PM",${link}\n`;
   };
   const table = `Email address,Status,Grade,Maximum grade,Last modified (submission),Online text\n${rows.map(row).join("")}`;
@@ -325,14 +325,14 @@ test("drafts, late answers and existing grades are settled on the page as on the
   const filled = (await download(page, "Save with points")).toString();
   assert.deepEqual(filled.trim().split("\n").slice(1).map((line) => line.split(",")[2]), ["10.00", "10.00", "10.00", ""]);
   const flags = ["--worksheet", "--deadline", "2027-03-03 18:00", "--accept", "draft", "--regrade"];
-  assert.equal(filled, headless("grade", join(folder, "file.json"), "--submissions", saved("class.csv", table), ...flags));
+  assert.equal(filled, runCli("grade", join(folder, "file.json"), "--submissions", saved("class.csv", table), ...flags));
   assertQuiet(page);
   await page.context().close();
 });
 
 test("each attempt at a quiz shows the points that are saved for it", async () => {
   const file = JSON.stringify(CHALLENGE);
-  const link = headless("grade", saved("file.json", file), "--solution", "--student", "ada@example.org").trim();
+  const link = runCli("grade", saved("file.json", file), "--solution", "--student", "ada@example.org").trim();
   const table = (first, second) =>
     `Name,Email address,Status,Grade/4.00,Response 1\nAda,ada@example.org,Finished,${first},${link}\nAda,ada@example.org,In progress,${second},-\n`;
   const page = await prepare(stage, file);
@@ -352,7 +352,7 @@ test("handing out a practice set states its pass mark", async () => {
 });
 
 test("a challenge, a personal handout and a practice set from a file survive a reload", async () => {
-  const handout = headless("handout", saved("file.json", JSON.stringify(CHALLENGE)));
+  const handout = runCli("handout", saved("file.json", JSON.stringify(CHALLENGE)));
   for (const [file, id, shown] of [
     [JSON.stringify({ ...CHALLENGE, personal: false }), null, /Unseat/],
     [handout, "ada", /ada.*Unseat/s],

@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import {
-  addressed, assertQuiet, button, choose, drawn, headless, headline, leaders, moment, nodes, open, openFile, openTab, playUntil, press, reaches,
+  addressed, assertQuiet, button, choose, drawn, runCli, headline, leaders, moment, nodes, open, openFile, openTab, playUntil, press, reaches,
   refused, says, scenarioFile, setUp, until,
 } from "./lib.mjs";
 
@@ -129,7 +129,7 @@ test("a link opens the same moment, on the page and on the command line", async 
     return JSON.stringify(Run.open(link).report());
   }, address);
   assert.equal(JSON.parse(report).trace_hash, there.hash);
-  assert.deepEqual(JSON.parse(report), JSON.parse(headless("run", address)));
+  assert.deepEqual(JSON.parse(report), JSON.parse(runCli("run", address)));
   assertQuiet(other);
   await other.context().close();
 

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { after, afterEach, before, test } from "node:test";
 import { IS_QUICK } from "./effort.mjs";
 import {
-  actOn, addressed, anchor, assertAccessible, assertQuiet, button, choose, closePages, drawn, eventually, headless, headline, inspect, node, nodes,
+  actOn, addressed, anchor, assertAccessible, assertQuiet, button, choose, closePages, drawn, eventually, runCli, headline, inspect, node, nodes,
   open, openFile, reaches, refused, says, setUp, speed,
 } from "./lib.mjs";
 
@@ -16,7 +16,7 @@ after(() => stage?.tearDown());
 // With reduced motion the page shows at once what comes of an answer.
 const openPage = (options = {}) => open(stage, { reducedMotion: "reduce", ...options });
 const file = (name) => JSON.parse(readFileSync(new URL(`../../www/${name}.json`, import.meta.url), "utf8"));
-const solution = (id) => headless("grade", `www/challenges/${id}.json`, "--solution").trim();
+const solution = (id) => runCli("grade", `www/challenges/${id}.json`, "--solution").trim();
 const solvedChallenges = (page) => page.evaluate(() => JSON.parse(localStorage.getItem("progress"))?.challenges ?? []);
 const next = (page) => page.locator("#next-step");
 
@@ -368,7 +368,7 @@ test("the link to a challenge opens the run of the one who shares it", async () 
   await headline(page, /^Solved\.$/);
   assert.deepEqual(await solvedChallenges(page), ["winner-of-term-4"]);
   const solved = await share();
-  assert.equal(JSON.parse(headless("grade", "www/challenges/winner-of-term-4.json", solved)).met, true);
+  assert.equal(JSON.parse(runCli("grade", "www/challenges/winner-of-term-4.json", solved)).met, true);
   await headline(await openLink(solved), /^Solved\.$/);
   // The solution remains what is shared while its author looks back.
   for (let step = 0; step < 5; step += 1) await page.keyboard.press(",");

@@ -431,12 +431,12 @@ export const counts = (page) =>
 
 /**
  * Runs the command line with these words and returns what it prints. `cargo xtask test` names the built program in
- * `$HEADLESS`; without it, Cargo builds the program.
+ * `$CONSENSUS`; without it, Cargo builds the program.
  */
-export function headless(...words) {
-  const [program, ...first] = process.env.HEADLESS
-    ? [process.env.HEADLESS]
-    : ["cargo", "run", "--quiet", "--package=consensus-cli", "--bin=headless", "--"];
+export function runCli(...words) {
+  const [program, ...first] = process.env.CONSENSUS
+    ? [process.env.CONSENSUS]
+    : ["cargo", "run", "--quiet", "--package=consensus-cli", "--bin=consensus", "--"];
   const cwd = fileURLToPath(new URL("../../", import.meta.url));
   const { status, stdout, stderr } = spawnSync(program, [...first, ...words], { cwd, encoding: "utf8", maxBuffer: 1 << 26 });
   assert.equal(status, 0, stderr);

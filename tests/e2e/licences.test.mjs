@@ -92,11 +92,11 @@ test("the archive of the site and the npm package carry the site's notices", (t)
   assert(readFileSync(join(installed.folder, "node_modules/consensus-playground/site/licences.txt"), "utf8") === SITE);
 });
 
-test("an archive of headless has a notice for each crate that the release links", () => {
+test("an archive of the command line has a notice for each crate that the release links", () => {
   const workflow = readFileSync(join(ROOT, ".github/workflows/release.yml"), "utf8");
   const [, built] = workflow.match(/cargo install .*--features (\S+)/);
-  const [, script, features] = workflow.match(/node (\S+headless\.mjs) "\$NAME" (.*)/);
-  const archive = join(folder, "headless");
+  const [, script, features] = workflow.match(/node (\S+cli\.mjs) "\$NAME" (.*)/);
+  const archive = join(folder, "consensus");
   run(process.execPath, script, archive, ...features.split(" "));
   assert.deepEqual(readdirSync(archive).sort(), ["LICENSE-APACHE", "LICENSE-MIT", "licences.txt"]);
   const notices = readFileSync(join(archive, "licences.txt"), "utf8");

@@ -1,4 +1,4 @@
-// Measures how long a message log takes to open on the page, and to audit with `target/release/headless`: part of `cargo xtask bench`.
+// Measures how long a message log takes to open on the page, and to audit with `target/release/consensus`: part of `cargo xtask bench`.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
@@ -42,13 +42,13 @@ async function onThePage(file) {
 
 async function natively(file) {
   const started = performance.now();
-  const child = spawn(fileURLToPath(new URL("../../target/release/headless", import.meta.url)), ["audit", file]);
+  const child = spawn(fileURLToPath(new URL("../../target/release/consensus", import.meta.url)), ["audit", file]);
   let peak = 0;
   const look = () => (peak = Math.max(peak, 1024 * (/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, "utf8"))?.[1] ?? 0)));
   const watch = process.platform === "linux" && setInterval(look, 20);
   const [code] = await once(child, "exit");
   clearInterval(watch);
-  if (code !== 0) throw new Error(`headless audit exited with ${code}`);
+  if (code !== 0) throw new Error(`consensus audit exited with ${code}`);
   const memory = peak > 0 ? ` and ${megabytes(peak)}` : "";
   console.log(`1,000,000 messages (${megabytes(statSync(file).size)}) are audited in ${seconds(started)}${memory}; the target is 10 s and 500 MB`);
 }

@@ -8,7 +8,7 @@ import { pathToFileURL } from "node:url";
 import * as lib from "./lib.mjs";
 import { DIST } from "./server.mjs";
 
-const { anchor, assertAccessible, assertQuiet, button, eventually, headless, headline, moment, press, says } = lib;
+const { anchor, assertAccessible, assertQuiet, button, eventually, runCli, headline, moment, press, says } = lib;
 const MARKUP = "<img src=x onerror=alert(1)> & <b>more</b>";
 const folder = mkdtempSync(join(tmpdir(), "making-lessons-"));
 
@@ -55,7 +55,7 @@ async function save(page) {
   const [download] = await Promise.all([page.waitForEvent("download"), page.locator("#save-draft").click()]);
   const path = join(folder, download.suggestedFilename());
   await download.saveAs(path);
-  assert.match(headless("lesson", path), /without mistakes/);
+  assert.match(runCli("lesson", path), /without mistakes/);
   return { path, file: JSON.parse(readFileSync(path, "utf8")) };
 }
 

@@ -9,7 +9,7 @@ import { chooseForm, download, handOut, openFile, upload } from "./homework.mjs"
 import * as lib from "./lib.mjs";
 import { DIST } from "./server.mjs";
 
-const { actOn, anchor, assertAccessible, assertQuiet, button, choose, eventually, headless, headline, refused, says, speed } = lib;
+const { actOn, anchor, assertAccessible, assertQuiet, button, choose, eventually, runCli, headline, refused, says, speed } = lib;
 const folder = mkdtempSync(join(tmpdir(), "making-"));
 
 let stage;
@@ -80,7 +80,7 @@ test("homework goes from the stage to a worksheet with points", async (t) => {
   await page.getByLabel("Hint 1").fill("<b>Three</b> votes");
   await says(page.locator(".outcome"), /Your solution meets the goal.*Random moves met it in \d+ of 100/s);
   await assertAccessible(page);
-  assert.match(headless("lesson", await saved(page, "Save your copy")), /without mistakes/);
+  assert.match(runCli("lesson", await saved(page, "Save your copy")), /without mistakes/);
   await handOut(page);
   const path = await saved(page, "Save for your students");
   await says(page.locator("#saved"), /no-leader-for-at-least-5-s\.html/);

@@ -10,7 +10,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { unzipSync } from "fflate";
 import { attribute, elements as tags, find } from "../../tools/bundler/dom.mjs";
 import { render } from "../../tools/bundler/markdown.mjs";
-import { assertAccessible, assertQuiet, button, closePages, eventually, headless, headline, moment, open, serve, setUp, until } from "./lib.mjs";
+import { assertAccessible, assertQuiet, button, closePages, eventually, runCli, headline, moment, open, serve, setUp, until } from "./lib.mjs";
 import { FILES, HTML, leadsSomewhere, PAGES, SECTIONS } from "./links.mjs";
 import { call, elements, frameOf, scheme } from "./notes.mjs";
 import { install } from "./npm.mjs";
@@ -111,7 +111,7 @@ test("the link of a scenario opens its run in the playground, at the scenario's 
   const page = await read(t, "broken-variants.html");
   await page.getByRole("link", { name: title, exact: true }).click();
   await headline(page, new RegExp(title));
-  const expected = JSON.parse(headless("run", headless("link", file).trim()));
+  const expected = JSON.parse(runCli("run", runCli("link", file).trim()));
   assert.equal((await moment(page)).hash, expected.trace_hash);
 });
 

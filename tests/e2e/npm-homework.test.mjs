@@ -1,4 +1,4 @@
-// The commands of the npm package for homework give what `headless` gives.
+// The commands of the npm package for homework give what `consensus` gives.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { unzipSync } from "fflate";
 import { CHALLENGE } from "./homework.mjs";
-import { headless } from "./lib.mjs";
+import { runCli } from "./lib.mjs";
 import { install } from "./npm.mjs";
 
 test("a lecturer without Rust makes a handout and a package, and marks a class", (context) => {
@@ -14,19 +14,19 @@ test("a lecturer without Rust makes a handout and a package, and marks a class",
   context.after(own.remove);
   const [file, table] = ["unseat.json", "class.csv"].map((name) => join(own.folder, name));
   own.write("unseat.json", `\uFEFF${JSON.stringify(CHALLENGE)}`);
-  assert.equal(own.command("handout", file).stdout, headless("handout", file));
+  assert.equal(own.command("handout", file).stdout, runCli("handout", file));
 
-  const link = headless("grade", file, "--solution", "--student", "Strauß").trim();
+  const link = runCli("grade", file, "--solution", "--student", "Strauß").trim();
   own.write("class.csv", Buffer.from(`Name;Link\r\nSTRAUSS;${link}\r\nJosé;${link}\r\n`, "latin1"));
   const { stdout, stderr } = own.command("grade", file, "--submissions", table);
-  assert.equal(stdout, headless("grade", file, "--submissions", table, "--csv"));
+  assert.equal(stdout, runCli("grade", file, "--submissions", table, "--csv"));
   assert.match(stdout, /"STRAUSS";"yes".*\r\n"José";"no"/);
   assert.match(stderr, /Windows-1252/);
 
   own.write("class.csv", `Name,ID A,ID B,Link\nAda,strauss,jose,${link}\nBob,jose,strauss,${link}\n`);
   assert.match(own.command("grade", file, "--submissions", table).stderr, /“ID A” or “ID B”; choose with --id-column/);
   const chosen = [file, "--submissions", table, "--id-column", "ID B", "--name-column", "1", "--answer-column", "Link"];
-  assert.equal(own.command("grade", ...chosen).stdout, headless("grade", ...chosen, "--csv"));
+  assert.equal(own.command("grade", ...chosen).stdout, runCli("grade", ...chosen, "--csv"));
 
   const lists = { groups: [{ title: "Time", lessons: ["slow-or-dead"] }], exercises: ["election"], decks: ["consensus"] };
   const challenges = [{ title: "Homework", challenges: ["unseat", "one-slow-node"] }];
@@ -50,9 +50,9 @@ test("a lecturer without Rust makes a handout and a package, and marks a class",
     ["handout", set, "--link"],
   ]) {
     const { status, stdout } = own.command(...words);
-    assert.deepEqual([status, stdout], [0, headless(...words)], words.join(" "));
+    assert.deepEqual([status, stdout], [0, runCli(...words)], words.join(" "));
   }
-  assert.equal(own.command("grade", ...chosen, "--table").stdout, headless("grade", ...chosen));
+  assert.equal(own.command("grade", ...chosen, "--table").stdout, runCli("grade", ...chosen));
   assert.equal(own.command("grade", file, link, "--student", "José").status, 3);
   assert.equal(own.command("grade", file, "impossible").status, 3);
 

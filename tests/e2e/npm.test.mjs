@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { assertQuiet, headless, open, says, setUp } from "./lib.mjs";
+import { assertQuiet, runCli, open, says, setUp } from "./lib.mjs";
 import { install } from "./npm.mjs";
 
 const path = (name) => fileURLToPath(new URL(`../../${name}`, import.meta.url));
@@ -23,7 +23,7 @@ const INPUTS = {
   scenario: SCENARIO,
   wrong: readFileSync(path("www/scenarios/bugs/paxos-any-value.json"), "utf8"),
   challenge: readFileSync(CHALLENGE, "utf8"),
-  solution: headless("grade", CHALLENGE, "--solution").trim(),
+  solution: runCli("grade", CHALLENGE, "--solution").trim(),
 };
 
 /** Uses each part of the interface once, wherever it runs. */
@@ -74,17 +74,17 @@ test("20 seeds in Node have the hashes of the command line", () => {
   assert.equal(new Set(hashes).size, 20);
   for (const [seed, scenario] of scenarios.entries()) {
     project.write("scenario.json", JSON.stringify(scenario));
-    assert.equal(hashes[seed], JSON.parse(headless("run", join(project.folder, "scenario.json"))).trace_hash);
+    assert.equal(hashes[seed], JSON.parse(runCli("run", join(project.folder, "scenario.json"))).trace_hash);
   }
 });
 
 test("Node intervenes, exports, checks, grades and linearizes", () => {
   const { effects, link, report, svg, answer, history, met } = inNode;
-  assert.equal(svg.trim(), headless("export", link).trim());
+  assert.equal(svg.trim(), runCli("export", link).trim());
   assert.deepEqual(met, [true, false]);
   assert.deepEqual(effects, [true, false]);
   assert.deepEqual(report.nodes.map((node) => node.up), [false, true, true]);
-  assert.equal(JSON.parse(headless("run", link)).trace_hash, report.trace_hash);
+  assert.equal(JSON.parse(runCli("run", link)).trace_hash, report.trace_hash);
   assert.equal(answer.violated, "P2c");
   assert.equal(history.linearizable, false);
 });
@@ -92,8 +92,8 @@ test("Node intervenes, exports, checks, grades and linearizes", () => {
 test("Node answers a position as the command line does, and opens its run", () => {
   const { logs, reached } = inNode.positions;
   assert.deepEqual([logs.possible, logs.electable, logs.safe], [true, [0, 1], 2]);
-  assert.deepEqual(logs, JSON.parse(headless("position", "--json", logs.link)));
-  assert.equal(JSON.parse(headless("run", reached)).trace_hash, JSON.parse(headless("run", logs.run)).trace_hash);
+  assert.deepEqual(logs, JSON.parse(runCli("position", "--json", logs.link)));
+  assert.equal(JSON.parse(runCli("run", reached)).trace_hash, JSON.parse(runCli("run", logs.run)).trace_hash);
 });
 
 test("a wrong intervention throws one sentence and leaves the run alone", () => {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
-  actOn, assertQuiet, button, choose, counts, drawn, eventually, goesOn, headless, headline, leaders, lists, moment, node, nodes, open, playUntil,
+  actOn, assertQuiet, button, choose, counts, drawn, eventually, goesOn, runCli, headline, leaders, lists, moment, node, nodes, open, playUntil,
   press, reaches, record, says, setUp, speed, until,
 } from "./lib.mjs";
 
@@ -269,7 +269,7 @@ test("a new link opens although the page writes its own run into the address bef
     location.hash = link;
     // This event makes the page write its address at once. The browser reports the new link afterwards.
     dispatchEvent(new Event("pagehide"));
-  }, headless("link", "paxos-duel").trim());
+  }, runCli("link", "paxos-duel").trim());
   await says(run(page), /^Paxos/);
   assertQuiet(page);
   await page.context().close();

@@ -3,12 +3,12 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { crc32, deflateSync } from "node:zlib";
 import gifenc from "gifenc";
 import { PNG } from "pngjs";
-import { anchor, button, drawn, headless, headline, loaded, open, press, setUp, until } from "./lib.mjs";
+import { anchor, button, drawn, runCli, headline, loaded, open, press, setUp, until } from "./lib.mjs";
 
 const FOLDER = new URL("../../docs/pictures/", import.meta.url);
 
 /** Returns the link of a shipped scenario at a time in ms. */
-const at = (scenario, ms) => headless("link", scenario, "--at-ms", String(ms)).trim();
+const at = (scenario, ms) => runCli("link", scenario, "--at-ms", String(ms)).trim();
 
 /** Crashes the leader, and opens the editor of the challenge that this run gives. */
 async function makeChallenge(page) {
@@ -20,7 +20,7 @@ async function makeChallenge(page) {
 
 /** Returns a grading worksheet of Moodle with a right answer, a late one, a draft and a missing one. */
 function worksheet() {
-  const link = headless("grade", "www/challenges/unseat-a-leader.json", "--solution").trim();
+  const link = runCli("grade", "www/challenges/unseat-a-leader.json", "--solution").trim();
   const answers = [
     ["Submitted for grading", link],
     ["Submitted for grading - 2 hours late", link],
@@ -72,7 +72,7 @@ const PICTURES = {
     address: () => "",
     height: 760,
     async arrange(page) {
-      const figure = headless("export", "paxos-two-phases", "--axis", "rounds", "--width-mm", "220");
+      const figure = runCli("export", "paxos-two-phases", "--axis", "rounds", "--width-mm", "220");
       await page.goto(`data:image/svg+xml,${encodeURIComponent(figure)}`);
     },
     only: "svg",
@@ -80,7 +80,7 @@ const PICTURES = {
   storyboard: {
     address: () => "",
     height: 760,
-    arrange: (page) => page.goto(`data:image/svg+xml,${encodeURIComponent(headless("export", "raft-figure-8", "--figure", "storyboard"))}`),
+    arrange: (page) => page.goto(`data:image/svg+xml,${encodeURIComponent(runCli("export", "raft-figure-8", "--figure", "storyboard"))}`),
     only: "svg",
   },
   plan: { address: () => "?page=plan&plan=total-order", height: 750, arrange: (page) => anchor(page, "Present the slides").waitFor() },

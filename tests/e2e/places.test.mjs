@@ -153,10 +153,10 @@ test("an address that names nothing says so", async (t) => {
 });
 
 test("the link of a challenge that this page lacks still shows its run", async (t) => {
-  const link = lib.headless("grade", "www/challenges/unseat-a-leader.json", "--solution").trim();
+  const link = lib.runCli("grade", "www/challenges/unseat-a-leader.json", "--solution").trim();
   const page = await openPage(t, { address: `?challenge=week-3${link}` });
   await refused(page, /not in the collection/);
-  assert.equal((await moment(page)).hash, JSON.parse(lib.headless("run", link)).trace_hash);
+  assert.equal((await moment(page)).hash, JSON.parse(lib.runCli("run", link)).trace_hash);
 });
 
 test("a look at the search keeps the branches of a run, the hints of a challenge, and the editor's undo", async (t) => {

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { assertQuiet, goesOn, headless, open, setUp } from "./lib.mjs";
+import { assertQuiet, goesOn, runCli, open, setUp } from "./lib.mjs";
 import { call, elements, frameOf } from "./notes.mjs";
 
 const README = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
@@ -17,7 +17,7 @@ test("the README's scenario gives the result that its comment states", (t) => {
   const file = join(folder, "crash.json");
   writeFileSync(file, SCENARIO);
   const commands = [...README.matchAll(/^consensus (\w+) crash\.json ([^#]*?) +# (.*)/gm)];
-  const [run, storm] = commands.map(([, name, options, comment]) => ({ output: headless(name, file, ...options.split(" ")), comment }));
+  const [run, storm] = commands.map(([, name, options, comment]) => ({ output: runCli(name, file, ...options.split(" ")), comment }));
   const { leaders, properties } = JSON.parse(run.output);
   const holding = Object.values(properties).filter((verdict) => verdict === "holds");
   assert.deepEqual(Object.values(properties), holding);

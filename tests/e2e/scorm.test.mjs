@@ -8,7 +8,7 @@ import { pathToFileURL } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { strFromU8, unzipSync } from "fflate";
 import { answerSet, CHALLENGE, prepare, saveAs, SET, shipped, solve } from "./homework.mjs";
-import { assertQuiet, button, eventually, headless, headline, open, says, serve, setUp } from "./lib.mjs";
+import { assertQuiet, button, eventually, runCli, headline, open, says, serve, setUp } from "./lib.mjs";
 import { interactionsReport, MOODLE } from "./moodle.mjs";
 import { DIST } from "./server.mjs";
 
@@ -101,7 +101,7 @@ test("the page packages a challenge as a handout, which passes only when it is s
   const { core, comments } = await leave();
   assert.deepEqual([core.lesson_status, core.score.raw], ["passed", "100"]);
   const link = comments.trim().split(" ").at(-1);
-  assert.equal(JSON.parse(headless("grade", saved(CHALLENGE), link, "--student", "s1")).met, true);
+  assert.equal(JSON.parse(runCli("grade", saved(CHALLENGE), link, "--student", "s1")).met, true);
   assert.deepEqual(host.requests.filter((path) => !/^\/(package\/(index.html|launcher.js|playground.html))?$/.test(path)), []);
 });
 
@@ -125,7 +125,7 @@ test("a lesson opens where it was left, and is completed at its end", async () =
 test("a practice set reports its score, and its page does not solve it", async () => {
   install(scormPackage({ document: JSON.stringify(SET), page: PAGE }));
   const { frame, leave } = await visit();
-  await answerSet(frame, headless("grade", saved(SET), "--solution", "--student", "s1"), { wrong: 2 });
+  await answerSet(frame, runCli("grade", saved(SET), "--solution", "--student", "s1"), { wrong: 2 });
   await headline(frame, /^Hand in/);
   const solveByScript = async (_, set) => (await globalThis.playgroundFiles.load("consensus-playground.js")).solution(set, { student: "s1" });
   await assert.rejects(frame.locator("html").evaluate(solveByScript, SET), /students’ copy does not mark/);
@@ -135,7 +135,7 @@ test("a practice set reports its score, and its page does not solve it", async (
 
 test("a collection hands in the link of each challenge, and each one once", async () => {
   const challenges = ["first", "second"].map((id) => ({ ...CHALLENGE, id }));
-  const document = headless("handout", saved({ version: 1, title: "Week", challenges: [{ title: "Both", challenges }] }));
+  const document = runCli("handout", saved({ version: 1, title: "Week", challenges: [{ title: "Both", challenges }] }));
   install(scormPackage({ document, page: PAGE }));
   const { frame, leave } = await visit({ comments: "#v2.earlier " });
   await frame.locator("#claim").click();
@@ -165,7 +165,7 @@ async function visitMoodle(activity = {}) {
   return { page, launcher, frame: launcher.frameLocator("iframe"), status: launcher.locator("[role=status]"), server, leave };
 }
 
-const rightAnswers = () => headless("grade", saved(SET), "--solution", "--student", "s1");
+const rightAnswers = () => runCli("grade", saved(SET), "--solution", "--student", "s1");
 const result = (stored) => [stored["cmi.core.lesson_status"], stored["cmi.core.score.raw"]];
 
 /** Answers the set in Moodle after `fail` has broken something, and returns the visit once it warns. */
@@ -243,7 +243,7 @@ test("a visit for review or as a preview says that it does not count", async () 
 test("Moodle's interactions report can be marked, unless its standard mode refuses the link", async () => {
   const second = { ...CHALLENGE, id: "second" };
   const week = { version: 1, title: "Week", challenges: [{ title: "Both", challenges: [CHALLENGE, second] }] };
-  install(scormPackage({ document: headless("handout", saved(week)), page: PAGE }));
+  install(scormPackage({ document: runCli("handout", saved(week)), page: PAGE }));
   const reports = [];
   for (const standard of [false, true]) {
     const { frame, status, leave } = await visitMoodle({ standard, stored: { "cmi.suspend_data": "00?challenge=second&student=s1" } });
@@ -254,7 +254,7 @@ test("Moodle's interactions report can be marked, unless its standard mode refus
     reports.push([interactionsReport(stored), stored["cmi.comments"].trim()]);
   }
   writeFileSync(join(folder, "report.txt"), reports[0][0]);
-  const [mark] = JSON.parse(headless("grade", saved(second), "--submissions", join(folder, "report.txt"), "--json"));
+  const [mark] = JSON.parse(runCli("grade", saved(second), "--submissions", join(folder, "report.txt"), "--json"));
   assert.deepEqual([mark.status, mark.id], ["met", "s1"]);
   const [report, link] = reports[1];
   assert.equal(report.includes(link), link.length <= 255);

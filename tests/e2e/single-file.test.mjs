@@ -9,7 +9,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { unzipSync } from "fflate";
 import { FOR_OTHERS } from "../../tools/bundler/contents.mjs";
 import { PART_FILES } from "../../www/scripts/loader/names.mjs";
-import { assertQuiet, button, choose, headless, moment, open, reaches, says, scenarioFile, setUp, until } from "./lib.mjs";
+import { assertQuiet, button, choose, runCli, moment, open, reaches, says, scenarioFile, setUp, until } from "./lib.mjs";
 import { DIST } from "./server.mjs";
 import { countWorkerMessages } from "./workers.mjs";
 
@@ -49,7 +49,7 @@ test("it has lessons, marks a class, and holds every file that the page loads on
   await page.goto(pathToFileURL(join(folder, NAME)).href);
   await choose(page, "Lessons");
   await page.locator("[data-lesson]").first().waitFor();
-  const link = headless("grade", "www/challenges/unseat-a-leader.json", "--solution").trim();
+  const link = runCli("grade", "www/challenges/unseat-a-leader.json", "--solution").trim();
   const buffer = Buffer.from(`Ada,${pathToFileURL(join(folder, NAME))}?challenge=unseat-a-leader${link}`);
   await page.locator("input[type=file]").setInputFiles({ name: "class.csv", mimeType: "text/csv", buffer });
   await page.getByText(/1 of 1/).first().waitFor();
@@ -68,7 +68,7 @@ test("it has lessons, marks a class, and holds every file that the page loads on
 
 test("Check runs in a worker, and the policy admits no other script", async (t) => {
   writeFileSync(join(folder, "scenario.json"), scenarioFile("paxos-own-value"));
-  const page = await fromDisk(t, headless("link", join(folder, "scenario.json")).trim().replace(/^[^#]*/, ""));
+  const page = await fromDisk(t, runCli("link", join(folder, "scenario.json")).trim().replace(/^[^#]*/, ""));
   await page.evaluate(countWorkerMessages);
   await choose(page, "Check");
   await button(page.getByRole("dialog"), "Check").click();

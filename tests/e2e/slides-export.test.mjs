@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { unzipSync } from "fflate";
 import { extractText } from "unpdf";
-import { assertAccessible, assertQuiet, button, headless, open, scenarioFile, setUp } from "./lib.mjs";
+import { assertAccessible, assertQuiet, button, runCli, open, scenarioFile, setUp } from "./lib.mjs";
 
 const RUN = "paxos-two-phases";
 const folder = mkdtempSync(join(tmpdir(), "slides-"));
@@ -20,7 +20,7 @@ after(async () => {
 
 /** Returns the command line's slides of a run, as SVG documents. */
 function slidesOf(run) {
-  const names = headless("export", run, "--each-beat", "--output", join(folder, "beat.svg"));
+  const names = runCli("export", run, "--each-beat", "--output", join(folder, "beat.svg"));
   return names.trim().split("\n").map((name) => readFileSync(name, "utf8"));
 }
 
@@ -31,7 +31,7 @@ async function saved(page, name) {
 }
 
 test("the dialog fits a figure into a slide, and saves every beat with one action", async () => {
-  const address = headless("link", RUN).trim();
+  const address = runCli("link", RUN).trim();
   const slides = slidesOf(address);
   const page = await open(stage, { address });
   await button(page, "Share").click();
@@ -55,14 +55,14 @@ test("the dialog fits a figure into a slide, and saves every beat with one actio
     run.runToEnd();
     return { ...run.exportEachBeat(), one: run.export({ slide: true }) };
   }, scenarioFile(RUN));
-  assert.deepEqual(fromScript, { slides: slidesOf(RUN), advice: [], one: headless("export", RUN, "--slide") });
+  assert.deepEqual(fromScript, { slides: slidesOf(RUN), advice: [], one: runCli("export", RUN, "--slide") });
   assertQuiet(page);
   await page.context().close();
 });
 
 test("each page of the PDF has the words of its slide as text", async () => {
   const path = join(folder, "beats.pdf");
-  headless("export", RUN, "--each-beat", "--title", "Übung → Ж", "--output", path);
+  runCli("export", RUN, "--each-beat", "--title", "Übung → Ж", "--output", path);
   const { text } = await extractText(new Uint8Array(readFileSync(path)));
   const titles = slidesOf(RUN).map((svg) => svg.match(/<title>(.*)<\/title>/)[1]);
   assert.equal(text.length, titles.length);

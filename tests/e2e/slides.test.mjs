@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import * as lib from "./lib.mjs";
 import { recordCanvasTexts, textFaults } from "./text-faults.mjs";
 
-const { assertAccessible, assertQuiet, button, headless, headline, moment, open, press, refused, says, scenarioFile, setUp } = lib;
+const { assertAccessible, assertQuiet, button, runCli, headline, moment, open, press, refused, says, scenarioFile, setUp } = lib;
 // Without motion, a key arrives at its beat at once.
 const PROJECTOR = { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" };
 const TITLE = "Week 5: <b>Raft</b> & friends";
@@ -13,7 +13,7 @@ const deck = (scenarios, more) => JSON.stringify({ version: 1, title: TITLE, sce
 
 let stage;
 before(async () => {
-  const link = headless("link", fileURLToPath(new URL("../../www/scenarios/floodset-rounds.json", import.meta.url))).trim();
+  const link = runCli("link", fileURLToPath(new URL("../../www/scenarios/floodset-rounds.json", import.meta.url))).trim();
   const pages = {
     "/some/sub-path/week 5/deck.json": deck(["raft-no-quorum", "my runs/#2.json", `https://example.org/${link}`]),
     "/some/sub-path/week 5/my runs/#2.json": scenarioFile("paxos-one-value"),

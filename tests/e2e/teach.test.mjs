@@ -11,7 +11,7 @@ import * as lib from "./lib.mjs";
 import { DIST } from "./server.mjs";
 import { editor } from "./workbench.mjs";
 
-const { anchor, assertAccessible, assertQuiet, button, choose, eventually, headless, headline, refused, says } = lib;
+const { anchor, assertAccessible, assertQuiet, button, choose, eventually, runCli, headline, refused, says } = lib;
 const TASK = { ...CHALLENGE, personal: false };
 const LESSON = { ...shipped("lessons/rounds.json"), id: "runden", title: "Runden" };
 const DECK = { version: 1, title: "Tuesday", scenarios: ["raft-no-quorum", "paxos-duel"] };
@@ -82,8 +82,8 @@ const hasMenus = (page, names) =>
 
 test("one button opens each kind of file where it belongs", async (t) => {
   const page = await open(t, { address: "?page=teach" });
-  const link = headless("grade", write("task.json", JSON.stringify(TASK)), "--solution").trim();
-  const handout = headless("handout", write("other.json", JSON.stringify({ ...TASK, id: "other", title: "Other" })));
+  const link = runCli("grade", write("task.json", JSON.stringify(TASK)), "--solution").trim();
+  const handout = runCli("handout", write("other.json", JSON.stringify({ ...TASK, id: "other", title: "Other" })));
   const inEditor = (/** @type {RegExp} */ title) => () => says(page.locator(".draft h1"), title);
   const ready = (/** @type {RegExp} */ title) => () => says(page.locator(".hand-out:has(#handout) .where"), title);
   /** @type {[object | string, () => Promise<unknown>][]} */
@@ -192,7 +192,7 @@ test("the HTML file of one practice set opens on it, asks for the ID that its ed
   await page.getByLabel("Your student number").waitFor();
   await hasMenus(page, []);
 
-  const link = headless("grade", write("set.json", JSON.stringify(SET)), "--solution", "--student", "ada").trim();
+  const link = runCli("grade", write("set.json", JSON.stringify(SET)), "--solution", "--student", "ada").trim();
   const noMarking = /A students’ copy does not mark homework/;
   await page.goto(`${url}?page=marking`);
   await says(page.getByRole("alert"), noMarking);

@@ -25,7 +25,7 @@ pub enum Request {
 }
 
 /// Returns clap's definition of all commands and options.
-pub fn definition(program: &'static str) -> clap::Command {
+pub fn definition() -> clap::Command {
     let version = format!("{} (engine {ENGINE})", env!("CARGO_PKG_VERSION"));
     // Always treat the argument after an option as its value, so that `--runs -1` is reported as an invalid number and
     // not as an unknown option.
@@ -34,15 +34,15 @@ pub fn definition(program: &'static str) -> clap::Command {
         argument.allow_hyphen_values(is_option)
     };
     Arguments::command()
-        .name(program)
-        .bin_name(program)
+        .name("consensus")
+        .bin_name("consensus")
         .version(version)
         .mut_subcommands(|command| command.mut_args(allow_hyphen_values))
 }
 
 /// Parses `args`, whose first element is the program name.
-pub fn parse(program: &'static str, args: Vec<OsString>) -> Result<Request> {
-    let mut definition = definition(program);
+pub fn parse(args: Vec<OsString>) -> Result<Request> {
+    let mut definition = definition();
     definition.build();
     if let Some(help) = requested_help(&mut definition, args.get(1..).unwrap_or_default()) {
         return Ok(Request::Print(help));

@@ -88,14 +88,12 @@ fn install_from_git(temp_dir: &Path) -> Result<()> {
     smoke_test(&root)
 }
 
-/// Checks that both programs installed under `root` can run a built-in scenario.
+/// Checks that the program installed under `root` can run a built-in scenario.
 fn smoke_test(root: &Path) -> Result<()> {
-    for name in ["consensus", "headless"] {
-        let program = root.join("bin").join(name);
-        let report = output(Command::new(&program).args(["run", "raft-split-brain", "--brief"]).current_dir(root));
-        if !report.is_some_and(|report| report.contains("\"protocol\": \"raft\"")) {
-            bail!("{} does not run the scenario raft-split-brain", program.display());
-        }
+    let program = root.join("bin").join("consensus");
+    let report = output(Command::new(&program).args(["run", "raft-split-brain", "--brief"]).current_dir(root));
+    if !report.is_some_and(|report| report.contains("\"protocol\": \"raft\"")) {
+        bail!("{} does not run the scenario raft-split-brain", program.display());
     }
     Ok(())
 }

@@ -283,6 +283,6 @@ fn end_to_end(totals: &mut Totals) -> Result<()> {
 /// Builds the command line, which the end-to-end tests call, and returns the command that runs these files.
 fn end_to_end_command(files: &[PathBuf]) -> Result<Command> {
     let mut tests = browser::tests(files);
-    tests.env("HEADLESS", cli::build()?);
+    tests.env("CONSENSUS", cli::build()?);
     Ok(tests)
 }

@@ -11,22 +11,6 @@ fn has_field(value: &Value, path: &[&str]) -> bool {
     }
 }
 
-/// Returns the command that starts the program under its released name.
-fn released_program(arguments: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_headless"));
-    command.args(arguments);
-    command
-}
-
-#[test]
-fn headless_prints_the_same_results_and_keeps_its_own_name() {
-    let printed = |arguments: &[&str]| String::from_utf8(released_program(arguments).output().unwrap().stdout).unwrap();
-    assert_eq!(printed(&["run", "raft-split-brain"]), run_ok(&["run", "raft-split-brain"]));
-    for arguments in [&["--version"][..], &["completions", "bash"]] {
-        assert_eq!(printed(arguments), run_ok(arguments).replace("consensus", "headless"));
-    }
-}
-
 #[test]
 fn released_command_lines_keep_their_exit_codes_and_fields() {
     check_command_lines("94759b9", 42);
@@ -45,7 +29,7 @@ fn check_command_lines(commit: &str, count: usize) {
         let input = released["input"].as_str().unwrap_or_default();
         let execute = |arguments: &[&str]| {
             let stdin = std::fs::File::open(file("released-input.txt", input)).unwrap();
-            released_program(arguments).current_dir(&folder).stdin(stdin).output().unwrap()
+            program(arguments).current_dir(&folder).stdin(stdin).output().unwrap()
         };
         let mut output = execute(&arguments);
         if released["inconclusive"] == true {

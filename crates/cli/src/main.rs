@@ -1,6 +1,5 @@
 //! The program `consensus`: the engine on the command line. `docs/command-line.md` is its manual.
 //!
-//! This library is internal to the two programs in `src/bin`, and can change in any release.
 //! Start reading at `commands/run.rs`.
 //!
 //! - `commands`: one module for each command, with its arguments.
@@ -8,6 +7,7 @@
 //! - `input`, `output`, `progress`: files and standard streams.
 //! - `png`, `pdf`: render figures in these formats.
 //! - `error`, `exit`: errors and exit codes.
+#![cfg_attr(target_arch = "wasm32", no_main)]
 #![cfg(not(target_arch = "wasm32"))]
 
 mod arguments;
@@ -29,10 +29,9 @@ use std::process::ExitCode;
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// Runs the process's command line. `program` is the name that the help, the version and the completions use.
-pub fn run(program: &'static str) -> ExitCode {
-    let outcome = arguments::parse(program, std::env::args_os().collect()).and_then(|request| match request {
-        Request::Run(command) => command.run(|| arguments::definition(program)),
+fn main() -> ExitCode {
+    let outcome = arguments::parse(std::env::args_os().collect()).and_then(|request| match request {
+        Request::Run(command) => command.run(arguments::definition),
         Request::Print(text) => output::print(text.trim_end()).map(|()| Exit::Success),
     });
     let exit = outcome.unwrap_or_else(|error| {

@@ -1,5 +1,5 @@
 // Writes the licences for an archive of `consensus`, as built on this system with these features:
-// `node tools/bundler/licences/headless.mjs FOLDER [FEATURE…]`. It needs no npm packages.
+// `node tools/bundler/licences/cli.mjs FOLDER [FEATURE…]`. It needs no npm packages.
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { LICENCES } from "../../../www/scripts/loader/names.mjs";
@@ -9,7 +9,7 @@ import { askRust, standardLibraryNotices } from "./rust.mjs";
 
 const [folder, ...features] = process.argv.slice(2);
 if (!folder) {
-  console.error("Usage: node tools/bundler/licences/headless.mjs FOLDER [FEATURE…]");
+  console.error("Usage: node tools/bundler/licences/cli.mjs FOLDER [FEATURE…]");
   process.exit(2);
 }
 
